@@ -26,7 +26,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "bench/container_host.hpp"
 
 namespace meseta::bench {

@@ -9,7 +9,7 @@
 #include <cstring>
 #include <string_view>
 
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "bench/container_host.hpp"
 
 namespace meseta::bench {

@@ -10,8 +10,8 @@
 
 #include "backends/linux/container/network_folder.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
-#include "backends/linux/os/machine.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/machine.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/pages/container_page.hpp"
 #include "bench/container_host.hpp"
 #include "bench/private_network.hpp"

@@ -14,8 +14,8 @@
 #include <string_view>
 #include <thread>
 
-#include "backends/linux/net/http_client.hpp"
-#include "backends/linux/net/http_server.hpp"
+#include "backends/linux/io/net/http_client.hpp"
+#include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/pages/master_pages.hpp"
 #include "engine/base/check.hpp"
 #include "engine/event/bodies.hpp"

@@ -11,8 +11,8 @@
 #include <type_traits>
 #include <utility>
 
+#include "backends/linux/io/os/network_namespace.hpp"
 #include "backends/linux/netlink/routing.hpp"
-#include "backends/linux/os/network_namespace.hpp"
 
 namespace meseta::bench {
 

@@ -2,14 +2,14 @@
 
 # Sources of other folders are compiled again, as their libraries are not position-independent.
 set(borrowed)
-meseta_borrow(borrowed backends/linux/client api_stream)
-meseta_borrow(borrowed backends/linux/coordination coordinator master_finder master_watch store_url
+meseta_borrow(borrowed backends/linux/io/client api_stream)
+meseta_borrow(borrowed backends/linux/io/coordination coordinator master_finder master_watch store_url
               zookeeper/zookeeper_coordinator zookeeper/zookeeper_session)
-meseta_borrow(borrowed backends/linux/net address client_connection http_client http_message master_probe probe_race request_pipeline
+meseta_borrow(borrowed backends/linux/io/net address client_connection http_client http_message master_probe probe_race request_pipeline
               socket socket_file tls)
-meseta_borrow(borrowed backends/linux/os owner percent read_file)
+meseta_borrow(borrowed backends/linux/io/os owner percent read_file)
 if(MESETA_WITH_ETCD)
-  meseta_borrow(borrowed backends/linux/coordination/etcd etcd_answer etcd_connections etcd_coordinator etcd_gateway etcd_watch)
+  meseta_borrow(borrowed backends/linux/io/coordination/etcd etcd_answer etcd_connections etcd_coordinator etcd_gateway etcd_watch)
 endif()
 meseta_borrow(borrowed api json/json_type json/reader json/usual_json master_info record_io v0/old_parsers)
 meseta_borrow(borrowed engine base/check base/number_text resources/json_value resources/text_cursor)
@@ -22,8 +22,8 @@ target_sources(mesos_jni PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR
 meseta_compile_options(mesos_jni UNSANITIZED)
 meseta_join(mesos_jni COLD state/* jni/future_natives jni/java_variable jni/library_natives jni/refused_natives jni/state_natives
   drivers/executor_environment drivers/framework_terms drivers/master_access drivers/subscriber drivers/tls_variables
-  ../api/json/* ../api/master_info ../api/v0/* ../backends/linux/coordination/* ../backends/linux/net/address
-  ../backends/linux/net/*probe* ../backends/linux/net/socket_file ../backends/linux/net/tls ../backends/linux/os/* ../engine/* ../text/*)
+  ../api/json/* ../api/master_info ../api/v0/* ../backends/linux/io/coordination/* ../backends/linux/io/net/address
+  ../backends/linux/io/net/*probe* ../backends/linux/io/net/socket_file ../backends/linux/io/net/tls ../backends/linux/io/os/* ../engine/* ../text/*)
 target_compile_options(mesos_jni PRIVATE -fno-semantic-interposition -ffunction-sections -fdata-sections)
 target_compile_definitions(mesos_jni PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"" MESETA_WITH_ZOOKEEPER
                                              $<$<BOOL:${MESETA_WITH_ETCD}>:MESETA_WITH_ETCD>)

@@ -3,8 +3,8 @@
 #include <memory>
 #include <vector>
 
-#include "backends/linux/store/folder_registry.hpp"
-#include "backends/linux/store/remote_registry.hpp"
+#include "backends/linux/io/store/folder_registry.hpp"
+#include "backends/linux/io/store/remote_registry.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
 

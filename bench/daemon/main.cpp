@@ -58,7 +58,7 @@
 #include <string>
 
 #include "backends/linux/daemon/daemon.hpp"
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "bench/daemon/child.hpp"
 #include "bench/daemon/far_agents.hpp"
 #include "bench/daemon/full_registry.hpp"

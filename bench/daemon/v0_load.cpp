@@ -11,7 +11,7 @@
 #include <unordered_set>
 
 #include "api/client_task.hpp"
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/owner.hpp"
 #include "engine/base/check.hpp"
 #include "mesos/internal/messages.pb.h"
 #include "mesos/v1/scheduler/scheduler.pb.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "backends/linux/net/caller.hpp"
+#include "backends/linux/io/net/caller.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 

@@ -11,7 +11,7 @@
 #include <mutex>
 #include <string>
 
-#include "backends/linux/client/api_stream.hpp"
+#include "backends/linux/io/client/api_stream.hpp"
 #include "libmesos/drivers/executor_backlog.hpp"
 #include "libmesos/drivers/executor_driver.hpp"
 

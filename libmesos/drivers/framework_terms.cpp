@@ -7,7 +7,7 @@
 #include <climits>
 #include <utility>
 
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/owner.hpp"
 
 namespace meseta::libmesos {
 

@@ -5,8 +5,8 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <boost/algorithm/string/trim.hpp>
 
-#include "backends/linux/net/address.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 #include "libmesos/drivers/tls_variables.hpp"
 #include "mesos/v1/mesos.pb.h"

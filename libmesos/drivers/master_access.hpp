@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/coordination/master_finder.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
 
 namespace meseta::libmesos {
 

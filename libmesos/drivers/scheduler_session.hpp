@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/client/api_stream.hpp"
+#include "backends/linux/io/client/api_stream.hpp"
 #include "libmesos/drivers/framework_terms.hpp"
 #include "libmesos/drivers/scheduler_driver.hpp"
 

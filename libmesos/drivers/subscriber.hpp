@@ -9,8 +9,8 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/client/api_stream.hpp"
-#include "backends/linux/coordination/master_finder.hpp"
+#include "backends/linux/io/client/api_stream.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
 #include "libmesos/drivers/driver_life.hpp"
 
 namespace meseta::libmesos {

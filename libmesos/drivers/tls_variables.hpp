@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "backends/linux/net/tls.hpp"
+#include "backends/linux/io/net/tls.hpp"
 
 namespace meseta::libmesos {
 

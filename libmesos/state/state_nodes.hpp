@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-#include "backends/linux/coordination/zookeeper/zookeeper_session.hpp"
+#include "backends/linux/io/coordination/zookeeper/zookeeper_session.hpp"
 #include "libmesos/state/state_future.hpp"
 
 namespace meseta::libmesos {

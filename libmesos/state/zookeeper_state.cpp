@@ -5,7 +5,7 @@
 #include <thread>
 #include <utility>
 
-#include "backends/linux/net/address.hpp"
+#include "backends/linux/io/net/address.hpp"
 #include "engine/base/try.hpp"
 #include "libmesos/state/state_nodes.hpp"
 

@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 

@@ -14,8 +14,8 @@
 #include <string_view>
 #include <vector>
 
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {

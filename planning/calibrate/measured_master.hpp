@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/temporary_folder.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/temporary_folder.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 

@@ -4,8 +4,8 @@
 #include <variant>
 
 #include "api/record_io.hpp"
-#include "backends/linux/net/media_types.hpp"
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+#include "backends/linux/io/os/owner.hpp"
 
 namespace meseta::cli {
 

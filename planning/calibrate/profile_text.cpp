@@ -8,7 +8,7 @@
 #include <thread>
 #include <vector>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "model/results/measure.hpp"
 #include "text/table.hpp"
 

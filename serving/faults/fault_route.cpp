@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "model/reader/external_section.hpp"
 #include "model/scenario/external_kinds.hpp"

@@ -5,7 +5,7 @@
 
 #include <string_view>
 
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta {
 struct Scenario;

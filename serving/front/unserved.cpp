@@ -3,7 +3,7 @@
 #include <string>
 
 #include "api/agent_call.hpp"
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 
 namespace meseta::serving {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta::serving {
 

@@ -9,9 +9,9 @@
 #include <cstring>
 #include <sstream>
 
-#include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "planning/run/stopwatch.hpp"
 
 namespace meseta::serving {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta::serving {
 

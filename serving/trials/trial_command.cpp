@@ -12,8 +12,8 @@
 #include <map>
 #include <string_view>
 
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/pointers.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/pointers.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "serving/trials/descendants.hpp"
 

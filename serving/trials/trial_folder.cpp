@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::serving {

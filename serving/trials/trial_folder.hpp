@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/os/temporary_folder.hpp"
+#include "backends/linux/io/os/temporary_folder.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta::serving {

@@ -14,8 +14,8 @@
 #include <cstring>
 #include <utility>
 
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "serving/trials/descendants.hpp"

@@ -6,8 +6,8 @@
 #include <sstream>
 #include <utility>
 
-#include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "serving/trials/descendants.hpp"
 
 namespace meseta::serving {

@@ -17,7 +17,7 @@ from fault_points import arm
 from volume_tasks import VolumeCase, bind
 
 TREE = Path(os.environ.get("DEBIAN_TREE", "build/debian/servers")).absolute()
-POINTS = re.findall(r'"(\w+: [a-z ]+)"', Path("backends/linux/os/fault_point.hpp").read_text(encoding="utf-8"))
+POINTS = re.findall(r'"(\w+: [a-z ]+)"', Path("backends/linux/io/os/fault_point.hpp").read_text(encoding="utf-8"))
 SETTINGS = "export PATH=$(echo /usr/lib/postgresql/*/bin):/bin PGDATA=/srv LC_ALL=C; "
 # For an executor, which has the programs of this computer, and the tree at /opt.
 FROM_OPT = ("chmod 711 .; export PGDATA=$PWD/data LC_ALL=C; postgres() { setpriv --reuid 65534 /opt/usr/lib/*/ld-linux*"

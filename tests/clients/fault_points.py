@@ -1,4 +1,4 @@
-"""Arms a fault point (backends/linux/os/fault_point.hpp) in a daemon of the test, as a debugger would: no flag can."""
+"""Arms a fault point (backends/linux/io/os/fault_point.hpp) in a daemon of the test, as a debugger would: no flag can."""
 
 import functools
 import os

@@ -32,11 +32,11 @@ function(meseta_fuzzer name)
   add_dependencies(fuzzers fuzz_${name})
 endfunction()
 
-meseta_instrument(net backends/linux net/http_connection net/request_reader net/http_message net/media_types net/credentials
-                  net/request_parser net/held_answers os/percent os/gzip)
+meseta_instrument(net backends/linux io/net/http_connection io/net/request_reader io/net/http_message io/net/media_types io/net/credentials
+                  io/net/request_parser io/net/held_answers io/os/percent io/os/gzip)
 meseta_instrument(calls api json/reader json/usual_json codec/* scheduler_calls command container check)
 meseta_instrument(libprocess backends/linux libprocess/pid libprocess/message_head libprocess/address_claims libprocess/http_messenger
-                  net/request_parser)
+                  io/net/request_parser)
 meseta_instrument(v0 api v0/*)
 meseta_instrument(base64 text base64)
 meseta_instrument(records api record_io)

@@ -6,12 +6,12 @@
 #include <memory>
 #include <tuple>
 
-#include "backends/linux/net/credentials.hpp"
-#include "backends/linux/net/http_connection.hpp"
-#include "backends/linux/net/media_types.hpp"
-#include "backends/linux/net/request_reader.hpp"
-#include "backends/linux/net/socket.hpp"
-#include "backends/linux/os/gzip.hpp"
+#include "backends/linux/io/net/credentials.hpp"
+#include "backends/linux/io/net/http_connection.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+#include "backends/linux/io/net/request_reader.hpp"
+#include "backends/linux/io/net/socket.hpp"
+#include "backends/linux/io/os/gzip.hpp"
 #include "engine/base/check.hpp"
 #include "tests/fuzz/fuzzer.hpp"
 

@@ -1,7 +1,7 @@
 // What only a folder has: the files of earlier releases, and a copy after a leader has hung.
 #include <filesystem>
 
-#include "backends/linux/store/entry_files.hpp"
+#include "backends/linux/io/store/entry_files.hpp"
 #include "tests/stores/store_fixture.hpp"
 
 namespace meseta {

@@ -5,8 +5,8 @@
 #include <cstdlib>
 #include <mutex>
 
-#include "backends/linux/coordination/coordinator.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/coordination/coordinator.hpp"
+#include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 namespace {

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/os/secret.hpp"
-#include "backends/linux/store/folder_registry.hpp"
-#include "backends/linux/store/remote_registry.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "backends/linux/io/store/folder_registry.hpp"
+#include "backends/linux/io/store/remote_registry.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 
 namespace meseta {

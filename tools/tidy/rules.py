@@ -84,17 +84,17 @@ PROTOBUF_USERS = ["api", "bench/codecs.cpp", "bench/daemon", "libmesos", "model/
 
 # Headers that compile slowly or belong to one library, and the folders that hide them from all others:
 # path, or folder of headers: (who may include it, what the others use). Tests may include them all.
-_NETWORK = ["backends/linux/reactor", "backends/linux/net"]
-_ETCD = ["backends/linux/coordination/etcd"]  # It races its calls over connections that stay open.
+_NETWORK = ["backends/linux/io/reactor", "backends/linux/io/net"]
+_ETCD = ["backends/linux/io/coordination/etcd"]  # It races its calls over connections that stay open.
 CONFINED: dict[str, tuple[list[str], str]] = {
-    "boost/asio": (_NETWORK + _ETCD, "backends/linux/reactor/reactor.hpp or a header of backends/linux/net"),
-    "boost/beast": (_NETWORK, "backends/linux/net/http_server.hpp or http_client.hpp"),
-    "backends/linux/net/socket.hpp": (["backends/linux/net"], "backends/linux/net/frame_stream.hpp or http.hpp"),
-    "backends/linux/net/client_connection.hpp": (["backends/linux/net"] + _ETCD, "backends/linux/net/http_client.hpp or async_request.hpp"),
+    "boost/asio": (_NETWORK + _ETCD, "backends/linux/io/reactor/reactor.hpp or a header of backends/linux/io/net"),
+    "boost/beast": (_NETWORK, "backends/linux/io/net/http_server.hpp or http_client.hpp"),
+    "backends/linux/io/net/socket.hpp": (["backends/linux/io/net"], "backends/linux/io/net/frame_stream.hpp or http.hpp"),
+    "backends/linux/io/net/client_connection.hpp": (["backends/linux/io/net"] + _ETCD, "backends/linux/io/net/http_client.hpp or async_request.hpp"),
     "netlink": (["backends/linux/netlink"], "a header of backends/linux/netlink"),
     "backends/linux/netlink/libnl.hpp": (["backends/linux/netlink"], "another header of that folder"),
     **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
-    "zookeeper": (["backends/linux/coordination"], "backends/linux/coordination/coordinator.hpp"),
+    "zookeeper": (["backends/linux/io/coordination"], "backends/linux/io/coordination/coordinator.hpp"),
     "kainjow": (["backends/linux/services"], "backends/linux/services/listing_text.hpp"),
     "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
 }

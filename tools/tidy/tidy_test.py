@@ -73,10 +73,10 @@ class TidyTest(unittest.TestCase):
             ("model/workload/a.cpp", "model/results/summary.hpp"),
             ("model/results/a.cpp", "backends/sim/world.hpp"),
             ("model/reader/a.cpp", "backends/sim/world.hpp"),
-            ("backends/sim/a.cpp", "backends/linux/reactor/reactor.hpp"),
+            ("backends/sim/a.cpp", "backends/linux/io/reactor/reactor.hpp"),
             ("backends/sim/a.cpp", "api/codec.hpp"),
-            ("backends/linux/a.cpp", "backends/linux/os/owner.hpp"),
-            ("backends/linux/os/a.cpp", "backends/linux/reactor/reactor.hpp"),
+            ("backends/linux/a.cpp", "backends/linux/io/os/owner.hpp"),
+            ("backends/linux/io/os/a.cpp", "backends/linux/io/reactor/reactor.hpp"),
             ("backends/linux/launcher/a.cpp", "backends/linux/transport/peer_codec.hpp"),
             ("backends/linux/daemon/a.cpp", "cli/flags/flags.hpp"),
             ("cli/a.cpp", "tests/agent.hpp"),
@@ -98,13 +98,13 @@ class TidyTest(unittest.TestCase):
 
     def test_slow_headers_stay_in_their_folders(self):
         for header in ["<boost/asio/post.hpp>", "<boost/beast/http.hpp>", "<boost/beast.hpp>",
-                       '"backends/linux/net/socket.hpp"', "<spdlog/logger.h>"]:
+                       '"backends/linux/io/net/socket.hpp"', "<spdlog/logger.h>"]:
             with self.subTest(header):
                 self.assert_finds("backends/linux/daemon/a.cpp", f"#include {header}\n", "confined:")
         self.assert_clean({
-            "backends/linux/net/a.cpp": "#include <boost/asio/post.hpp>\n#include <boost/beast/http.hpp>\n",
+            "backends/linux/io/net/a.cpp": "#include <boost/asio/post.hpp>\n#include <boost/beast/http.hpp>\n",
             "backends/linux/log/a.cpp": "#include <spdlog/logger.h>\n",
-            "tests/backends/linux/net/a_test.cpp": "#include <boost/asio/post.hpp>\n",
+            "tests/backends/linux/io/net/a_test.cpp": "#include <boost/asio/post.hpp>\n",
         })
 
     def test_the_engine_includes_pure_headers_only(self):

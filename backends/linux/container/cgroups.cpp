@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

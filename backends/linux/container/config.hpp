@@ -10,7 +10,7 @@
 #include "api/task_labels.hpp"
 #include "backends/linux/container/persistent_volume.hpp"
 #include "backends/linux/container/plan.hpp"
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/owner.hpp"
 #include "engine/event/info.hpp"
 #include "engine/resources/ranges.hpp"
 #include "engine/resources/resources.hpp"

@@ -5,7 +5,7 @@
 // 6.1: otherwise the statistics of each container walk through the sockets of all.
 #pragma once
 
-#include "backends/linux/os/network_namespace.hpp"
+#include "backends/linux/io/os/network_namespace.hpp"
 
 namespace meseta {
 

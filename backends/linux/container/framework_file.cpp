@@ -4,8 +4,8 @@
 #include <fstream>
 #include <system_error>
 
-#include "backends/linux/os/file_name.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -13,8 +13,8 @@
 #include <sstream>
 
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/os/file_lock.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "backends/linux/container/layer_lock.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/disk_room.hpp"
-#include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -7,7 +7,7 @@
 
 #include <string>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

@@ -12,8 +12,8 @@
 #include <system_error>
 #include <thread>
 
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

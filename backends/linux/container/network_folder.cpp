@@ -11,7 +11,7 @@
 #include "backends/linux/container/container_namespace.hpp"
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 
 namespace meseta {
 

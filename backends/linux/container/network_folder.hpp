@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/os/network_namespace.hpp"
+#include "backends/linux/io/os/network_namespace.hpp"
 
 namespace meseta {
 

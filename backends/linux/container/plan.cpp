@@ -5,7 +5,7 @@
 #include <charconv>
 #include <utility>
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 
 namespace meseta {
 

@@ -10,9 +10,9 @@
 #include <system_error>
 #include <vector>
 
-#include "backends/linux/os/access_list.hpp"
-#include "backends/linux/os/file_name.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/access_list.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

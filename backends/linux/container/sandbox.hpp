@@ -21,7 +21,7 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/owner.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/messages.hpp"
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 
 namespace meseta {
 

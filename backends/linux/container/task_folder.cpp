@@ -7,10 +7,10 @@
 
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/os/fault_point.hpp"
-#include "backends/linux/os/file_name.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 

@@ -13,8 +13,8 @@
 
 #include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/spawn.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/spawn.hpp"
 
 namespace meseta {
 

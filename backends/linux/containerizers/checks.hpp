@@ -12,8 +12,8 @@
 #include <string>
 #include <utility>
 
-#include "backends/linux/net/port_check.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/net/port_check.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

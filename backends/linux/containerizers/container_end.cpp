@@ -5,7 +5,7 @@
 #include "backends/linux/container/leftover_processes.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/docker/container_processes.hpp"
-#include "backends/linux/os/fault_point.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
 
 namespace meseta {
 

@@ -10,8 +10,8 @@
 #include "backends/linux/containerizers/docker/docker_containerizer.hpp"
 #include "backends/linux/containerizers/init_containerizer.hpp"
 #include "backends/linux/containerizers/module_containerizer.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/disk_quota.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

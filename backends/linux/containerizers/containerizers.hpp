@@ -22,7 +22,7 @@
 #include "backends/linux/containerizers/containerizer.hpp"
 #include "backends/linux/containerizers/docker/request.hpp"
 #include "backends/linux/containerizers/isolation.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -7,7 +7,7 @@
 
 #include "api/command.hpp"
 #include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/owner.hpp"
 
 namespace meseta {
 

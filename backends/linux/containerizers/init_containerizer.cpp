@@ -13,10 +13,10 @@
 #include "backends/linux/containerizers/container_end.hpp"
 #include "backends/linux/containerizers/measure_containers.hpp"
 #include "backends/linux/devices/gpus.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/network/cni/cni_networks.hpp"
-#include "backends/linux/os/fault_point.hpp"
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
 
 namespace meseta {
 

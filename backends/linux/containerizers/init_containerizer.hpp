@@ -17,7 +17,7 @@
 #include "backends/linux/containerizers/init_start.hpp"
 #include "backends/linux/containerizers/isolation.hpp"
 #include "backends/linux/containerizers/port_watch.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -17,9 +17,9 @@
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/known_isolators.hpp"
 #include "backends/linux/containerizers/requests.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/network/listening_ports.hpp"
-#include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -9,7 +9,7 @@
 
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/containerizers/isolation.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -7,8 +7,8 @@
 #include <memory>
 #include <string>
 
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/isolators/network/listening_ports.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "backends/linux/container/usage.hpp"
-#include "backends/linux/os/processes.hpp"
+#include "backends/linux/io/os/processes.hpp"
 
 namespace meseta {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "backends/linux/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "api/payload_priorities.hpp"
-#include "backends/linux/store/held_framework.hpp"
+#include "backends/linux/io/store/held_framework.hpp"
 #include "backends/linux/transport/registration_size.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/event/registration_messages.hpp"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "backends/linux/net/address.hpp"
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/os/machine.hpp"
 
 namespace meseta {
 

@@ -6,11 +6,11 @@
 #include "api/payload_priorities.hpp"
 #include "backends/linux/election/master_candidate.hpp"
 #include "backends/linux/endpoints/v0/v0_schedulers.hpp"
+#include "backends/linux/io/net/redirect.hpp"
+#include "backends/linux/io/store/cluster_identity.hpp"
 #include "backends/linux/namespaces/master_namespaces.hpp"
 #include "backends/linux/namespaces/service_source.hpp"
 #include "backends/linux/namespaces/services_endpoint.hpp"
-#include "backends/linux/net/redirect.hpp"
-#include "backends/linux/store/cluster_identity.hpp"
 #include "backends/linux/usage/usage_recorder.hpp"
 #include "engine/base/try.hpp"
 

@@ -16,7 +16,7 @@
 #include "backends/linux/daemon/master_store.hpp"
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/election/election.hpp"
-#include "backends/linux/net/http_exchange.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 
 namespace meseta {

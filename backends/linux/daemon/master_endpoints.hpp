@@ -8,7 +8,7 @@
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/endpoints/operators/operator_endpoint.hpp"
 #include "backends/linux/endpoints/scheduler_endpoint.hpp"
-#include "backends/linux/net/http_server.hpp"
+#include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/transport/agent_endpoint.hpp"
 #include "backends/linux/web/web_endpoint.hpp"
 

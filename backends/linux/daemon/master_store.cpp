@@ -6,9 +6,9 @@
 #include "api/master_info.hpp"
 #include "backends/linux/election/folder_election.hpp"
 #include "backends/linux/election/store_election.hpp"
-#include "backends/linux/store/folder_registry.hpp"
-#include "backends/linux/store/remote_registry.hpp"
-#include "backends/linux/store/store_guard.hpp"
+#include "backends/linux/io/store/folder_registry.hpp"
+#include "backends/linux/io/store/remote_registry.hpp"
+#include "backends/linux/io/store/store_guard.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

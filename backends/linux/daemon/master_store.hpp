@@ -7,9 +7,9 @@
 #include "api/scheduler.hpp"
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/election/election.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+#include "backends/linux/io/store/registry_store.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/reactor/reactor.hpp"
-#include "backends/linux/store/registry_store.hpp"
 
 namespace meseta {
 

@@ -6,10 +6,10 @@
 #include <memory>
 
 #include "backends/linux/container/init_folder.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/signal_name.hpp"
 #include "backends/linux/launcher/program_signal.hpp"
 #include "backends/linux/launcher/sandbox_files.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/signal_name.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

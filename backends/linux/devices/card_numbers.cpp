@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "backends/linux/devices/device_rules.hpp"
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -8,7 +8,7 @@
 
 #include "backends/linux/devices/cdi_file.hpp"
 #include "backends/linux/devices/device_rules.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 #include "text/text_encoding.hpp"
 

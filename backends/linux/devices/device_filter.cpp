@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <cstring>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "backends/linux/devices/device_filter.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
 

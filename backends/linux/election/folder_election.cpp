@@ -7,9 +7,9 @@
 #include <array>
 #include <fstream>
 
-#include "backends/linux/net/address.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/durable_file.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -17,8 +17,8 @@
 #include "backends/linux/election/election.hpp"
 #include "backends/linux/election/folder_roster.hpp"
 #include "backends/linux/election/leader_lock.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

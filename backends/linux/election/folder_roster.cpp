@@ -12,8 +12,8 @@
 #include <utility>
 
 #include "backends/linux/election/leader_lock.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "backends/linux/election/candidate_report.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -15,7 +15,7 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/os/file_lock.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {

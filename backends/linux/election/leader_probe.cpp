@@ -3,7 +3,7 @@
 #include <cerrno>
 #include <cstring>
 
-#include "backends/linux/net/async_request.hpp"
+#include "backends/linux/io/net/async_request.hpp"
 
 namespace meseta {
 

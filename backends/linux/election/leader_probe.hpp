@@ -9,8 +9,8 @@
 #include <string>
 #include <utility>
 
-#include "backends/linux/net/caller.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/net/caller.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

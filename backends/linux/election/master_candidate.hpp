@@ -10,10 +10,10 @@
 #include "backends/linux/election/agent_knocks.hpp"
 #include "backends/linux/election/election.hpp"
 #include "backends/linux/election/write_watch.hpp"
+#include "backends/linux/io/net/http_message.hpp"
+#include "backends/linux/io/net/tls.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/http_message.hpp"
-#include "backends/linux/net/tls.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "engine/master/handover.hpp"
 #include "engine/master/master.hpp"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "backends/linux/election/candidate_report.hpp"
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "backends/linux/election/leader_lock.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

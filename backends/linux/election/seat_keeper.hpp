@@ -14,7 +14,7 @@
 #include <thread>
 #include <vector>
 
-#include "backends/linux/coordination/coordinator.hpp"
+#include "backends/linux/io/coordination/coordinator.hpp"
 
 namespace meseta {
 

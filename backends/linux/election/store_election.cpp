@@ -2,7 +2,7 @@
 
 #include "api/master_info.hpp"
 #include "backends/linux/election/leader_lock.hpp"
-#include "backends/linux/net/address.hpp"
+#include "backends/linux/io/net/address.hpp"
 
 namespace meseta {
 

@@ -14,8 +14,8 @@
 #include "backends/linux/election/election.hpp"
 #include "backends/linux/election/leader_probe.hpp"
 #include "backends/linux/election/seat_keeper.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -11,7 +11,7 @@
 #include <set>
 #include <string>
 
-#include "backends/linux/store/record_sink.hpp"
+#include "backends/linux/io/store/record_sink.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {

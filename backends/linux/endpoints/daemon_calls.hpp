@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "api/daemon_call.hpp"
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 #include "backends/linux/pages/daemon_pages.hpp"
 
 namespace meseta {

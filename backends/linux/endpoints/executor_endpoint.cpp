@@ -9,7 +9,7 @@
 #include "api/codec/ids.hpp"
 #include "api/record_io.hpp"
 #include "backends/linux/endpoints/remote_executor.hpp"
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <utility>
 #include <variant>
 
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 

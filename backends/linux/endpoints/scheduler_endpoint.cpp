@@ -7,8 +7,8 @@
 #include "api/preemption_notice.hpp"
 #include "api/record_io.hpp"
 #include "backends/linux/endpoints/scheduler_tap.hpp"
-#include "backends/linux/net/media_types.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "engine/resources/role.hpp"
 
 namespace meseta {

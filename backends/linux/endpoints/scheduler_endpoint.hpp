@@ -12,8 +12,8 @@
 #include <string>
 
 #include "backends/linux/endpoints/scheduler_gate.hpp"
-#include "backends/linux/net/http_exchange.hpp"
-#include "backends/linux/net/login.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/net/login.hpp"
 
 namespace meseta {
 

@@ -7,8 +7,8 @@
 #include "backends/linux/endpoints/namespace_mark.hpp"
 #include "backends/linux/endpoints/scheduler_tap.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
+#include "backends/linux/io/os/owner.hpp"
 #include "backends/linux/log/refused_operations.hpp"
-#include "backends/linux/os/owner.hpp"
 #include "engine/master/demands.hpp"
 #include "engine/master/validation.hpp"
 

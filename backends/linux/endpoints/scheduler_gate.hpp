@@ -15,7 +15,7 @@
 #include <utility>
 
 #include "api/scheduler.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/transport/agent_endpoint.hpp"
 #include "backends/linux/transport/session_router.hpp"
 #include "engine/master/master.hpp"

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "backends/linux/endpoints/scheduler_gate.hpp"
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "backends/linux/container/kept_files.hpp"
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/owner.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

@@ -20,7 +20,7 @@
 #include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/fetch/shown_text.hpp"
 #include "backends/linux/fetch/source.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -12,8 +12,8 @@
 #include <string>
 
 #include "backends/linux/fetch/new_file.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/owner.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

@@ -9,7 +9,7 @@
 #include <optional>
 #include <thread>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

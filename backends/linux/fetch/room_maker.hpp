@@ -10,7 +10,7 @@
 #include <cstdint>
 
 #include "backends/linux/container/kept_files.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
 

@@ -11,7 +11,7 @@
 #include "backends/linux/init/device_hooks.hpp"
 #include "backends/linux/init/image.hpp"
 #include "backends/linux/init/mount_calls.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

@@ -16,8 +16,8 @@
 
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/program.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/pointers.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/pointers.hpp"
 
 namespace meseta::init {
 

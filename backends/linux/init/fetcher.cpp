@@ -13,7 +13,7 @@
 
 #include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/init/error_pipe.hpp"
-#include "backends/linux/os/pointers.hpp"
+#include "backends/linux/io/os/pointers.hpp"
 
 namespace meseta::init {
 

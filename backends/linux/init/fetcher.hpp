@@ -8,7 +8,7 @@
 
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/init/privileges.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

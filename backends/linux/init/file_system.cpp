@@ -23,7 +23,7 @@
 #include "backends/linux/init/persistent_volumes.hpp"
 #include "backends/linux/init/root_files.hpp"
 #include "backends/linux/init/system_folders.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

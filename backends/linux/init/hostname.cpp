@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "backends/linux/init/program.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

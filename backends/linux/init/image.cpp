@@ -23,8 +23,8 @@
 #include "backends/linux/init/file_user.hpp"
 #include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/program.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/signal_name.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/signal_name.hpp"
 
 namespace meseta::init {
 

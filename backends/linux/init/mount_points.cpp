@@ -14,7 +14,7 @@
 
 #include "backends/linux/init/file_user.hpp"
 #include "backends/linux/init/mount_calls.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

@@ -14,8 +14,8 @@
 #include "backends/linux/init/folder_copy.hpp"
 #include "backends/linux/init/image.hpp"
 #include "backends/linux/init/mount_calls.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 
 namespace meseta::init {
 

@@ -4,7 +4,7 @@
 #include <sched.h>
 
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "backends/linux/os/long_output.hpp"
+#include "backends/linux/io/os/long_output.hpp"
 
 namespace meseta::init {
 

@@ -14,7 +14,7 @@
 #include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/mount_points.hpp"
 #include "backends/linux/init/volume_owner.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

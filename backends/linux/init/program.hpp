@@ -15,7 +15,7 @@
 #include "backends/linux/init/error_pipe.hpp"
 #include "backends/linux/init/output.hpp"
 #include "backends/linux/init/privileges.hpp"
-#include "backends/linux/os/pointers.hpp"
+#include "backends/linux/io/os/pointers.hpp"
 
 namespace meseta::init {
 

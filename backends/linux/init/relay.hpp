@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <ctime>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

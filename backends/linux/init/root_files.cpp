@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "backends/linux/init/program.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

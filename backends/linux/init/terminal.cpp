@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/os/window_size.hpp"
+#include "backends/linux/io/os/window_size.hpp"
 
 namespace meseta::init {
 

@@ -13,7 +13,7 @@
 #include <thread>
 
 #include "backends/linux/init/error_pipe.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 

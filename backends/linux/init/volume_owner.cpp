@@ -18,8 +18,8 @@
 #include <utility>
 
 #include "backends/linux/init/mount_calls.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 
 namespace meseta::init {
 

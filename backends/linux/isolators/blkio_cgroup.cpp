@@ -8,7 +8,7 @@
 #include <system_error>
 #include <utility>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 
 namespace meseta {
 

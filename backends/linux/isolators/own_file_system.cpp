@@ -11,8 +11,8 @@
 
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/mounts.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/pid_namespace.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "backends/linux/container/cgroups.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 

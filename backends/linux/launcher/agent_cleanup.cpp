@@ -5,8 +5,8 @@
 
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
-#include "backends/linux/os/file_lock.hpp"
-#include "backends/linux/store/record_log.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
+#include "backends/linux/io/store/record_log.hpp"
 #include "backends/linux/volumes/named/plugin_mounts.hpp"
 #include "backends/linux/volumes/volume_note.hpp"
 #include "engine/agent/checkpoint.hpp"

@@ -2,8 +2,8 @@
 
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
-#include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/secrets/executor_secrets.hpp"
 #include "backends/linux/volumes/named/plugin_mounts.hpp"
 #include "engine/agent/custom_executor.hpp"

@@ -4,9 +4,9 @@
 #include <unistd.h>
 
 #include "backends/linux/container/cgroups.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/launcher/service_unit.hpp"
-#include "backends/linux/os/percent.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -4,8 +4,8 @@
 #include <csignal>
 
 #include "api/check.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
 #include "backends/linux/launcher/task_report.hpp"
-#include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
 #include "backends/linux/volumes/named/plugin_mounts.hpp"
 

@@ -19,12 +19,12 @@
 
 #include "backends/linux/container/kept_files.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/launcher/driver_variables.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
 #include "backends/linux/launcher/parent_sandboxes.hpp"
 #include "backends/linux/launcher/task_launch.hpp"
 #include "backends/linux/launcher/task_order.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "modules/hook.hpp"
 
 namespace meseta {

@@ -13,10 +13,10 @@
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/sandbox_list.hpp"
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/disk_room.hpp"
-#include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/long_output.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/long_output.hpp"
 
 namespace meseta {
 

@@ -21,9 +21,9 @@
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/persistent_volumes.hpp"
-#include "backends/linux/os/fault_point.hpp"
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/volumes/volume_places.hpp"
 #include "engine/base/try.hpp"
 

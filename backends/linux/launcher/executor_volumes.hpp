@@ -12,7 +12,7 @@
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/container/persistent_volume.hpp"
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/event/info.hpp"
 
 namespace meseta {

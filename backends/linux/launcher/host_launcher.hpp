@@ -10,8 +10,8 @@
 
 #include "api/container_status.hpp"
 #include "backends/linux/containerizers/container_launch.hpp"
-#include "backends/linux/net/executor_tokens.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/net/executor_tokens.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/base/result.hpp"
 #include "engine/ports/launcher.hpp"
 

@@ -11,8 +11,8 @@
 
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/os/long_output.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/long_output.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "api/agent_call.hpp"
+#include "backends/linux/io/reactor/pipe.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
-#include "backends/linux/reactor/pipe.hpp"
 
 namespace meseta {
 

@@ -7,9 +7,9 @@
 #include <csignal>
 #include <filesystem>
 
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/launcher/nested_start.hpp"
 #include "backends/linux/launcher/task_report.hpp"
-#include "backends/linux/os/folder_tree.hpp"
 
 namespace meseta {
 

@@ -11,8 +11,8 @@
 
 #include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/os/spawn.hpp"
-#include "backends/linux/os/window_size.hpp"
+#include "backends/linux/io/os/spawn.hpp"
+#include "backends/linux/io/os/window_size.hpp"
 #include "backends/linux/secrets/secret_reader.hpp"
 #include "engine/base/try.hpp"
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
-#include "backends/linux/os/descriptor.hpp"
 
 namespace meseta {
 

@@ -12,9 +12,9 @@
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/spawn.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/spawn.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -9,8 +9,8 @@
 
 #include "api/refill.hpp"
 #include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 

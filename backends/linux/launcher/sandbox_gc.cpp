@@ -9,9 +9,9 @@
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/task_folder.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/launcher/ended_sandboxes.hpp"
-#include "backends/linux/os/disk_room.hpp"
-#include "backends/linux/os/folder_tree.hpp"
 
 namespace meseta {
 

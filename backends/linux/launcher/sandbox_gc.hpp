@@ -24,7 +24,7 @@
 #include <vector>
 
 #include "backends/linux/container/kept_files.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {

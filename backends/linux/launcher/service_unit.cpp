@@ -14,8 +14,8 @@
 #include <thread>
 #include <vector>
 
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -5,9 +5,9 @@
 
 #include "api/refill.hpp"
 #include "backends/linux/container/framework_file.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
 #include "backends/linux/launcher/ended_sandboxes.hpp"
 #include "backends/linux/launcher/sandbox_files.hpp"
-#include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
 #include "backends/linux/secrets/executor_secrets.hpp"
 #include "backends/linux/volumes/member_paths.hpp"

@@ -11,7 +11,7 @@
 #include "backends/linux/container/container_steps.hpp"
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
-#include "backends/linux/net/executor_tokens.hpp"
+#include "backends/linux/io/net/executor_tokens.hpp"
 #include "backends/linux/volumes/named/named_volumes.hpp"
 
 namespace meseta {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 
 namespace meseta {
 

@@ -10,11 +10,11 @@
 #include <memory>
 #include <string>
 
+#include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/libprocess/address_claims.hpp"
 #include "backends/linux/libprocess/link_pool.hpp"
 #include "backends/linux/libprocess/message_head.hpp"
 #include "backends/linux/libprocess/messenger.hpp"
-#include "backends/linux/net/http_server.hpp"
 
 namespace meseta {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "backends/linux/io/net/one_way_stream.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/libprocess/message_head.hpp"
 #include "backends/linux/metrics/metric_writer.hpp"
-#include "backends/linux/net/one_way_stream.hpp"
-#include "backends/linux/os/machine.hpp"
 
 namespace meseta {
 

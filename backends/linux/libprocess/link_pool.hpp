@@ -14,12 +14,12 @@
 #include <memory>
 #include <string>
 
+#include "backends/linux/io/net/tls.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/libprocess/messenger.hpp"
 #include "backends/linux/libprocess/v0_options.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/log/line_limit.hpp"
-#include "backends/linux/net/tls.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/libprocess/pid.hpp"
-#include "backends/linux/net/http_message.hpp"
 
 namespace meseta {
 

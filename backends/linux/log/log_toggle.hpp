@@ -9,10 +9,10 @@
 #include <cstdint>
 #include <utility>
 
+#include "backends/linux/io/net/http_message.hpp"
+#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/http_message.hpp"
-#include "backends/linux/net/login.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

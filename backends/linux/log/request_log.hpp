@@ -4,8 +4,8 @@
 
 #include <memory>
 
+#include "backends/linux/io/net/http_exchange.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/http_exchange.hpp"
 
 namespace meseta {
 

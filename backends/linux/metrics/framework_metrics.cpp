@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/utf8.hpp"
 
 namespace meseta {

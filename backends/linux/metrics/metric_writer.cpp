@@ -6,7 +6,7 @@
 #include <cmath>
 #include <utility>
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "model/results/measure.hpp"
 
 namespace meseta {

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/io/store/registry_store.hpp"
 #include "backends/linux/namespaces/namespace_change.hpp"
-#include "backends/linux/store/registry_store.hpp"
 
 namespace meseta {
 

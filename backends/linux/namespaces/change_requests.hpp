@@ -12,11 +12,11 @@
 #include <memory>
 #include <string>
 
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/namespaces/cluster_services.hpp"
 #include "backends/linux/namespaces/services_caller.hpp"
 #include "backends/linux/namespaces/services_request.hpp"
-#include "backends/linux/net/http_exchange.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -5,8 +5,8 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/endpoints/namespace_mark.hpp"
+#include "backends/linux/io/store/held_framework.hpp"
 #include "backends/linux/namespaces/entry_format.hpp"
-#include "backends/linux/store/held_framework.hpp"
 #include "services/offer_share.hpp"
 
 namespace meseta {

@@ -15,7 +15,7 @@
 #include <string>
 #include <string_view>
 
-#include "backends/linux/store/registry_store.hpp"
+#include "backends/linux/io/store/registry_store.hpp"
 #include "engine/event/decoder.hpp"
 
 namespace meseta {

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "backends/linux/endpoints/scheduler_endpoint.hpp"
+#include "backends/linux/io/store/registry_store.hpp"
 #include "backends/linux/namespaces/cluster_services.hpp"
 #include "backends/linux/namespaces/secrets_key.hpp"
-#include "backends/linux/store/registry_store.hpp"
 
 namespace meseta {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/namespaces/namespace_view.hpp"
-#include "backends/linux/net/http_message.hpp"
 
 namespace meseta {
 

@@ -12,9 +12,9 @@
 #include <memory>
 #include <sstream>
 
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/try.hpp"
 

@@ -1,10 +1,10 @@
 #include "backends/linux/namespaces/services_endpoint.hpp"
 
+#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/namespaces/change_requests.hpp"
 #include "backends/linux/namespaces/listing_clients.hpp"
 #include "backends/linux/namespaces/read_requests.hpp"
-#include "backends/linux/net/login.hpp"
-#include "backends/linux/net/request_origin.hpp"
 #include "engine/master/master.hpp"
 #include "model/reader/services_file.hpp"
 

@@ -5,8 +5,8 @@
 #include <memory>
 #include <string_view>
 
-#include "backends/linux/net/http_server.hpp"
-#include "backends/linux/net/security.hpp"
+#include "backends/linux/io/net/http_server.hpp"
+#include "backends/linux/io/net/security.hpp"
 
 namespace meseta {
 

@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/io/store/registry_store.hpp"
 #include "backends/linux/namespaces/namespace_change.hpp"
 #include "backends/linux/namespaces/namespace_view.hpp"
-#include "backends/linux/store/registry_store.hpp"
 
 namespace meseta {
 

@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/namespaces/entry_format.hpp"
-#include "backends/linux/os/secret.hpp"
 #include "services/address_book.hpp"
 
 namespace meseta {

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "backends/linux/coordination/store_url.hpp"
+#include "backends/linux/io/coordination/store_url.hpp"
 #include "backends/linux/pages/agent_state_page.hpp"
 #include "backends/linux/pages/container_page.hpp"
 #include "backends/linux/pages/metrics_page.hpp"

@@ -8,7 +8,7 @@
 #include "api/framework_file.hpp"
 #include "api/page_fields.hpp"
 #include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/os/file_name.hpp"
+#include "backends/linux/io/os/file_name.hpp"
 #include "backends/linux/pages/page.hpp"
 
 namespace meseta {

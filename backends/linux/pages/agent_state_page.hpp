@@ -19,7 +19,7 @@
 #include <vector>
 
 #include "api/state_changes.hpp"
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/pages/sandbox_files.hpp"
 #include "backends/linux/pages/steps.hpp"
 #include "engine/agent/agent.hpp"

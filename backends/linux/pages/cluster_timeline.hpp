@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/io/net/http_message.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/metrics/service_metrics.hpp"
-#include "backends/linux/net/http_message.hpp"
 #include "backends/linux/pages/removed_tasks.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "engine/master/master.hpp"
 
 namespace meseta {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/log/log_file.hpp"
-#include "backends/linux/net/request_origin.hpp"
 #include "engine/authorizer/validation.hpp"
 #include "text/json_writer.hpp"
 

@@ -22,13 +22,13 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/log_toggle.hpp"
-#include "backends/linux/net/http_exchange.hpp"
-#include "backends/linux/net/login.hpp"
 #include "backends/linux/pages/agent_pages.hpp"
 #include "backends/linux/pages/master_pages.hpp"
 #include "backends/linux/pages/sandbox_files.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

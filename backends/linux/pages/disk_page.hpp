@@ -4,7 +4,7 @@
 #include <functional>
 #include <variant>
 
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta {
 

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "api/version.hpp"
-#include "backends/linux/net/redirect.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/net/redirect.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/pages/cluster_timeline.hpp"
 #include "backends/linux/pages/metrics_page.hpp"
 #include "backends/linux/pages/walks.hpp"

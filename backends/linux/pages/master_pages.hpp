@@ -28,9 +28,9 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/metrics/master_counters.hpp"
 #include "backends/linux/metrics/service_metrics.hpp"
-#include "backends/linux/net/http_message.hpp"
 #include "backends/linux/pages/chronicle.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 #include "backends/linux/pages/page_writer.hpp"

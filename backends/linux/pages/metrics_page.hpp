@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
+#include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/metrics/master_metrics.hpp"
-#include "backends/linux/net/http_message.hpp"
 #include "backends/linux/pages/removed_tasks.hpp"
 
 namespace meseta {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "api/page_fields.hpp"
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/pages/master_reader.hpp"
 #include "backends/linux/pages/steps.hpp"
 #include "engine/master/master.hpp"

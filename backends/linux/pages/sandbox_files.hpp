@@ -26,7 +26,7 @@
 #include <vector>
 
 #include "api/daemon_call.hpp"
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 #include "engine/authorizer/action.hpp"
 #include "engine/authorizer/approver.hpp"
 

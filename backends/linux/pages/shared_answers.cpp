@@ -4,7 +4,7 @@
 #include <deque>
 #include <utility>
 
-#include "backends/linux/os/gzip.hpp"
+#include "backends/linux/io/os/gzip.hpp"
 
 namespace meseta {
 

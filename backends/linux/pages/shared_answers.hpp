@@ -19,7 +19,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 #include "engine/authorizer/subject.hpp"
 #include "engine/ports/clock.hpp"
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 #include "engine/ports/clock.hpp"
 
 namespace meseta {

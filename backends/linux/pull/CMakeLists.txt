@@ -2,7 +2,7 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 meseta_borrow(sources backends/linux/container image_reference layer_lock registry_login kept_files plan)
 meseta_borrow(sources text base64)
-meseta_borrow(sources backends/linux/os folder_tree percent disk_room read_file)
+meseta_borrow(sources backends/linux/io/os folder_tree percent disk_room read_file)
 meseta_borrow(sources backends/linux/fetch curl_client check_room sha256 shown_text)
 meseta_borrow(sources engine/resources json_value text_cursor)
 add_executable(meseta_pull ${sources})

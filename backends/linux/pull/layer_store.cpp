@@ -20,9 +20,9 @@
 #include "backends/linux/container/layer_lock.hpp"
 #include "backends/linux/fetch/check_room.hpp"
 #include "backends/linux/fetch/sha256.hpp"
-#include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/percent.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/pull/disk_space.hpp"
 #include "engine/base/try.hpp"
 

@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

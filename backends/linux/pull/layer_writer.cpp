@@ -13,7 +13,7 @@
 #include <cerrno>
 #include <cstring>
 
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/pull/limits.hpp"
 #include "backends/linux/pull/next_bytes.hpp"
 #include "engine/base/try.hpp"

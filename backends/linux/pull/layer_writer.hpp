@@ -20,7 +20,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/pull/disk_space.hpp"
 #include "engine/base/result.hpp"
 

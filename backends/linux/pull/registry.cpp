@@ -10,7 +10,7 @@
 
 #include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/fetch/shown_text.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/pull/disk_space.hpp"
 #include "backends/linux/pull/documents.hpp"
 #include "backends/linux/pull/limits.hpp"

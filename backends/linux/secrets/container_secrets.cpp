@@ -13,9 +13,9 @@
 #include <utility>
 
 #include "backends/linux/container/init_folder.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/secrets/secret_reader.hpp"
 #include "engine/base/try.hpp"
 

@@ -5,7 +5,7 @@
 #include <cstring>
 #include <fstream>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -9,7 +9,7 @@
 #include <cstring>
 #include <utility>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "text/text_encoding.hpp"

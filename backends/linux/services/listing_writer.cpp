@@ -6,8 +6,8 @@
 
 #include <csignal>
 
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/spawn.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/spawn.hpp"
 #include "backends/linux/services/listing_text.hpp"
 #include "engine/base/try.hpp"
 #include "services/address_book.hpp"

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta {

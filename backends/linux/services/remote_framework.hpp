@@ -14,7 +14,7 @@
 #include <string>
 
 #include "api/framework_codec.hpp"
-#include "backends/linux/client/master_stream.hpp"
+#include "backends/linux/io/client/master_stream.hpp"
 #include "backends/linux/services/call_pacer.hpp"
 #include "engine/scheduler/driver.hpp"
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "backends/linux/election/leader_lock.hpp"
-#include "backends/linux/net/master_probe.hpp"
+#include "backends/linux/io/net/master_probe.hpp"
 
 namespace meseta {
 

@@ -10,8 +10,8 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/coordination/master_finder.hpp"
 #include "backends/linux/election/election.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
 
 namespace meseta {
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "backends/linux/election/folder_election.hpp"
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/services/real_host.hpp"
 #include "engine/base/try.hpp"
 #include "text/re2_matchers.hpp"

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/coordination/master_finder.hpp"
 #include "backends/linux/election/election.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/services/listing_writer.hpp"
 #include "backends/linux/services/remote_framework.hpp"

@@ -11,10 +11,10 @@
 #include <filesystem>
 #include <fstream>
 
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/owner.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/services/later_features.hpp"
 #include "engine/base/crc32c.hpp"
 #include "engine/base/try.hpp"

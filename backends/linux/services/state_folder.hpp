@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 #include "services/change_facts.hpp"
 #include "services/status.hpp"

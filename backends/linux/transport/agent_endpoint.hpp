@@ -11,10 +11,10 @@
 #include <set>
 #include <string>
 
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/http_exchange.hpp"
-#include "backends/linux/net/login.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/session_router.hpp"
 #include "engine/master/master.hpp"
 

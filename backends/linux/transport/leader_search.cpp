@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "backends/linux/net/address.hpp"
+#include "backends/linux/io/net/address.hpp"
 
 namespace meseta {
 

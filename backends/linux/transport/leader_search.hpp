@@ -10,8 +10,8 @@
 #include <set>
 #include <string>
 
-#include "backends/linux/net/master_probe.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/net/master_probe.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "api/payload_priorities.hpp"
-#include "backends/linux/store/held_framework.hpp"
+#include "backends/linux/io/store/held_framework.hpp"
 #include "engine/event/history.hpp"
 
 namespace meseta {

@@ -18,9 +18,9 @@
 #include <string>
 #include <string_view>
 
+#include "backends/linux/io/net/frame_stream.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/frame_stream.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/peer_codec.hpp"
 #include "backends/linux/transport/session_router.hpp"
 

@@ -12,7 +12,7 @@
 #include <span>
 #include <unordered_map>
 
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/transport/session_router.hpp"
 #include "engine/base/lookup.hpp"
 #include "engine/loop/dispatcher.hpp"

@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "backends/linux/coordination/master_watch.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/coordination/master_watch.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/transport/leader_search.hpp"
 #include "backends/linux/transport/peer_session.hpp"
 #include "engine/base/try.hpp"

@@ -19,10 +19,10 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/io/net/caller.hpp"
+#include "backends/linux/io/net/frame_stream.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/caller.hpp"
-#include "backends/linux/net/frame_stream.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/session_router.hpp"
 
 namespace meseta {

@@ -10,9 +10,9 @@
 #include <memory>
 #include <vector>
 
+#include "backends/linux/io/net/security.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/security.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

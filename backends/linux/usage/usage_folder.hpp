@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/usage/usage_lines.hpp"
 
 namespace meseta {

@@ -12,8 +12,8 @@
 #include <string>
 #include <unordered_map>
 
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/usage/demand_ages.hpp"
 #include "backends/linux/usage/usage_writer.hpp"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/volumes/volume_survey.hpp"
 #include "engine/agent/agent.hpp"
 #include "engine/ports/volume_store.hpp"

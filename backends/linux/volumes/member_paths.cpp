@@ -6,8 +6,8 @@
 
 #include "backends/linux/container/mounts.hpp"
 #include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/os/file_name.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 
 namespace meseta {
 

@@ -9,8 +9,8 @@
 #include <filesystem>
 #include <set>
 
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

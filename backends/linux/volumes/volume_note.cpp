@@ -4,10 +4,10 @@
 #include <array>
 #include <sstream>
 
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/percent.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/volumes/volume_folders.hpp"
 #include "engine/base/try.hpp"
 

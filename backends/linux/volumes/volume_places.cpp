@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "backends/linux/container/mounts.hpp"
-#include "backends/linux/os/access_list.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/access_list.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/volumes/volume_store.hpp"
 #include "engine/base/try.hpp"
 

@@ -11,10 +11,10 @@
 #include <filesystem>
 #include <utility>
 
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/fault_point.hpp"
-#include "backends/linux/os/file_name.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/volumes/volume_folders.hpp"
 #include "backends/linux/volumes/volume_note.hpp"
 #include "engine/base/try.hpp"

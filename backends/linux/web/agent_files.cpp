@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "api/codec/ids.hpp"
-#include "backends/linux/net/address.hpp"
-#include "backends/linux/net/async_request.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/async_request.hpp"
+#include "backends/linux/io/os/percent.hpp"
 
 namespace meseta {
 

@@ -14,8 +14,8 @@
 #include <string>
 #include <string_view>
 
-#include "backends/linux/net/http_exchange.hpp"
-#include "backends/linux/net/tls.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/net/tls.hpp"
 #include "backends/linux/pages/daemon_pages.hpp"
 #include "engine/master/master.hpp"
 

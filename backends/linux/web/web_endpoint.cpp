@@ -1,6 +1,6 @@
 #include "backends/linux/web/web_endpoint.hpp"
 
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 
 namespace meseta {
 

@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "backends/linux/net/login.hpp"
+#include "backends/linux/io/net/login.hpp"
 #include "backends/linux/web/agent_files.hpp"
 #include "backends/linux/web/web_files.hpp"
 

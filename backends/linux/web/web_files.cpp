@@ -6,8 +6,8 @@
 #include <optional>
 #include <system_error>
 
-#include "backends/linux/os/percent.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -14,8 +14,8 @@
 #include <string_view>
 #include <utility>
 
-#include "backends/linux/net/http_exchange.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

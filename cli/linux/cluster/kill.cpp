@@ -1,5 +1,5 @@
 // `meseta kill`: an operator kills a task of any framework.
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/known_task.hpp"

@@ -1,6 +1,6 @@
 #include "cli/linux/cluster/known_task.hpp"
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/task_state.hpp"
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <thread>
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/drain_progress.hpp"

@@ -5,9 +5,9 @@
 #include <thread>
 #include <utility>
 
-#include "backends/linux/coordination/master_finder.hpp"
-#include "backends/linux/net/credentials.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
+#include "backends/linux/io/net/credentials.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
 #include "cli/linux/options/master_flag.hpp"

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/net/http_client.hpp"
+#include "backends/linux/io/net/http_client.hpp"
 #include "cli/flags/flags.hpp"
 #include "text/page_values.hpp"
 

@@ -4,8 +4,8 @@
 #include <map>
 #include <thread>
 
-#include "backends/linux/coordination/master_finder.hpp"
-#include "backends/linux/net/redirect.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
+#include "backends/linux/io/net/redirect.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/master_command.hpp"

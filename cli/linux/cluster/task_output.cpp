@@ -6,8 +6,8 @@
 #include <thread>
 
 #include "api/codec/ids.hpp"
-#include "backends/linux/os/file_name.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-#include "backends/linux/net/http_client.hpp"
+#include "backends/linux/io/net/http_client.hpp"
 
 namespace meseta::cli {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "cli/linux/options/detected_gpus.hpp"
 #include "engine/base/try.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <system_error>
 
-#include "backends/linux/store/registry_file.hpp"
+#include "backends/linux/io/store/registry_file.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "engine/base/try.hpp"

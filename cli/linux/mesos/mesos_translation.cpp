@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "backends/linux/coordination/store_url.hpp"
+#include "backends/linux/io/coordination/store_url.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "engine/base/try.hpp"
 

@@ -3,7 +3,7 @@
 
 #include "api/fields/default_container.hpp"
 #include "api/unknown_fields.hpp"
-#include "backends/linux/net/socket_file.hpp"
+#include "backends/linux/io/net/socket_file.hpp"
 #include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"

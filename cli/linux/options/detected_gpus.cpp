@@ -7,7 +7,7 @@
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/devices/gpus.hpp"
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {

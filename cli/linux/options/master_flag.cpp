@@ -2,7 +2,7 @@
 
 #include <boost/algorithm/string/trim.hpp>
 
-#include "backends/linux/net/address.hpp"
+#include "backends/linux/io/net/address.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "engine/base/try.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/coordination/store_url.hpp"
+#include "backends/linux/io/coordination/store_url.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta::cli {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "backends/linux/net/socket_file.hpp"
+#include "backends/linux/io/net/socket_file.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"
 

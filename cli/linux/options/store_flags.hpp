@@ -1,7 +1,7 @@
 // Store flags: TLS between etcd and a daemon or a command.
 #pragma once
 
-#include "backends/linux/coordination/coordinator.hpp"
+#include "backends/linux/io/coordination/coordinator.hpp"
 #include "cli/flags/flags.hpp"
 
 namespace meseta::cli {

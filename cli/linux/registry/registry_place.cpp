@@ -12,11 +12,11 @@
 #include <utility>
 
 #include "backends/linux/election/leader_lock.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/store/folder_registry.hpp"
-#include "backends/linux/store/registry_file.hpp"
-#include "backends/linux/store/remote_registry.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/store/folder_registry.hpp"
+#include "backends/linux/io/store/registry_file.hpp"
+#include "backends/linux/io/store/remote_registry.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"

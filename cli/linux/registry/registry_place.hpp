@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/coordination/coordinator.hpp"
-#include "backends/linux/os/file_lock.hpp"
-#include "backends/linux/store/registry_store.hpp"
+#include "backends/linux/io/coordination/coordinator.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
+#include "backends/linux/io/store/registry_store.hpp"
 #include "cli/flags/flags.hpp"
 
 namespace meseta::cli {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/os/machine.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "engine/base/try.hpp"
 #include "planning/calibrate/calibration.hpp"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "backends/linux/os/temporary_folder.hpp"
+#include "backends/linux/io/os/temporary_folder.hpp"
 #include "backends/linux/scenario/real_world.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/run/run_scenario.hpp"

@@ -9,8 +9,8 @@
 
 #include "api/agent_client.hpp"
 #include "api/record_io.hpp"
-#include "backends/linux/net/media_types.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/services/exec_input.hpp"

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "api/agent_call.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::cli {
 

@@ -3,7 +3,7 @@
 #include <chrono>
 #include <thread>
 
-#include "backends/linux/os/owner.hpp"
+#include "backends/linux/io/os/owner.hpp"
 #include "cli/linux/services/scheduler_link.hpp"
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"

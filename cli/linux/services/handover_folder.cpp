@@ -9,8 +9,8 @@
 #include <filesystem>
 #include <thread>
 
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
 

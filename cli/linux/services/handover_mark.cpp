@@ -4,8 +4,8 @@
 
 #include <sstream>
 
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/services/state_folder.hpp"
 #include "engine/base/try.hpp"
 #include "model/scenario/forms.hpp"

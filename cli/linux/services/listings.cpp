@@ -5,9 +5,9 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "backends/linux/io/os/machine.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/os/machine.hpp"
-#include "backends/linux/os/secret.hpp"
 #include "backends/linux/services/listing_writer.hpp"
 #include "backends/linux/services/stack_sources.hpp"
 #include "backends/linux/services/status_json.hpp"

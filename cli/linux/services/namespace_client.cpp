@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <thread>
 
-#include "backends/linux/coordination/master_finder.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "model/reader/services_file.hpp"
 #include "planning/run/stopwatch.hpp"
 

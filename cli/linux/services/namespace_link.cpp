@@ -5,10 +5,10 @@
 #include <filesystem>
 #include <thread>
 
-#include "backends/linux/coordination/master_finder.hpp"
-#include "backends/linux/os/owner.hpp"
-#include "backends/linux/os/percent.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/coordination/master_finder.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/services/status_json.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/scheduler_link.hpp"

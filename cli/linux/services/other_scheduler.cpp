@@ -1,6 +1,6 @@
 #include "cli/linux/services/other_scheduler.hpp"
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/services/namespace_client.hpp"
 #include "text/screen.hpp"

@@ -1,8 +1,8 @@
 // `meseta ps`, `history` and `data list`: show the services and jobs, or one of them.
 #include <algorithm>
 
-#include "backends/linux/os/percent.hpp"
-#include "backends/linux/store/held_framework.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/store/held_framework.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/services/other_scheduler.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "backends/linux/net/address.hpp"
+#include "backends/linux/io/net/address.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/master_flag.hpp"
 #include "engine/base/try.hpp"

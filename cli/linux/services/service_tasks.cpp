@@ -1,6 +1,6 @@
 #include "cli/linux/services/service_tasks.hpp"
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "engine/base/try.hpp"
 #include "services/instance.hpp"

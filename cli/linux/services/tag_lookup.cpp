@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "backends/linux/container/image_reference.hpp"
-#include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/spawn.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/spawn.hpp"
 #include "cli/flags/init_path.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"

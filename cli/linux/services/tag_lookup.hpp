@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 #include "planning/run/stopwatch.hpp"
 

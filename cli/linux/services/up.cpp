@@ -7,8 +7,8 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "backends/linux/os/owner.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/services/services_scheduler.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"

@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
 

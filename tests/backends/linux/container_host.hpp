@@ -13,8 +13,8 @@
 
 #include "api/client_task.hpp"
 #include "backends/linux/container/init_folder.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/resources/json_value.hpp"
 #include "tests/backends/linux/container_props.hpp"
 #include "tests/backends/linux/container_task.hpp"

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

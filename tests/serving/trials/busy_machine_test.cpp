@@ -5,7 +5,7 @@
 #include <fstream>
 #include <vector>
 
-#include "backends/linux/os/temporary_folder.hpp"
+#include "backends/linux/io/os/temporary_folder.hpp"
 #include "serving/trials/fair_clock.hpp"
 #include "serving/trials/machine_room.hpp"
 

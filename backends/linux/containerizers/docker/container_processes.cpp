@@ -8,8 +8,8 @@
 
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta::docker {
 

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::docker {
 

@@ -7,7 +7,7 @@
 #include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/engine_isolator.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

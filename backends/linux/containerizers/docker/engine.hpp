@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/net/http_call.hpp"
+#include "backends/linux/io/net/http_call.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 #include "engine/resources/json_value.hpp"

@@ -5,11 +5,11 @@
 #include "backends/linux/container/cgroups.hpp"
 #include "backends/linux/containerizers/docker/gpu_plan.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/blkio_cgroup.hpp"
 #include "backends/linux/isolators/cpu_cgroup.hpp"
 #include "backends/linux/isolators/memory_cgroup.hpp"
 #include "backends/linux/isolators/pids_cgroup.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

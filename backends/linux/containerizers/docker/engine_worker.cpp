@@ -9,7 +9,7 @@
 #include <iterator>
 
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/resources/compact_json.hpp"
 
 namespace meseta {

@@ -17,7 +17,7 @@
 
 #include "backends/linux/containerizers/docker/engine.hpp"
 #include "backends/linux/containerizers/docker/request.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
 

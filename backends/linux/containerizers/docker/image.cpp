@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "backends/linux/containerizers/docker/json_object.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "text/base64.hpp"
 
 namespace meseta::docker {

@@ -9,7 +9,7 @@
 
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containerizers/docker/parameter_values.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 

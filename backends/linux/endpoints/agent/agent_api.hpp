@@ -11,8 +11,8 @@
 
 #include "backends/linux/endpoints/agent/container_calls.hpp"
 #include "backends/linux/endpoints/daemon_calls.hpp"
-#include "backends/linux/net/http_server.hpp"
-#include "backends/linux/net/security.hpp"
+#include "backends/linux/io/net/http_server.hpp"
+#include "backends/linux/io/net/security.hpp"
 
 namespace meseta {
 

@@ -1,7 +1,7 @@
 #include "backends/linux/endpoints/agent/container_access.hpp"
 
 #include "backends/linux/endpoints/daemon_calls.hpp"
-#include "backends/linux/net/login.hpp"
+#include "backends/linux/io/net/login.hpp"
 #include "engine/authorizer/nested_launch.hpp"
 #include "engine/base/try.hpp"
 

@@ -14,7 +14,7 @@
 
 #include "api/agent_call.hpp"
 #include "backends/linux/endpoints/executor_endpoint.hpp"
-#include "backends/linux/net/security.hpp"
+#include "backends/linux/io/net/security.hpp"
 #include "engine/authorizer/authorizer.hpp"
 
 namespace meseta {

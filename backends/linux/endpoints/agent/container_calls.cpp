@@ -1,7 +1,7 @@
 #include "backends/linux/endpoints/agent/container_calls.hpp"
 
 #include "backends/linux/endpoints/agent/input_feed.hpp"
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "api/record_io.hpp"
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 
 namespace meseta {
 

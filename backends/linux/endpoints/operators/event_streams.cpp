@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "api/status_executor.hpp"
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 
 namespace meseta {
 

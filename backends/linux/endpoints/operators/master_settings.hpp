@@ -16,7 +16,7 @@
 #include "backends/linux/endpoints/operators/operator_session.hpp"
 #include "backends/linux/endpoints/operators/saved_setting.hpp"
 #include "backends/linux/endpoints/operators/settings_json.hpp"
-#include "backends/linux/net/http_exchange.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
 
 namespace meseta {
 

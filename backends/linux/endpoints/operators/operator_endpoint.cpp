@@ -8,8 +8,8 @@
 #include "api/codec/ids.hpp"
 #include "backends/linux/endpoints/namespace_mark.hpp"
 #include "backends/linux/endpoints/operators/why_page.hpp"
-#include "backends/linux/net/request_origin.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/net/request_origin.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "services/offer_share.hpp"
 
 namespace meseta {

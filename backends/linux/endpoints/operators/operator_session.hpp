@@ -10,9 +10,9 @@
 #include <string>
 
 #include "api/master/call.hpp"
+#include "backends/linux/io/net/http_message.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/http_message.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/session_router.hpp"
 #include "engine/master/master.hpp"
 

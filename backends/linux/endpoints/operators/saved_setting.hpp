@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/store/registry_store.hpp"
+#include "backends/linux/io/store/registry_store.hpp"
 
 namespace meseta {
 

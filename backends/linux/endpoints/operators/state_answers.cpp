@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/io/net/media_types.hpp"
 
 namespace meseta {
 

@@ -12,8 +12,8 @@
 #include <string>
 
 #include "backends/linux/endpoints/operators/state_snapshot.hpp"
-#include "backends/linux/net/http_exchange.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
 

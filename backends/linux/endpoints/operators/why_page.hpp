@@ -7,7 +7,7 @@
 #pragma once
 
 #include "backends/linux/endpoints/operators/master_sources.hpp"
-#include "backends/linux/net/http_message.hpp"
+#include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta {
 

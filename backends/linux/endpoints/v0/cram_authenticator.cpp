@@ -14,8 +14,8 @@
 
 #include "api/v0/authentication.hpp"
 #include "api/v0/scheduler.hpp"
-#include "backends/linux/net/secret_hash.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/net/secret_hash.hpp"
+#include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 

@@ -20,11 +20,11 @@
 #include <optional>
 #include <string>
 
+#include "backends/linux/io/net/security.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/libprocess/messenger.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/log/line_limit.hpp"
-#include "backends/linux/net/security.hpp"
-#include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 

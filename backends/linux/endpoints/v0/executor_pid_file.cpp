@@ -2,7 +2,7 @@
 
 #include <fstream>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

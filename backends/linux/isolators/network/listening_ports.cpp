@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "backends/linux/io/os/processes.hpp"
 #include "backends/linux/netlink/tcp_sockets.hpp"
-#include "backends/linux/os/processes.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -4,11 +4,11 @@
 #include <charconv>
 #include <string_view>
 
+#include "backends/linux/io/os/network_namespace.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/network/port_mapping/bandwidth.hpp"
 #include "backends/linux/isolators/network/port_mapping/port_switch.hpp"
 #include "backends/linux/netlink/tcp_sockets.hpp"
-#include "backends/linux/os/network_namespace.hpp"
-#include "backends/linux/os/read_file.hpp"
 
 namespace meseta {
 

@@ -5,9 +5,9 @@
 
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/percent.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/volumes/named/named_volumes.hpp"
 #include "engine/base/try.hpp"
 

@@ -7,8 +7,8 @@
 #include <set>
 #include <sstream>
 
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 #include "text/text_encoding.hpp"
 

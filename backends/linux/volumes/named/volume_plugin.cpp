@@ -7,9 +7,9 @@
 #include <sstream>
 #include <utility>
 
-#include "backends/linux/net/address.hpp"
-#include "backends/linux/net/async_request.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/async_request.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 #include "text/text_encoding.hpp"
 

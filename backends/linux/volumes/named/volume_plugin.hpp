@@ -6,8 +6,8 @@
 #include <string>
 
 #include "backends/linux/container/named_volume_options.hpp"
-#include "backends/linux/net/tls.hpp"
-#include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/io/net/tls.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/base/result.hpp"
 #include "engine/resources/json_value.hpp"
 

@@ -7,8 +7,8 @@
 
 #include <csignal>
 
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "tests/backends/linux/container_host.hpp"
 
 namespace meseta {

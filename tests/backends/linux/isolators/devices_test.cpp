@@ -4,8 +4,8 @@
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/devices_cgroup.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "tests/backends/linux/container_host.hpp"
 
 namespace meseta {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 
 namespace meseta {

@@ -11,7 +11,7 @@
 #include <sstream>
 #include <thread>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "tests/backends/linux/container_host.hpp"
 #include "tests/backends/linux/container_props.hpp"
 

@@ -1,6 +1,6 @@
 // The agent's process is killed after each step of a launch and of an end. The next process finds
 // the task or its exit status, and nothing else is left.
-#include "backends/linux/os/fault_point.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
 
 #include <gmock/gmock.h>
 #include <sys/wait.h>
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "backends/linux/container/init_folder.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "bench/private_network.hpp"
 #include "tests/backends/linux/container_host.hpp"
 #include "tests/backends/linux/container_props.hpp"

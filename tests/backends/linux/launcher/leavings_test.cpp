@@ -8,7 +8,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "tests/backends/linux/container_host.hpp"
 
 namespace meseta {

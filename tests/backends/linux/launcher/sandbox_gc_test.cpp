@@ -9,7 +9,7 @@
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/os/disk_room.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 
 namespace meseta {

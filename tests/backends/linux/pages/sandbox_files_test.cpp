@@ -6,10 +6,10 @@
 #include <unistd.h>
 
 #include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/os/access_list.hpp"
-#include "backends/linux/os/long_output.hpp"
-#include "backends/linux/os/owner.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/access_list.hpp"
+#include "backends/linux/io/os/long_output.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "tests/backends/linux/container_props.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 #include "tests/builders/acls.hpp"

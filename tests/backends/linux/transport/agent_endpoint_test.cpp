@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "backends/linux/net/http_server.hpp"
+#include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/transport/peer_session.hpp"
 #include "tests/backends/linux/waiting.hpp"
 #include "tests/builders/agent.hpp"

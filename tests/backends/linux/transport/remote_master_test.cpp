@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/io/net/frame_stream.hpp"
+#include "backends/linux/io/net/http_server.hpp"
+#include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/log/event_log.hpp"
-#include "backends/linux/net/frame_stream.hpp"
-#include "backends/linux/net/http_server.hpp"
-#include "backends/linux/net/redirect.hpp"
 #include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
 

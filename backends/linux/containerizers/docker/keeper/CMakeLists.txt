@@ -1,8 +1,8 @@
 # One process of it stays with each Docker container, so it is small and starts fast.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 meseta_borrow(sources backends/linux/containerizers/docker container_processes engine image json_object)
-meseta_borrow(sources backends/linux/net http_call)
-meseta_borrow(sources backends/linux/os processes read_file long_output folder_tree percent signal_name)
+meseta_borrow(sources backends/linux/io/net http_call)
+meseta_borrow(sources backends/linux/io/os processes read_file long_output folder_tree percent signal_name)
 meseta_borrow(sources backends/linux/container image_reference registry_login kill_cgroup plan)
 meseta_borrow(sources backends/linux/devices device_plan)
 meseta_borrow(sources backends/linux/init agent_watch duty ending error_pipe fetcher grace output privileges program)

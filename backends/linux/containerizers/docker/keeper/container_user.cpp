@@ -10,7 +10,7 @@
 #include <optional>
 #include <sstream>
 
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::docker {

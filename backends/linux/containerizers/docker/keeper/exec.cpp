@@ -22,8 +22,8 @@
 #include "backends/linux/containerizers/docker/keeper/streams.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/program.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/window_size.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/window_size.hpp"
 
 namespace meseta::docker {
 

@@ -11,7 +11,7 @@
 
 #include "backends/linux/containerizers/docker/image.hpp"
 #include "backends/linux/containerizers/docker/keeper/login.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::docker {

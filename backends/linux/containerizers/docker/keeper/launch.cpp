@@ -27,7 +27,7 @@
 #include "backends/linux/init/fetcher.hpp"
 #include "backends/linux/init/persistent_volumes.hpp"
 #include "backends/linux/init/program.hpp"
-#include "backends/linux/os/percent.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 

@@ -16,8 +16,8 @@
 #include "backends/linux/containerizers/docker/image.hpp"
 #include "backends/linux/containerizers/docker/keeper/task_user.hpp"
 #include "backends/linux/init/error_pipe.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/pointers.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/pointers.hpp"
 #include "engine/base/try.hpp"
 #include "text/base64.hpp"
 

@@ -8,8 +8,8 @@
 
 #include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/json_object.hpp"
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta::docker {
 

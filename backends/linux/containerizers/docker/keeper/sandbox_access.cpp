@@ -17,7 +17,7 @@
 #include <string>
 #include <system_error>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::docker {

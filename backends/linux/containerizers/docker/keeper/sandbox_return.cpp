@@ -7,7 +7,7 @@
 #include <system_error>
 
 #include "backends/linux/containerizers/docker/json_object.hpp"
-#include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::docker {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "backends/linux/containerizers/docker/container_processes.hpp"
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta::docker {
 

@@ -8,7 +8,7 @@
 #include <ctime>
 
 #include "backends/linux/containerizers/docker/container_processes.hpp"
-#include "backends/linux/os/signal_name.hpp"
+#include "backends/linux/io/os/signal_name.hpp"
 
 namespace meseta::docker {
 

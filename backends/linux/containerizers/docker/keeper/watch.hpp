@@ -23,7 +23,7 @@
 #include "backends/linux/init/agent_watch.hpp"
 #include "backends/linux/init/grace.hpp"
 #include "backends/linux/init/output.hpp"
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::docker {
 

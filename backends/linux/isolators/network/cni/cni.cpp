@@ -5,12 +5,12 @@
 #include <sstream>
 
 #include "backends/linux/container/network_members.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/network/cni/cni_names.hpp"
 #include "backends/linux/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/isolators/network/cni/cni_plugin.hpp"
 #include "backends/linux/netlink/links.hpp"
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "backends/linux/container/isolator.hpp"
-#include "backends/linux/os/secret.hpp"
+#include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 

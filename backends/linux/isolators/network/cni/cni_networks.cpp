@@ -6,9 +6,9 @@
 
 #include <utility>
 
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/isolators/network/cni/cni_plugin.hpp"
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

@@ -19,11 +19,11 @@
 #include <thread>
 #include <vector>
 
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/spawn.hpp"
 #include "backends/linux/isolators/network/cni/cni_config.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/file_lock.hpp"
-#include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/spawn.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"

@@ -6,7 +6,7 @@
 #include <array>
 #include <sstream>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta {
 

@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/isolators/network/port_mapping/filter_layout.hpp"
-#include "backends/linux/os/descriptor.hpp"
 
 namespace meseta::port_mapping {
 

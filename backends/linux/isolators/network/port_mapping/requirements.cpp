@@ -10,8 +10,8 @@
 #include <bit>
 #include <sstream>
 
+#include "backends/linux/io/os/network_namespace.hpp"
 #include "backends/linux/isolators/network/port_mapping/filter_layout.hpp"
-#include "backends/linux/os/network_namespace.hpp"
 
 namespace meseta::port_mapping {
 

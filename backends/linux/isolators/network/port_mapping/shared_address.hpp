@@ -8,8 +8,8 @@
 
 #include <string>
 
+#include "backends/linux/io/os/network_namespace.hpp"
 #include "backends/linux/isolators/network/port_mapping/host_network.hpp"
-#include "backends/linux/os/network_namespace.hpp"
 
 namespace meseta::port_mapping {
 

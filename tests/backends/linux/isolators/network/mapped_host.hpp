@@ -8,9 +8,9 @@
 #include "backends/linux/container/network_folder.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/isolation.hpp"
+#include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/isolators/network/port_mapping/port_switch.hpp"
 #include "backends/linux/isolators/network/port_mapping/shared_address.hpp"
-#include "backends/linux/os/secret.hpp"
 #include "bench/private_network.hpp"
 
 namespace meseta::port_mapping {

@@ -1,0 +1,113 @@
+#include "backends/linux/io/client/master_stream.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <condition_variable>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+#include "api/framework_codec.hpp"
+
+namespace meseta {
+
+struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
+  static constexpr std::size_t kUnhandledMax = 1'000;  // Events. Then the stream is not read.
+
+  Shared(Reactor& its_reactor, Callbacks its_callbacks, Duration pause)
+      : reactor(its_reactor),
+        callbacks(std::move(its_callbacks)),
+        stream({.pipelined = false, .pause = pause}) {}
+
+  // Passes a record, or the reason of the end, to the reactor.
+  void report(std::string text, bool is_end) {
+    std::unique_lock lock(mutex);
+    changed.wait(lock, [&] { return closed || unhandled < kUnhandledMax; });
+    if (closed) return;  // The reactor may be gone.
+    ++unhandled;
+    reactor.run_in_background(
+        Reactor::BackgroundQueue::Ordered, [] {},
+        [self = shared_from_this(), text = std::move(text), is_end] {
+          self->handle(text, is_end);
+        });
+  }
+
+  void handle(const std::string& text, bool is_end) {
+    {
+      const std::lock_guard lock(mutex);
+      --unhandled;
+      changed.notify_all();
+      if (closed) return;
+      closed = is_end;
+    }
+    (is_end ? callbacks.ended : callbacks.received)(text);
+  }
+
+  void read_notice(const HttpHeaders& headers) {
+    for (const auto& [name, value] : headers) {
+      if (same_name(name, api::PreemptionNotice::kEnabledHeader))
+        preemption.enabled = value == "true";
+      if (!same_name(name, api::PreemptionNotice::kPriorityMaxHeader)) continue;
+      Priority highest = 0;
+      const auto read = std::from_chars(value.data(), value.data() + value.size(), highest);
+      if (read.ec == std::errc()) preemption.priority_max = highest;
+    }
+  }
+
+  // A master is lost after five heartbeats, or after the minute that every stream has. To leave it
+  // starts the failover timeout, so a framework with a short one stays longer: a master that stalls
+  // for less than a minute must cost no task.
+  void expect_heartbeats(double interval_seconds, Duration failover_timeout) {
+    if (interval_seconds > 0) {
+      const Duration missed =
+          seconds(static_cast<std::int64_t>(std::clamp(5 * interval_seconds, 5.0, 60.0)));
+      stream.set_timeout(std::max(missed, seconds(60) - failover_timeout));
+    }
+  }
+
+  void run(std::string subscribe, Duration failover_timeout) {
+    const auto open = [this](const HttpRequest& request) {
+      auto opened = callbacks.open(request);
+      if (opened) read_notice(opened->events->head().headers);
+      return opened;
+    };
+    bool first = true;
+    const auto received = [&](std::string record) {
+      if (std::exchange(first, false))
+        expect_heartbeats(api::FrameworkCodec::heartbeat_seconds(record), failover_timeout);
+      report(std::move(record), false);
+    };
+    report(stream.run(std::move(subscribe), {.open = open, .received = received}).why, true);
+  }
+
+  Reactor& reactor;
+  const Callbacks callbacks;
+  ApiStream stream;
+  api::PreemptionNotice preemption;  // Set before the first event.
+
+  std::mutex mutex;
+  std::condition_variable changed;
+  std::size_t unhandled = 0;
+  bool closed = false;
+};
+
+MasterStream::MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks,
+                           Duration pause, Duration failover_timeout)
+    : shared_(std::make_shared<Shared>(reactor, std::move(callbacks), pause)) {
+  std::thread(&Shared::run, shared_, std::move(subscribe), failover_timeout).detach();
+}
+
+MasterStream::~MasterStream() {
+  shared_->stream.close();
+  const std::lock_guard lock(shared_->mutex);
+  shared_->closed = true;
+  shared_->changed.notify_all();
+}
+
+void MasterStream::send(std::string call) { shared_->stream.send(std::move(call)); }
+
+const api::PreemptionNotice& MasterStream::preemption() const { return shared_->preemption; }
+
+bool MasterStream::idle() const { return shared_->stream.drained(); }
+
+}  // namespace meseta

@@ -1,0 +1,124 @@
+#include "backends/linux/io/coordination/master_finder.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/join.hpp>
+#include <utility>
+
+#include "backends/linux/io/coordination/master_watch.hpp"
+#include "backends/linux/io/net/probe_race.hpp"
+#include "engine/base/check.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kFirstRace = seconds(2);
+constexpr std::chrono::seconds kStoreReadPause(1);
+
+bool has_winner(const std::vector<ProbedMaster>& masters) {
+  return !masters.empty() && masters.front().takes_requests();
+}
+
+}  // namespace
+
+MasterFinder::MasterFinder(Options options)
+    : options_(std::move(options)), known_(options_.addresses) {}
+
+std::string MasterFinder::shown() const {
+  return options_.addresses.empty() ? options_.store.url.shown()
+                                    : boost::join(options_.addresses, ",");
+}
+
+Result<std::vector<std::string>> MasterFinder::addresses() const {
+  if (!options_.addresses.empty()) return options_.addresses;
+  auto listed = Coordinator::of(options_.store).and_then([](const auto& store) {
+    return master_addresses(*store);
+  });
+  if (listed && !listed->empty()) return listed;
+  return refuse(shown() + ": " + (listed ? "no master is listed there" : listed.error().message));
+}
+
+bool MasterFinder::refresh() {
+  std::unique_lock lock(mutex_);
+  if (!options_.addresses.empty() || std::chrono::steady_clock::now() < next_read_) return false;
+  lock.unlock();
+  const auto listed = addresses();
+  lock.lock();
+  next_read_ = std::chrono::steady_clock::now() + kStoreReadPause;
+  store_error_ = listed ? "" : listed.error().message;
+  if (!listed) return false;
+  const std::vector<std::string> before = std::exchange(known_, *listed);
+  return std::any_of(known_.begin(), known_.end(), [&](const std::string& address) {
+    return std::count(before.begin(), before.end(), address) == 0;
+  });
+}
+
+std::vector<ProbedMaster> MasterFinder::race(const std::string& first, Duration limit) {
+  std::unique_lock lock(mutex_);
+  std::vector<std::string> order{first, leader_};
+  std::erase(order, "");
+  order.insert(order.end(), known_.begin(), known_.end());
+  lock.unlock();
+  std::vector<ProbedMaster> masters = race_probes(order, options_.caller, limit);
+  lock.lock();
+  if (has_winner(masters)) leader_ = masters.front().address;
+  return masters;
+}
+
+// The store is read between races. They grow longer, as a leader may be only slow.
+tl::expected<std::string, MasterFinder::Miss> MasterFinder::leader(Duration patience) {
+  if (!has_choice()) return options_.addresses.front();
+  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(patience.ns);
+  for (Duration limit = options_.addresses.empty() ? std::min(kFirstRace, patience) : patience;;) {
+    const std::vector<ProbedMaster> masters = race("", limit);
+    if (has_winner(masters)) return masters.front().address;
+    if (refresh()) continue;
+    const Duration left{std::chrono::nanoseconds(end - std::chrono::steady_clock::now()).count()};
+    const auto is_silent = [](const ProbedMaster& master) { return master.silent; };
+    if (left < kLeaderHeadStart || std::none_of(masters.begin(), masters.end(), is_silent)) {
+      return tl::unexpected(miss_of(masters));
+    }
+    limit = std::min(limit * 2, left);
+  }
+}
+
+MasterFinder::Miss MasterFinder::miss_of(const std::vector<ProbedMaster>& masters) {
+  const std::lock_guard lock(mutex_);
+  Miss miss{store_error_};
+  for (const ProbedMaster& master : masters) {
+    miss.message += (miss.message.empty() ? "" : "; ") + master.address + ": " + master.answer.why;
+    miss.electing = miss.electing || master.answer.status != 0;
+  }
+  return miss;
+}
+
+void MasterFinder::put_last(const std::string& address) {
+  const std::lock_guard lock(mutex_);
+  if (leader_ == address) leader_.clear();
+  if (std::erase(known_, address) > 0) known_.push_back(address);
+}
+
+// The same master can have another address, too. By its head start this one answers first.
+std::string MasterFinder::rival_of(const std::string& address) {
+  std::vector<ProbedMaster> masters = race(address, kFirstRace);
+  if (!has_winner(masters) && refresh()) masters = race(address, kFirstRace);
+  const ProbedMaster& first = masters.front();
+  return first.answer.leads() && first.address != address ? first.address : "";
+}
+
+HttpClient MasterFinder::client(const std::string& address) const {
+  auto client = HttpClient::of(address, options_.caller, {.answer = options_.timeout});
+  CHECK(client.has_value());
+  return *std::move(client);
+}
+
+HttpClient MasterFinder::leader_client(const std::string& address) {
+  HttpClient watchful = client(address);
+  if (!has_choice()) return watchful;
+  watchful.give_up_if([self = shared_from_this()](const std::string& silent) {
+    return !self->rival_of(silent).empty();
+  });
+  return watchful;
+}
+
+}  // namespace meseta

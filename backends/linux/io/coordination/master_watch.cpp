@@ -1,0 +1,84 @@
+#include "backends/linux/io/coordination/master_watch.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "api/master_info.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::chrono::milliseconds kCalmPoll(60'000);
+constexpr std::chrono::milliseconds kUrgentPoll(4'000);
+constexpr std::chrono::milliseconds kPauseAfterRead(20);
+constexpr std::chrono::milliseconds kPauseAfterFailedRead(500);
+
+// From half of the span to all of it. The last digits of the clock differ between machines.
+std::chrono::milliseconds scattered(std::chrono::milliseconds span) {
+  const auto now = std::chrono::steady_clock::now().time_since_epoch();
+  return span - span * (now / std::chrono::microseconds(1) % 500) / 1'000;
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> master_addresses(Coordinator& store) {
+  const auto infos = store.master_infos();
+  TRY(infos);
+  std::vector<std::string> addresses;
+  for (const std::string& info : *infos) {
+    std::string address = api::address_in_master_info(info);
+    // A master that was killed and started again has two seats for a while.
+    if (!is_address(address) || std::count(addresses.begin(), addresses.end(), address) > 0)
+      continue;
+    if (addresses.size() < kAddressesMax) addresses.push_back(std::move(address));
+  }
+  return addresses;
+}
+
+Result<std::unique_ptr<MasterWatch>> MasterWatch::start(const StoreAccess& access, Seen seen) {
+  std::unique_ptr<MasterWatch> watch(new MasterWatch);
+  auto store = Coordinator::of(access, [self = watch.get()] { self->set(self->hinted_, true); });
+  TRY(store);
+  watch->store_ = *std::move(store);
+  watch->thread_ = std::thread(&MasterWatch::run, watch.get(), std::move(seen));
+  return watch;
+}
+
+MasterWatch::~MasterWatch() {
+  set(ended_, true);
+  if (thread_.joinable()) thread_.join();
+}
+
+void MasterWatch::set_urgent(bool urgent) { set(urgent_, urgent); }
+
+void MasterWatch::set(bool& flag, bool value) {
+  const std::lock_guard lock(mutex_);
+  flag = value;
+  changed_.notify_all();
+}
+
+void MasterWatch::run(const Seen& seen) {
+  bool was_read = false;
+  for (std::unique_lock lock(mutex_); !ended_;) {
+    hinted_ = false;
+    lock.unlock();
+    const auto masters = master_addresses(*store_);
+    seen(masters);
+    lock.lock();
+    changed_.wait_for(lock, masters ? kPauseAfterRead : kPauseAfterFailedRead,
+                      [this] { return ended_; });
+    // A new watch of the store can fail without a hint, so the next read comes soon.
+    if (std::exchange(was_read, masters.has_value()) && masters) {
+      changed_.wait_for(lock, scattered(kCalmPoll),
+                        [this] { return ended_ || hinted_ || urgent_; });
+    }
+    // All agents lose their leader at the same moment, and must not read at that moment.
+    changed_.wait_for(lock, scattered(kUrgentPoll), [this] { return ended_ || hinted_; });
+  }
+}
+
+}  // namespace meseta

@@ -1,0 +1,243 @@
+#include "backends/linux/io/coordination/zookeeper/zookeeper_coordinator.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "backends/linux/io/coordination/zookeeper/zookeeper_session.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::string_view kJsonInfoLabel = "json.info_";
+
+// What clients of Mesos sort the nodes of masters by. Empty for other nodes.
+std::string number_of_node(const std::string& name) {
+  std::string number = name.substr(name.rfind('_') + 1);
+  if (number.find_first_not_of("0123456789") != std::string::npos) number.clear();
+  return number;
+}
+
+class ZooKeeperCoordinator final : public Coordinator {
+ public:
+  ZooKeeperCoordinator(const StoreAccess& access, std::function<void()> changed)
+      : access_(access),
+        changed_(std::move(changed)),
+        own_(access.url.path + "/meseta"),
+        old_clients_(access.url.path + "/v0") {}
+
+  Result<Head> head() override {
+    const auto session = connected();
+    TRY(session);
+    (*session)->catch_up(own_);
+    const auto nodes = (*session)->nodes(own_, std::vector<std::string>{"head"});
+    TRY(nodes);
+    const Session::Node& node = nodes->front();
+    return node.exists ? Head{node.bytes, node.version} : Head{};
+  }
+
+  Result<std::vector<std::string>> part_names() override {
+    const auto session = connected();
+    TRY(session);
+    return (*session)->children(own_ + "/parts");
+  }
+
+  Result<std::optional<std::string>> read(std::span<const std::string> names) override {
+    const auto session = connected();
+    TRY(session);
+    const auto nodes = (*session)->nodes(own_ + "/parts", names);
+    TRY(nodes);
+    std::string bytes;
+    for (const Session::Node& node : *nodes) {
+      if (!node.exists) return std::nullopt;
+      bytes += node.bytes;
+    }
+    return bytes;
+  }
+
+  Outcome commit(const Change& change) override {
+    const auto session = connected();
+    if (!session) return {.why = session.error().message};
+    if (!change.head.version) {
+      if (Outcome made = make_folders(**session); made.kind != Outcome::Kind::Done) return made;
+    }
+    const std::string parts = own_ + "/parts/";
+    std::vector<Session::Step> steps;
+    if (!change.seat.empty()) steps.push_back({Kind::Check, own_ + "/reports/" + change.seat});
+    for (const std::string& name : change.removed) steps.push_back({Kind::Remove, parts + name});
+    if (change.created) {
+      steps.push_back({Kind::Create, parts + change.created->name, change.created->bytes});
+    }
+    steps.push_back({change.head.version ? Kind::Set : Kind::Create, own_ + "/head",
+                     change.head.text, static_cast<std::int32_t>(change.head.version.value_or(0))});
+    return (*session)->apply(steps);
+  }
+
+  Result<Duration> stand(const std::string& token, const std::string& info) override {
+    const auto session = connected();
+    TRY(session);
+    if (const Outcome made = make_folders(**session); made.kind != Outcome::Kind::Done) {
+      return refuse(made.why);
+    }
+    const Session::Step for_clients{.kind = Kind::Create,
+                                    .path = access_.url.path + "/" + std::string(kJsonInfoLabel),
+                                    .bytes = info,
+                                    .ephemeral = true,
+                                    .numbered = true,
+                                    .for_all_readers = true};
+    seated_in_ = *session;
+    report_path_ = own_ + "/reports/" + token;
+    std::vector<Session::Step> steps{
+        for_clients, {.kind = Kind::Create, .path = report_path_, .ephemeral = true}};
+    std::string folders;  // Errors name PATH anyway.
+    std::string protobuf;
+    if (access_.protobuf_info != nullptr) {
+      folders = "creating nodes there and in " + old_clients_ + ": ";
+      protobuf = access_.protobuf_info(info);
+      Session::Step& for_old_clients = steps.emplace_back(for_clients);
+      for_old_clients.path = old_clients_ + "/info_";
+      for_old_clients.bytes = protobuf;
+    }
+    const Outcome outcome = (*session)->apply(steps);
+    if (outcome.kind != Outcome::Kind::Done) return refuse(folders + outcome.why);
+    return (*session)->granted_timeout();
+  }
+
+  // It is a write, as a server that is cut off from the others still answers pings and reads.
+  Result<bool> renew(const std::string& report) override {
+    const auto session = seated_in_.lock();
+    if (!session || session->ended()) return false;
+    TRY(session->await_connection());
+    const Outcome outcome = session->apply({{Kind::Set, report_path_, report}});
+    if (outcome.kind == Outcome::Kind::Conflict) return false;
+    if (outcome.kind != Outcome::Kind::Done) return refuse(outcome.why);
+    return true;
+  }
+
+  void leave() override {
+    const auto ending = std::exchange(seated_in_, {}).lock();
+    const std::lock_guard lock(mutex_);
+    if (session_ == ending) session_.reset();
+  }
+
+  // The reports are read between the list of the masters and their nodes. So a node that exists at
+  // the end and has no report is not that of a master that has just come or gone.
+  Result<std::vector<Seat>> seats() override {
+    const auto session = connected();
+    TRY(session);
+    const auto names = master_names(**session);
+    TRY(names);
+    const auto tokens = (*session)->children(own_ + "/reports");
+    TRY(tokens);
+    const auto reports = (*session)->nodes(own_ + "/reports", *tokens);
+    TRY(reports);
+    std::map<std::int64_t, Seat> ours;
+    for (std::size_t i = 0; i < tokens->size(); ++i) {
+      ours[(*reports)[i].created_by] = {.token = (*tokens)[i], .report = (*reports)[i].bytes};
+    }
+    const auto nodes = (*session)->nodes(access_.url.path, *names);
+    TRY(nodes);
+    std::vector<Seat> seats;
+    for (std::size_t i = 0; i < names->size(); ++i) {
+      const Session::Node& node = (*nodes)[i];
+      if (!node.exists) continue;
+      Seat seat = ours[node.created_by];
+      if ((*names)[i].starts_with(kJsonInfoLabel)) seat.info = node.bytes;
+      seats.push_back(std::move(seat));
+    }
+    return seats;
+  }
+
+  Result<std::vector<std::string>> master_infos() override {
+    const auto session = connected();
+    TRY(session);
+    auto names = master_names(**session);
+    TRY(names);
+    std::erase_if(*names,
+                  [](const std::string& name) { return !name.starts_with(kJsonInfoLabel); });
+    const auto nodes = (*session)->nodes(access_.url.path, *names);
+    TRY(nodes);
+    std::vector<std::string> infos;
+    for (const Session::Node& node : *nodes) {
+      if (node.exists) infos.push_back(node.bytes);
+    }
+    return infos;
+  }
+
+ private:
+  using Session = ZooKeeperSession;
+  using Kind = Session::Step::Kind;
+
+  // The session that has not ended, or else `successor`. No session is closed under the lock.
+  std::shared_ptr<Session> living_session(std::shared_ptr<Session> successor = nullptr) {
+    const std::lock_guard lock(mutex_);
+    if (!session_ || session_->ended()) session_.swap(successor);
+    return session_;
+  }
+
+  Result<std::shared_ptr<Session>> connected() {
+    std::shared_ptr<Session> session = living_session();
+    if (!session) {
+      const auto opened = Session::open(access_, changed_);
+      TRY(opened);
+      session = living_session(*opened);
+    }
+    TRY(session->await_connection());
+    return session;
+  }
+
+  Result<std::vector<std::string>> master_names(Session& session) const {
+    auto names = session.children(access_.url.path, true);
+    TRY(names);
+    std::erase_if(*names, [](const std::string& name) { return number_of_node(name).empty(); });
+    std::sort(names->begin(), names->end(), [](const std::string& a, const std::string& b) {
+      return number_of_node(a) < number_of_node(b);
+    });
+    return names;
+  }
+
+  // ZooKeeper also refuses a folder that exists, if its parent belongs to others. So a refusal
+  // counts only if the last folder is missing.
+  Outcome make_folders(Session& session) const {
+    std::vector<std::string> folders;
+    for (std::size_t end = 0; end != std::string::npos;) {
+      end = own_.find('/', end + 1);
+      folders.push_back(own_.substr(0, end));
+    }
+    if (access_.protobuf_info != nullptr) folders.push_back(old_clients_);
+    folders.insert(folders.end(), {own_ + "/parts", own_ + "/reports"});
+    Outcome refusal{.kind = Outcome::Kind::Done};
+    for (const std::string& folder : folders) {
+      Outcome made = session.apply({{.kind = Kind::Create,
+                                     .path = folder,
+                                     .for_all_readers = !folder.starts_with(own_ + "/")}});
+      made.why = folder + ": " + made.why;
+      if (made.kind == Outcome::Kind::Unknown) return made;
+      if (made.kind == Outcome::Kind::Refused) refusal = std::move(made);
+    }
+    const auto last = session.nodes(own_, std::vector<std::string>{"reports"});
+    if (last && last->front().exists) return {.kind = Outcome::Kind::Done};
+    // Without an answer the refusal may be that of a folder that exists.
+    return last ? refusal : Outcome{.why = last.error().message};
+  }
+
+  const StoreAccess access_;
+  const std::function<void()> changed_;
+  const std::string own_;  // The folder that clients of Mesos ignore.
+  const std::string old_clients_;
+  std::weak_ptr<Session> seated_in_;
+  std::string report_path_;
+  std::mutex mutex_;
+  std::shared_ptr<Session> session_;
+};
+
+}  // namespace
+
+std::shared_ptr<Coordinator> zookeeper_coordinator(const StoreAccess& access,
+                                                   std::function<void()> changed) {
+  return std::make_shared<ZooKeeperCoordinator>(access, std::move(changed));
+}
+
+}  // namespace meseta

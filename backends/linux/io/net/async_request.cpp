@@ -1,0 +1,53 @@
+#include "backends/linux/io/net/async_request.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <utility>
+
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/client_connection.hpp"
+
+namespace meseta {
+
+namespace {
+
+void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
+               std::function<void(Result<HttpResponse>)> done) {
+  message.path = request.target;
+  message.headers.emplace_back("Connection", "close");
+  const auto connection = std::make_shared<ClientConnection>(
+      reactor.io(), request.caller, AnswerLimits{.body_bytes_max = request.body_bytes_max});
+  // Handlers are copied, but `done` is not: the caller may count the owners of what it holds.
+  const auto pending = std::make_shared<decltype(done)>(std::move(done));
+  const auto finish = [connection, pending](const Result<void>& read) {
+    connection->socket()->cut();
+    if (!read) return (*pending)(tl::unexpected(read.error()));
+    (*pending)(
+        HttpResponse{.status = connection->head().status, .body = std::move(connection->body())});
+  };
+  const auto answered = [connection, finish](const Result<void>& head) {
+    if (!head) return finish(head);
+    connection->read_body(SIZE_MAX, finish);
+  };
+  connection->socket()->connect(request.address, [=](const Result<void>& ready) {
+    if (!ready) return finish(ready);
+    connection->socket()->expires_after(request.timeout);
+    connection->ask(host_header(request.address), message, answered);
+  });
+}
+
+}  // namespace
+
+void async_get(Reactor& reactor, const AsyncGet& request,
+               std::function<void(Result<HttpResponse>)> done) {
+  async_ask(reactor, request, {.method = "GET"}, std::move(done));
+}
+
+void async_post(Reactor& reactor, const AsyncGet& request, HttpHeaders headers, std::string body,
+                std::function<void(Result<HttpResponse>)> done) {
+  async_ask(reactor, request,
+            {.method = "POST", .headers = std::move(headers), .body = std::move(body)},
+            std::move(done));
+}
+
+}  // namespace meseta

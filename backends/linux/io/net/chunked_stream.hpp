@@ -1,0 +1,52 @@
+// ChunkedStream is a response without an end on a socket, which it takes over from its connection.
+//
+// Texts that are written in one turn of the reactor, or during a write, are sent together.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/io/net/http_exchange.hpp"
+
+namespace meseta {
+
+class Socket;
+
+class ChunkedStream final : public HttpStream, public std::enable_shared_from_this<ChunkedStream> {
+ public:
+  // `head` is the status line with the headers. With more than `unsent_max` bytes that wait, the
+  // client is disconnected.
+  ChunkedStream(std::shared_ptr<Socket> socket, std::string head, std::size_t unsent_max)
+      : socket_(std::move(socket)), unsent_max_(unsent_max), sending_(std::move(head)) {}
+
+  void start();  // Nothing is sent before.
+
+  void write(std::string text) override;
+  void when_sent(std::function<void()> sent) override;
+  void close() override;
+  void on_closed(std::function<void()> closed) override { closed_ = std::move(closed); }
+  void cut() override;
+
+ private:
+  void write_next();
+  void send();
+  void tell_sent();
+  void await_disconnect();
+
+  std::shared_ptr<Socket> socket_;
+  std::size_t unsent_max_;
+  std::string unsent_;
+  std::string sending_;
+  std::function<void()> closed_;
+  std::vector<std::function<void()>> sent_;
+  std::array<char, 512> ignored_{};
+  bool writing_ = true;  // At first the head.
+  bool closing_ = false;
+};
+
+}  // namespace meseta

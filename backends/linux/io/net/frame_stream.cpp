@@ -1,0 +1,206 @@
+#include "backends/linux/io/net/frame_stream.hpp"
+
+#include <netdb.h>
+#include <netinet/tcp.h>
+
+#include <algorithm>
+#include <array>
+#include <boost/asio/post.hpp>
+#include <boost/asio/read.hpp>
+#include <boost/asio/write.hpp>
+#include <utility>
+
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/client_connection.hpp"
+
+namespace meseta {
+
+namespace asio = boost::asio;
+
+using boost::system::error_code;
+
+namespace {
+
+constexpr std::size_t kSizeBytes = 4;
+constexpr std::size_t kFramePartBytes = 1U << 20U;
+constexpr AnswerLimits kUpgradeLimits{.head_bytes_max = 4'096};
+
+// The kernel probes a silent peer, and closes the connection if data is not acknowledged.
+void set_keepalive(int socket) {
+  const auto set = [&](int level, int name, int value) {
+    setsockopt(socket, level, name, &value, sizeof value);
+  };
+  set(SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(IPPROTO_TCP, TCP_KEEPIDLE, 15);
+  set(IPPROTO_TCP, TCP_KEEPINTVL, 5);
+  set(IPPROTO_TCP, TCP_KEEPCNT, 3);
+  set(IPPROTO_TCP, TCP_USER_TIMEOUT, static_cast<int>(FrameStream::kSilenceMax / milliseconds(1)));
+  set(IPPROTO_TCP, TCP_NODELAY, 1);
+}
+
+// One large frame does not keep its memory for the rest of the session.
+void clear_buffer(std::string& buffer) {
+  buffer.clear();
+  if (buffer.capacity() > kFramePartBytes) buffer.shrink_to_fit();
+}
+
+class FrameSocket final : public FrameStream, public std::enable_shared_from_this<FrameSocket> {
+ public:
+  explicit FrameSocket(std::shared_ptr<Socket> socket) : socket_(std::move(socket)) {
+    set_keepalive(socket_->native().native_handle());
+  }
+
+  void start(Callbacks callbacks) override {
+    callbacks_ = std::move(callbacks);
+    read();
+  }
+
+  void write(std::string_view frame) override {
+    if (closing_) return;
+    if (frame.size() > kFrameMax) return drop("cannot send a frame of", frame.size(), kFrameMax);
+    if (unsent_.size() > kUnsentMax)
+      return drop("the peer has not read", unsent_.size(), kUnsentMax);
+    const auto size = static_cast<std::uint32_t>(frame.size());
+    for (unsigned shift = 0; shift < 32; shift += 8) unsent_ += static_cast<char>(size >> shift);
+    unsent_ += frame;
+    write_more();
+  }
+
+  void close() override {
+    callbacks_ = {};
+    closing_ = true;
+    write_more();
+  }
+
+  [[nodiscard]] std::size_t unsent() const override { return unsent_.size() + sending_.size(); }
+
+  [[nodiscard]] std::string peer() const override {
+    error_code unknown;
+    const auto peer = socket_->native().remote_endpoint(unknown);
+    std::array<char, NI_MAXHOST> ip{};
+    getnameinfo(peer.data(), static_cast<socklen_t>(peer.size()), ip.data(), ip.size(), nullptr, 0,
+                NI_NUMERICHOST);
+    return ip.data();
+  }
+
+ private:
+  void drop(const std::string& what, std::size_t bytes, std::size_t bytes_max) {
+    if (callbacks_.dropped) {
+      callbacks_.dropped(what + " " + std::to_string(bytes) + " bytes; expected at most " +
+                         std::to_string(bytes_max));
+    }
+    end();
+  }
+
+  void read() {
+    asio::async_read(*socket_, asio::buffer(size_),
+                     [self = shared_from_this()](error_code error, std::size_t) {
+                       if (error) return self->end();
+                       self->read_frame();
+                     });
+  }
+
+  void read_frame() {
+    std::size_t size = 0;
+    for (std::size_t i = 0; i < kSizeBytes; ++i) size |= std::size_t{size_[i]} << (8 * i);
+    if (size > kFrameMax) return drop("received a frame of", size, kFrameMax);
+    read_part(size);
+  }
+
+  // Memory is taken as the bytes arrive, not for what the peer announces.
+  void read_part(std::size_t size) {
+    const std::size_t done = frame_.size();
+    frame_.resize(std::min(size, done + kFramePartBytes));
+    asio::async_read(*socket_, asio::buffer(frame_) + done,
+                     [self = shared_from_this(), size](error_code error, std::size_t) {
+                       if (error) return self->end();
+                       if (self->frame_.size() < size) return self->read_part(size);
+                       if (self->callbacks_.received) self->callbacks_.received(self->frame_);
+                       clear_buffer(self->frame_);
+                       self->read();
+                     });
+  }
+
+  void write_more() {
+    if (!sending_.empty()) return;
+    if (unsent_.empty()) {
+      if (closing_) end();
+      return;
+    }
+    std::swap(sending_, unsent_);
+    asio::async_write(*socket_, asio::buffer(sending_),
+                      [self = shared_from_this()](error_code error, std::size_t) {
+                        clear_buffer(self->sending_);
+                        if (error) return self->end();
+                        self->write_more();
+                      });
+  }
+
+  void end() {
+    closing_ = true;
+    socket_->close();
+    const Callbacks callbacks = std::exchange(callbacks_, {});
+    if (callbacks.closed) asio::post(socket_->get_executor(), callbacks.closed);
+  }
+
+  std::shared_ptr<Socket> socket_;
+  Callbacks callbacks_;
+  std::array<unsigned char, kSizeBytes> size_{};
+  std::string frame_;
+  std::string unsent_;
+  std::string sending_;
+  bool closing_ = false;
+};
+
+// The error is the first line of the body, which is short and so comes in one part.
+void report_refusal(const std::shared_ptr<ClientConnection>& connection, const Dialed& dialed) {
+  connection->read_body(1, [=](const Result<void>&) {
+    connection->socket()->close();
+    const std::string& body = connection->body();
+    const std::string said =
+        body.substr(0, std::min(body.find('\n'), std::size_t{kUpgradeLimits.head_bytes_max}));
+    const std::string target = connection->redirection().value_or("");
+    const std::string leader = target.substr(0, target.find('/'));
+    dialed(refuse(said.empty() ? connection->status_line() : said),
+           is_address(leader) ? leader : "");
+  });
+}
+
+}  // namespace
+
+std::shared_ptr<FrameStream> make_frame_stream(std::shared_ptr<Socket> socket) {
+  return std::make_shared<FrameSocket>(std::move(socket));
+}
+
+std::function<void()> dial(Reactor& reactor, const std::string& address, const Caller& caller,
+                           const std::string& path, Dialed dialed) {
+  const auto connection = std::make_shared<ClientConnection>(reactor.io(), caller, kUpgradeLimits);
+  const auto wanted = std::make_shared<bool>(true);
+  const Dialed tell = [wanted, dialed = std::move(dialed)](auto stream,
+                                                           const std::string& redirect) {
+    if (*wanted) dialed(std::move(stream), redirect);
+  };
+  const auto answered = [connection, tell](const Result<void>& head) {
+    if (!head) {
+      connection->socket()->close();
+      return tell(tl::unexpected(head.error()), {});
+    }
+    if (connection->head().status != 101) return report_refusal(connection, tell);
+    // The server sends nothing after the head before it has received a frame.
+    connection->socket()->expires_never();
+    tell(make_frame_stream(connection->socket()), {});
+  };
+  connection->socket()->connect(address, [=](const Result<void>& ready) {
+    if (!*wanted) return connection->socket()->cut();
+    if (!ready) return answered(ready);
+    const HttpHeaders upgrade{{"Connection", "Upgrade"}, {"Upgrade", "meseta"}};
+    connection->ask(host_header(address), {.method = "GET", .path = path, .headers = upgrade},
+                    answered);
+  });
+  return [wanted, socket = connection->socket()] {
+    *wanted = false;
+    socket->cut();
+  };
+}
+
+}  // namespace meseta

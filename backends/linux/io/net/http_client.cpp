@@ -1,0 +1,217 @@
+#include "backends/linux/io/net/http_client.hpp"
+
+#include <algorithm>
+#include <boost/asio/post.hpp>
+#include <chrono>
+#include <optional>
+
+#include "api/record_io.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/client_connection.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kRecordMax = 64U << 20U;  // Bytes.
+constexpr std::size_t kRedirectionsMax = 5;
+constexpr std::chrono::seconds kSilenceBeforeDoubt(2);
+
+// An answer that is still being received, with an event loop of its own.
+class Records final : public RecordStream {
+ public:
+  Records(const Caller& caller, Duration timeout, HttpClient::IsReplaced is_replaced = {})
+      : connection_(std::make_shared<ClientConnection>(io_, caller)),
+        timeout_(timeout),
+        is_replaced_(std::move(is_replaced)) {}
+
+  void set_timeout(Duration timeout) override { timeout_ = timeout; }
+  void interrupt() override {
+    boost::asio::post(io_, [this] { connection_->socket()->cut(); });
+  }
+  [[nodiscard]] const std::string& address() const override { return address_; }
+
+  Result<void> ask(const std::string& address, const HttpRequest& request,
+                   const HttpClient::NextPart& next = {}) {
+    address_ = address;
+    const auto send = [&](const Done& done) {
+      connection_->send(host_header(address), request, next != nullptr, done);
+    };
+    auto asked = connect(address).and_then([&] { return wait_for(send); });
+    if (asked && next) asked = send_parts(next);
+    if (asked) asked = wait_for([&](const Done& done) { connection_->read_head(done); });
+    if (asked) head_ = connection_->head();
+    return asked;
+  }
+  [[nodiscard]] const HttpResponse& head() const override { return head_; }
+  [[nodiscard]] std::optional<std::string> redirection() const {
+    return connection_->redirection();
+  }
+
+  Result<std::string> next() override {
+    for (;;) {
+      auto record = api::take_record(connection_->body(), kRecordMax);
+      if (!record) return refuse("invalid record in the answer");
+      if (*record) return **std::move(record);
+      TRY(read_some());
+    }
+  }
+
+  // All that comes, of an answer that ends.
+  std::string rest() {
+    while (connection_->body().size() < kRecordMax && read_some()) continue;
+    return std::move(connection_->body());
+  }
+  void read_body() { head_.body = rest(); }
+  [[nodiscard]] bool whole() const override { return connection_->whole(); }
+
+ private:
+  using Done = ClientConnection::Done;
+
+  // The deadline of the socket does not cover the lookup of a name.
+  Result<void> connect(const std::string& address) {
+    std::optional<Result<void>> ready;
+    connection_->socket()->connect(address, [&](const Result<void>& result) { ready = result; });
+    const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
+    TRY(watch(ready, deadline));
+    while (!ready && io_.run_one_until(deadline) > 0) continue;
+    return ready.value_or(refuse("timed out"));
+  }
+
+  Result<void> send_parts(const HttpClient::NextPart& next) {
+    boost::system::error_code ignored;  // A socket file has no delay.
+    connection_->socket()->native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
+    for (;;) {
+      const std::string part = next();
+      auto sent = wait_for([&](const Done& done) { connection_->send_chunk(part, done); });
+      if (!sent || part.empty()) return sent;
+    }
+  }
+
+  Result<void> read_some() {
+    if (whole()) return refuse("the stream has ended");
+    const std::size_t more = connection_->body().size() + 1;
+    return wait_for([&](const Done& done) { connection_->read_body(more, done); });
+  }
+
+  // Not by the deadline of the socket: if this process was paused, that can beat data that waits.
+  Result<void> wait_for(const std::function<void(const Done&)>& step) {
+    connection_->socket()->expires_never();
+    const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
+    std::optional<Result<void>> result;
+    step([&result](const Result<void>& outcome) { result = outcome; });
+    io_.restart();
+    Result<void> watched = watch(result, deadline);
+    while (watched && !result && io_.run_one_until(deadline) > 0) continue;
+    if (watched && !result) io_.poll();
+    if (watched && !result) watched = refuse("timed out");
+    if (!watched) connection_->socket()->cut();
+    while (!result) io_.run_one();
+    return watched ? *result : watched;
+  }
+
+  // If the master can be replaced: waits for the result, or for that.
+  Result<void> watch(const std::optional<Result<void>>& result,
+                     Socket::Clock::time_point deadline) {
+    while (is_replaced_ && !result) {
+      const auto doubt = std::min(deadline, Socket::Clock::now() + kSilenceBeforeDoubt);
+      if (io_.run_one_until(doubt) > 0) continue;
+      if (doubt == deadline) break;
+      if (!is_replaced_(address_)) continue;
+      io_.poll();
+      if (!result) return refuse("the master is silent, and another one leads");
+    }
+    return {};
+  }
+
+  boost::asio::io_context io_;
+  std::shared_ptr<ClientConnection> connection_;
+  Duration timeout_;  // For each step.
+  HttpClient::IsReplaced is_replaced_;
+  std::string address_;
+  HttpResponse head_;
+};
+
+// The answer of the server at `address`, or of the one that it redirects to.
+Result<std::unique_ptr<Records>> follow(std::string address, HttpRequest request,
+                                        const Caller& caller, Duration timeout,
+                                        const HttpClient::IsReplaced& is_replaced) {
+  for (std::size_t redirects = 0; redirects <= kRedirectionsMax; ++redirects) {
+    auto answer = std::make_unique<Records>(caller, timeout, is_replaced);
+    if (auto asked = answer->ask(address, request); !asked) {
+      return refuse(address + ": " + asked.error().message);
+    }
+    const auto next = answer->redirection();
+    if (!next) return answer;
+    const std::size_t slash = std::min(next->find('/'), next->size());
+    address = next->substr(0, slash);
+    if (!is_address(address)) return refuse("redirected to '" + address + "': expected HOST:PORT");
+    request.path = slash == next->size() ? "/" : next->substr(slash);  // With its query.
+    request.query.clear();
+  }
+  return refuse(address + ": more than " + std::to_string(kRedirectionsMax) +
+                " redirects: no master leads");
+}
+
+// The answer of the first server that can be reached.
+Result<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& addresses,
+                                         const HttpRequest& request, const Caller& caller,
+                                         Duration timeout,
+                                         const HttpClient::IsReplaced& is_replaced) {
+  std::string errors;
+  for (const std::string& address : addresses) {
+    auto answer = follow(address, request, caller, timeout, is_replaced);
+    if (answer) return answer;
+    errors += (errors.empty() ? "" : "; ") + answer.error().message;
+  }
+  return refuse(errors);
+}
+
+}  // namespace
+
+Result<HttpClient> HttpClient::of(const std::string& addresses, Caller caller, Timeouts timeouts) {
+  auto parsed = parse_addresses(addresses);
+  TRY(parsed);
+  HttpClient client;
+  client.addresses_ = *std::move(parsed);
+  client.caller_ = std::move(caller);
+  client.timeouts_ = timeouts;
+  return client;
+}
+
+Result<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
+  const auto answer = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
+  TRY(answer);
+  HttpResponse response = (*answer)->head();
+  response.body = (*answer)->rest();
+  if (!(*answer)->whole())
+    return refuse(addresses_.front() + ": the connection was lost before the end of the answer");
+  return response;
+}
+
+Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPart& next) const {
+  Records answer(caller_, days(365));
+  if (auto asked = answer.ask(addresses_.front(), request, next); !asked) {
+    return refuse(addresses_.front() + ": " + asked.error().message);
+  }
+  HttpResponse response = answer.head();
+  response.body = answer.rest();
+  return response;
+}
+
+Result<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {
+  auto records = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
+  TRY(records);
+  if ((*records)->head().status != 200) (*records)->read_body();
+  (*records)->set_timeout(timeouts_.record);
+  return *std::move(records);
+}
+
+Result<std::unique_ptr<RecordStream>> HttpClient::listen(const HttpRequest& request) const {
+  auto stream = open(request);
+  if (stream && (*stream)->head().status != 200) return refuse((*stream)->head().body);
+  return stream;
+}
+
+}  // namespace meseta

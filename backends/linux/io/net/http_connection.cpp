@@ -1,0 +1,405 @@
+#include "backends/linux/io/net/http_connection.hpp"
+
+#include <algorithm>
+#include <array>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/write.hpp>
+#include <boost/beast/core.hpp>
+#include <boost/beast/http.hpp>
+#include <optional>
+#include <sstream>
+
+#include "backends/linux/io/net/chunked_stream.hpp"
+#include "backends/linux/io/net/frame_stream.hpp"
+#include "backends/linux/io/net/held_answers.hpp"
+#include "backends/linux/io/net/request_reader.hpp"
+#include "backends/linux/io/net/socket.hpp"
+#include "backends/linux/io/os/gzip.hpp"
+
+namespace meseta {
+
+namespace asio = boost::asio;
+namespace http = boost::beast::http;
+
+using boost::system::error_code;
+
+namespace {
+
+constexpr std::size_t kPlainMax = 1'024;        // Bytes of an answer that is not compressed.
+constexpr std::size_t kWriteMax = 128U << 10U;  // Bytes given to the kernel at once.
+
+// An answer that is being sent, in parts. Most have one part.
+struct Answer {
+  http::response<http::buffer_body> message;
+  http::response_serializer<http::buffer_body> serializer{message};
+  std::string part;  // The one that is being made or sent.
+  std::function<HttpPart(std::string&)> rest;
+  std::function<std::shared_ptr<GzipPart>()> shared_part;
+  std::shared_ptr<Gzip> gzip;  // Null: not compressed.
+  bool begun = false;
+  bool last = true;
+};
+
+bool is_plain_acceptance(const HttpResponse& response) {
+  return response.status == 202 && response.headers.empty() && response.body.empty() &&
+         !response.rest;
+}
+
+class Connection final : public HttpExchange, public std::enable_shared_from_this<Connection> {
+ public:
+  Connection(Reactor& reactor, std::shared_ptr<Socket> socket, const HttpService& service)
+      : reactor_(reactor),
+        socket_(std::move(socket)),
+        service_(service),
+        limits_(service.limits),
+        shared_(service.shared),
+        reader_(socket_, *shared_, limits_),
+        place_(shared_->connections, [this] { socket_->cut(); }),
+        held_(*socket_, limits_.whole) {}
+
+  void handshake() {
+    place_.wait();
+    error_code ignored;  // If the client has disconnected already, read() notices it.
+    socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
+    ends_ = socket_->ends();
+    socket_->accept([self = shared_from_this()](const Result<void>& ready) {
+      if (ready) return self->read();
+      if (!self->socket_->peer_speaks_http()) return self->shut();
+      self->refuse_rest(refused(400, "This port uses TLS: connect with https, or --ssl-enabled"));
+    });
+  }
+
+  void answer(HttpResponse from) override {
+    const HttpRequest& request = reader_.request();
+    received_ = nullptr;
+    drains_ = !reader_.complete();
+    const bool keep_alive = reader_.parser().keep_alive() && !drains_;
+    if (from.status < 300 && request.method == "POST" && !one_way_) place_.set_useful();
+    if (from.silent) return keep_alive ? go_on() : after_held([this] { shut(); });
+    if (keep_alive && is_plain_acceptance(from)) return hold_answer();
+    if (held_.size() > 0) return after_held([this, from] { answer(from); });
+    auto answer = std::make_shared<Answer>();
+    answer->message.result(from.status);
+    answer->message.keep_alive(keep_alive);
+    set(from.headers, answer->message);
+    answer->serializer.limit(kWriteMax);
+    answer->part = std::move(from.body);
+    answer->rest = std::move(from.rest);
+    answer->shared_part = std::move(from.shared_part);
+    if (request.method == "HEAD") return send_head(answer);
+    if ((answer->rest || answer->part.size() > kPlainMax) &&
+        answer->message.count(http::field::content_encoding) == 0 &&
+        accepts_gzip(request.header_list("Accept-Encoding"))) {
+      answer->gzip = std::make_shared<Gzip>();
+      answer->message.set(http::field::content_encoding, "gzip");
+    }
+    if (answer->rest) return make_part(answer);
+    compress(answer);
+  }
+
+  std::shared_ptr<HttpStream> stream(HttpResponse head) override {
+    http::response<http::empty_body> response(static_cast<http::status>(head.status), 11);
+    set(head.headers, response);
+    response.chunked(true);
+    std::ostringstream text;
+    text << response.base();
+    auto stream = std::make_shared<ChunkedStream>(socket_, text.str(), limits_.unsent);
+    after_held([stream] { stream->start(); });
+    return stream;
+  }
+
+  void receive(std::optional<Duration> timeout, const Received& received) override {
+    received_ = received;
+    receiving_ = true;
+    if (timeout) socket_->expires_after(*timeout);
+    reader_.read_part([self = shared_from_this()](const std::optional<HttpResponse>& failure) {
+      self->receiving_ = false;
+      if (!self->received_) return self->await_disconnect();
+      self->socket_->expires_never();
+      const HttpPart part = self->reader_.complete() ? HttpPart::Last : HttpPart::More;
+      const std::string text = std::exchange(self->reader_.request().body, {});
+      std::exchange(self->received_, nullptr)(text, failure ? HttpPart::Broken : part);
+    });
+  }
+
+  bool disconnected() override { return socket_->disconnected(); }
+
+  void upgrade(std::function<void(std::shared_ptr<FrameStream>)> upgraded) override {
+    if (held_.size() > 0) return after_held([this, upgraded] { upgrade(upgraded); });
+    socket_->expires_never();
+    auto response =
+        std::make_shared<http::response<http::empty_body>>(http::status::switching_protocols, 11);
+    response->set(http::field::connection, "Upgrade");
+    response->set(http::field::upgrade, "meseta");
+    http::async_write(*socket_, *response,
+                      [self = shared_from_this(), response, upgraded = std::move(upgraded)](
+                          error_code error, std::size_t) {
+                        if (error) return self->shut();
+                        upgraded(make_frame_stream(self->socket_));
+                      });
+  }
+
+  void set_useful() override { place_.set_useful(); }
+
+  std::shared_ptr<void> keep_open() override {
+    place_.keep();
+    return {this, [weak = weak_from_this()](void*) {
+              if (const auto self = weak.lock()) self->place_.release();
+            }};
+  }
+
+ private:
+  template <class Message>
+  static void set(const HttpHeaders& headers, Message& message) {
+    for (const auto& [name, value] : headers) message.set(name, value);
+    message.set("X-Content-Type-Options", "nosniff");  // Text of users is never taken for HTML.
+  }
+
+  void read() {
+    place_.wait();
+    read_head();
+  }
+
+  void read_head() {
+    reader_.set_privileged(place_.kept());
+    reader_.read_head([self = shared_from_this()](const std::optional<HttpResponse>& failure) {
+      if (failure) return self->refuse_rest(*failure);
+      HttpRequest& request = self->reader_.request();
+      request.local = self->ends_.local;
+      request.by_socket_file = self->ends_.socket_file;
+      request.own_ip = self->ends_.own_ip;
+      request.peer_ip = self->ends_.peer_ip;
+      if (!self->service_.admit) return self->admitted({});
+      self->service_.admit(
+          request, [self](const HttpServer::Admission& admission) { self->admitted(admission); });
+    });
+  }
+
+  void admitted(const HttpServer::Admission& admission) {
+    // Only a connection that owes no answers waits for its client, as it can be closed then.
+    if (std::exchange(read_ahead_, false) && (admission.streamed || !reader_.has_body())) {
+      return after_held([this, admission] {
+        place_.wait();
+        admitted(admission);
+      });
+    }
+    one_way_ = admission.one_way;
+    unread_ = admission.unread;
+    if (admission.refusal) return refuse(*admission.refusal);
+    if (reader_.request().principal) place_.leave();
+    const bool fits = reader_.body_length() <= admission.body;
+    streamed_ = admission.streamed && fits;
+    if (!fits || !reader_.awaits_continue()) return read_body(admission.body);
+    static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+    asio::async_write(
+        *socket_, asio::buffer(kContinue),
+        [self = shared_from_this(), max = admission.body](error_code error, std::size_t) {
+          if (error) return self->shut();
+          self->read_body(max);
+        });
+  }
+
+  void handle() {
+    place_.leave();
+    if (held_.size() == 0) socket_->expires_never();  // The handler may take its time.
+    if (streamed_) socket_->probe_peer();
+    handling_ = true;
+    service_.handler(reader_.request(), shared_from_this());
+    handling_ = false;
+    std::string().swap(reader_.request().body);
+    if (!in_batch_) handle_batch();
+  }
+
+  void hold_answer() {
+    held_.add();
+    go_on();
+  }
+
+  void go_on() {
+    if (handling_) {
+      accepted_ = true;
+    } else {
+      read_after_held();
+    }
+  }
+
+  // Handles the requests that have arrived with the last one, as long as each is accepted at once.
+  void handle_batch() {
+    in_batch_ = true;
+    std::size_t handled = 0;
+    while (accepted_ && std::max(++handled, held_.size()) < limits_.held_answers_max &&
+           reader_.has_similar_head(one_way_)) {
+      accepted_ = false;
+      read_ahead_ = true;
+      read_head();
+    }
+    in_batch_ = false;
+    if (std::exchange(accepted_, false)) return read_after_held();
+    after_held([] {});  // They must not wait for a request that takes its time.
+  }
+
+  void read_after_held() {
+    if (held_.size() == 0) return reactor_.post([self = shared_from_this()] { self->read(); });
+    held_.send([self = shared_from_this()](bool sent) {
+      sent || self->one_way_ ? self->read() : self->shut();
+    });
+  }
+
+  // If the held answers cannot be sent, the socket is closed, so what `next` does with it fails.
+  void after_held(std::function<void()> next) {
+    if (held_.size() == 0) return next();
+    held_.send([self = shared_from_this(), next = std::move(next)](bool sent) {
+      if (!sent && !self->one_way_) self->socket_->cut();
+      next();
+    });
+  }
+
+  void read_body(std::size_t bytes_max) {
+    if (streamed_) return handle();
+    reader_.read_body(bytes_max,
+                      [self = shared_from_this()](const std::optional<HttpResponse>& failure) {
+                        if (!failure) return self->handle();
+                        if (self->unread_) self->unread_(self->reader_.request(), *failure);
+                        self->refuse_rest(*failure);
+                      });
+  }
+
+  // Reads a short body nevertheless, so that the connection can be used again.
+  void refuse(const HttpResponse& response) {
+    if (reader_.awaits_continue()) return refuse_rest(response);
+    reader_.read_body(limits_.header, [self = shared_from_this(),
+                                       response](const std::optional<HttpResponse>& failure) {
+      self->refuse_rest(failure && failure->status == 0 ? *failure : response);
+    });
+  }
+
+  // Answers a request that may not have been read to its end. Then the connection is closed.
+  void refuse_rest(const HttpResponse& response) {
+    if (response.status == 0) return shut();
+    answer(response);
+  }
+
+  void send_head(const std::shared_ptr<Answer>& answer) {
+    if (answer->rest) {
+      answer->message.chunked(true);
+    } else {
+      answer->message.content_length(answer->part.size());
+    }
+    socket_->expires_after(limits_.whole);
+    http::async_write_header(*socket_, answer->serializer,
+                             [self = shared_from_this(), answer](error_code error, std::size_t) {
+                               self->answered(*answer, error);
+                             });
+  }
+
+  void make_part(const std::shared_ptr<Answer>& answer) {
+    reactor_.between_turns([self = shared_from_this(), answer] {
+      const HttpPart made = answer->rest(answer->part);
+      if (made == HttpPart::Broken) {
+        if (answer->begun) return self->shut();
+        return self->answer(refused(
+            503, "The leader or its ACLs changed before the answer was written; try again"));
+      }
+      answer->last = made == HttpPart::Last;
+      self->compress(answer);
+    });
+  }
+
+  // Compressing takes as long as making a part, so another thread does it. That thread must not
+  // hold the answer: its last reference may free objects of the engine.
+  void compress(const std::shared_ptr<Answer>& answer) {
+    if (!answer->gzip || (answer->part.empty() && !answer->last)) return send(answer);
+    const auto part =
+        answer->shared_part ? answer->shared_part() : std::make_shared<GzipPart>(answer->gzip);
+    if (part->ready()) {
+      answer->part = part->compressed(answer->part, answer->last);
+      return send(answer);
+    }
+    auto text = std::make_shared<std::string>(std::move(answer->part));
+    reactor_.run_in_background(
+        Reactor::BackgroundQueue::General,
+        [part, text, last = answer->last] { *text = part->compressed(*text, last); },
+        [self = shared_from_this(), answer, text] {
+          answer->part = std::move(*text);
+          self->send(answer);
+        });
+  }
+
+  void send(const std::shared_ptr<Answer>& answer) {
+    if (answer->part.empty() && !answer->last) return make_part(answer);
+    http::response<http::buffer_body>& message = answer->message;
+    if (!std::exchange(answer->begun, true)) {
+      if (answer->last) {
+        message.content_length(answer->part.size());
+      } else if (reader_.parser().speaks_http_1_1()) {
+        message.chunked(true);
+      } else {
+        message.keep_alive(false);  // HTTP/1.0 has no chunks: closing ends the body.
+      }
+    }
+    message.body() = {.data = answer->part.empty() ? nullptr : answer->part.data(),
+                      .size = answer->part.size(),
+                      .more = !answer->last};
+    socket_->expires_after(answer->rest ? limits_.part : limits_.whole);
+    http::async_write(*socket_, answer->serializer,
+                      [self = shared_from_this(), answer](error_code error, std::size_t) {
+                        self->socket_->expires_never();
+                        if (error != http::error::need_buffer) {
+                          return self->answered(*answer, error);
+                        }
+                        answer->part.clear();
+                        self->make_part(answer);
+                      });
+  }
+
+  void answered(const Answer& answer, error_code error) {
+    if (!error && answer.message.keep_alive()) return read();
+    if (error || !drains_) return shut();
+    // If data arrives at a closed connection, the client can lose the answer (RFC 9112, 9.6).
+    place_.wait();
+    socket_->end_sending();
+    socket_->expires_after(streamed_ ? limits_.whole : limits_.part);
+    if (!receiving_) await_disconnect();
+  }
+
+  // Ignores what the client sends, until it disconnects.
+  void await_disconnect() {
+    receiving_ = true;
+    socket_->async_read_some(asio::buffer(ignored_),
+                             [self = shared_from_this()](error_code error, std::size_t) {
+                               if (error) return self->shut();
+                               self->await_disconnect();
+                             });
+  }
+
+  void shut() { socket_->close(); }
+
+  Reactor& reactor_;
+  std::shared_ptr<Socket> socket_;
+  const HttpService& service_;
+  const HttpServer::Limits& limits_;
+  std::shared_ptr<SharedLimits> shared_;
+  RequestReader reader_;
+  ConnectionPool::Place place_;
+  HeldAnswers held_;
+  std::array<char, 512> ignored_{};
+  Received received_;
+  decltype(HttpServer::Admission::unread) unread_;
+  Socket::Ends ends_;
+  bool streamed_ = false;   // The handler receives the body in parts.
+  bool receiving_ = false;  // A read of such a part, or of what is ignored, is under way.
+  bool one_way_ = false;
+  bool handling_ = false;  // The handler is being called.
+  bool accepted_ = false;  // It has answered during that call, and the answer is held.
+  bool in_batch_ = false;
+  bool read_ahead_ = false;  // The request was begun while answers were held, and is not admitted.
+  bool drains_ = false;      // A part of the last request was not read.
+};
+
+}  // namespace
+
+void serve_http(Reactor& reactor, std::shared_ptr<Socket> socket, const HttpService& service) {
+  std::make_shared<Connection>(reactor, std::move(socket), service)->handshake();
+}
+
+}  // namespace meseta

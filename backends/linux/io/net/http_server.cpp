@@ -1,0 +1,137 @@
+#include "backends/linux/io/net/http_server.hpp"
+
+#include <fcntl.h>
+#include <netinet/tcp.h>
+
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/local/stream_protocol.hpp>
+#include <chrono>
+#include <thread>
+
+#include "backends/linux/io/net/http_connection.hpp"
+#include "backends/linux/io/net/request_reader.hpp"
+#include "backends/linux/io/net/socket.hpp"
+#include "backends/linux/io/net/socket_file.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace asio = boost::asio;
+
+using boost::system::error_code;
+
+namespace {
+
+constexpr Duration kAcceptPause = milliseconds(100);
+constexpr std::chrono::milliseconds kBindPause(10);
+constexpr int kBindPauses = 200;
+
+// The kernel probes a silent client, and closes the connection if its computer is gone.
+void probe(int socket) {
+  const auto set = [&](int level, int name, int value) {
+    setsockopt(socket, level, name, &value, sizeof value);
+  };
+  set(SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(IPPROTO_TCP, TCP_KEEPIDLE, 60);  // Seconds.
+  set(IPPROTO_TCP, TCP_KEEPINTVL, 15);
+  set(IPPROTO_TCP, TCP_KEEPCNT, 4);
+}
+
+}  // namespace
+
+struct HttpServer::Listener {
+  Listener(Reactor& its_reactor, HttpService its_service)
+      : reactor(its_reactor),
+        at_port(its_reactor.io()),
+        at_file(its_reactor.io()),
+        service(std::move(its_service)) {}
+
+  ~Listener() {
+    error_code ignored;
+    at_file.close(ignored);
+    if (!file.empty()) remove_dead_socket(file);
+  }
+
+  template <class Protocol>
+  using Acceptor = asio::basic_socket_acceptor<Protocol, Socket::executor_type>;
+
+  template <class Protocol>
+  void accept(Acceptor<Protocol>& acceptor, const std::shared_ptr<const Tls>& tls) {
+    using Accepted = asio::basic_stream_socket<Protocol, Socket::executor_type>;
+    acceptor.async_accept([this, &acceptor, tls](error_code error, Accepted socket) {
+      if (error == asio::error::operation_aborted) return;
+      const auto go_on = [this, &acceptor, tls] { accept(acceptor, tls); };
+      // With too many open files an immediate retry would fail, too.
+      if (error) return reactor.after(kAcceptPause, go_on);
+      probe(socket.native_handle());
+      serve(std::move(socket), tls);
+      go_on();
+    });
+  }
+
+  void serve(Socket::Native accepted, const std::shared_ptr<const Tls>& tls) {
+    // It counts until it is destroyed, also after an upgrade.
+    const std::shared_ptr<ConnectionPool> pool(service.shared, &service.shared->connections);
+    const std::shared_ptr<Socket> socket(
+        new Socket(std::move(accepted), tls),
+        [counted = ConnectionPool::count(pool)](Socket* one) { delete one; });
+    serve_http(reactor, socket, service);
+  }
+
+  Reactor& reactor;
+  Acceptor<asio::ip::tcp> at_port;
+  Acceptor<asio::local::stream_protocol> at_file;
+  std::string file;  // Empty: none.
+  HttpService service;
+};
+
+HttpServer::HttpServer(Reactor& reactor, Handler handler, Limits limits, Admit admit)
+    : listener_(std::make_unique<Listener>(
+          reactor, HttpService{.handler = std::move(handler),
+                               .admit = std::move(admit),
+                               .limits = limits,
+                               .shared = std::make_shared<SharedLimits>(limits)})) {}
+
+HttpServer::~HttpServer() = default;
+
+Result<std::uint16_t> HttpServer::listen(const std::string& ip, std::uint16_t port,
+                                         const std::shared_ptr<const Tls>& tls) {
+  error_code error;
+  const auto address = asio::ip::make_address(ip, error);
+  if (error) return refuse("'" + ip + "': expected an IP address, as in 127.0.0.1");
+  const asio::ip::tcp::endpoint endpoint(address, port);
+  auto& acceptor = listener_->at_port;
+  acceptor.open(endpoint.protocol(), error);
+  if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
+  if (!error) acceptor.bind(endpoint, error);
+  // A killed process may have left a child that holds the port until its exec.
+  for (int i = 0; error == asio::error::address_in_use && i < kBindPauses; ++i) {
+    std::this_thread::sleep_for(kBindPause);
+    acceptor.bind(endpoint, error);
+  }
+  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (error) return refuse(ip + ":" + std::to_string(port) + ": " + error.message());
+  fcntl(acceptor.native_handle(), F_SETFD, FD_CLOEXEC);
+  listener_->accept(acceptor, tls);
+  return acceptor.local_endpoint().port();
+}
+
+void HttpServer::take_port(HttpServer& other) {
+  auto& from = other.listener_->at_port;
+  const auto protocol = from.local_endpoint().protocol();
+  listener_->at_port.assign(protocol, from.release());
+  listener_->accept(listener_->at_port, nullptr);
+}
+
+Result<void> HttpServer::listen_at(const std::string& path) {
+  const auto socket = meseta::listen_at(path);
+  TRY(socket);
+  listener_->file = path;
+  error_code error;
+  listener_->at_file.assign({}, *socket, error);
+  if (error) return refuse(path + ": " + error.message());
+  listener_->accept(listener_->at_file, nullptr);
+  return {};
+}
+
+}  // namespace meseta

@@ -1,0 +1,83 @@
+#include "backends/linux/io/net/probe_race.hpp"
+
+#include <algorithm>
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/io_context.hpp>
+#include <chrono>
+
+#include "backends/linux/io/net/address.hpp"
+
+namespace meseta {
+
+namespace {
+
+class ProbeRace {
+ public:
+  using Instant = std::chrono::steady_clock::time_point;
+
+  static Instant in(Duration span) {
+    return Instant::clock::now() + std::chrono::nanoseconds(span.ns);
+  }
+
+  // A master that has been probed keeps its pace.
+  void enter(const std::string& address, Instant due) {
+    for (std::size_t i = 0; i < masters_.size(); ++i) {
+      if (masters_[i].address != address) continue;
+      if (masters_[i].silent && due_[i] != kAsked) due_[i] = std::min(due_[i], due);
+      return;
+    }
+    if (masters_.size() == kRunnersMax) return;
+    masters_.push_back({address});
+    due_.push_back(due);
+  }
+
+  std::vector<ProbedMaster> run(const Caller& caller, Duration limit) {
+    const auto guard = boost::asio::make_work_guard(io_);
+    const auto is_silent = [](const ProbedMaster& master) { return master.silent; };
+    for (const Instant end = in(limit);
+         in({}) < end && std::any_of(masters_.begin(), masters_.end(), is_silent);) {
+      for (std::size_t i = 0; i < masters_.size(); ++i) {
+        if (due_[i] > in({})) continue;
+        due_[i] = kAsked;
+        probe_master(io_, {.address = masters_[i].address, .caller = caller, .timeout = limit * 2},
+                     [this, i](const ProbeAnswer& answer) { hear(i, answer); });
+      }
+      io_.run_one_until(std::min(end, *std::min_element(due_.begin(), due_.end())));
+      for (const ProbedMaster& master : masters_) {
+        if (master.takes_requests()) return {master};
+      }
+    }
+    return masters_;
+  }
+
+ private:
+  static constexpr Instant kAsked = Instant::max();
+  static constexpr Duration kPause = milliseconds(200);
+  static constexpr std::size_t kRunnersMax = 4 * kAddressesMax;
+
+  void hear(std::size_t index, const ProbeAnswer& answer) {
+    masters_[index].answer = answer;
+    masters_[index].silent = false;
+    due_[index] = in(kPause);
+    if (!answer.redirect.empty()) return enter(answer.redirect, {});
+    for (const ProbedMaster& master : masters_) enter(master.address, {});
+  }
+
+  boost::asio::io_context io_;
+  std::vector<ProbedMaster> masters_;
+  std::vector<Instant> due_;  // When each is probed next.
+};
+
+}  // namespace
+
+std::vector<ProbedMaster> race_probes(const std::vector<std::string>& addresses,
+                                      const Caller& caller, Duration limit) {
+  ProbeRace race;
+  const auto later = ProbeRace::in(std::min(kLeaderHeadStart, limit / 4));
+  for (const std::string& address : addresses) {
+    race.enter(address, address == addresses.front() ? ProbeRace::Instant() : later);
+  }
+  return race.run(caller, limit);
+}
+
+}  // namespace meseta

@@ -1,0 +1,46 @@
+#include "backends/linux/io/net/redirect.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace meseta {
+
+namespace {
+
+constexpr std::array<std::string_view, 11> kOwnPages{
+    "/health",  "/version",        "/flags",  "/metrics", "/readyz",         "/leaderz",
+    "/masters", "/logging/toggle", "/files/", "/slave(",  "/api/v1/executor"};
+
+std::string_view without_master(std::string_view path) {
+  constexpr std::string_view kMaster = "/master/";
+  if (path.starts_with(kMaster)) path.remove_prefix(kMaster.size() - 1);
+  return path;
+}
+
+}  // namespace
+
+bool is_own_page(std::string_view path) {
+  path = without_master(path);
+  return std::any_of(kOwnPages.begin(), kOwnPages.end(),
+                     [&](std::string_view page) { return path.starts_with(page); });
+}
+
+std::string no_leader_text(const std::string& why) {
+  return "No master is the leader at the moment" + (why.empty() ? "" : ": " + why);
+}
+
+HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& leader,
+                                const std::string& why_none) {
+  if (leader.empty()) return refused(503, no_leader_text(why_none));
+  HttpResponse response = refused(307, "This master is not the leader");
+  std::string place = "//" + leader;
+  // Text that is not a path would change the host.
+  if (request.path.starts_with('/') && !without_master(request.path).starts_with("/redirect")) {
+    place += request.path;
+    if (!request.query.empty()) place += "?" + request.query;
+  }
+  response.headers.emplace_back("Location", place);
+  return response;
+}
+
+}  // namespace meseta

@@ -1,0 +1,124 @@
+#include "backends/linux/io/net/request_pipeline.hpp"
+
+#include <atomic>
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/post.hpp>
+#include <optional>
+#include <utility>
+
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/client_connection.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+class RequestPipeline::Line {
+ public:
+  explicit Line(Options options) : options_(std::move(options)) {}
+
+  Outcome ask(std::span<const std::string> bodies) {
+    Outcome outcome;
+    outcome.answers.reserve(bodies.size());
+    Result<void> done = connect();
+    if (done) {
+      done = exchange(bodies, outcome.answers);
+      outcome.others_sent = !done;
+    }
+    if (!done) outcome.error = options_.address + ": " + done.error().message;
+    return outcome;
+  }
+
+  void interrupt() {
+    interrupted_ = true;
+    boost::asio::post(io_, [this] {
+      if (connection_) connection_->socket()->cut();
+    });
+  }
+
+ private:
+  static constexpr std::size_t kAnswerBytesMax = 1U << 20U;
+
+  Result<void> connect() {
+    if (interrupted_) return refuse("closed");
+    if (connection_ && !connection_->socket()->disconnected()) return {};
+    connection_ = std::make_shared<ClientConnection>(io_, options_.caller);
+    Socket& socket = *connection_->socket();
+    std::optional<Result<void>> ready;
+    socket.connect(options_.address, [&](const Result<void>& result) { ready = result; });
+    while (!ready) io_.run_one();
+    if (interrupted_) ready = refuse("closed");
+    if (!*ready) socket.cut();
+    TRY(*ready);
+    boost::system::error_code ignored;  // A socket file has no delay.
+    socket.native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
+    socket.probe_peer();  // Else a firewall forgets the connection while it is idle.
+    return {};
+  }
+
+  // Ends early if an answer closes the connection. Then the server has read no later request.
+  Result<void> exchange(std::span<const std::string> bodies, std::vector<HttpResponse>& answers) {
+    bool written = false;  // If that fails, reading does, too.
+    connection_->send_each(host_header(options_.address), options_.request, bodies,
+                           [&](const Result<void>&) { written = true; });
+    answers_ = &answers;
+    missing_ = bodies.size();
+    read_.reset();
+    read_answer();
+    while (!read_ || !written) io_.run_one();
+    connection_->socket()->expires_never();
+    return *read_;
+  }
+
+  void read_answer() {
+    while (connection_->take_short_answer()) {
+      if (!take({})) return;
+    }
+    connection_->socket()->expires_after(options_.timeout);
+    connection_->read_head([this](const Result<void>& head) {
+      if (!head) return cut(head);
+      connection_->read_body(kAnswerBytesMax, [this](const Result<void>& body) {
+        if (take(body)) read_answer();
+      });
+    });
+  }
+
+  // Whether another answer follows.
+  bool take(const Result<void>& body) {
+    if (!body || !connection_->whole()) {
+      cut(body ? refuse("an answer is too long") : body);
+      return false;
+    }
+    answers_->push_back(
+        {.status = connection_->status(), .body = std::exchange(connection_->body(), {})});
+    if (--missing_ == 0) read_.emplace();
+    if (!connection_->next_answer()) cut({});
+    return !read_;
+  }
+
+  void cut(const Result<void>& result) {
+    connection_->socket()->cut();
+    read_ = result;
+  }
+
+  const Options options_;
+  boost::asio::io_context io_;
+  boost::asio::executor_work_guard<Socket::executor_type> never_stops_{io_.get_executor()};
+  std::shared_ptr<ClientConnection> connection_;
+  std::atomic<bool> interrupted_ = false;
+  std::vector<HttpResponse>* answers_ = nullptr;  // These three belong to exchange().
+  std::size_t missing_ = 0;
+  std::optional<Result<void>> read_;
+};
+
+RequestPipeline::RequestPipeline(Options options)
+    : line_(std::make_unique<Line>(std::move(options))) {}
+
+RequestPipeline::~RequestPipeline() = default;
+
+RequestPipeline::Outcome RequestPipeline::ask(std::span<const std::string> bodies) {
+  return line_->ask(bodies);
+}
+
+void RequestPipeline::interrupt() { line_->interrupt(); }
+
+}  // namespace meseta

@@ -1,0 +1,200 @@
+#include "backends/linux/io/os/folder_tree.hpp"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <linux/fs.h>
+#include <linux/openat2.h>
+#include <sys/ioctl.h>
+#include <sys/mount.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <memory>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/io/os/descriptor.hpp"
+
+namespace meseta {
+
+namespace {
+
+using OpenFolder = std::unique_ptr<DIR, int (*)(DIR*)>;
+
+// Fails for a mount point in `above`, whose files belong to somebody else.
+Descriptor open_own(int above, const char* name, int flags) {
+  open_how how{};
+  how.flags = static_cast<unsigned>(flags | O_NOFOLLOW | O_CLOEXEC);
+  how.resolve = above == AT_FDCWD ? 0 : RESOLVE_NO_XDEV;  // The root itself may be anywhere.
+  return Descriptor(static_cast<int>(syscall(SYS_openat2, above, name, &how, sizeof how)));
+}
+
+// Null if it is not a folder, not accessible, or a mount point in `above`.
+OpenFolder open_folder(int above, const char* name) {
+  Descriptor file = open_own(above, name, O_RDONLY | O_DIRECTORY);
+  return {file.get() < 0 ? nullptr : fdopendir(file.release()), closedir};
+}
+
+// One folder of the path from the root to the present one.
+struct Level {
+  struct stat about {};
+  std::vector<std::string> folders;  // Still to be visited, from the last to the first.
+};
+
+Level enter(DIR* folder, const TreeVisitor& visitor) {
+  Level level;
+  fstat(dirfd(folder), &level.about);
+  while (const dirent* const entry = readdir(folder)) {
+    const std::string_view name = entry->d_name;
+    struct stat about {};
+    if (name == "." || name == ".." ||
+        fstatat(dirfd(folder), entry->d_name, &about, AT_SYMLINK_NOFOLLOW) != 0) {
+      continue;
+    }
+    const bool is_folder = S_ISDIR(about.st_mode);
+    if (is_folder && about.st_dev != level.about.st_dev) {
+      visitor.mounted(dirfd(folder), entry->d_name);
+      continue;
+    }
+    if (is_folder) level.folders.emplace_back(name);
+    visitor.found(dirfd(folder), entry->d_name, about);
+  }
+  return level;
+}
+
+bool is_that_of(DIR* folder, const Level& level) {
+  struct stat about {};
+  return fstat(dirfd(folder), &about) == 0 && about.st_ino == level.about.st_ino &&
+         about.st_dev == level.about.st_dev;
+}
+
+// The deepest folder of the path that is still in its place. Cuts the path there.
+OpenFolder find_back(const std::string& root, std::vector<Level>& way) {
+  OpenFolder here = open_folder(AT_FDCWD, root.c_str());
+  for (std::size_t i = 1; here && i < way.size(); ++i) {
+    OpenFolder next = open_folder(dirfd(here.get()), way[i - 1].folders.back().c_str());
+    if (!next || !is_that_of(next.get(), way[i])) {
+      way.resize(i);
+      break;
+    }
+    here = std::move(next);
+  }
+  return here;
+}
+
+void visit_below(const std::string& root, const TreeVisitor& visitor) {
+  OpenFolder here = open_folder(AT_FDCWD, root.c_str());
+  if (!here) return;
+  std::vector<Level> way{enter(here.get(), visitor)};
+  for (;;) {
+    if (!way.back().folders.empty()) {  // Down.
+      OpenFolder next = open_folder(dirfd(here.get()), way.back().folders.back().c_str());
+      if (next) {
+        here = std::move(next);
+        way.push_back(enter(here.get(), visitor));
+        continue;
+      }
+    } else {  // Up.
+      way.pop_back();
+      if (way.empty()) return;
+      here = open_folder(dirfd(here.get()), "..");
+      if (!here || !is_that_of(here.get(), way.back())) here = find_back(root, way);
+      if (!here) return;
+    }
+    visitor.left(dirfd(here.get()), way.back().folders.back().c_str());
+    way.back().folders.pop_back();
+  }
+}
+
+std::string path_of_open(const Descriptor& file) {
+  return "/proc/thread-self/fd/" + std::to_string(file.get());
+}
+
+void clear_attributes(int folder, const char* name) {
+  const Descriptor found = open_own(folder, name, O_PATH);
+  struct stat about {};
+  // To open a device can have effects.
+  if (fstat(found.get(), &about) != 0 || !(S_ISREG(about.st_mode) || S_ISDIR(about.st_mode)))
+    return;
+  if (S_ISREG(about.st_mode) && about.st_nlink > 1)
+    return;  // Another name can be outside the tree.
+  const Descriptor file(open(path_of_open(found).c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+  unsigned attributes = 0;
+  if (ioctl(file.get(), FS_IOC_GETFLAGS, &attributes) != 0) return;
+  attributes &= ~unsigned{FS_IMMUTABLE_FL | FS_APPEND_FL};
+  ioctl(file.get(), FS_IOC_SETFLAGS, &attributes);
+}
+
+// It is made private first. Otherwise the mounts below it would also leave the place from which
+// they were bound.
+bool detach_mount(int folder, const char* name) {
+  const Descriptor point(openat(folder, name, O_PATH | O_NOFOLLOW | O_CLOEXEC));
+  const std::string path = path_of_open(point);
+  return mount(nullptr, path.c_str(), nullptr, MS_REC | MS_PRIVATE, nullptr) == 0 &&
+         umount2(path.c_str(), MNT_DETACH) == 0;
+}
+
+// One walk that removes a tree.
+struct TreeRemoval {
+  int error = 0;
+  bool uncovered = false;  // A mount is gone, and what it has hidden is still there.
+
+  void remove(int folder, const char* name, int flags) {
+    if (unlinkat(folder, name, flags) == 0) return;
+    if (errno == EPERM) {
+      if (folder != AT_FDCWD) clear_attributes(folder, ".");
+      clear_attributes(folder, name);
+      if (unlinkat(folder, name, flags) == 0) return;
+    }
+    const int reason = errno;
+    if (reason == EBUSY && folder != AT_FDCWD && detach_mount(folder, name)) uncovered = true;
+    if (error == 0 && reason != ENOENT) error = reason;
+  }
+};
+
+}  // namespace
+
+void visit_tree(const std::string& root, const TreeVisitor& visitor) {
+  struct stat about {};
+  if (lstat(root.c_str(), &about) != 0) return;
+  visitor.found(AT_FDCWD, root.c_str(), about);
+  if (!S_ISDIR(about.st_mode)) return;
+  visit_below(root, visitor);
+  visitor.left(AT_FDCWD, root.c_str());
+}
+
+int remove_tree(const std::string& root, const std::function<bool(const struct stat&)>& keeps) {
+  TreeRemoval removal;
+  const auto found = [&](int folder, const char* name, const struct stat& about) {
+    if (!S_ISDIR(about.st_mode)) {
+      if (!keeps || !keeps(about)) removal.remove(folder, name, 0);
+    } else if ((about.st_mode & S_IRWXU) != S_IRWXU) {
+      chmod(path_of_open(open_own(folder, name, O_PATH | O_DIRECTORY)).c_str(), S_IRWXU);
+    }
+  };
+  const auto left = [&](int folder, const char* name) {
+    struct stat about {};
+    if (keeps && fstatat(folder, name, &about, AT_SYMLINK_NOFOLLOW) == 0 && keeps(about)) return;
+    removal.remove(folder, name, AT_REMOVEDIR);
+  };
+  constexpr int kStackedMountsMax = 16;
+  for (int walk = 0; walk == 0 || (removal.uncovered && walk <= kStackedMountsMax); ++walk) {
+    removal = {};
+    visit_tree(root, {.found = found, .left = left, .mounted = left});
+  }
+  return removal.error;
+}
+
+void for_each_entry(const std::string& folder,
+                    const std::function<void(const std::string&)>& visit) {
+  const OpenFolder all(opendir(folder.c_str()), closedir);
+  if (!all) return;
+  while (const dirent* const entry = readdir(all.get())) {
+    const std::string_view name = entry->d_name;
+    if (name != "." && name != "..") visit(folder + "/" + entry->d_name);
+  }
+}
+
+}  // namespace meseta

@@ -1,0 +1,426 @@
+#include "backends/linux/io/store/record_log.hpp"
+
+#include <fcntl.h>
+#include <sqlite3.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "engine/base/try.hpp"
+#include "engine/event/decoder.hpp"
+
+namespace meseta {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::int64_t kApplication = 0x4d455354;  // "MEST"
+
+// The version of a database is that of the encoding of its records. The first databases have 1.
+constexpr std::int64_t kFirst = 1;
+
+std::uint32_t encoding_of(std::int64_t version) {
+  return version == kFirst ? kOldestEncoding : static_cast<std::uint32_t>(version);
+}
+
+// Marks the database as one of Meseta, with the encoding of its records.
+std::string marks(std::uint32_t encoding) {
+  return "PRAGMA application_id=" + std::to_string(kApplication) +
+         "; PRAGMA user_version=" + std::to_string(encoding) + ";";
+}
+
+// The longest path that SQLite opens, with the name of its other files.
+constexpr std::size_t kPathMax = 512 - std::string_view("-journal").size();
+
+}  // namespace
+
+void RecordLog::Finalizer::operator()(sqlite3_stmt* statement) const {
+  sqlite3_finalize(statement);
+}
+
+void RecordLog::Resetter::operator()(sqlite3_stmt* statement) const {
+  sqlite3_reset(statement);
+  sqlite3_clear_bindings(statement);
+}
+
+RecordLog::~RecordLog() {
+  statements_.clear();
+  // The log stays, as after a crash: on a full disk the next process could not make one.
+  if (reserve_.spent()) sqlite3_db_config(database_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+  sqlite3_close(database_);
+}
+
+RecordLog::Statement RecordLog::statement(std::string_view sql) const {
+  auto found = statements_.find(sql);
+  if (found == statements_.end()) {
+    sqlite3_stmt* made = nullptr;
+    sqlite3_prepare_v3(database_, sql.data(), static_cast<int>(sql.size()),
+                       SQLITE_PREPARE_PERSISTENT, &made, nullptr);
+    if (made == nullptr) return nullptr;
+    found = statements_.emplace(sql, Kept(made)).first;
+  }
+  return Statement(found->second.get());
+}
+
+std::string RecordLog::last_error() const { return sqlite3_errmsg(database_); }
+
+Result<void> RecordLog::execute(const std::string& sql) {
+  if (sqlite3_exec(database_, sql.c_str(), nullptr, nullptr, nullptr) == SQLITE_OK) return {};
+  return refuse(last_error());
+}
+
+Result<void> RecordLog::run(std::string_view sql) {
+  const Statement running = statement(sql);
+  if (running && sqlite3_step(running.get()) == SQLITE_DONE) return {};
+  return refuse(last_error());
+}
+
+Result<std::int64_t> RecordLog::number(std::string_view sql) const {
+  const Statement running = statement(sql);
+  if (!running || sqlite3_step(running.get()) != SQLITE_ROW) return refuse(last_error());
+  return sqlite3_column_int64(running.get(), 0);
+}
+
+// Runs `change` in one transaction, which is rolled back if it fails.
+template <class Change>
+Result<void> RecordLog::change(Change&& change) {
+  for (bool first = true;; first = false) {
+    TRY(run("BEGIN IMMEDIATE"));
+    Result<void> done = change();
+    if (done) done = run("COMMIT");
+    if (done) return done;
+    rolled_back_for_ = sqlite3_errcode(database_);
+    const bool full = rolled_back_for_ == SQLITE_FULL;
+    static_cast<void>(run("ROLLBACK"));
+    // After a checkpoint the log is written from its beginning, which needs no new space.
+    if (!full || !first || sqlite3_wal_checkpoint(database_, nullptr) != SQLITE_OK) return done;
+  }
+}
+
+Result<std::unique_ptr<RecordLog>> RecordLog::open(const std::string& path,
+                                                   RecordLogOptions options) {
+  bool damaged = false;
+  auto log = open_file(path, options, damaged);
+  if (!damaged || options.strict) return log;
+  if (log) log->reset();  // Closes the file.
+  std::error_code error;
+  fs::rename(path, path + ".damaged", error);
+  if (error) return refuse(path + ": " + error.message());
+  for (const char* const other : {"-wal", "-shm"}) fs::remove(path + other, error);
+  log = open_file(path, options, damaged);
+  if (log) (*log)->replaced_ = true;
+  return log;
+}
+
+Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
+                                                        RecordLogOptions options, bool& damaged) {
+  // Links may lead to the folder, but the file itself must not be one.
+  std::error_code error;
+  const fs::path folder = fs::canonical(fs::path(path).parent_path(), error);
+  const std::string real = error ? path : (folder / fs::path(path).filename()).string();
+  if (real.size() > kPathMax) {
+    return refuse(path + ": the path of a database has " + std::to_string(real.size()) +
+                  " bytes; expected at most " + std::to_string(kPathMax) +
+                  ", with a shorter --work-dir");
+  }
+  // Tasks have secrets, so the mode is 0600. SQLite creates its other files with the same mode.
+  const int made = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  if (made >= 0) close(made);
+  sqlite3* database = nullptr;
+  constexpr int kFlags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOFOLLOW |
+                         SQLITE_OPEN_NOMUTEX;  // `mutex_` is taken once for each transaction.
+  const int status = sqlite3_open_v2(real.c_str(), &database, kFlags, nullptr);
+  std::unique_ptr<RecordLog> log(new RecordLog(path, database, options));
+  if (status != SQLITE_OK) return refuse(path + ": " + log->last_error());
+  if (auto ready = log->prepare(); !ready) {
+    const int why = log->rolled_back_for_.value_or(sqlite3_errcode(database));
+    damaged = why == SQLITE_CORRUPT || why == SQLITE_NOTADB;
+    return refuse(path + ": " + ready.error().message);
+  }
+  damaged = !options.strict && !log->sound();
+  if (!damaged) log->reserve_room();
+  return log;
+}
+
+bool RecordLog::sound() const {
+  const Statement checking = statement("PRAGMA quick_check(1)");
+  if (!checking || sqlite3_step(checking.get()) != SQLITE_ROW) return false;
+  const unsigned char* const answer = sqlite3_column_text(checking.get(), 0);
+  return answer != nullptr && std::string_view(reinterpret_cast<const char*>(answer)) == "ok";
+}
+
+Result<void> RecordLog::prepare() {
+  // Without other processes SQLite needs no file for shared memory.
+  if (reserve_.use_if_full() || options_.alone) {
+    TRY(execute("PRAGMA locking_mode=EXCLUSIVE"));
+  }
+  // Syncs the write-ahead log with each transaction.
+  if (auto done = execute("PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL"); !done) return done;
+  const auto application = number("PRAGMA application_id");
+  const auto version = number("PRAGMA user_version");
+  if (!application) return refuse(application.error().message);
+  if (!version) return refuse(version.error().message);
+  if (*application != 0 && *application != kApplication) {
+    return refuse("the database belongs to another program");
+  }
+  if (*version > kEncoding) {
+    return refuse("written in version " + std::to_string(*version) + "; this program reads up to " +
+                  std::to_string(kEncoding));
+  }
+  if (*version != 0 && *version != kEncoding) {
+    encoding_ = encoding_of(*version);
+    if (options_.convert) {
+      TRY(convert(std::exchange(encoding_, kEncoding)));
+    }
+  }
+  const auto counted = change([&] {
+    return execute(
+        "CREATE TABLE IF NOT EXISTS record(number INTEGER PRIMARY KEY, bytes BLOB);"
+        "CREATE TABLE IF NOT EXISTS counter(name TEXT PRIMARY KEY, value INTEGER);"
+        "INSERT OR IGNORE INTO counter VALUES('epoch', 0), ('openings', 0);"
+        "UPDATE counter SET value = value + 1 WHERE name = 'openings';" +
+        marks(encoding_));
+  });
+  TRY(counted);
+  const auto openings = number("SELECT value FROM counter WHERE name = 'openings'");
+  if (!openings) return refuse(openings.error().message);
+  openings_ = static_cast<std::uint32_t>(*openings - 1);
+  return {};
+}
+
+void RecordLog::reserve_room() {
+  static_cast<void>(execute("PRAGMA journal_size_limit=33554432"));  // After large transactions.
+  reserve_.renew();
+  if (options_.compact == nullptr || reserve_.bytes() == 0) return;
+  // The file grows in steps. Compacted records stay within one, however long the disk is full.
+  constexpr std::int64_t kPageBytes = 4'096;
+  auto step = static_cast<int>(reserve_.bytes() / 4 / kPageBytes * kPageBytes);
+  sqlite3_int64 size = number("PRAGMA page_count").value_or(1) * kPageBytes;
+  sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_CHUNK_SIZE, &step);
+  sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_SIZE_HINT, &size);
+}
+
+// Converts what an earlier version wrote.
+Result<void> RecordLog::convert(std::uint32_t encoding) {
+  const auto records = read(encoding);
+  TRY(records);
+  return change([&]() -> Result<void> {
+    TRY(overwrite(*records, encoding_));
+    return execute(marks(encoding_));
+  });
+}
+
+Result<std::vector<Record>> RecordLog::read() const {
+  const std::lock_guard lock(mutex_);
+  return read(encoding_);
+}
+
+Result<std::vector<Record>> RecordLog::read(std::uint32_t encoding) const {
+  std::vector<Record> records;
+  const Statement reading = statement("SELECT bytes FROM record ORDER BY number");
+  if (!reading) return refuse(last_error());
+  int status = SQLITE_OK;
+  std::size_t number = 0;
+  while ((status = sqlite3_step(reading.get())) == SQLITE_ROW) {
+    auto record = decoded({static_cast<const char*>(sqlite3_column_blob(reading.get(), 0)),
+                           static_cast<std::size_t>(sqlite3_column_bytes(reading.get(), 0))},
+                          encoding);
+    ++number;
+    if (record) {
+      records.push_back(*std::move(record));
+    } else if (options_.strict) {
+      return refuse("record " + std::to_string(number) + " is damaged");
+    }
+  }
+  if (status != SQLITE_DONE) return refuse(last_error());
+  return records;
+}
+
+std::string RecordLog::encoded(const Record& record, std::uint32_t encoding) {
+  constexpr std::size_t kUsualBytes = 200;  // Of a task or an update.
+  std::string bytes;
+  bytes.reserve(kUsualBytes);
+  Encoder(bytes, encoding).encode(record);
+  return bytes;
+}
+
+std::optional<Record> RecordLog::decoded(std::string_view bytes, std::uint32_t encoding) {
+  Decoder decoder(encoding);
+  decoder.feed(bytes);
+  Record record;
+  decoder.decode(record);
+  if (!decoder.done()) return std::nullopt;
+  return record;
+}
+
+Result<void> RecordLog::insert(std::span<const std::string> records) {
+  const Statement inserting = statement("INSERT INTO record(bytes) VALUES(?)");
+  if (!inserting) return refuse(last_error());
+  for (const std::string& bytes : records) {
+    sqlite3_bind_blob64(inserting.get(), 1, bytes.data(), bytes.size(), SQLITE_STATIC);
+    if (sqlite3_step(inserting.get()) != SQLITE_DONE) return refuse(last_error());
+    sqlite3_reset(inserting.get());
+  }
+  return {};
+}
+
+Result<void> RecordLog::check_epoch(Epoch epoch) const {
+  const auto newest = number("SELECT value FROM counter WHERE name = 'epoch'");
+  TRY(newest);
+  if (*newest == epoch.value) return {};
+  return refuse("epoch " + std::to_string(epoch.value) + " has ended: the latest is " +
+                std::to_string(*newest));
+}
+
+Result<void> RecordLog::append(std::span<const std::string> records, Epoch epoch) {
+  const std::lock_guard lock(mutex_);
+  const auto appended = change([&]() -> Result<void> {
+    TRY(check_epoch(epoch));
+    return insert(records);
+  });
+  TRY(appended);
+  for (const std::string& bytes : records) added_bytes_ += bytes.size();
+  constexpr std::size_t kAddedBytesMin = 16U << 10U;
+  const auto of_reserve = static_cast<std::size_t>(reserve_.bytes() / 16);
+  if (options_.compact != nullptr &&
+      added_bytes_ > std::max({kept_bytes_, of_reserve, kAddedBytesMin})) {
+    static_cast<void>(compact());
+  }
+  reserve_.renew();
+  return {};
+}
+
+Result<std::vector<Record>> RecordLog::read_compacted() {
+  const std::lock_guard lock(mutex_);
+  return compact();
+}
+
+// If the disk has no room for the change, all records stay until the next time.
+Result<std::vector<Record>> RecordLog::compact() {
+  added_bytes_ = 0;
+  auto records = read(encoding_);
+  if (!records || options_.compact == nullptr) return records;
+  std::vector<Ref<Record>> all;
+  for (Record& record : *records) all.push_back(make_ref(std::move(record)));
+  std::vector<Record> kept = options_.compact(all);
+  if (kept.size() < all.size())
+    static_cast<void>(change([&] { return overwrite(kept, encoding_); }));
+  kept_bytes_ =
+      static_cast<std::size_t>(number("SELECT sum(length(bytes)) FROM record").value_or(0));
+  return kept;
+}
+
+Result<void> RecordLog::overwrite(std::span<const Record> records, std::uint32_t encoding) {
+  TRY(run("DELETE FROM record"));
+  std::vector<std::string> bytes;
+  for (const Record& record : records) bytes.push_back(encoded(record, encoding));
+  return insert(bytes);
+}
+
+Result<Epoch> RecordLog::raise_epoch(Epoch at_least) {
+  const std::lock_guard lock(mutex_);
+  TRY(execute("UPDATE counter SET value = max(value + 1, " + std::to_string(at_least.value) +
+              ") WHERE name = 'epoch'"));
+  const auto epoch = number("SELECT value FROM counter WHERE name = 'epoch'");
+  TRY(epoch);
+  return Epoch{static_cast<std::uint32_t>(*epoch)};
+}
+
+Result<void> RecordLog::write(const EntryChange& entry) {
+  TRY(run("CREATE TABLE IF NOT EXISTS entry(name BLOB PRIMARY KEY, value BLOB)"));
+  const Statement writing = statement(entry.value ? "INSERT OR REPLACE INTO entry VALUES(?, ?)"
+                                                  : "DELETE FROM entry WHERE name = ?");
+  const auto bind = [&](int place, const std::string& bytes) {
+    return sqlite3_bind_blob64(writing.get(), place, bytes.data(), bytes.size(), SQLITE_STATIC) ==
+           SQLITE_OK;
+  };
+  const bool bound = writing && bind(1, entry.name) && (!entry.value || bind(2, *entry.value));
+  if (!bound || sqlite3_step(writing.get()) != SQLITE_DONE) return refuse(last_error());
+  return {};
+}
+
+Result<void> RecordLog::write(const Edit& edit) {
+  if (const RegistryContent* const content = edit.content) {
+    TRY(overwrite(content->records, content->encoding));
+    TRY(execute(marks(content->encoding) + "DROP TABLE IF EXISTS entry"));
+    for (const auto& [name, value] : content->entries) {
+      TRY(write(EntryChange{name, value}));
+    }
+  }
+  for (const EntryChange& entry : edit.entries) {
+    TRY(write(entry));
+  }
+  for (const auto& [name, value] : edit.counters) {
+    const Statement setting = statement("INSERT OR REPLACE INTO counter VALUES(?, ?)");
+    if (!setting) return refuse(last_error());
+    sqlite3_bind_text(setting.get(), 1, name.c_str(), -1, SQLITE_STATIC);
+    sqlite3_bind_int64(setting.get(), 2, value);
+    if (sqlite3_step(setting.get()) != SQLITE_DONE) return refuse(last_error());
+  }
+  return {};
+}
+
+Result<void> RecordLog::apply(const Edit& edit, Epoch epoch) {
+  const std::lock_guard lock(mutex_);
+  TRY(change([&] { return check_epoch(epoch).and_then([&] { return write(edit); }); }));
+  if (edit.content != nullptr) {
+    encoding_ = edit.content->encoding;
+    shrink();
+  }
+  reserve_.renew();
+  return {};
+}
+
+// Free pages are used again, so it only pays for a file that was many times as large.
+void RecordLog::shrink() {
+  constexpr std::int64_t kFreePagesMin = 1'024;
+  const std::int64_t free = number("PRAGMA freelist_count").value_or(0);
+  if (free > std::max(kFreePagesMin, number("PRAGMA page_count").value_or(0) / 4 * 3)) {
+    static_cast<void>(execute("VACUUM; PRAGMA wal_checkpoint"));
+  }
+}
+
+Result<RegistryEntries> RecordLog::pairs(std::string_view sql) const {
+  const Statement reading = statement(sql);
+  if (!reading) return refuse(last_error());
+  const auto column = [&](int place) {
+    const auto* const bytes = static_cast<const char*>(sqlite3_column_blob(reading.get(), place));
+    return std::string(bytes, bytes + sqlite3_column_bytes(reading.get(), place));
+  };
+  RegistryEntries all;
+  int status = SQLITE_OK;
+  while ((status = sqlite3_step(reading.get())) == SQLITE_ROW) all[column(0)] = column(1);
+  if (status != SQLITE_DONE) return refuse(last_error());
+  return all;
+}
+
+Result<RecordLog::Counters> RecordLog::counters() const {
+  const std::lock_guard lock(mutex_);
+  const auto texts = pairs("SELECT name, value FROM counter");
+  TRY(texts);
+  Counters all;
+  for (const auto& [name, text] : *texts) {
+    std::from_chars(text.data(), text.data() + text.size(), all[name]);
+  }
+  return all;
+}
+
+Result<RegistryEntries> RecordLog::entries() const {
+  const std::lock_guard lock(mutex_);
+  const auto tables = number("SELECT count(*) FROM sqlite_master WHERE name = 'entry'");
+  TRY(tables);
+  if (*tables == 0) return RegistryEntries();
+  return pairs("SELECT name, value FROM entry");
+}
+
+Result<std::int64_t> RecordLog::record_bytes() const {
+  const std::lock_guard lock(mutex_);
+  return number("SELECT sum(length(bytes)) FROM record");
+}
+
+}  // namespace meseta

@@ -1,0 +1,86 @@
+// RemoteRegistry is a registry in ZooKeeper or etcd: its bytes, cut into numbered parts.
+//
+//     parts     15 16 | 17 18 ... 41 | 42 43
+//            replaced | the registry | a write that is not finished
+//                     ^ head.first   ^ head.end
+//
+// A write adds parts, and the commit of the last one moves `end`. A compaction is a write that also
+// moves `first`. Each commit compares the version of the head, which a claim changes: that is the
+// fence, and it needs no clock.
+//
+// A commit whose outcome is unknown is sent again. If that meets another version, the text of the
+// head says whether the first was applied. After a failed write all later ones fail.
+#pragma once
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <string_view>
+
+#include "backends/linux/io/coordination/coordinator.hpp"
+#include "backends/linux/io/store/registry_head.hpp"
+#include "backends/linux/io/store/registry_store.hpp"
+#include "engine/registry/registry.hpp"
+
+namespace meseta {
+
+class RemoteRegistry final : public RegistryStore {
+ public:
+  struct Options {
+    std::string place;                // For messages.
+    std::string seat;                 // The token of the master. Empty for commands.
+    Duration patience = seconds(10);  // So long a call of the store is tried again.
+    bool convert = false;             // Converts records of an earlier encoding.
+    Registry::Options limits;
+    // It is compacted when it has grown by this and by its own size.
+    std::size_t growth_bytes_min = 4U << 20U;
+  };
+
+  RemoteRegistry(std::shared_ptr<Coordinator> store, Options options);
+
+  // The claim has found no registry, but the claimant knew of one.
+  [[nodiscard]] bool was_lost() const { return lost_; }
+
+  [[nodiscard]] Result<RegistryContent> claim(const Claimant& claimant) override;
+  [[nodiscard]] Result<void> append(std::span<const std::string> records, Epoch epoch) override;
+  [[nodiscard]] Result<void> put(std::span<const EntryChange> changes) override;
+  [[nodiscard]] std::uint64_t bytes() const override { return bytes_; }
+  [[nodiscard]] Result<RegistryContent> read() override;
+  [[nodiscard]] Result<void> replace(const RegistryContent& content) override;
+  [[nodiscard]] Result<void> mark_moved(const std::string& to, Epoch epoch) override;
+  [[nodiscard]] bool abandon() override { return abandoned_ = true; }
+  [[nodiscard]] std::uint32_t encoding() const override { return encoding_; }
+  [[nodiscard]] const std::string& path() const override { return options_.place; }
+
+ private:
+  template <class Call>
+  [[nodiscard]] auto patiently(const Call& call) const -> decltype(call());
+  [[nodiscard]] Result<void> read_head();
+  [[nodiscard]] Result<RegistryContent> load();
+  [[nodiscard]] Result<void> commit(RegistryHead next, Coordinator::Change change = {});
+  [[nodiscard]] Result<void> write(std::string_view bytes, RegistryHead next);
+  [[nodiscard]] Result<void> add(const std::string& bytes);
+  [[nodiscard]] Result<void> rewrite(const RegistryContent& content);
+  [[nodiscard]] Result<void> remove_other_parts();
+  [[nodiscard]] std::size_t weight() const;
+
+  const std::shared_ptr<Coordinator> store_;
+  const Options options_;
+  const std::string writer_;
+  std::atomic<bool> abandoned_ = false;
+  std::atomic<std::uint32_t> encoding_ = kEncoding;
+  bool lost_ = false;
+
+  std::mutex mutex_;
+  RegistryHead head_;
+  std::optional<std::int64_t> version_;
+  std::uint64_t commits_ = 0;
+  Result<void> writable_ = refuse("the registry is not claimed");
+  std::atomic<std::size_t> bytes_ = 0;
+  std::size_t compacted_weight_ = 0;
+};
+
+}  // namespace meseta

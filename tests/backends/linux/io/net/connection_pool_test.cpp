@@ -1,0 +1,74 @@
+#include "backends/linux/io/net/connection_pool.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+
+namespace meseta {
+namespace {
+
+class ConnectionPoolTest : public testing::Test {
+ protected:
+  struct Connection {
+    Connection(ConnectionPoolTest& test, char name)
+        : place(*test.pool_, [&test, name] { test.closed_ += name; }),
+          counted(ConnectionPool::count(test.pool_)) {
+      place.wait();
+    }
+    ConnectionPool::Place place;
+    std::shared_ptr<void> counted;
+  };
+
+  std::shared_ptr<ConnectionPool> pool_ = std::make_shared<ConnectionPool>(2);
+  std::string closed_;
+};
+
+TEST_F(ConnectionPoolTest, ClosesTheLongestIdleOneAboveTheLimit) {
+  Connection a(*this, 'a');
+  Connection b(*this, 'b');
+  EXPECT_EQ(closed_, "");
+  a.place.leave();
+  a.place.wait();  // So b is idle for longer.
+  const Connection c(*this, 'c');
+  EXPECT_EQ(closed_, "b");
+}
+
+TEST_F(ConnectionPoolTest, ClosesUsefulOnesLastAndBusyOnesNever) {
+  Connection busy(*this, 'b');
+  busy.place.leave();
+  auto useful = std::make_unique<Connection>(*this, 'u');
+  useful->place.leave();
+  useful->place.set_useful();
+  useful->place.wait();
+  {
+    const Connection other(*this, 'o');
+    EXPECT_EQ(closed_, "o");
+  }
+  Connection second(*this, 's');
+  second.place.leave();
+  useful->place.leave();
+  useful->place.wait();
+  EXPECT_EQ(closed_, "osu");
+}
+
+TEST(ByteBudget, IsSharedAndGivenBack) {
+  ByteBudget budget(10);
+  ByteBudget other(1);
+  ByteBudget::Share first;
+  {
+    ByteBudget::Share second;
+    EXPECT_TRUE(first.set(budget, 6));
+    EXPECT_TRUE(second.set(budget, 4));
+    EXPECT_FALSE(second.set(budget, 5));
+    EXPECT_TRUE(first.set(budget, 5));
+    EXPECT_TRUE(second.set(budget, 5));
+  }
+  EXPECT_TRUE(first.set(budget, 10));
+  EXPECT_FALSE(first.set(other, 2));
+  EXPECT_TRUE(ByteBudget::Share().set(budget, 10));
+}
+
+}  // namespace
+}  // namespace meseta

@@ -1,0 +1,61 @@
+#include "backends/linux/io/net/http_client.hpp"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <future>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "backends/linux/io/net/http_server.hpp"
+#include "tests/backends/linux/waiting.hpp"
+
+namespace meseta {
+namespace {
+
+class HttpClientTest : public testing::Test {
+ protected:
+  Result<HttpResponse> ask(const std::string& addresses, Duration timeout) {
+    auto asked = std::async(std::launch::async, [=] {
+      return HttpClient::of(addresses, {}, {.answer = timeout})
+          ->ask({.method = "GET", .path = "/"});
+    });
+    EXPECT_TRUE(eventually(reactor_, [&] {
+      return asked.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+    }));
+    return asked.get();
+  }
+
+  Reactor reactor_;
+  std::vector<std::shared_ptr<HttpExchange>> unanswered_;
+  HttpServer hung_{reactor_, [this](const HttpRequest&, const auto& exchange) {
+                     unanswered_.push_back(exchange);
+                   }};
+  HttpServer good_{reactor_, [](const HttpRequest&, const auto& exchange) {
+                     exchange->answer({.body = "good"});
+                   }};
+  std::string hung_address_ = "127.0.0.1:" + std::to_string(*hung_.listen("127.0.0.1", 0));
+  std::string good_address_ = "127.0.0.1:" + std::to_string(*good_.listen("127.0.0.1", 0));
+};
+
+TEST_F(HttpClientTest, AServerThatDoesNotAnswerIsAnError) {
+  const auto answer = ask(hung_address_, milliseconds(50));
+  ASSERT_FALSE(answer);
+  EXPECT_EQ(answer.error().message, hung_address_ + ": timed out");
+}
+
+TEST_F(HttpClientTest, TheNextAddressIsTriedAfterATimeout) {
+  Duration timeout = milliseconds(50);
+  auto answer = ask(hung_address_ + "," + good_address_, timeout);
+  while (!answer && timeout < seconds(20)) {  // The machine is busy.
+    timeout = timeout * 2;
+    answer = ask(hung_address_ + "," + good_address_, timeout);
+  }
+  ASSERT_TRUE(answer) << answer.error().message;
+  EXPECT_EQ(answer->body, "good");
+  EXPECT_FALSE(unanswered_.empty());
+}
+
+}  // namespace
+}  // namespace meseta

@@ -1,0 +1,48 @@
+#include "backends/linux/io/store/batching_store.hpp"
+
+#include <gtest/gtest.h>
+
+#include "tests/backends/linux/temp_folder.hpp"
+#include "tests/backends/linux/waiting.hpp"
+#include "tests/contracts/recorder.hpp"
+
+namespace meseta {
+namespace {
+
+TEST(BatchingStore, RefusesRecordsOfARemovedNode) {
+  const TempFolder folder;
+  Reactor reactor;
+  BatchingStore store(reactor);
+  contracts::Recorder master;
+  const NodeId node = reactor.loop().add(master);
+  store.join(node, *RecordLog::open(folder.path("db")));
+  store.leave(node);
+  store.persist(node, 7, make_ref(Record(AgentIdentity{})));
+  ASSERT_TRUE(eventually(reactor, [&] { return !master.heard.empty(); }));
+  ASSERT_EQ(master.all<StoreFailed>().size(), 1U);
+  EXPECT_EQ(master.all<StoreFailed>().front().event.as<StoreFailed>().ticket, 7U);
+}
+
+TEST(BatchingStore, DoesNotReportWhatAMasterHasWrittenAfterItsLease) {
+  const TempFolder folder;
+  Reactor reactor;
+  BatchingStore store(reactor);
+  contracts::Recorder master;
+  const NodeId node = reactor.loop().add(master);
+  bool holds = true;
+  const std::shared_ptr<RecordLog> registry = *RecordLog::open(folder.path("db"));
+  store.join(node, registry);
+  store.elect(node, *registry->raise_epoch(), [&holds] { return holds; });
+  for (const std::uint64_t ticket : {1U, 2U}) {
+    store.persist(node, ticket, make_ref(Record(AgentIdentity{})));
+    ASSERT_TRUE(eventually(reactor, [&] {
+      return master.all<Stored>().size() + master.all<StoreFailed>().size() >= ticket;
+    }));
+    holds = false;
+  }
+  ASSERT_EQ(master.all<StoreFailed>().size(), 1U);
+  EXPECT_EQ(master.all<StoreFailed>().front().event.as<StoreFailed>().ticket, 2U);
+}
+
+}  // namespace
+}  // namespace meseta
