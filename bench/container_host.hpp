@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "api/client_task.hpp"
-#include "backends/linux/container/init_folder.hpp"
-#include "backends/linux/launcher/container_launcher.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/launcher/container_launcher.hpp"
 #include "bench/programs.hpp"
 #include "engine/base/check.hpp"
 #include "engine/event/outbox.hpp"

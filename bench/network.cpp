@@ -8,8 +8,8 @@
 #include <string_view>
 #include <thread>
 
-#include "backends/linux/container/network_folder.hpp"
-#include "backends/linux/containerizers/container_network.hpp"
+#include "backends/linux/containers/common/network_folder.hpp"
+#include "backends/linux/containers/containerizers/container_network.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/pages/container_page.hpp"

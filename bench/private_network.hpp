@@ -11,8 +11,8 @@
 #include <type_traits>
 #include <utility>
 
+#include "backends/linux/containers/netlink/routing.hpp"
 #include "backends/linux/io/os/network_namespace.hpp"
-#include "backends/linux/netlink/routing.hpp"
 
 namespace meseta::bench {
 

@@ -1,7 +1,7 @@
 # meseta_part(LINUX) in the root's CMakeLists.txt finds the packages that only this backend needs.
 find_package(ZLIB REQUIRED)
 
-add_subdirectory(netlink)
+add_subdirectory(containers/netlink)
 set(stores "")
 set(not_built "")
 foreach(store zookeeper etcd)
@@ -15,7 +15,7 @@ endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
-               COLD io/client/* io/coordination/* election/* namespaces/* scenario/* secrets/* usage/usage_folder usage/usage_writer volumes/* web/* log/log_toggle container/persistent_volume
+               COLD io/client/* io/coordination/* election/* namespaces/* scenario/* containers/secrets/* usage/usage_folder usage/usage_writer containers/volumes/* web/* log/log_toggle containers/common/persistent_volume
                     daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes !daemon/master_endpoints !daemon/request_path
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/preemption_* metrics/preemption_metrics metrics/service_metrics pages/cluster_timeline
@@ -26,15 +26,15 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
                     transport/leader_search transport/registration_size transport/remote_master transport/security_watch
                     # What each start and end of a task runs is hot.
-                    container/container_namespace container/image_reference container/kept_files
-                    container/leftover_processes container/network_folder container/network_members container/registry_login
-                    containerizers/checks containerizers/docker/* containerizers/fetch_command containerizers/known_isolators
-                    containerizers/module_containerizer containerizers/port_watch devices/*
-                    isolators/* !isolators/cpu_cgroup !isolators/memory_cgroup !isolators/own_file_system
-                    launcher/* !launcher/container_launcher !launcher/task_*)
+                    containers/common/container_namespace containers/common/image_reference containers/common/kept_files
+                    containers/common/leftover_processes containers/common/network_folder containers/common/network_members containers/common/registry_login
+                    containers/containerizers/checks containers/containerizers/docker/* containers/containerizers/fetch_command containers/containerizers/known_isolators
+                    containers/containerizers/module_containerizer containers/containerizers/port_watch containers/devices/*
+                    containers/isolators/* !containers/isolators/cpu_cgroup !containers/isolators/memory_cgroup !containers/isolators/own_file_system
+                    containers/launcher/* !containers/launcher/container_launcher !containers/launcher/task_*)
 # The agent and the keepers of Docker make persistent volumes ready as meseta-init does.
 set(volume_sources)
-meseta_borrow(volume_sources backends/linux/init mount_calls mount_points persistent_volumes volume_owner)
+meseta_borrow(volume_sources backends/linux/containers/init mount_calls mount_points persistent_volumes volume_owner)
 add_library(volume_setup OBJECT ${volume_sources})
 meseta_compile_options(volume_setup)
 meseta_join(volume_setup COLD ALL)
@@ -53,12 +53,12 @@ else()
   meseta_embed(backends_linux embedded_web_files)
 endif()
 
-add_subdirectory(fetch)
-add_subdirectory(init)
-add_subdirectory(pull)
+add_subdirectory(containers/fetch)
+add_subdirectory(containers/init)
+add_subdirectory(containers/pull)
 set(helpers meseta_init meseta_fetch meseta_pull)
 if(MESETA_WITH_DOCKER)
-  add_subdirectory(containerizers/docker/keeper)
+  add_subdirectory(containers/containerizers/docker/keeper)
   list(APPEND helpers meseta_docker)
 endif()
 # The programs that an agent expects beside `meseta`.

@@ -2,7 +2,7 @@
 // once, unless its name begins with kLasting. Then it runs until it is killed.
 #pragma once
 
-#include "backends/linux/launcher/host_launcher.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 
 namespace meseta::bench {
 

@@ -3,7 +3,7 @@
 #include <csignal>
 #include <utility>
 
-#include "backends/linux/launcher/task_report.hpp"
+#include "backends/linux/containers/launcher/task_report.hpp"
 #include "serving/tasks/played_launcher.hpp"
 
 namespace meseta::serving {

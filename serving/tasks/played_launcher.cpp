@@ -4,7 +4,7 @@
 
 #include "api/fields/unmet_fields.hpp"
 #include "api/group_labels.hpp"
-#include "backends/linux/launcher/task_report.hpp"
+#include "backends/linux/containers/launcher/task_report.hpp"
 #include "engine/base/try.hpp"
 #include "model/workload/task_script.hpp"
 

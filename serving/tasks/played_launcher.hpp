@@ -17,7 +17,7 @@
 #include <optional>
 #include <vector>
 
-#include "backends/linux/launcher/task_order.hpp"
+#include "backends/linux/containers/launcher/task_order.hpp"
 #include "backends/sim/guest_launcher.hpp"
 #include "backends/sim/world.hpp"
 #include "serving/tasks/played_containers.hpp"

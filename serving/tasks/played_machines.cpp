@@ -1,7 +1,7 @@
 // What the ends and restarts of agents do to played processes, and the faults that kill them.
 #include <csignal>
 
-#include "backends/linux/launcher/task_report.hpp"
+#include "backends/linux/containers/launcher/task_report.hpp"
 #include "serving/tasks/played_launcher.hpp"
 
 namespace meseta::serving {

@@ -77,7 +77,7 @@ class TidyTest(unittest.TestCase):
             ("backends/sim/a.cpp", "api/codec.hpp"),
             ("backends/linux/a.cpp", "backends/linux/io/os/owner.hpp"),
             ("backends/linux/io/os/a.cpp", "backends/linux/io/reactor/reactor.hpp"),
-            ("backends/linux/launcher/a.cpp", "backends/linux/transport/peer_codec.hpp"),
+            ("backends/linux/containers/launcher/a.cpp", "backends/linux/transport/peer_codec.hpp"),
             ("backends/linux/daemon/a.cpp", "cli/flags/flags.hpp"),
             ("cli/a.cpp", "tests/agent.hpp"),
             ("planning/run/a.cpp", "cli/run/run.hpp"),

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/containers/launcher/sandbox_gc.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
-#include "backends/linux/launcher/sandbox_gc.hpp"
 
 namespace meseta {
 

@@ -14,8 +14,8 @@
 #include <utility>
 
 #include "api/container_status.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/daemon/task_changes.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
 #include "engine/event/bodies.hpp"
 #include "engine/event/info.hpp"
 #include "engine/ports/transport.hpp"

@@ -7,12 +7,12 @@
 #include <system_error>
 #include <utility>
 
+#include "backends/linux/containers/launcher/cgroup_delegation.hpp"
 #include "backends/linux/daemon/daemon_address.hpp"
 #include "backends/linux/daemon/request_path.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/secret.hpp"
-#include "backends/linux/launcher/cgroup_delegation.hpp"
 #include "backends/linux/libprocess/http_messenger.hpp"
 #include "backends/linux/log/request_log.hpp"
 #include "backends/linux/namespaces/services_endpoint.hpp"

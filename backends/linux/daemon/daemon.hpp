@@ -13,13 +13,13 @@
 #include <string_view>
 #include <vector>
 
+#include "backends/linux/containers/hooks/lost_agent_hook.hpp"
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/local_agents.hpp"
 #include "backends/linux/daemon/local_master.hpp"
 #include "backends/linux/daemon/network_upkeep.hpp"
 #include "backends/linux/endpoints/agent/agent_api.hpp"
 #include "backends/linux/endpoints/daemon_calls.hpp"
-#include "backends/linux/hooks/lost_agent_hook.hpp"
 #include "backends/linux/io/net/authenticator.hpp"
 #include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/io/net/module_authenticator.hpp"

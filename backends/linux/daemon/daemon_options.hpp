@@ -7,14 +7,14 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/containerizers/containerizers.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
+#include "backends/linux/containers/containerizers/containerizers.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
+#include "backends/linux/containers/launcher/sandbox_gc.hpp"
 #include "backends/linux/daemon/oversubscription.hpp"
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/io/coordination/coordinator.hpp"
 #include "backends/linux/io/net/security.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
-#include "backends/linux/launcher/sandbox_gc.hpp"
 #include "backends/linux/libprocess/v0_options.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "engine/agent/agent.hpp"

@@ -7,16 +7,16 @@
 #include <variant>
 
 #include "api/command.hpp"
-#include "backends/linux/container/task_folder.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/containers/launcher/container_launcher.hpp"
+#include "backends/linux/containers/launcher/service_unit.hpp"
+#include "backends/linux/containers/volumes/local_volumes.hpp"
 #include "backends/linux/daemon/refilling_agent.hpp"
 #include "backends/linux/endpoints/v0/executor_receiver.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/store/cluster_identity.hpp"
-#include "backends/linux/launcher/container_launcher.hpp"
-#include "backends/linux/launcher/service_unit.hpp"
-#include "backends/linux/volumes/local_volumes.hpp"
 #include "engine/agent/checkpoint.hpp"
 #include "engine/base/try.hpp"
 

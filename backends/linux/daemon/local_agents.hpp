@@ -13,14 +13,14 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/container/container_steps.hpp"
+#include "backends/linux/containers/common/container_steps.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
+#include "backends/linux/containers/launcher/sandbox_gc.hpp"
 #include "backends/linux/daemon/agent_health.hpp"
 #include "backends/linux/daemon/agent_transport.hpp"
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
 #include "backends/linux/endpoints/executor_endpoint.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
-#include "backends/linux/launcher/sandbox_gc.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 
 namespace meseta {

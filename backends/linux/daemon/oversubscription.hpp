@@ -10,8 +10,8 @@
 #include <memory>
 #include <vector>
 
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
 #include "engine/agent/agent.hpp"
 #include "modules/oversubscription.hpp"
 

@@ -5,11 +5,11 @@
 #include <fstream>
 #include <memory>
 
-#include "backends/linux/container/init_folder.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/launcher/program_signal.hpp"
+#include "backends/linux/containers/launcher/sandbox_files.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/os/signal_name.hpp"
-#include "backends/linux/launcher/program_signal.hpp"
-#include "backends/linux/launcher/sandbox_files.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 

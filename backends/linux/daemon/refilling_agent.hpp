@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "api/refill.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
 #include "engine/agent/agent.hpp"
 
 namespace meseta {

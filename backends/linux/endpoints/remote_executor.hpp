@@ -6,8 +6,8 @@
 #include <string>
 
 #include "api/executor.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
 #include "backends/linux/transport/session_router.hpp"
 
 namespace meseta {

@@ -4,9 +4,9 @@
 
 #include "api/fields/older_agents.hpp"
 #include "api/status_executor.hpp"
+#include "backends/linux/containers/hooks/task_hooks.hpp"
 #include "backends/linux/endpoints/namespace_mark.hpp"
 #include "backends/linux/endpoints/scheduler_tap.hpp"
-#include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/io/os/owner.hpp"
 #include "backends/linux/log/refused_operations.hpp"
 #include "engine/master/demands.hpp"

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-#include "backends/linux/container/container_steps.hpp"
+#include "backends/linux/containers/common/container_steps.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/log/preemption_log.hpp"
 #include "engine/loop/dispatcher.hpp"

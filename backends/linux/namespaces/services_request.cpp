@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <map>
 
-#include "backends/linux/container/image_reference.hpp"
+#include "backends/linux/containers/common/image_reference.hpp"
 #include "backends/linux/namespaces/handed_state.hpp"
 #include "backends/linux/services/stack_sources.hpp"
 #include "engine/base/try.hpp"

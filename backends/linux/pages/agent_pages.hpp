@@ -22,7 +22,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/launcher/host_launcher.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/metrics/agent_metrics.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 #include "backends/linux/pages/disk_page.hpp"

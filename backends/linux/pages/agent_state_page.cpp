@@ -7,7 +7,7 @@
 #include "api/command.hpp"
 #include "api/framework_file.hpp"
 #include "api/page_fields.hpp"
-#include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
 #include "backends/linux/io/os/file_name.hpp"
 #include "backends/linux/pages/page.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "api/command.hpp"
 #include "api/container.hpp"
-#include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
 #include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
 #include "engine/resources/compact_json.hpp"

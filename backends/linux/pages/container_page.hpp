@@ -10,8 +10,8 @@
 
 #include <vector>
 
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/io/net/http_message.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/messages.hpp"
 #include "text/json_writer.hpp"

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/container/usage.hpp"
-#include "backends/linux/launcher/host_launcher.hpp"
+#include "backends/linux/containers/common/usage.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/pages/container_page.hpp"
 
 namespace meseta {

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "backends/linux/isolators/network/network_meter.hpp"
+#include "backends/linux/containers/isolators/network/network_meter.hpp"
 
 namespace meseta {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "backends/linux/container/network_usage.hpp"
+#include "backends/linux/containers/common/network_usage.hpp"
 #include "backends/linux/metrics/metric_writer.hpp"
 #include "text/json_writer.hpp"
 

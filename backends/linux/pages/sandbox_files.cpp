@@ -20,12 +20,12 @@
 #include <system_error>
 
 #include "api/codec/ids.hpp"
-#include "backends/linux/container/framework_file.hpp"
-#include "backends/linux/container/init_folder.hpp"
-#include "backends/linux/container/mounts.hpp"
-#include "backends/linux/container/sandbox.hpp"
-#include "backends/linux/container/sandbox_list.hpp"
-#include "backends/linux/container/task_folder.hpp"
+#include "backends/linux/containers/common/framework_file.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/common/mounts.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
+#include "backends/linux/containers/common/sandbox_list.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
 #include "backends/linux/io/os/access_list.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/file_name.hpp"

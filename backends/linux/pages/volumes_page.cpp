@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-#include "backends/linux/isolators/disk_quota.hpp"
+#include "backends/linux/containers/isolators/disk_quota.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta {

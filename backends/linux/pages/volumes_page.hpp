@@ -4,8 +4,8 @@
 //                   "used_bytes": 4096, "shared": false, "state": "ready"}]}
 #pragma once
 
+#include "backends/linux/containers/volumes/local_volumes.hpp"
 #include "backends/linux/pages/disk_page.hpp"
-#include "backends/linux/volumes/local_volumes.hpp"
 #include "engine/authorizer/authorizer.hpp"
 
 namespace meseta {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "backends/linux/launcher/container_launcher.hpp"
+#include "backends/linux/containers/launcher/container_launcher.hpp"
 #include "backends/linux/scenario/script_launcher.hpp"
 #include "engine/base/try.hpp"
 

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/launcher/host_launcher.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "model/workload/task_script.hpp"
 
 namespace meseta {

@@ -7,8 +7,8 @@
 #include <csignal>
 #include <string>
 
+#include "backends/linux/containers/launcher/agent_cleanup.hpp"
 #include "backends/linux/daemon/daemon.hpp"
-#include "backends/linux/launcher/agent_cleanup.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/flags/json_flag.hpp"

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <sstream>
 
-#include "backends/linux/container/init_folder.hpp"
-#include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/devices/gpus.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/containers/devices/gpus.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "engine/base/try.hpp"
 

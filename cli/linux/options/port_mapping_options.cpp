@@ -1,6 +1,6 @@
 // The options of the isolator `network/port_mapping`, with the names of Mesos.
-#include "backends/linux/isolators/network/port_mapping/bandwidth.hpp"
-#include "backends/linux/isolators/network/port_mapping/filter_layout.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/bandwidth.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/filter_layout.hpp"
 #include "cli/linux/options/option_flags.hpp"
 
 namespace meseta::cli {

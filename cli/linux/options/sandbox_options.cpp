@@ -1,7 +1,7 @@
 // The options of sandboxes and of the fetcher cache. They have the names of Mesos.
 #include <utility>
 
-#include "backends/linux/launcher/sandbox_gc.hpp"
+#include "backends/linux/containers/launcher/sandbox_gc.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"

@@ -2,8 +2,8 @@
 #include <filesystem>
 #include <utility>
 
-#include "backends/linux/secrets/container_secrets.hpp"
-#include "backends/linux/secrets/folder_resolver.hpp"
+#include "backends/linux/containers/secrets/container_secrets.hpp"
+#include "backends/linux/containers/secrets/folder_resolver.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"
 #include "modules/loader/guards.hpp"

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "backends/linux/container/image_reference.hpp"
+#include "backends/linux/containers/common/image_reference.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/services/tag_lookup.hpp"
 #include "engine/base/try.hpp"

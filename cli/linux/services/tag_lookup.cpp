@@ -14,7 +14,7 @@
 #include <thread>
 #include <vector>
 
-#include "backends/linux/container/image_reference.hpp"
+#include "backends/linux/containers/common/image_reference.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/os/spawn.hpp"
 #include "cli/flags/init_path.hpp"

@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "api/client_task.hpp"
-#include "backends/linux/container/init_folder.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/launcher/container_launcher.hpp"
 #include "backends/linux/io/os/read_file.hpp"
-#include "backends/linux/launcher/container_launcher.hpp"
 #include "engine/resources/json_value.hpp"
 #include "tests/backends/linux/container_props.hpp"
 #include "tests/backends/linux/container_task.hpp"

@@ -16,7 +16,7 @@
 #include <system_error>
 #include <thread>
 
-#include "backends/linux/container/isolator.hpp"
+#include "backends/linux/containers/common/isolator.hpp"
 #include "tests/backends/linux/closed_port.hpp"
 
 namespace meseta {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "api/agent_response.hpp"
-#include "backends/linux/launcher/named_containers.hpp"
+#include "backends/linux/containers/launcher/named_containers.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 #include "engine/authorizer/authorizer.hpp"
 

@@ -4,9 +4,9 @@
 #include <map>
 #include <memory>
 
+#include "backends/linux/containers/launcher/named_containers.hpp"
 #include "backends/linux/endpoints/agent/container_access.hpp"
 #include "backends/linux/endpoints/agent/output_feed.hpp"
-#include "backends/linux/launcher/named_containers.hpp"
 #include "backends/linux/log/event_log.hpp"
 
 namespace meseta {

@@ -12,8 +12,8 @@
 #include <string>
 #include <utility>
 
+#include "backends/linux/containers/launcher/named_container.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
-#include "backends/linux/launcher/named_container.hpp"
 
 namespace meseta {
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/containers/launcher/named_container.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
-#include "backends/linux/launcher/named_container.hpp"
 
 namespace meseta {
 

@@ -6,7 +6,7 @@
 
 #include <optional>
 
-#include "backends/linux/container/task_folder.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
 #include "backends/linux/libprocess/pid.hpp"
 
 namespace meseta {

@@ -11,8 +11,8 @@
 #include <variant>
 #include <vector>
 
+#include "backends/linux/containers/launcher/container_launcher.hpp"
 #include "backends/linux/io/reactor/real_clock.hpp"
-#include "backends/linux/launcher/container_launcher.hpp"
 #include "engine/resources/json_value.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 #include "tests/builders/acls.hpp"

@@ -5,7 +5,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
 #include "backends/linux/io/os/access_list.hpp"
 #include "backends/linux/io/os/long_output.hpp"
 #include "backends/linux/io/os/owner.hpp"

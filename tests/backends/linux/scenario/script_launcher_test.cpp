@@ -5,8 +5,8 @@
 #include <map>
 #include <string>
 
-#include "backends/linux/container/init_folder.hpp"
-#include "backends/linux/launcher/container_launcher.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/launcher/container_launcher.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 #include "tests/contracts/recorder.hpp"
 

@@ -11,7 +11,7 @@
 #include <thread>
 #include <vector>
 
-#include "backends/linux/isolators/disk_quota.hpp"
+#include "backends/linux/containers/isolators/disk_quota.hpp"
 #include "tests/backends/linux/container_props.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 

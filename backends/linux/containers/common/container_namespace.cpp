@@ -1,0 +1,63 @@
+#include "backends/linux/containers/common/container_namespace.hpp"
+
+#include <map>
+#include <mutex>
+
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+using TcpSettings = std::map<std::string, std::string>;
+
+Result<TcpSettings> read_tcp_settings() {
+  TcpSettings settings;
+  for (const char* const name :
+       {"core/somaxconn", "ipv4/ip_unprivileged_port_start", "ipv4/ping_group_range",
+        "ipv4/tcp_fin_timeout", "ipv4/tcp_keepalive_intvl", "ipv4/tcp_keepalive_probes",
+        "ipv4/tcp_keepalive_time", "ipv4/tcp_max_syn_backlog", "ipv4/tcp_max_tw_buckets",
+        "ipv4/tcp_retries2", "ipv4/tcp_synack_retries", "ipv4/tcp_tw_reuse"}) {
+    if (auto value = network_setting(name)) settings.emplace(name, *std::move(value));
+  }
+  return settings;
+}
+
+struct NamespacePattern {
+  NetworkNamespace parent;  // A namespace decides which tables those have that are made in it.
+  TcpSettings changes;      // Where the host differs from a new namespace.
+};
+
+Result<NamespacePattern> make_pattern() {
+  auto parent = NetworkNamespace::make();
+  TRY(parent);
+  const auto sample = parent->run([] {
+    static_cast<void>(set_network_setting("ipv4/tcp_child_ehash_entries", "8192"));
+    return NetworkNamespace::make();
+  });
+  TRY(sample);
+  auto defaults = sample->run(read_tcp_settings);
+  TRY(defaults);
+  TcpSettings changes = *read_tcp_settings();
+  std::erase_if(changes, [&](const auto& each) { return (*defaults)[each.first] == each.second; });
+  return NamespacePattern{*std::move(parent), std::move(changes)};
+}
+
+}  // namespace
+
+Result<NetworkNamespace> make_container_namespace() {
+  static std::mutex mutex;
+  static Result<NamespacePattern> pattern = refuse("");
+  if (const std::scoped_lock lock(mutex); !pattern) TRY(pattern = make_pattern());
+  auto made = pattern->parent.run(NetworkNamespace::make);
+  TRY(made);
+  TRY(made->run([]() -> Result<void> {
+    for (const auto& [name, value] : pattern->changes) {
+      TRY(set_network_setting(name, value));
+    }
+    return {};
+  }));
+  return made;
+}
+
+}  // namespace meseta

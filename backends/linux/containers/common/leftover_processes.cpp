@@ -1,0 +1,85 @@
+#include "backends/linux/containers/common/leftover_processes.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <csignal>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <system_error>
+#include <thread>
+
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::chrono::seconds kLeftoverPatience{10};
+
+// How the processes of a task are recognized. A program can clear or overwrite its environment.
+struct Marks {
+  std::string variable;  // In the environment, between the ends of other variables.
+  std::string output;    // What the paths of the task's `stdout` and `stderr` begin with.
+  int session = 0;
+};
+
+bool is_marked(int pid, const ProcessStat& process, const Marks& marks) {
+  if (marks.session != 0 && process.session == marks.session) return true;
+  const fs::path folder = "/proc/" + std::to_string(pid);
+  const std::string variables = '\0' + read_file(folder / "environ").value_or("");
+  if (variables.find(marks.variable) != std::string::npos) return true;
+  constexpr std::array kOutputs{"fd/1", "fd/2"};
+  return std::any_of(kOutputs.begin(), kOutputs.end(), [&](const char* file) {
+    std::error_code error;
+    return fs::read_symlink(folder / file, error).string().starts_with(marks.output);
+  });
+}
+
+// What a process of the task has started belongs to the task, too.
+std::set<int> find_processes(const Marks& marks) {
+  std::map<int, ProcessStat> others = read_processes();
+  std::erase_if(others, [](const auto& process) {
+    return process.first == getpid() || process.second.state == 'Z';
+  });
+  std::set<int> found;
+  for (const auto& [pid, process] : others) {
+    if (is_marked(pid, process, marks)) found.insert(pid);
+  }
+  for (std::size_t before = 0; before != found.size();) {
+    before = found.size();
+    for (const auto& [pid, process] : others) {
+      if (found.contains(process.parent)) found.insert(pid);
+    }
+  }
+  return found;
+}
+
+bool kill_those_found(const Marks& marks) {
+  bool killed = false;
+  for (const int pid : find_processes(marks)) killed = kill(pid, SIGKILL) == 0 || killed;
+  return killed;
+}
+
+}  // namespace
+
+void kill_leftover_processes(const std::string& sandbox, int init) {
+  if (sandbox.empty()) return;
+  std::error_code error;
+  const fs::path folder = fs::weakly_canonical(sandbox, error);  // As the kernel names it.
+  const Marks marks{.variable = '\0' + ("MESOS_SANDBOX=" + sandbox) + '\0',
+                    .output = (folder / "std").string(),
+                    .session = init};
+  const auto end = std::chrono::steady_clock::now() + kLeftoverPatience;
+  while (kill_those_found(marks) && std::chrono::steady_clock::now() < end) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+}
+
+}  // namespace meseta

@@ -1,0 +1,151 @@
+#include "backends/linux/containers/common/mounts.hpp"
+
+#include <sched.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "backends/linux/containers/common/sandbox.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+using Volume = api::Container::Volume;
+
+constexpr std::size_t kPathMax = 4096;
+constexpr std::size_t kVolumesMax = 256;
+
+bool is_absolute(std::string_view path) {
+  return path.starts_with('/') && is_plain_path(path.substr(1));
+}
+
+// A folder of the sandbox can only be mounted at an absolute path.
+bool is_target(const Volume& volume) {
+  return is_absolute(volume.target) ||
+         (volume.from != Volume::From::Sandbox && is_plain_path(volume.target));
+}
+
+// See sandbox.hpp.
+bool is_of_members(std::string_view path) {
+  return path_holds(kMemberSandboxes, path) || path_holds(kMemberLinks, path);
+}
+
+ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
+  if (from == Volume::From::Host) return ContainerPlan::Mount::Kind::Host;
+  if (from == Volume::From::Provided) return ContainerPlan::Mount::Kind::Provided;
+  return from == Volume::From::Parent ? ContainerPlan::Mount::Kind::Parent
+                                      : ContainerPlan::Mount::Kind::Sandbox;
+}
+
+Result<void> check_volume(const Volume& volume, const ContainerConfig& container,
+                          const ContainerPlan& plan) {
+  const std::string name = "volume " + volume.target + ": ";
+  if (volume.from == Volume::From::Other || volume.from == Volume::From::Secret ||
+      volume.from == Volume::From::Image) {
+    return refuse(name + "expected a host_path or a sandbox_path");
+  }
+  if (volume.from == Volume::From::Parent && container.parent.empty()) {
+    return refuse(name + "type PARENT is for tasks of a group only");
+  }
+  if (volume.from == Volume::From::Parent && is_of_members(volume.path)) {
+    return refuse(name + volume.path + " is reserved for the sandboxes of the group's tasks");
+  }
+  if (!is_target(volume)) return refuse(name + "expected an absolute path below / without ..");
+  const bool host = volume.from == Volume::From::Host || volume.from == Volume::From::Provided;
+  if (host ? volume.path != "/" && !is_absolute(volume.path) : !is_plain_path(volume.path)) {
+    return refuse(name + "'" + volume.path + "': expected " +
+                  (host ? "an absolute path" : "a path in the sandbox") + " without ..");
+  }
+  const bool own_root = !plan.layers.empty() || !plan.pull.empty();
+  if (!own_root && path_holds(volume.target, container.sandbox)) {
+    return refuse(name + "it would hide the sandbox, " + container.sandbox);
+  }
+  return {};
+}
+
+// Outer volumes come before those inside them, and those in the sandbox last.
+auto order_of(const ContainerPlan::Mount& mount) {
+  return std::pair(!mount.target.starts_with('/'),
+                   std::count(mount.target.begin(), mount.target.end(), '/'));
+}
+
+}  // namespace
+
+std::string tidy_path(std::string_view path) {
+  std::string tidy = path.starts_with('/') ? "/" : "";
+  while (!path.empty()) {
+    const std::string_view name = path.substr(0, path.find('/'));
+    path.remove_prefix(std::min(name.size() + 1, path.size()));
+    if (name.empty() || name == ".") continue;
+    tidy.append(tidy.empty() || tidy == "/" ? "" : "/").append(name);
+  }
+  return tidy;
+}
+
+bool is_plain_path(std::string_view path) {
+  if (path.empty() || path.ends_with('/') || path.size() > kPathMax ||
+      path.find('\0') != std::string_view::npos) {
+    return false;
+  }
+  while (!path.empty()) {
+    const std::size_t end = std::min(path.find('/'), path.size());
+    const std::string_view name = path.substr(0, end);
+    if (name.empty() || name == "." || name == "..") return false;
+    path.remove_prefix(std::min(end + 1, path.size()));
+  }
+  return true;
+}
+
+bool path_holds(std::string_view folder, std::string_view path) {
+  return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
+}
+
+void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan) {
+  const bool there = std::any_of(plan.mounts.begin(), plan.mounts.end(),
+                                 [&](const auto& other) { return other.target == mount.target; });
+  if (!there) plan.mounts.push_back(std::move(mount));
+}
+
+Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) {
+  const std::vector<Volume>& volumes = container.wants.volumes;
+  if (volumes.size() > kVolumesMax) return refuse("expected at most 256 volumes");
+  std::vector<ContainerPlan::Mount> mounts;
+  for (Volume volume : volumes) {
+    volume.path = tidy_path(volume.path);
+    volume.target = tidy_path(volume.target);
+    TRY(check_volume(volume, container, plan));
+    const auto same = [&](const auto& other) { return other.target == volume.target; };
+    if (std::any_of(mounts.begin(), mounts.end(), same)) {
+      return refuse("volume " + volume.target + ": two volumes have this container_path");
+    }
+    if (volume.from == Volume::From::Parent) plan.parent = container.parent;
+    mounts.push_back({.kind = mount_kind(volume.from),
+                      .read_only = volume.read_only,
+                      .source = volume.path,
+                      .target = volume.target});
+    plan.namespaces |= CLONE_NEWNS;
+    if (volume.propagation == Volume::Propagation::None) continue;
+    mounts.back().follows = true;
+    // Later mounts can have set-uid programs.
+    if (container.owner && container.owner->uid != 0) plan.no_new_privileges = true;
+  }
+  // In an image the sandbox stays visible below a volume such as /mnt, if it can get a folder
+  // there.
+  const auto hides = [&](const auto& mount) {
+    return !mount.read_only && mount.target != plan.folder && path_holds(mount.target, plan.folder);
+  };
+  if (std::any_of(mounts.begin(), mounts.end(), hides)) {
+    mounts.insert(
+        mounts.begin(),
+        {.kind = ContainerPlan::Mount::Kind::Sandbox, .source = ".", .target = plan.folder});
+  }
+  std::stable_sort(mounts.begin(), mounts.end(),
+                   [](const auto& a, const auto& b) { return order_of(a) < order_of(b); });
+  plan.mounts.insert(plan.mounts.end(), mounts.begin(), mounts.end());
+  return {};
+}
+
+}  // namespace meseta

@@ -1,0 +1,69 @@
+#include "backends/linux/containers/common/network_folder.hpp"
+
+#include <sys/mount.h>
+#include <sys/stat.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <system_error>
+
+#include "backends/linux/containers/common/container_namespace.hpp"
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr const char* kTaskLink = "/task";
+
+}  // namespace
+
+NetworkFolder NetworkFolder::of(const std::string& container) {
+  return NetworkFolder(kNetworkFolders + ("/" + container));
+}
+
+std::vector<NetworkFolder> NetworkFolder::orphans(const std::string& work) {
+  std::vector<NetworkFolder> all;
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(kNetworkFolders, error)) {
+    NetworkFolder folder(entry.path());
+    const std::string task = std::filesystem::read_symlink(folder.path() + kTaskLink, error);
+    if (!task.starts_with(work + "/") || TaskFolder::records(task, folder.container())) continue;
+    all.push_back(std::move(folder));
+  }
+  return all;
+}
+
+Result<void> NetworkFolder::make_parent() {
+  const std::filesystem::path path = kNetworkFolders;
+  mkdir(path.parent_path().c_str(), 0755);
+  if (mkdir(path.c_str(), 0700) == 0 || errno == EEXIST) return {};
+  return refuse("make " + path.string() + ": " + strerror(errno));
+}
+
+std::string NetworkFolder::container() const { return path_.substr(path_.rfind('/') + 1); }
+
+std::string NetworkFolder::namespace_path() const { return path_ + init_protocol::kNamespaceFile; }
+
+bool NetworkFolder::exists() const { return access(path_.c_str(), F_OK) == 0; }
+
+Result<void> NetworkFolder::make(const std::string& task) const {
+  TRY(make_parent());
+  if (mkdir(path_.c_str(), 0755) != 0 || symlink(task.c_str(), (path_ + kTaskLink).c_str()) != 0) {
+    return refuse("make " + path_ + ": " + strerror(errno));
+  }
+  const auto made = make_container_namespace();
+  TRY(made);
+  return made->keep_at(namespace_path());
+}
+
+// Other containers have copies of the mount. The kernel removes them together with the file.
+void NetworkFolder::remove() const {
+  umount2(namespace_path().c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
+  remove_tree(path_);
+}
+
+}  // namespace meseta

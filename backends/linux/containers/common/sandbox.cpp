@@ -1,0 +1,185 @@
+#include "backends/linux/containers/common/sandbox.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <mutex>
+#include <system_error>
+#include <vector>
+
+#include "backends/linux/io/os/access_list.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr int kAttempts = 10;
+
+// Protects what the agent itself has in the sandboxes of executors.
+std::mutex& members_mutex() {
+  static std::mutex mutex;
+  return mutex;
+}
+
+fs::path runs_at(const SandboxPlace& place) {
+  if (place.framework.empty()) {
+    return fs::path(place.work) / kStandaloneSandboxes / encoded_file_name(place.executor) / "runs";
+  }
+  return fs::path(place.work) / "slaves" / place.agent / "frameworks" /
+         encoded_file_name(place.framework) / "executors" / encoded_file_name(place.executor) /
+         "runs";
+}
+
+std::string or_new(const std::string& container) {
+  return container.empty() ? new_secret() : container;
+}
+
+Result<void> give_to_owner(const fs::path& sandbox, const std::optional<Owner>& owner) {
+  if (!owner || chown(sandbox.c_str(), owner->uid, owner->gid) == 0) return {};
+  return refuse("cannot give the sandbox to its user: " + std::string(strerror(errno)));
+}
+
+// Lets all users pass through a folder of the agent. One that an agent of an earlier version has
+// made has the mode of that agent's umask.
+void open_passage(const fs::path& folder) {
+  constexpr mode_t kPass = S_IXGRP | S_IXOTH;
+  struct stat about {};
+  if (stat(folder.c_str(), &about) != 0 || (about.st_mode & kPass) == kPass) return;
+  if ((about.st_mode & S_ISVTX) != 0 && folder.filename() == "runs") return;  // It hides sandboxes.
+  chmod(folder.c_str(), (about.st_mode & 07777U) | kPass);
+}
+
+// Up to `agents`. The mode of --work-dir is the operator's choice.
+void open_way_to(const fs::path& run) {
+  constexpr int kDepth = 8;  // WORK/slaves/AGENT/frameworks/FRAMEWORK/executors/EXECUTOR/runs.
+  std::vector<fs::path> way{run.parent_path()};
+  for (int i = 0; i < kDepth; ++i) way.push_back(way.back().parent_path());
+  if (way.back().filename() != "agents" || way[kDepth - 2].filename() != "slaves") return;
+  for (const fs::path& folder : way) open_passage(folder);
+}
+
+Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
+  const fs::path runs = run.parent_path();
+  std::error_code error;
+  int reason = ENOENT;
+  // SandboxGc may be removing the folders above at the same time, as they are empty.
+  for (int i = 0; i < kAttempts && reason == ENOENT; ++i) {
+    fs::create_directories(runs, error);
+    reason = mkdir(run.c_str(), 0700) == 0 ? 0 : errno;
+    // EEXIST: a folder was removed between two steps, too.
+    if (reason == ENOENT && error && error.value() != EEXIST) reason = error.value();
+  }
+  if (reason != 0)
+    return refuse("cannot make the sandbox " + run.string() + ": " + strerror(reason));
+  TRY(give_to_owner(run, owner));
+  const fs::path latest = runs / "latest";
+  fs::remove(latest, error);
+  fs::create_directory_symlink(run.filename(), latest, error);
+  return {};
+}
+
+}  // namespace
+
+SandboxPlace sandbox_place(const std::string& work, const RunTask& run) {
+  const TaskInfo& task = *run.task;
+  const Text& executor = task.executor ? task.executor->name : task.name;
+  return {.work = work,
+          .agent = to_string(task.agent),
+          .framework = run.framework.valid() ? known_as(run.framework, run.owner) : "",
+          .executor = executor.str()};
+}
+
+Result<std::string> make_sandbox(const SandboxPlace& place, const std::optional<Owner>& owner,
+                                 const std::string& container) {
+  std::string path = (runs_at(place) / or_new(container)).string();
+  TRY(make_at(path, owner));
+  if (owner) open_way_to(path);
+  return path;
+}
+
+std::string new_sandbox_path(const SandboxPlace& place) {
+  return (runs_at(place) / new_secret()).string();
+}
+
+// Only the agent writes into the executor's sandbox, so no task can have put a link there.
+Result<std::string> make_member_sandbox(const std::string& executor, const std::string& task,
+                                        const std::optional<Owner>& owner,
+                                        const std::string& container) {
+  const std::scoped_lock lock(members_mutex());
+  std::error_code error;
+  if (fs::exists(executor, error)) {  // It may be old, and is needed again.
+    fs::last_write_time(executor, fs::file_time_type::clock::now(), error);
+  } else
+    TRY(make_at(executor, std::nullopt));
+  const fs::path all = fs::path(executor) / kMemberSandboxes;
+  const fs::path links = fs::path(executor) / kMemberLinks;
+  const fs::path sandbox = all / or_new(container);
+  const fs::path link = links / encoded_file_name(task);
+  fs::create_directory(all, error);
+  if (!error) fs::create_directory(links, error);
+  if (!error && mkdir(sandbox.c_str(), 0700) != 0) error.assign(errno, std::system_category());
+  if (!error) fs::remove(link, error);  // Of an earlier task of the same name.
+  if (!error) {
+    fs::create_directory_symlink(fs::path("..") / kMemberSandboxes / sandbox.filename(), link,
+                                 error);
+  }
+  if (error) return refuse("cannot make the sandbox " + sandbox.string() + ": " + error.message());
+  TRY(give_to_owner(sandbox, owner));
+  if (owner) open_way_to(executor);
+  allow_traversal(executor, owner ? owner->uid : geteuid());
+  return sandbox.string();
+}
+
+Result<void> make_shared_sandbox(const std::string& path, const std::optional<Owner>& owner) {
+  const std::scoped_lock lock(members_mutex());
+  if (mkdir(path.c_str(), 0700) == 0 && chmod(path.c_str(), 0777) == 0)
+    return give_to_owner(path, owner);
+  if (errno == EEXIST) return {};
+  return refuse("cannot make the sandbox " + path + ": " + strerror(errno));
+}
+
+void remove_dead_links(const std::string& executor) {
+  const std::scoped_lock lock(members_mutex());
+  std::error_code error;
+  std::vector<fs::path> dead;
+  for (const auto& link : fs::directory_iterator(fs::path(executor) / kMemberLinks, error)) {
+    if (fs::status(link.path(), error).type() == fs::file_type::not_found) {
+      dead.push_back(link.path());
+    }
+  }
+  for (const fs::path& link : dead) fs::remove(link, error);
+}
+
+std::string container_name(const std::string& sandbox) {
+  return sandbox.substr(sandbox.rfind('/') + 1);
+}
+
+std::string executor_sandbox(const std::string& sandbox) {
+  const fs::path all = fs::path(sandbox).parent_path();
+  return all.filename() == kMemberSandboxes ? all.parent_path().string() : "";
+}
+
+std::string fetch_cache_of(const std::optional<Owner>& owner, const std::string& cache) {
+  static std::mutex making;  // No other thread finds the folder before it has its owner.
+  const std::scoped_lock lock(making);
+  std::error_code error;
+  const fs::path all = fs::absolute(cache, error);
+  fs::create_directories(all, error);
+  if (owner) open_passage(all);
+  std::string folder = (all / std::to_string(owner ? owner->uid : geteuid())).string();
+  if (mkdir(folder.c_str(), 0700) == 0 && owner &&
+      lchown(folder.c_str(), owner->uid, owner->gid) != 0) {
+    rmdir(folder.c_str());
+  }
+  return folder;
+}
+
+}  // namespace meseta

@@ -1,0 +1,173 @@
+#include "backends/linux/containers/common/task_folder.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/secret.hpp"
+
+namespace meseta {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* kEndsMark = "/ends";
+constexpr const char* kSandboxLink = "/sandbox";
+constexpr const char* kContainerizerFile = "/containerizer";
+constexpr const char* kAside = "aside";
+
+}  // namespace
+
+TaskFolder::TaskFolder(const std::string& work, FrameworkId framework, const Text& task)
+    : work_(work),
+      path_(work + "/meta/" + to_string(framework) + "/" + encoded_file_name(task.view())) {}
+
+std::vector<TaskFolder> TaskFolder::leftovers(const std::string& work, bool all) {
+  std::vector<TaskFolder> found;
+  std::error_code error;
+  for (const auto& framework : fs::directory_iterator(work + "/meta", error)) {
+    for (const auto& task : fs::directory_iterator(framework, error)) {
+      const bool aside = framework.path().filename() == kAside;
+      if (all || aside || fs::is_regular_file(task.path().string() + kEndsMark, error)) {
+        found.push_back(TaskFolder(work, task.path().string()));
+      }
+    }
+  }
+  return found;
+}
+
+void TaskFolder::drop_copies(const std::string& work) {
+  std::error_code error;
+  const fs::path here = fs::canonical(work, error);
+  for (const TaskFolder& folder : leftovers(work, true)) {
+    const fs::path sandbox = fs::canonical(folder.sandbox(), error);
+    if (error) continue;  // The sandbox was removed, or moved with the folder.
+    const bool below =
+        std::mismatch(here.begin(), here.end(), sandbox.begin(), sandbox.end()).first == here.end();
+    if (!below) fs::remove_all(folder.path(), error);
+  }
+}
+
+bool TaskFolder::Needs::has(const std::string& sandbox) const {
+  const std::string name = container_name(sandbox);
+  return own.contains(name) || shared.contains(name);
+}
+
+Result<TaskFolder::Needs> TaskFolder::needs(const std::string& work, Tasks tasks) {
+  std::string failure;
+  const auto entries = [&](const fs::path& folder) {
+    std::error_code error;
+    fs::directory_iterator all(folder, error);
+    if (error && error != std::errc::no_such_file_or_directory &&
+        error != std::errc::not_a_directory) {
+      failure = folder.string() + ": " + error.message();
+    }
+    return all;
+  };
+  Needs found;
+  for (const auto& framework : entries(work + "/meta")) {
+    for (const auto& task : entries(framework)) {
+      if (tasks == Tasks::Running && InitFolder(task.path().string()).status()) continue;
+      const std::vector<std::string> its = TaskFolder(work, task.path().string()).needed();
+      for (const std::string& sandbox : its) {
+        (sandbox == its.front() ? found.own : found.shared).insert(container_name(sandbox));
+      }
+      found.groups.insert(executor_sandbox(its.front()));
+    }
+  }
+  found.groups.erase("");
+  if (!failure.empty()) return refuse(failure);
+  return found;
+}
+
+bool TaskFolder::exists() const {
+  std::error_code error;
+  return fs::exists(path_, error);
+}
+
+bool TaskFolder::records(const std::string& path, const std::string& container) {
+  std::error_code error;
+  const std::string sandbox = fs::read_symlink(path + kSandboxLink, error).string();
+  if (error) return error != std::errc::no_such_file_or_directory;
+  return container_name(sandbox) == container;
+}
+
+std::string TaskFolder::sandbox() const {
+  std::error_code error;
+  return fs::read_symlink(path_ + kSandboxLink, error).string();
+}
+
+std::string TaskFolder::container() const { return container_name(sandbox()); }
+
+std::string TaskFolder::containerizer() const {
+  return read_file(path_ + kContainerizerFile).value_or("");
+}
+
+// Tasks of groups that an earlier version launched have their sandbox beside that of their
+// executor, and only the plan says which that is.
+std::vector<std::string> TaskFolder::needed() const {
+  const std::string own = sandbox();
+  return {own, executor_sandbox(own), InitFolder(path_).plan().parent};
+}
+
+// The folder appears under its name with all its contents, so the next agent always knows whether
+// the container should have ended.
+Result<void> TaskFolder::make(const Contents& contents) const {
+  std::error_code error;
+  const TaskFolder draft = another();
+  Result<void> made = draft.fill(contents);
+  fault_point("launch: folder drafted");
+  if (made) fs::create_directories(fs::path(path_).parent_path(), error);
+  if (made && !error) fs::rename(draft.path_, path_, error);
+  if (error) made = refuse(path_ + ": " + error.message());
+  if (!made) fs::remove_all(draft.path_, error);
+  return made;
+}
+
+Result<void> TaskFolder::fill(const Contents& contents) const {
+  std::error_code error;
+  fs::create_directories(path_, error);
+  // The plan has the addresses of the task's files, which may be secret.
+  if (!error) fs::permissions(path_, fs::perms::owner_all, error);
+  if (!error) fs::create_directory_symlink(contents.sandbox, path_ + kSandboxLink, error);
+  if (error) return refuse(path_ + ": " + error.message());
+  if (!contents.outlives) end_with_agent();
+  std::ofstream name(path_ + kContainerizerFile);
+  name << contents.containerizer << std::flush;
+  return name ? Result<void>() : refuse(path_ + kContainerizerFile + ": cannot be written");
+}
+
+void TaskFolder::end_with_agent() const { std::ofstream(path_ + kEndsMark).flush(); }
+
+TaskFolder TaskFolder::another() const {
+  return {work_, work_ + "/meta/" + kAside + "/" + new_secret()};
+}
+
+TaskFolder TaskFolder::put_away() const {
+  TaskFolder away = another();
+  std::error_code error;
+  // Before the folder moves: SandboxGc may look while it is in neither place.
+  for (const std::string& sandbox : needed()) {
+    fs::last_write_time(sandbox, fs::file_time_type::clock::now(), error);
+  }
+  fs::create_directories(fs::path(away.path_).parent_path(), error);
+  fs::rename(path_, away.path_, error);
+  fault_point("end: folder put away");
+  // If there was no folder, the next task of this name may make one, which must stay.
+  return error && exists() ? *this : away;
+}
+
+void TaskFolder::remove() const {
+  std::error_code error;
+  fs::remove_all(put_away().path_, error);
+  fault_point("end: folder removed");
+}
+
+}  // namespace meseta

@@ -1,0 +1,83 @@
+// ContainerUsage is what a container uses. The names are those of Mesos' ResourceStatistics; the
+// blkio fields are sums over all disks. Fields that are not measured are empty.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "backends/linux/containers/common/network_usage.hpp"
+#include "backends/linux/containers/common/planned_volume.hpp"
+
+namespace meseta {
+
+struct ContainerUsage {
+  using Number = std::optional<std::uint64_t>;
+
+  std::optional<double> cpus_user_time_secs;
+  std::optional<double> cpus_system_time_secs;
+  std::optional<double> cpus_limit;
+  std::optional<double> cpus_throttled_time_secs;
+  Number cpus_nr_periods;
+  Number cpus_nr_throttled;
+  Number mem_limit_bytes;
+  Number mem_soft_limit_bytes;
+  Number mem_total_bytes;
+  Number mem_rss_bytes;
+  Number mem_anon_bytes;
+  Number mem_file_bytes;
+  Number mem_cache_bytes;
+  Number mem_mapped_file_bytes;
+  Number mem_swap_bytes;
+  Number mem_unevictable_bytes;
+  Number mem_low_pressure_counter;
+  Number mem_medium_pressure_counter;
+  Number mem_critical_pressure_counter;
+  Number processes;
+  Number threads;
+  Number disk_limit_bytes;
+  Number disk_used_bytes;
+  Number blkio_read_bytes;
+  Number blkio_write_bytes;
+  Number blkio_reads;
+  Number blkio_writes;
+  Result<NetworkUsage> network = refuse("not measured");  // visit_fields() leaves it out.
+  struct Volume {
+    PlannedVolume volume;
+    std::uint64_t used_bytes = 0;
+  };
+  std::vector<Volume> volumes;  // The persistent ones. visit_fields() leaves them out, too.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("cpus_user_time_secs", self.cpus_user_time_secs);
+    v("cpus_system_time_secs", self.cpus_system_time_secs);
+    v("cpus_limit", self.cpus_limit);
+    v("cpus_throttled_time_secs", self.cpus_throttled_time_secs);
+    v("cpus_nr_periods", self.cpus_nr_periods);
+    v("cpus_nr_throttled", self.cpus_nr_throttled);
+    v("mem_limit_bytes", self.mem_limit_bytes);
+    v("mem_soft_limit_bytes", self.mem_soft_limit_bytes);
+    v("mem_total_bytes", self.mem_total_bytes);
+    v("mem_rss_bytes", self.mem_rss_bytes);
+    v("mem_anon_bytes", self.mem_anon_bytes);
+    v("mem_file_bytes", self.mem_file_bytes);
+    v("mem_cache_bytes", self.mem_cache_bytes);
+    v("mem_mapped_file_bytes", self.mem_mapped_file_bytes);
+    v("mem_swap_bytes", self.mem_swap_bytes);
+    v("mem_unevictable_bytes", self.mem_unevictable_bytes);
+    v("mem_low_pressure_counter", self.mem_low_pressure_counter);
+    v("mem_medium_pressure_counter", self.mem_medium_pressure_counter);
+    v("mem_critical_pressure_counter", self.mem_critical_pressure_counter);
+    v("processes", self.processes);
+    v("threads", self.threads);
+    v("disk_limit_bytes", self.disk_limit_bytes);
+    v("disk_used_bytes", self.disk_used_bytes);
+    v("blkio_read_bytes", self.blkio_read_bytes);
+    v("blkio_write_bytes", self.blkio_write_bytes);
+    v("blkio_reads", self.blkio_reads);
+    v("blkio_writes", self.blkio_writes);
+  }
+};
+
+}  // namespace meseta

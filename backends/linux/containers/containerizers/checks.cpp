@@ -1,0 +1,121 @@
+#include "backends/linux/containers/containerizers/checks.hpp"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <memory>
+#include <sstream>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/containers/common/helper_variables.hpp"
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/spawn.hpp"
+
+namespace meseta {
+
+namespace {
+
+// A command that still runs after this time is stuck, for example because somebody has stopped it.
+constexpr Duration kStuck = seconds(5);
+
+void kill_with_children(int pid) {
+  const std::string process = "/proc/" + std::to_string(pid) + "/task/" + std::to_string(pid);
+  std::istringstream children(read_file(process + "/children").value_or(""));
+  for (int child = 0; children >> child;) ::kill(child, SIGKILL);
+  ::kill(pid, SIGKILL);
+}
+
+}  // namespace
+
+void Checks::begin(int init, const api::Check& check, Duration timeout, CheckAnswer answer) {
+  if (check.kind != CheckKind::Command) {
+    return check_port(reactor_, check, timeout, std::move(answer));
+  }
+  const std::string& file = check.command.program;
+  std::vector<std::string> arguments{program_,
+                                     file.empty() ? init_protocol::kExec : init_protocol::kExecFile,
+                                     std::to_string(init), std::to_string(timeout.ns)};
+  if (!file.empty()) arguments.push_back(file);
+  arguments.insert(arguments.end(), check.command.argv.begin(), check.command.argv.end());
+  auto work = std::make_shared<std::packaged_task<Result<int>()>>(
+      [arguments = std::move(arguments), variables = check.command.environment] {
+        return Spawn().run(arguments, wrapped_variables(variables));
+      });
+  const std::uint64_t number = ++begun_;
+  commands_[number] = {
+      .init = init, .timeout = timeout, .start = work->get_future(), .answer = std::move(answer)};
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General, [work] { (*work)(); }, [this, number] { begun(number); });
+}
+
+void Checks::begun(std::uint64_t number) {
+  const auto found = commands_.find(number);
+  if (found == commands_.end()) return;
+  Command& command = found->second;
+  const Result<int> pid = command.start.get();
+  if (!pid) return finish(number, std::nullopt);
+  command.pid = *pid;
+  if (command.ended) ask_to_end(number);
+  if (command.timeout > Duration{}) kill_after(command.timeout + kStuck, number);
+  reactor_.when_exited(command.pid, [this, number, pid = command.pid] {
+    if (!commands_.contains(number)) return;
+    int status = 0;
+    waitpid(pid, &status, 0);
+    finish(number, WIFEXITED(status) ? std::optional(WEXITSTATUS(status)) : std::nullopt);
+  });
+}
+
+void Checks::ask_to_end(std::uint64_t number) {
+  ::kill(commands_.at(number).pid, SIGQUIT);
+  kill_after(kStuck, number);
+}
+
+void Checks::kill_after(Duration span, std::uint64_t number) {
+  reactor_.after(span, [this, number] {
+    const auto command = commands_.find(number);
+    if (command != commands_.end()) kill_with_children(command->second.pid);
+  });
+}
+
+void Checks::finish(std::uint64_t number, std::optional<std::int32_t> value) {
+  const auto command = commands_.extract(number);
+  const Command& its = command.mapped();
+  if (its.answer) its.answer(value);
+  if (its.ended) end(its.init, its.ended);  // There may be another.
+}
+
+std::map<std::uint64_t, Checks::Command>::iterator Checks::first_of(int init) {
+  return std::find_if(commands_.begin(), commands_.end(),
+                      [&](const auto& command) { return command.second.init == init; });
+}
+
+void Checks::end(int init, std::function<void()> ended) {
+  const auto command = first_of(init);
+  if (command == commands_.end()) return ended();
+  if (command->second.pid != 0) ask_to_end(command->first);
+  command->second.answer = nullptr;
+  command->second.ended = std::move(ended);
+}
+
+void Checks::end_now(int init) {
+  for (auto command = first_of(init); command != commands_.end(); command = first_of(init)) {
+    Command& its = command->second;
+    if (its.start.valid()) its.pid = its.start.get().value_or(0);
+    if (its.pid != 0) {
+      ::kill(its.pid, SIGQUIT);
+      const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kStuck.ns);
+      while (waitpid(its.pid, nullptr, WNOHANG) == 0) {
+        if (std::chrono::steady_clock::now() > end) kill_with_children(its.pid);
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
+      }
+    }
+    commands_.erase(command);
+  }
+}
+
+}  // namespace meseta

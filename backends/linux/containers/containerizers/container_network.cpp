@@ -1,0 +1,57 @@
+#include "backends/linux/containers/containerizers/container_network.hpp"
+
+#include <unistd.h>
+
+#include <fstream>
+
+#include "backends/linux/containers/common/network_folder.hpp"
+#include "backends/linux/containers/common/network_members.hpp"
+#include "backends/linux/containers/isolators/network/cni/cni_networks.hpp"
+#include "backends/linux/containers/isolators/network/port_mapping/port_mapping.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr const char* kStuckFile = "/stuck";  // In the network's folder.
+
+Result<void> remove_network(const ContainerPlan& plan) {
+  const NetworkFolder folder(plan.network.folder);
+  TRY(CniNetworks(plan).remove());  // Its addresses can outlast the folder.
+  if (!folder.exists()) return {};
+  TRY(port_mapping::PortMapping::disconnect(folder));
+  folder.remove();
+  return {};
+}
+
+}  // namespace
+
+Result<void> disconnect_network(const ContainerPlan& plan) {
+  if (plan.network.folder.empty()) return {};
+  return disconnect_network(plan, NetworkMembers(plan.network.folder));
+}
+
+Result<void> disconnect_network(const ContainerPlan& plan, const NetworkMembers& members) {
+  if (!members.remove(plan.network.member)) return {};
+  Result<void> removed = remove_network(plan);
+  if (!removed) {
+    std::ofstream(plan.network.folder + kStuckFile) << removed.error().message << '\n';
+  }
+  return removed;
+}
+
+std::vector<std::string> stuck_networks(const std::string& work) {
+  std::vector<std::string> folders;
+  for (const NetworkFolder& folder : NetworkFolder::orphans(work)) {
+    if (access((folder.path() + kStuckFile).c_str(), F_OK) == 0) folders.push_back(folder.path());
+  }
+  return folders;
+}
+
+void disconnect_orphans(const std::string& work) {
+  for (const NetworkFolder& folder : NetworkFolder::orphans(work)) {
+    static_cast<void>(disconnect_network({.network = {.folder = folder.path()}}));
+  }
+}
+
+}  // namespace meseta

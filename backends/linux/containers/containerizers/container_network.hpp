@@ -1,0 +1,25 @@
+// disconnect_network() removes the network of a container, unless others still share it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "backends/linux/containers/common/plan.hpp"
+#include "engine/base/result.hpp"
+
+namespace meseta {
+
+class NetworkMembers;
+
+// It needs no isolator, as the agent may have other flags by now. It also removes a network that is
+// half made or half removed. Refused: the network's folder stays, so that it is found as an orphan.
+[[nodiscard]] Result<void> disconnect_network(const ContainerPlan& plan);
+[[nodiscard]] Result<void> disconnect_network(const ContainerPlan& plan,
+                                              const NetworkMembers& members);
+
+// Removes the networks that the agent in `work` has made and has no record of.
+void disconnect_orphans(const std::string& work);
+// The folders of the networks that disconnect_network() has failed to remove.
+[[nodiscard]] std::vector<std::string> stuck_networks(const std::string& work);
+
+}  // namespace meseta

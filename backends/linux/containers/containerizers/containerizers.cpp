@@ -1,0 +1,210 @@
+#include "backends/linux/containers/containerizers/containerizers.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "api/fields/default_container.hpp"
+#include "backends/linux/containers/containerizers/docker/docker_containerizer.hpp"
+#include "backends/linux/containers/containerizers/init_containerizer.hpp"
+#include "backends/linux/containers/containerizers/module_containerizer.hpp"
+#include "backends/linux/containers/isolators/disk_quota.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr const char* kMesos = "mesos";
+constexpr const char* kDocker = "docker";
+constexpr const char* kDockerKeeper = "meseta-docker";
+constexpr std::array kNames{kMesos, "process", kDocker};
+constexpr const char* kExpected =
+    "expected some of mesos, process and docker, or modules that --modules loads";
+
+// The path of another program that is installed beside meseta-init.
+std::string beside(const std::string& init, const char* name) {
+  return init.substr(0, init.rfind('/') + 1) + name;
+}
+
+Result<void> check_capabilities(std::string_view isolation, const IsolationOptions& options) {
+  if (!options.capabilities && !options.bounding) return {};
+  if (isolation.find("linux/capabilities") == std::string_view::npos) {
+    return refuse(
+        "--effective-capabilities and --bounding-capabilities need the containerizer mesos with "
+        "--isolation=linux/capabilities");
+  }
+  if (!options.bounding || (options.capabilities.value_or(0) & ~*options.bounding) == 0) return {};
+  return refuse("--effective-capabilities: expected some of --bounding-capabilities");
+}
+
+api::fields::Column column_of(const Containerizer& containerizer) {
+  return api::fields::column_named(containerizer.name());
+}
+
+// If not, it says so itself, and the other fields do not matter.
+bool runs_type(const Containerizer& containerizer, const api::Container& wants) {
+  return (containerizer.name() == kDocker) == (wants.type == api::Container::Type::Docker);
+}
+
+Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig& container,
+                       const api::fields::UnmetFields& fields) {
+  const api::fields::Column column = column_of(containerizer);
+  if (const auto met = fields.check(column); !met && runs_type(containerizer, container.wants)) {
+    return {.answer = Preparation::Answer::PassedOn, .why = met.error().message};
+  }
+  Preparation preparation = containerizer.prepare(container);
+  // That flag alone would not help.
+  if (column == api::fields::Column::Process &&
+      preparation.why.find("--isolation") != std::string::npos) {
+    preparation.why += ", and --containerizers=mesos";
+  }
+  return preparation;
+}
+
+}  // namespace
+
+Result<Containerizers::Factory> Containerizers::make(std::string_view names,
+                                                     std::string_view isolation,
+                                                     const IsolationOptions& options,
+                                                     const DockerOptions& docker) {
+  std::vector<std::string> tried;
+  while (!names.empty()) {
+    const std::size_t end = std::min(names.find(','), names.size());
+    const std::string name(names.substr(0, end));
+    names.remove_prefix(std::min(end + 1, names.size()));
+    if (std::find(kNames.begin(), kNames.end(), name) == kNames.end() &&
+        !options.containerizers.contains(name)) {
+      return refuse("--containerizers: '" + name + "': " + kExpected);
+    }
+    tried.push_back(name);
+  }
+  if (tried.empty()) return refuse(std::string("--containerizers: ") + kExpected);
+  const bool isolated = std::find(tried.begin(), tried.end(), kMesos) != tried.end();
+  IsolationOptions own = options;
+  if (own.logins.empty()) own.logins = docker.config;
+  TRY(check_capabilities(isolated ? isolation : "", options));
+  // A module after `mesos` is there for the tasks that --isolation cannot serve.
+  const auto is_module = [&](const auto& name) { return options.containerizers.contains(name); };
+  const bool yields =
+      std::any_of(std::find(tried.begin(), tried.end(), kMesos), tried.end(), is_module);
+  if (own.on_request == "all" && (yields || !isolated)) own.on_request = "none";
+  auto mesos = Isolation::make(isolated ? isolation : "", own);
+  if (!mesos) {
+    const std::string& why = mesos.error().message;
+    return refuse(why.starts_with("--isolation") ? why : "--isolation: " + why);
+  }
+  own.on_request = "none";
+  auto process = Isolation::make("", own);
+  if (!process) return tl::unexpected(process.error());
+  DockerOptions engine = docker;
+  if (("," + std::string(isolation) + ",").find(",disk/du,") != std::string::npos) {
+    engine.volume_quota = std::make_shared<DiskQuota>(
+        options.disk_enforced ? std::optional(options.disk_interval) : std::nullopt);
+  }
+  engine.cfs_quota = options.cfs_quota;
+  engine.seccomp_folder = options.seccomp_folder;
+  engine.seccomp_profile = options.seccomp_profile;
+  engine.no_new_privileges =
+      ("," + std::string(isolation) + ",").find(",linux/nnp,") != std::string::npos;
+  return [tried, isolations = std::array{*std::move(mesos), *std::move(process)}, options, engine](
+             Reactor& reactor, const std::string& init) {
+    auto made = std::make_shared<Containerizers>();
+    made->isolates_gpus_ = engine.gpus != nullptr;
+    made->of_mesos_ = isolations[0];
+    made->of_process_ = isolations[1];
+    made->default_container_ = options.otherwise;
+    made->named_volumes_ = options.named_volumes;
+    for (std::size_t i = 0; i < isolations.size(); ++i) {
+      made->all_.push_back(
+          std::make_unique<InitContainerizer>(reactor, kNames[i], init, isolations[i]));
+    }
+    made->all_.push_back(
+        std::make_unique<DockerContainerizer>(reactor, beside(init, kDockerKeeper), engine));
+    made->sweeps_ = std::find(tried.begin(), tried.end(), kDocker) != tried.end();
+    for (const auto& [name, its] : options.containerizers) {
+      const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root,
+                            options.cgroup_home);
+      made->all_.push_back(
+          std::make_unique<ModuleContainerizer>(reactor, name, init, its, cgroups));
+    }
+    for (const std::string& name : tried) made->tried_.push_back(&made->named(name));
+    return made;
+  };
+}
+
+Containerizers::Factory Containerizers::plain_processes() { return *make("process", "", {}); }
+
+Result<void> Containerizers::check_programs(const std::string& names, const std::string& init) {
+  const std::string keeper = beside(init, kDockerKeeper);
+  const bool needed = ("," + names + ",").find(",docker,") != std::string::npos;
+  if (!needed || access(keeper.c_str(), X_OK) == 0) return {};
+  return refuse("--containerizers: docker needs " + keeper +
+                ", which is missing; build Meseta with -DMESETA_DOCKER=ON");
+}
+
+Result<Containerizers::Accepted> Containerizers::prepare(
+    const ContainerConfig& container, const api::fields::UnmetFields& fields) const {
+  TRY(fields.check());
+  if (!container.wants.impossible.empty()) return refuse(container.wants.impossible);
+  std::string why;
+  for (Containerizer* const each : tried_) {
+    Preparation preparation = prepare_by(*each, container, fields);
+    if (preparation.answer == Preparation::Answer::Accepted) {
+      return Accepted{each, std::move(preparation.plan)};
+    }
+    why.append(why.empty() ? "" : "; ").append(each->name()).append(": ").append(preparation.why);
+    if (preparation.answer == Preparation::Answer::Refused) break;
+  }
+  return refuse(why);
+}
+
+const Containerizer* Containerizers::foresee(const ContainerConfig& container,
+                                             const api::fields::UnmetFields& fields) const {
+  using api::fields::Column;
+  const Containerizer* module = nullptr;
+  const Containerizer* linking = nullptr;  // Some volumes become links when there is a sandbox.
+  for (const Containerizer* const each : tried_) {
+    const Column column = column_of(*each);
+    if (!runs_type(*each, container.wants) || !fields.check(column)) continue;
+    if (linking == nullptr && !container.wants.volumes.empty()) linking = each;
+    if (column == Column::Mesos && !of_mesos_->check(container.wants)) continue;
+    if (column == Column::Process && !of_process_->check(container.wants)) continue;
+    if (column != Column::Module) return module == nullptr ? each : nullptr;
+    module = each;  // All modules have the same warnings.
+  }
+  return module == nullptr ? linking : module;
+}
+
+std::vector<std::string> Containerizers::warnings(const Containerizer& chosen,
+                                                  const ContainerConfig& container,
+                                                  const api::fields::UnmetFields& fields) const {
+  std::vector<std::string> all = fields.warnings(column_of(chosen));
+  if (container.has_gpus && !isolates_gpus_) {
+    all.emplace_back("resources: gpus are only counted: cards of its own need --isolation=gpu/cdi");
+  }
+  if (chosen.name() != kMesos) return all;
+  for (std::string& text : of_mesos_->warnings(container)) all.push_back(std::move(text));
+  return all;
+}
+
+void Containerizers::sweep(const std::string& work) const {
+  for (const Containerizer* const each : tried_) each->sweep(work);
+}
+
+Containerizer& Containerizers::of(const TaskFolder& folder) const {
+  return named(folder.containerizer());
+}
+
+// `mesos` can also recover the containers of an earlier version, which have no name, and those of a
+// module that is no longer loaded.
+Containerizer& Containerizers::named(const std::string& name) const {
+  const auto found = std::find_if(all_.begin(), all_.end(),
+                                  [&](const auto& each) { return each->name() == name; });
+  return found == all_.end() ? *all_.front() : **found;
+}
+
+}  // namespace meseta

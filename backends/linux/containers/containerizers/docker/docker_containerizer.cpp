@@ -1,0 +1,90 @@
+#include "backends/linux/containers/containerizers/docker/docker_containerizer.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/containerizers/docker/container_processes.hpp"
+#include "backends/linux/containers/containerizers/docker/engine_isolator.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta {
+
+DockerContainerizer::DockerContainerizer(Reactor& reactor, std::string keeper,
+                                         const DockerOptions& options)
+    : InitContainerizer(reactor, "docker", std::move(keeper),
+                        Isolation::of("engine", std::make_unique<EngineIsolator>(options))),
+      options_(options) {}
+
+Preparation DockerContainerizer::prepare(const ContainerConfig& container) const {
+  using Answer = Preparation::Answer;
+  if (container.wants.type != api::Container::Type::Docker) {
+    return {.answer = Answer::PassedOn, .why = "the task asks for no Docker container", .plan = {}};
+  }
+  ContainerPlan plan;
+  if (auto done = EngineIsolator(options_).prepare(container, plan); !done) {
+    return {.answer = Answer::Refused, .why = done.error().message, .plan = {}};
+  }
+  return {.plan = std::move(plan)};
+}
+
+void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) {
+  auto its = std::any_cast<ContainerPlan>(std::move(plan));
+  // The image has its own.
+  std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
+  launch.variables.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
+  // As in Mesos, the agent's variables override those of the command.
+  std::swap(launch.variables, launch.command.environment);
+  // They can be secret, so they are not in the request, which is stored with the plan.
+  auto request = docker_request(launch.container, launch.command,
+                                {launch.folder.work(), launch.folder.path()}, options_);
+  its.docker.record = launch.folder.path() + init_protocol::kDockerFile;
+  std::vector<std::string>& arguments = launch.command.argv;
+  arguments = {std::to_string(options_.timeout / milliseconds(1)),
+               keeper_protocol::kVariables + std::string("=own")};
+  if (request) {
+    its.docker.request = std::move(request->body);
+    arguments.insert(arguments.end(), request->orders.begin(), request->orders.end());
+  } else {  // It was possible in prepare(), but a seccomp profile can be gone.
+    arguments.push_back(keeper_protocol::kRefusal + ("=" + request.error().message));
+  }
+  InitContainerizer::launch(std::move(launch), std::move(its), std::move(callbacks));
+}
+
+void DockerContainerizer::update(const std::string& id, const ContainerConfig& resources) {
+  if (options_.gpus) update_cards(id, resources);
+  worker_.update(docker_name(id), resources);
+}
+
+void DockerContainerizer::destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) {
+  ContainerSteps own;
+  own.read(read_file(folder.path() + init_protocol::kDockerFile + keeper_protocol::kDestroyFile)
+               .value_or(""));
+  auto destroyed = [this, own, name = docker_name(folder.container()), socket = socket_of(folder),
+                    done = std::move(done)](const ContainerSteps& steps) {
+    worker_.remove(name, socket);
+    done(own.list.empty() ? steps : own);
+  };
+  InitContainerizer::destroy(folder, std::move(destroyed));
+}
+
+void DockerContainerizer::destroy_now(const TaskFolder& folder) const {
+  const InitFolder its(folder.path());
+  const ContainerPlan::Docker container = its.plan().docker;
+  if (!its.attended() && !its.status()) docker::kill_processes(its.path());
+  InitContainerizer::destroy_now(folder);
+  if (!container.socket.empty()) worker_.remove(container.name, container.socket);
+}
+
+// The process that launched the container may have had another --docker-socket.
+std::string DockerContainerizer::socket_of(const TaskFolder& folder) const {
+  const std::string socket = InitFolder(folder.path()).plan().docker.socket;
+  return socket.empty() ? options_.socket : socket;
+}
+
+void DockerContainerizer::sweep(const std::string& work) const {
+  if (options_.kill_orphans) worker_.remove_orphans(agent_label(work));
+}
+
+}  // namespace meseta

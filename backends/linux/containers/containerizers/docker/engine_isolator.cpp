@@ -1,0 +1,85 @@
+#include "backends/linux/containers/containerizers/docker/engine_isolator.hpp"
+
+#include <cstdlib>
+
+#include "backends/linux/containers/common/cgroups.hpp"
+#include "backends/linux/containers/containerizers/docker/gpu_plan.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/containers/isolators/blkio_cgroup.hpp"
+#include "backends/linux/containers/isolators/cpu_cgroup.hpp"
+#include "backends/linux/containers/isolators/memory_cgroup.hpp"
+#include "backends/linux/containers/isolators/pids_cgroup.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+// The container's first process on the host; 0: it is not known.
+std::string process_of(const ContainerPlan::Docker& container) {
+  const std::string record = read_file(container.record).value_or("0");
+  return record.substr(0, record.find(' '));
+}
+
+}  // namespace
+
+Result<void> EngineIsolator::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
+  const auto possible = docker_request(container, {}, {}, options_);
+  TRY(possible);
+  if (options_.gpus) TRY(docker::plan_gpus(*options_.gpus, container, plan));
+  plan.docker = {.socket = options_.socket,
+                 .name = docker_name(container.id),
+                 .image = container.wants.image,
+                 .request = {},  // When the command is known.
+                 .config = options_.config,
+                 .force_pull = container.wants.docker.force_pull};
+  for (const char* const name : {"PATH", "HOME"}) {  // For credential helpers.
+    const char* const value = std::getenv(name);
+    if (value != nullptr) plan.pull_variables.push_back(std::string(name) + "=" + value);
+  }
+  plan.folder = options_.sandbox_folder;
+  if (!options_.volume_quota) return {};
+  return options_.volume_quota->prepare(
+      {.places = container.places, .is_executor = container.is_executor}, plan);
+}
+
+std::optional<Limitation> EngineIsolator::inspect(const ContainerPlan& plan) const {
+  return options_.volume_quota ? options_.volume_quota->inspect(plan) : std::nullopt;
+}
+
+std::optional<Limitation> EngineIsolator::limitation(const ContainerPlan& plan,
+                                                     bool /*alarmed*/) const {
+  if (plan.docker.record.empty()) return std::nullopt;
+  const auto limit = read_file(plan.docker.record + keeper_protocol::kOomFile);
+  if (!limit) return std::nullopt;
+  const std::int64_t bytes = std::atoll(limit->c_str());
+  return Limitation{
+      .reason = StatusReason::ContainerLimitationMemory,
+      .message = "Memory limit exceeded: Requested: " + std::to_string(bytes >> 20U) + "MB"};
+}
+
+// The engine's own statistics take longer, and have less.
+void EngineIsolator::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
+  if (options_.volume_quota) options_.volume_quota->measure(plan, usage);
+  const std::string process = process_of(plan.docker);
+  const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), "");
+  const std::string memberships = read_file("/proc/" + process + "/cgroup").value_or("");
+  const auto place = [&](const char* controller, ContainerPlan& its) {
+    auto found = cgroups.find(controller, memberships);
+    if (found)
+      its.cgroups.push_back({.folder = found->folder, .settings = {}, .device_filter = {}});
+    return found ? std::optional(found->controller) : std::nullopt;
+  };
+  ContainerPlan its;
+  const auto cpu = place("cpu", its);
+  const auto accounts = cpu && cpu->version == 1 ? place("cpuacct", its) : cpu;
+  if (cpu && accounts) CpuCgroup(*cpu, *accounts, options_.cfs_quota).measure(its, usage);
+  if (const auto memory = place("memory", its)) MemoryCgroup(*memory, false).measure(its, usage);
+  if (const auto pids = place("pids", its)) PidsCgroup(*pids, 0).measure(its, usage);
+  if (const auto blkio = place(cpu && cpu->version == 1 ? "blkio" : "io", its)) {
+    BlkioCgroup(*blkio).measure(its, usage);
+  }
+}
+
+}  // namespace meseta

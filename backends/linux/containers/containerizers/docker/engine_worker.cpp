@@ -1,0 +1,179 @@
+#include "backends/linux/containers/containerizers/docker/engine_worker.hpp"
+
+#include <poll.h>
+#include <sys/eventfd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <iterator>
+
+#include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "engine/resources/compact_json.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr int kEngineRetryMs = 1'000;
+constexpr Duration kLastRemoval = seconds(2);  // The agent's process ends meanwhile.
+constexpr std::size_t kRemovalsMax = 10'000;   // Further containers are found as orphans.
+
+// Whether there is a record of a container. The label says `ID FOLDER`.
+bool has_folder(const std::string& label) {
+  const std::size_t space = std::min(label.find(' '), label.size() - 1);
+  return TaskFolder::records(label.substr(space + 1), label.substr(0, space));
+}
+
+// The query for containers of agents. `more` has further fields of the filter, each with one value.
+using DockerFilter = std::vector<std::pair<std::string, std::string>>;
+std::string agents_filter(DockerFilter more) {
+  more.emplace(more.begin(), "label", kAgentLabel);
+  const auto listed = [](const std::string& value) { return json_array({json_quoted(value)}); };
+  return "filters=" + percent_encoded(json_object(more, listed));
+}
+
+}  // namespace
+
+EngineWorker::EngineWorker(DockerOptions options)
+    : options_(std::move(options)),
+      woken_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)),
+      stopped_(eventfd(0, EFD_CLOEXEC)) {}
+
+EngineWorker::~EngineWorker() {
+  eventfd_write(stopped_.get(), 1);
+  if (thread_.joinable()) thread_.join();
+}
+
+void EngineWorker::update(const std::string& name, const ContainerConfig& resources) {
+  const std::lock_guard lock(mutex_);
+  incoming_.updates.insert_or_assign(name, resources);
+  wake();
+}
+
+void EngineWorker::remove(const std::string& name, const std::string& socket) {
+  const std::lock_guard lock(mutex_);
+  incoming_.removals.insert_or_assign(name, socket);
+  wake();
+}
+
+void EngineWorker::remove_orphans(const std::string& label) {
+  const std::lock_guard lock(mutex_);
+  incoming_.labels.insert(label);
+  incoming_.sweep = true;
+  wake();
+}
+
+void EngineWorker::wake() {
+  eventfd_write(woken_.get(), 1);
+  if (!thread_.joinable()) thread_ = std::thread([this] { run(); });
+}
+
+void EngineWorker::run() {
+  const WaitLimit wait_limit{.timeout = options_.timeout, .cancel = stopped_.get()};
+  while (await_work()) {
+    take_jobs();
+    // After a restart it can have another version.
+    DockerEngine engine(options_.socket, wait_limit);
+    send_updates(engine);
+    if (!jobs_.labels.empty()) follow_events(engine);
+    if (jobs_.sweep) sweep(engine);
+    send_removals(wait_limit);
+  }
+  take_jobs();
+  send_removals({.timeout = kLastRemoval});
+}
+
+bool EngineWorker::await_work() {
+  std::array<pollfd, 3> all{{{stopped_.get(), POLLIN, 0}, {woken_.get(), POLLIN, 0}, {-1, 0, 0}}};
+  if (events_) all[2] = {events_->descriptor(), events_->events(), 0};
+  const bool done = jobs_.updates.empty() && jobs_.removals.empty() && !jobs_.sweep &&
+                    (events_ || jobs_.labels.empty());
+  poll(all.data(), all.size(), done ? -1 : kEngineRetryMs);
+  return all[0].revents == 0;
+}
+
+void EngineWorker::take_jobs() {
+  eventfd_t count = 0;
+  eventfd_read(woken_.get(), &count);
+  const std::lock_guard lock(mutex_);
+  for (auto& [name, resources] : incoming_.updates) jobs_.updates[name] = std::move(resources);
+  for (const auto& [name, socket] : incoming_.removals) {
+    jobs_.updates.erase(name);
+    if (jobs_.removals.size() < kRemovalsMax) jobs_.removals[name] = socket;
+  }
+  jobs_.labels.merge(incoming_.labels);
+  jobs_.sweep = jobs_.sweep || incoming_.sweep;
+  incoming_ = {};
+}
+
+void EngineWorker::follow_events(DockerEngine& engine) {
+  if (!events_) {
+    auto call = engine.begin(
+        "GET", "/events?" + agents_filter({{"type", "container"}, {"event", "create"}}));
+    if (!call) return;
+    events_ = *std::move(call);
+    lines_ = {};
+  }
+  const bool subscribed = events_->status() == 200;
+  const bool open = events_->send_and_receive() && !events_->done();
+  // No event tells of the containers that were created before.
+  if (!subscribed && events_->status() == 200) jobs_.sweep = true;
+  for (const JsonValue& event : lines_.read(events_->take())) {
+    const JsonValue* const actor = event.find("Actor");
+    if (actor != nullptr) note_if_orphan(value_at(*actor, "ID"), actor->find("Attributes"));
+  }
+  if (!open) events_.reset();
+}
+
+// Page by page, the newest containers first, as an answer can have only kJsonSizeMax bytes.
+void EngineWorker::sweep(DockerEngine& engine) {
+  constexpr std::size_t kPage = 50;
+  const std::string list = "/containers/json?all=1&limit=" + std::to_string(kPage) + "&";
+  for (DockerFilter older;;) {
+    const auto answer = engine.ask("GET", list + agents_filter(older));
+    if (!answer || !answer->good()) return;
+    const auto page = parse_json(answer->body).value_or(JsonValue());
+    for (const JsonValue& each : page.items)
+      note_if_orphan(value_at(each, "Id"), each.find("Labels"));
+    if (page.items.size() != kPage) break;
+    older = {{"before", value_at(page.items.back(), "Id")}};
+  }
+  jobs_.sweep = false;
+}
+
+void EngineWorker::note_if_orphan(const std::string& id, const JsonValue* labels) {
+  const JsonValue* const agent = labels == nullptr ? nullptr : labels->find(kAgentLabel);
+  if (agent == nullptr || !jobs_.labels.contains(agent->text)) return;
+  const JsonValue* const folder = labels->find(kFolderLabel);
+  if (folder == nullptr || !has_folder(folder->text)) jobs_.removals[id] = options_.socket;
+}
+
+void EngineWorker::send_updates(DockerEngine& engine) {
+  for (auto next = jobs_.updates.begin(); next != jobs_.updates.end();) {
+    const auto update = next++;
+    const std::string path = "/containers/" + update->first;
+    const auto state = engine.ask("GET", path + "/json");
+    if (!state) return;
+    if (!state->good()) continue;  // Its image is still being pulled.
+    const std::int64_t limit = std::atoll(state->value("HostConfig.Memory").c_str());
+    if (!engine.ask("POST", path + "/update", docker_update(update->second, limit, options_)))
+      return;
+    jobs_.updates.erase(update);
+  }
+}
+
+void EngineWorker::send_removals(WaitLimit wait_limit) {
+  std::set<std::string> away;  // Sockets.
+  std::erase_if(jobs_.removals, [&](const auto& removal) {
+    const auto& [name, socket] = removal;
+    if (away.contains(socket)) return false;
+    // If the engine refuses, the next sweep finds the container.
+    const bool answered = DockerEngine(socket, wait_limit).remove(name).has_value();
+    if (!answered) away.insert(socket);
+    return answered;
+  });
+}
+
+}  // namespace meseta

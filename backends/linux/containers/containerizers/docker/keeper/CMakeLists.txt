@@ -1,0 +1,20 @@
+# One process of it stays with each Docker container, so it is small and starts fast.
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+meseta_borrow(sources backends/linux/containers/containerizers/docker container_processes engine image json_object)
+meseta_borrow(sources backends/linux/io/net http_call)
+meseta_borrow(sources backends/linux/io/os processes read_file long_output folder_tree percent signal_name)
+meseta_borrow(sources backends/linux/containers/common image_reference registry_login kill_cgroup plan)
+meseta_borrow(sources backends/linux/containers/devices device_plan)
+meseta_borrow(sources backends/linux/containers/init agent_watch duty ending error_pipe fetcher grace output privileges program)
+meseta_borrow(sources engine/resources json_value text_cursor)
+meseta_borrow(sources text base64)
+add_executable(meseta_docker ${sources} ${volume_sources})
+# Sanitizers cannot be linked statically.
+meseta_compile_options(meseta_docker)
+meseta_join(meseta_docker COLD ALL)  # It waits for the Docker engine.
+target_compile_options(meseta_docker PRIVATE -fno-sanitize=all)
+target_compile_features(meseta_docker PRIVATE cxx_std_20)
+target_include_directories(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}")
+target_link_options(meseta_docker PRIVATE -static -fno-sanitize=all)
+set_target_properties(meseta_docker PROPERTIES OUTPUT_NAME meseta-docker
+                      RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")

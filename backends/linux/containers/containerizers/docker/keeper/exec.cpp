@@ -1,0 +1,252 @@
+#include "backends/linux/containers/containerizers/docker/keeper/exec.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <climits>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/containerizers/docker/engine.hpp"
+#include "backends/linux/containers/containerizers/docker/json_object.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/process_family.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/streams.hpp"
+#include "backends/linux/containers/init/duty.hpp"
+#include "backends/linux/containers/init/program.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/window_size.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+// The plan of the container, from the arguments of its meseta-docker.
+ContainerPlan plan_of(const std::string& keeper) {
+  const std::string arguments = init::rest_of(open((keeper + "/cmdline").c_str(), O_RDONLY));
+  const std::size_t folder = std::min(arguments.find('\0'), arguments.size() - 1) + 1;
+  return init::read_plan(arguments.c_str() + folder).value_or(ContainerPlan());
+}
+
+// Passes the input of this process on to the connection of a command.
+class ExecInput {
+ public:
+  [[nodiscard]] pollfd wanted(int socket) const {
+    if (!unsent_.empty()) return {socket, POLLOUT, 0};
+    return {ended_ ? -1 : STDIN_FILENO, POLLIN, 0};
+  }
+
+  void go_on(int socket) {
+    if (unsent_.empty()) {
+      const ssize_t size = read(STDIN_FILENO, part_.data(), part_.size());
+      ended_ = size <= 0;
+      if (ended_) shutdown(socket, SHUT_WR);
+      if (!ended_) unsent_ = {part_.data(), static_cast<std::size_t>(size)};
+      return;
+    }
+    const ssize_t sent = send(socket, unsent_.data(), unsent_.size(), MSG_NOSIGNAL);
+    if (sent < 0 && errno == EAGAIN) return;
+    unsent_.remove_prefix(sent < 0 ? unsent_.size() : static_cast<std::size_t>(sent));
+  }
+
+ private:
+  std::array<char, 65'536> part_{};
+  std::string_view unsent_;
+  bool ended_ = false;
+};
+
+// A command that the engine runs in a container.
+class Exec {
+ public:
+  struct Options {
+    std::vector<std::string> command;
+    long long timeout_ms = 0;  // 0: no limit.
+    bool input = false;
+    bool check = false;  // What it leaves running is killed.
+    std::string owner;   // OWNER and TERMINAL of init/exec_in_container.hpp.
+    std::string terminal;
+  };
+
+  Exec(const char* keeper, Options options)
+      : options_(std::move(options)),
+        container_(plan_of(std::string("/proc/") + keeper).docker),
+        engine_(container_.socket) {}
+
+  // Returns its exit code.
+  int run(sigset_t ends) {
+    const auto made = engine_.ask("POST", "/containers/" + container_.name + "/exec", body());
+    if (!made || !made->good()) {
+      std::fprintf(stderr, "%s\n", (made ? made->message() : made.error().message).c_str());
+      init::end_by_signal(SIGKILL);
+    }
+    path_ = "/exec/" + made->value("Id");
+    auto call = engine_.begin(
+        "POST", path_ + "/start",
+        has_terminal() ? R"({"Detach":false,"Tty":true})" : R"({"Detach":false,"Tty":false})");
+    sigdelset(&ends, SIGCHLD);
+    const Descriptor asked(signalfd(-1, &ends, SFD_CLOEXEC));
+    const bool ended = call && wait_for(*call, asked.get());
+    const auto state = engine_.ask("GET", path_ + "/json");
+    const std::string code = state && state->good() ? state->value("ExitCode") : "";
+    if (ended && !code.empty()) {
+      if (options_.check) kill_leftovers(*state);
+      return std::atoi(code.c_str());
+    }
+    kill_all();
+    init::end_by_signal(SIGKILL);
+  }
+
+ private:
+  [[nodiscard]] bool has_terminal() const { return !options_.terminal.empty(); }
+
+  // The shell of a check collects its killed children. Otherwise the container's first process
+  // inherits them, and with most programs they stay as zombies.
+  [[nodiscard]] bool has_trap() const {
+    const std::vector<std::string>& command = options_.command;
+    return options_.check && command.size() == 3 && command[1] == "-c" &&
+           (command[0] == "sh" || command[0] == "/bin/sh");
+  }
+
+  [[nodiscard]] std::string body() const {
+    JsonObject body;
+    std::vector<std::string> command = options_.command;
+    if (has_trap()) command.back().insert(0, "trap 'wait; exit 143' TERM; ");
+    body.set_texts("Cmd", command);
+    for (char** variable = environ; *variable != nullptr; ++variable)
+      body.add_text("Env", *variable);
+    for (const char* const output : {"AttachStdout", "AttachStderr"}) body.set(output, "true");
+    if (options_.input) body.set("AttachStdin", "true");
+    if (has_terminal()) body.set("Tty", "true");
+    if (!options_.owner.empty()) {
+      const init::Ids ids = init::parse_ids(options_.owner);
+      body.set_text("User", std::to_string(ids.uid) + ":" + std::to_string(ids.gid));
+    }
+    return body.text();
+  }
+
+  // The engine knows the process only a moment after it was asked to start it.
+  ProcessFamily family() {
+    constexpr int kAttemptsMax = 60;
+    for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
+      const auto state = engine_.ask("GET", path_ + "/json");
+      if (!state || !state->good()) break;
+      ProcessFamily its = family_in(*state);
+      if (its.first() > 0 || !state->value("ExitCode").empty()) return its;
+      poll(nullptr, 0, 50);
+    }
+    return family_in({});
+  }
+
+  [[nodiscard]] ProcessFamily family_in(const DockerEngine::Answer& state) const {
+    return {std::atoi(state.value("Pid").c_str()), state.value("ContainerID"), engine_};
+  }
+
+  // Mostly its process group is empty, and it takes long to read all processes.
+  void kill_leftovers(const DockerEngine::Answer& state) const {
+    ProcessFamily its = family_in(state);
+    if (its.first() > 1 && (kill(-its.first(), 0) == 0 || errno == EPERM)) its.kill_others();
+  }
+
+  void kill_all() {
+    constexpr int kTrapMs = 3'000;  // The agent waits a bit longer.
+    ProcessFamily its = family();
+    // With either signal, the first process starts no further command.
+    its.send(has_trap() ? SIGTERM : SIGSTOP, {its.first()});
+    its.kill_others();
+    const Descriptor first = its.open(its.first());
+    pollfd ended{.fd = first.get(), .events = POLLIN, .revents = 0};
+    if (has_trap() && first.get() >= 0) poll(&ended, 1, kTrapMs);
+    its.send(SIGKILL, {its.first()});
+    its.kill_others();
+  }
+
+  // False: the agent has asked for the end at once.
+  bool pass_on_signal(int asked) {
+    signalfd_siginfo signal{};
+    if (read(asked, &signal, sizeof signal) <= 0 || signal.ssi_signo != SIGTERM) return false;
+    ProcessFamily its = family();
+    std::vector<int> group = its.others();
+    std::erase_if(group, [&](int pid) { return getpgid(pid) != its.first(); });
+    group.insert(group.begin(), its.first());
+    its.send(SIGTERM, group);
+    return true;
+  }
+
+  void resize(const winsize& size) {
+    static_cast<void>(engine_.ask("POST", path_ + "/resize?h=" + std::to_string(size.ws_row) +
+                                              "&w=" + std::to_string(size.ws_col)));
+  }
+
+  // False: the agent has asked for the end, or the time is up.
+  bool wait_for(HttpCall& call, int asked) {
+    using std::chrono::milliseconds;
+    const long long span_ms = options_.timeout_ms;
+    const auto end = std::chrono::steady_clock::now() + milliseconds(span_ms);
+    Streams streams(has_terminal());
+    ExecInput input;
+    int window = -1;
+    while (!call.done()) {
+      const auto left = std::chrono::ceil<milliseconds>(end - std::chrono::steady_clock::now());
+      if (span_ms > 0 && left.count() <= 0) return false;
+      const bool begun = call.status() != 0;
+      std::array<pollfd, 4> all{{{call.descriptor(), call.events(), 0},
+                                 {asked, POLLIN, 0},
+                                 {window, POLLIN, 0},
+                                 input.wanted(call.descriptor())}};
+      if (!begun || !options_.input) all[3].fd = -1;
+      const auto most = std::min<long long>(left.count(), INT_MAX);
+      poll(all.data(), all.size(), span_ms > 0 ? static_cast<int>(most) : -1);
+      if (all[1].revents != 0 && !pass_on_signal(asked)) return false;
+      if (all[2].revents != 0) {
+        if (const auto size = read_window_size(window)) resize(*size);
+      } else if (all[3].revents != 0) {
+        input.go_on(call.descriptor());
+      }
+      const bool connected = call.send_and_receive().has_value();
+      streams.write(call.take());
+      // The connection is reset if the command ends before it has read its input.
+      if (!connected) return options_.input;
+      if (!begun && call.status() != 0 && has_terminal()) {
+        resize(parse_window_size(options_.terminal));
+        window = init_protocol::kWindowPipe;
+      }
+    }
+    return true;
+  }
+
+  Options options_;
+  ContainerPlan::Docker container_;
+  DockerEngine engine_;
+  std::string path_;
+};
+
+}  // namespace
+
+int check(const char* keeper, const char* timeout, const std::vector<std::string>& command) {
+  sigset_t signals;
+  if (!init::begin_command(STDERR_FILENO, signals)) return 1;
+  const std::string process = std::string("/proc/") + keeper;
+  const int errors = open((process + "/fd/2").c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
+  for (const int output : {STDOUT_FILENO, STDERR_FILENO}) dup2(errors, output);
+  return Exec(keeper,
+              {.command = command, .timeout_ms = std::atoll(timeout) / 1'000'000, .check = true})
+      .run(signals);
+}
+
+int run_nested(char** arguments, const std::vector<std::string>& command) {
+  sigset_t signals;
+  if (!init::begin_command(init_protocol::kWindowPipe, signals)) return 1;
+  Exec exec(arguments[0],
+            {.command = command, .input = true, .owner = arguments[1], .terminal = arguments[2]});
+  return exec.run(signals);
+}
+
+}  // namespace meseta::docker

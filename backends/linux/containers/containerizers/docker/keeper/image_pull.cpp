@@ -1,0 +1,126 @@
+#include "backends/linux/containers/containerizers/docker/keeper/image_pull.hpp"
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <functional>
+#include <string>
+#include <utility>
+
+#include "backends/linux/containers/containerizers/docker/image.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/login.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+constexpr int kPullAttemptsMax = 4;
+constexpr Duration kTurnPause = milliseconds(50);
+constexpr int kTurnPausesMax = 100;
+
+// Docker and Podman tell the cause of an error only in words.
+constexpr std::array kPassingWords{
+    "toomanyrequests",   "Too Many Requests",     "HTTP 429",
+    "HTTP 408",          "Request Timeout",       "Bad Gateway",
+    "Gateway Time",      "Internal Server Error", " EOF",
+    "broken pipe",       "i/o timeout",           "Service Unavailable",
+    "connection reset",  "connection refused",    "Client.Timeout",
+    "handshake timeout", "stream error",          "server misbehaving",
+    "Temporary failure", "too many requests"};
+
+struct PullEnd {
+  std::string error;      // In the engine's words; empty: it has the image.
+  bool repeated = false;  // The engine has made several attempts itself.
+
+  [[nodiscard]] bool is_passing() const {
+    const auto said = [&](const char* words) { return error.find(words) != std::string::npos; };
+    return !repeated && std::any_of(kPassingWords.begin(), kPassingWords.end(), said);
+  }
+};
+
+Result<void> pause_pull(Duration span, const DockerEngine& engine) {
+  const WaitLimit limit{.timeout = span, .cancel = engine.wait_limit().cancel};
+  auto waited = limit.await(-1, 0);
+  return limit.cancelled() ? std::move(waited) : Result<void>();
+}
+
+// The turn lasts until the descriptor is closed. A pull that has waited long makes no other wait:
+// if the registry is down, each would add its own time to that of the others.
+Result<Descriptor> await_turn(const ContainerPlan::Docker& docker, const std::string& image,
+                              bool forced, const DockerEngine& engine) {
+  // In the agent's folder: see TaskFolder.
+  const std::string path =
+      docker.record.substr(0, docker.record.rfind('/')) + "/../../../pulls.lock";
+  Descriptor file(open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600));
+  struct flock range {};
+  range.l_type = F_WRLCK;
+  range.l_whence = SEEK_SET;
+  range.l_start = static_cast<off_t>(std::hash<std::string>()(image) >> 2U);
+  range.l_len = 1;
+  int pauses = 0;
+  while (fcntl(file.get(), F_OFD_SETLK, &range) != 0 && errno == EAGAIN) {
+    // A forced pull asks anyway. By now the engine has the manifest, and only compares its digest.
+    if (++pauses > kTurnPausesMax && forced) break;
+    TRY(pause_pull(kTurnPause, engine));
+  }
+  return pauses > kTurnPausesMax ? Descriptor() : std::move(file);
+}
+
+// Refused: the engine does not answer. It stops a pull when its connection is closed.
+Result<PullEnd> pull_once(const std::string& target, const std::string& login,
+                          DockerEngine& engine) {
+  auto call = engine.begin("POST", target, "", login);
+  TRY(call);
+  JsonLines progress;
+  PullEnd end;
+  while (!call->done()) {
+    // A pull can wait long for other pulls. So it has no time limit while the engine responds.
+    while (!engine.wait_limit().await(call->descriptor(), call->events())) {
+      TRY(engine.ask("GET", "/_ping"));
+    }
+    TRY(engine.advance(*call));
+    if (call->status() != 200) continue;  // The engine says why, all at once.
+    for (const JsonValue& line : progress.read(call->take())) {
+      end.repeated = end.repeated || value_at(line, "status").starts_with("Retrying");
+      end.error = value_at(line, "errorDetail.message");
+      if (end.error.empty()) end.error = value_at(line, "error");
+      if (!end.error.empty()) return end;
+    }
+  }
+  if (call->status() / 100 == 2) return end;
+  return engine.finish(*call).map([](const auto& answer) { return PullEnd{answer.message()}; });
+}
+
+}  // namespace
+
+Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const init::Ids& owner,
+                        DockerEngine& engine) {
+  const std::string& name = plan.docker.image;
+  const auto image = parse_image_reference(name, kDockerHub);
+  TRY(image);
+  const auto login = login_for(image->registry, plan, owner, engine.wait_limit());
+  TRY(login);
+  const auto turn = await_turn(plan.docker, to_string(*image), wish.forced, engine);
+  TRY(turn);
+  if (!wish.forced && wish.platform.empty()) {  // Another container may have pulled it meanwhile.
+    const auto known = engine.ask("GET", "/images/" + name + "/json");
+    TRY(known);
+    if (known->good()) return {};
+  }
+  for (int attempts = 1;; ++attempts) {
+    const auto end = pull_once(pull_target(*image) + wish.platform,
+                               login_header(*login, image->registry), engine);
+    TRY(end);
+    if (end->error.empty()) return {};
+    if (!end->is_passing() || attempts == kPullAttemptsMax) {
+      return refuse("image " + name + ": " + end->error);
+    }
+    TRY(pause_pull(milliseconds(250 << attempts), engine));
+  }
+}
+
+}  // namespace meseta::docker

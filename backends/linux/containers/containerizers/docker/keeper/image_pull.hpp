@@ -1,0 +1,26 @@
+// Lets the Docker engine pull the image of a container.
+//
+// The containers of an agent take turns for one image, because registries count each request for a
+// manifest. The engine repeats only the download of a layer; other passing errors are repeated
+// here.
+#pragma once
+
+#include <string>
+
+#include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/containerizers/docker/engine.hpp"
+#include "backends/linux/containers/init/privileges.hpp"
+#include "engine/base/result.hpp"
+
+namespace meseta::docker {
+
+struct PullWish {
+  bool forced = false;   // Even if the engine has the image.
+  std::string platform;  // `&platform=...`; empty: that of the engine.
+};
+
+// Blocks until the engine has the image, or its requests are cancelled.
+[[nodiscard]] Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish,
+                                      const init::Ids& owner, DockerEngine& engine);
+
+}  // namespace meseta::docker

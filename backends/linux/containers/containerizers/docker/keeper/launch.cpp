@@ -1,0 +1,315 @@
+#include "backends/linux/containers/containerizers/docker/keeper/launch.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/container_user.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/gpu_request.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/image_pull.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/parameter_files.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/sandbox_access.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/volume_creation.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/containers/init/duty.hpp"
+#include "backends/linux/containers/init/fetcher.hpp"
+#include "backends/linux/containers/init/persistent_volumes.hpp"
+#include "backends/linux/containers/init/program.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+constexpr std::size_t kFailureMax = 400;  // Bytes. The agent reads the report at once.
+// The agent waits a bit longer before it ends this process.
+constexpr Duration kAnswerAfterSignal = seconds(2);
+constexpr const char* kEnded = "killed before the program ran";
+
+// The address of the container in its first network; empty: it has that of the host.
+std::string address_of(const DockerEngine::Answer& state) {
+  const auto parsed = parse_json(state.body);
+  const JsonValue* const settings = parsed ? parsed->find("NetworkSettings") : nullptr;
+  const JsonValue* const networks = settings == nullptr ? nullptr : settings->find("Networks");
+  if (networks == nullptr) return {};
+  const JsonValue* const first = networks->find(value_at(*parsed, "HostConfig.NetworkMode"));
+  if (first != nullptr) return value_at(*first, "IPAddress");
+  for (const JsonValue& network : networks->items) {
+    if (std::string address = value_at(network, "IPAddress"); !address.empty()) return address;
+  }
+  return {};
+}
+
+// For tasks of all users, in the sandbox of their executor (container/sandbox.hpp). They can have
+// put links there, and no folder that is open to all may appear where those lead. If this fails,
+// the engine makes the folder or says why not.
+void make_shared_folder(const std::filesystem::path& path) {
+  constexpr int kNoLink = O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
+  const mode_t mask = umask(0);
+  Descriptor folder(open("../..", kNoLink));
+  for (const std::filesystem::path& part : path.relative_path()) {
+    mkdirat(folder.get(), part.c_str(), 0777);
+    folder = Descriptor(openat(folder.get(), part.c_str(), kNoLink));
+  }
+  umask(mask);
+}
+
+// Root needs no access to the sandbox while it has the engine's usual capabilities.
+bool drops_capabilities(const DockerEngine::Answer& state) {
+  const auto parsed = parse_json(state.body);
+  const JsonValue* const host = parsed ? parsed->find("HostConfig") : nullptr;
+  const JsonValue* const dropped = host == nullptr ? nullptr : host->find("CapDrop");
+  return dropped != nullptr && !dropped->items.empty();
+}
+
+// Only the sources in container.volumes lead into a persistent volume, not those of parameters.
+Result<void> prepare_volumes(const ContainerPlan& plan, const Orders& orders,
+                             const init::Ids& user) {
+  for (const PlannedVolume& volume : plan.volumes) {
+    for (const std::string& path : orders.all(keeper_protocol::kFolder)) {
+      const std::string source = std::filesystem::path(path + "/").lexically_normal();
+      if (!source.starts_with(volume.target + "/")) continue;
+      return refuse(
+          volume.error("a parameter has it as its source; expected that in container.volumes"));
+    }
+    const std::string why = init::prepare_volume(plan, volume, user, AT_FDCWD);
+    if (!why.empty()) return refuse(why);
+  }
+  return {};
+}
+
+void warn(const std::string& text) { std::fprintf(stderr, "WARNING: %s\n", text.c_str()); }
+
+// Such as that the image is for another platform, or that the kernel lacks a limit. The limit of
+// swap is the agent's wish, not the task's.
+void show_warnings(const DockerEngine::Answer& answer) {
+  const auto parsed = parse_json(answer.body);
+  const JsonValue* const warnings = parsed ? parsed->find("Warnings") : nullptr;
+  if (warnings == nullptr) return;
+  for (const JsonValue& warning : warnings->items) {
+    if (warning.text.find("swap limit") == std::string::npos) warn(warning.text);
+  }
+}
+
+// Why a request has failed.
+tl::unexpected<Refusal> failure_of(const Result<DockerEngine::Answer>& answer) {
+  return refuse(answer ? answer->message() : answer.error().message);
+}
+
+}  // namespace
+
+Result<void> take_step(const char* step, const std::function<Result<void>()>& work,
+                       std::string& report) {
+  const auto begun = std::chrono::steady_clock::now();
+  auto done = work();
+  const auto took = std::chrono::duration_cast<std::chrono::microseconds>(
+      std::chrono::steady_clock::now() - begun);
+  report += std::string(step) + " " + std::to_string(took.count());
+  if (!done) {
+    const std::string& why = done.error().message;
+    report += " " + why.substr(0, std::min(why.find('\n'), kFailureMax));
+  }
+  report += "\n";
+  return done;
+}
+
+Result<void> Launch::take(const char* step, Result<void> (Launch::*work)()) {
+  const auto unless_ended = [&]() -> Result<void> {
+    auto done = (this->*work)();
+    ended_ = ended_ || (!done && engine_.wait_limit().cancelled());
+    if (ended_) return refuse(kEnded);
+    return done;
+  };
+  return take_step(step, unless_ended, report_);
+}
+
+Result<Launched> Launch::run() {
+  TRY(take_steps());
+  return std::move(container_);
+}
+
+Result<void> Launch::take_steps() {
+  TRY(take("fetch", &Launch::fetch));
+  if (always_pulls()) {
+    TRY(take("pull", &Launch::pull));
+  }
+  const std::size_t before = report_.size();
+  TRY(take("mount", &Launch::create));
+  if (missing_) {
+    report_.resize(before);
+    TRY(take("pull", &Launch::pull));
+    TRY(take("mount", &Launch::create));
+  }
+  return take("run", &Launch::start);
+}
+
+// As the task's user, with the files of the host.
+Result<void> Launch::fetch() {
+  if (plan_.fetch.empty()) return {};
+  const init::Fetcher program;
+  const pid_t fetcher = fork();
+  if (fetcher < 0) return refuse("too many processes");
+  if (fetcher == 0) {
+    setpgid(0, 0);
+    program.exec(plan_, owner_);
+  }
+  int status = 0;
+  while (waitpid(fetcher, &status, WNOHANG) == 0) {
+    const int signal = sigwaitinfo(&signals_, nullptr);
+    if (signal != SIGTERM && signal != SIGQUIT) continue;
+    ended_ = true;
+    kill(fetcher, SIGKILL);
+  }
+  if (status != 0) return refuse(program.failure(status));
+  return {};
+}
+
+Result<void> Launch::pull() {
+  return pull_image(plan_, {.forced = always_pulls(), .platform = platform_query()}, owner_,
+                    engine_);
+}
+
+bool Launch::always_pulls() const {
+  const std::string pulls = orders_.last(keeper_protocol::kPull);
+  return pulls.empty() ? plan_.docker.force_pull : pulls == "always";
+}
+
+// The engine goes on with a short request that is cancelled. The removal should come after it.
+Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
+  if (engine_.wait_limit().cancelled()) return refuse(kEnded);  // Nothing has been sent.
+  auto answer = engine_.finish(call);
+  if (!answer && engine_.wait_limit().cancelled()) {
+    static_cast<void>(engine_.with({.timeout = kAnswerAfterSignal}).finish(call));
+  }
+  return answer;
+}
+
+std::string Launch::platform_query() const {
+  const std::string platform = orders_.last(keeper_protocol::kPlatform);
+  return platform.empty() ? "" : "&platform=" + percent_encoded(platform);
+}
+
+Result<void> Launch::prepare() {
+  if (plan_.docker.request.empty()) return refuse(orders_.last(keeper_protocol::kRefusal));
+  for (const std::string& need : orders_.all(keeper_protocol::kVersion)) {
+    const auto known = engine_.need_version(std::atoi(need.c_str()));
+    if (known) continue;
+    return refuse("parameter '" + need.substr(need.find(' ') + 1) + "': " + known.error().message);
+  }
+  const TaskUser user(owner_, engine_.wait_limit());
+  for (const std::string& path : orders_.all(keeper_protocol::kFolder)) TRY(user.make_folder(path));
+  for (const std::string& path : orders_.all(keeper_protocol::kSharedFolder))
+    make_shared_folder(path);
+  TRY(create_volumes(plan_.docker.request, engine_));
+  // The engine may look at the sources before it tells the container's user.
+  TRY(prepare_volumes(plan_, orders_, {.uid = 0}));
+  auto request = with_parameter_files(plan_.docker.request, orders_, user);
+  TRY(request);
+  request = with_gpus(*request, plan_, engine_);
+  TRY(request);
+  request_ = *std::move(request);
+  return {};
+}
+
+Result<void> Launch::create() {
+  const ContainerPlan::Docker& docker = plan_.docker;
+  if (request_.empty()) TRY(prepare());
+  auto call =
+      engine_.begin("POST", "/containers/create?name=" + docker.name + platform_query(), request_);
+  TRY(call);
+  const auto made = complete(*call);
+  created_ = !made || made->good();
+  // The first attempt is also the question whether the engine has the image.
+  const std::string why = made && made->status == 404 ? made->message() : "";
+  const bool missing = why.find("o such image") != std::string::npos ||
+                       why.find("specified platform") != std::string::npos;
+  const bool pulls = orders_.last(keeper_protocol::kPull) != "never";
+  if (missing && pulls && !std::exchange(missing_, true)) return {};
+  if (!made || !made->good()) return failure_of(made);
+  container_.id = made->value("Id");
+  // It is not synced: no process survives a crash of the computer.
+  std::ofstream(docker.record + keeper_protocol::kIdFile) << container_.id;
+  // Room for what is written later: the container may fill the disk at once.
+  for (const char* const file : {"", keeper_protocol::kOomFile}) {
+    std::ofstream(docker.record + file + init_protocol::kDraft) << ' ';
+  }
+  show_warnings(*made);
+  TRY(join_networks());
+  return admit_user();
+}
+
+// Before version 1.44 of the API, a container is created with one network.
+Result<void> Launch::join_networks() {
+  for (const std::string& network : orders_.all(keeper_protocol::kNetwork)) {
+    const std::size_t space = network.find(' ');
+    const auto joined = engine_.ask("POST", "/networks/" + network.substr(0, space) + "/connect",
+                                    json_object({{"Container", json_quoted(container_.id)},
+                                                 {"EndpointConfig", network.substr(space + 1)}}));
+    if (!joined || !joined->good()) return failure_of(joined);
+  }
+  return {};
+}
+
+// Only the engine knows what the image says.
+Result<void> Launch::admit_user() {
+  const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
+  if (!state || !state->good()) return failure_of(state);
+  const auto user = find_user(state->value("Config.User"), container_.id, engine_);
+  TRY(user);
+  const std::string field = orders_.last(keeper_protocol::kNeedsRoot);
+  if (user->uid != 0 && !field.empty()) {
+    return refuse(field + ": Docker gives them only to root, but the container has user " +
+                  std::to_string(user->uid) + "; use the Mesos containerizer");
+  }
+  TRY(prepare_volumes(plan_, orders_, *user));
+  if (user->uid == 0 && !drops_capabilities(*state)) return {};
+  auto opened = open_sandbox_to(*user, owner_.uid);
+  if (opened || geteuid() == 0) return opened;
+  warn(opened.error().message);  // Not all file systems have access lists; not all tasks need one.
+  return {};
+}
+
+Result<void> Launch::start() {
+  const std::string path = "/containers/" + container_.id;
+  auto output = engine_.begin("POST", path + "/attach?stream=1&stdout=1&stderr=1");
+  TRY(output);
+  while (output->status() == 0) {  // Otherwise the first output could be lost.
+    TRY(engine_.advance(*output));
+  }
+  if (output->status() / 100 != 2) return failure_of(engine_.finish(*output));
+  container_.output = *std::move(output);
+  auto call = engine_.begin("POST", path + "/start");
+  TRY(call);
+  const auto started = complete(*call);
+  if (!started || !started->good()) return failure_of(started);
+  return inspect();
+}
+
+// Without its process and its address, a container can be neither watched nor checked.
+Result<void> Launch::inspect() {
+  const auto state = engine_.ask("GET", "/containers/" + container_.id + "/json");
+  if (!state || !state->good()) return failure_of(state);
+  container_.pid = std::atoi(state->value("State.Pid").c_str());
+  container_.terminal = state->value("Config.Tty") == "true";
+  container_.stop_signal = state->value("Config.StopSignal");
+  const std::string record = std::to_string(container_.pid) + " " + address_of(*state);
+  // The next process of the agent would wait for this file.
+  if (init::write_file(plan_.docker.record, record)) return {};
+  return refuse(plan_.docker.record + ": cannot be written");
+}
+
+}  // namespace meseta::docker

@@ -1,0 +1,154 @@
+// meseta-docker stays with a container of the Docker engine from its first to its last process,
+// whatever happens to the agent. It is started like meseta-init, and tells the agent the same: see
+// container/init_protocol.hpp and keeper_protocol.hpp.
+#include <sys/signalfd.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <fstream>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/secret_files.hpp"
+#include "backends/linux/containers/containerizers/docker/container_processes.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/exec.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/launch.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/sandbox_return.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/watch.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/containers/init/duty.hpp"
+#include "backends/linux/containers/init/program.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::docker {
+namespace {
+
+namespace protocol = init_protocol;
+
+// The task's last update waits for these requests. The agent repeats a removal that has failed.
+constexpr Duration kLastRequests = seconds(10);
+
+void note_oom(DockerEngine engine, const ContainerPlan::Docker& container) {
+  const auto state = engine.ask("GET", "/containers/" + container.name + "/json");
+  if (!state || state->value("State.OOMKilled") != "true") return;
+  static_cast<void>(init::write_file(container.record + keeper_protocol::kOomFile,
+                                     state->value("HostConfig.Memory")));
+}
+
+bool destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
+  const auto remove = [&]() -> Result<void> {
+    const auto answer = engine.remove(container.name);
+    TRY(answer);
+    // Another client has removed it, or is doing so.
+    if (answer->good() || answer->status == 404 || answer->status == 409) return {};
+    return refuse(answer->message());
+  };
+  std::string report;
+  const bool gone = take_step("destroy", remove, report).has_value();
+  std::ofstream(container.record + keeper_protocol::kDestroyFile) << report;
+  return gone;
+}
+
+// None: it is not known how the container ended.
+std::optional<std::string> status_of(const Watch::End& end) {
+  if (!end.code && !end.killed) return std::nullopt;
+  const std::string how = end.code ? init::status_text(protocol::kExited, std::to_string(*end.code))
+                                   : init::end_text(SIGKILL);
+  return end.killed ? init::status_text(protocol::kKilled, how) : how;
+}
+
+// False: no status was written.
+bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) {
+  const std::string folder = arguments[1];
+  sigset_t ends = signals;
+  sigdelset(&ends, SIGCHLD);
+  const Descriptor asked(signalfd(-1, &ends, SFD_CLOEXEC));
+  const Duration timeout = milliseconds(std::atoll(arguments[5]));
+  const WaitLimit brief{.timeout = std::min(timeout, kLastRequests)};
+  DockerEngine engine(plan.docker.socket, {.timeout = timeout, .cancel = asked.get()});
+  const init::Ids owner = init::parse_ids(arguments[2]);
+  Launch launch(plan, Orders(arguments + 6), owner, signals, engine);
+  auto launched = launch.run();
+  init::report(launch.report() + (launched ? protocol::kStarted : ""));
+  close(protocol::kReportPipe);
+  Watch::End end{.killed = launch.ended()};
+  std::optional<std::string> status;
+  const bool ran = launched.has_value();
+  if (ran) {
+    end = Watch(engine, *std::move(launched))
+              .run(signals, init::AgentWatch(arguments[3]), init::Output(arguments[4]));
+  } else if (!end.killed) {
+    status = init::status_text(protocol::kUnlaunchable, launched.error().message);
+  }
+  if (!status) status = status_of(end);
+  if (!end.code) kill_processes(folder);  // Even if its start got no answer, the container may run.
+  // A container that succeeds did not need the process that the kernel has killed.
+  if (end.code.value_or(0) != 0 && !end.killed) note_oom(engine.with(brief), plan.docker);
+  remove_secret_files(plan.secrets);
+  // First the status: after a kill the agent does not wait long for this process.
+  const bool written = status && init::write_file(folder + protocol::kStatusFile, *status);
+  if (launch.created() && destroy(engine.with(brief), plan.docker) && ran) {
+    const auto returned =
+        return_sandbox(plan.docker, arguments[0], engine.with({.timeout = timeout}));
+    if (!returned) {
+      std::fprintf(stderr, "WARNING: cannot return the sandbox to the agent: %s\n",
+                   returned.error().message.c_str());
+    }
+  }
+  return written;
+}
+
+int main(char** arguments) {
+  sigset_t signals;
+  if (!init::begin_duty(arguments[3], signals)) return 1;
+  const std::string folder = arguments[1];
+  const auto end = [&](const std::string& status) {
+    return init::write_file(folder + protocol::kStatusFile, status) ? 0 : 1;
+  };
+  const auto plan = init::read_plan(folder);
+  if (!plan || plan->docker.socket.empty()) {
+    return end(
+        init::status_text(protocol::kUnlaunchable, folder + protocol::kPlanFile + ": invalid"));
+  }
+  if (!init::write_file(folder + protocol::kPidFile, std::to_string(getpid()))) {
+    return end(init::status_text(protocol::kUnlaunchable,
+                                 folder + protocol::kPidFile + ": " + strerror(errno)));
+  }
+  return keep(*plan, arguments, signals) ? 0 : 1;
+}
+
+}  // namespace
+}  // namespace meseta::docker
+
+int main(int argc, char** argv) {
+  namespace protocol = meseta::init_protocol;
+  if (argc == 2 && std::string_view(argv[1]) == meseta::docker::kReturnFolders) {
+    return meseta::docker::return_folders();
+  }
+  const std::string_view first = argc > 4 ? argv[1] : "";
+  if (first == protocol::kExec) {
+    return meseta::docker::check(argv[2], argv[3], {argv + 4, argv + argc});
+  }
+  if (first == protocol::kExecFile && argc > 5) {  // Without the name that the program is told.
+    std::vector<std::string> command(argv + 5, argv + argc);
+    command.front() = argv[4];
+    return meseta::docker::check(argv[2], argv[3], command);
+  }
+  if (first == protocol::kNested && argc > 6) {
+    std::vector<std::string> command(argv + 6, argv + argc);
+    command.front() = argv[5];
+    return meseta::docker::run_nested(argv + 2, command);
+  }
+  if (argc < 6) {
+    std::fprintf(stderr, "meseta-docker: started by agents only; run `meseta agent`\n");
+    return 2;
+  }
+  return meseta::docker::main(argv);
+}

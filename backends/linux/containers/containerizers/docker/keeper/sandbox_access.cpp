@@ -1,0 +1,94 @@
+#include "backends/linux/containers/containerizers/docker/keeper/sandbox_access.hpp"
+
+#include <endian.h>
+#include <fcntl.h>
+#include <linux/posix_acl.h>
+#include <linux/posix_acl_xattr.h>
+#include <sys/stat.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdint>
+#include <cstring>
+#include <filesystem>
+#include <string>
+#include <system_error>
+
+#include "backends/linux/io/os/descriptor.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+constexpr int kFolderDepthMax = 256;
+
+// Both users get what the owner has. Without libacl, which few systems have as a static library.
+bool share_file(const std::string& path, const struct stat& file, uid_t user) {
+  const auto entry = [](std::uint16_t tag, unsigned access, uid_t id = ~0U) {
+    return posix_acl_xattr_entry{htole16(tag), htole16(static_cast<std::uint16_t>(access & 7U)),
+                                 htole32(id)};
+  };
+  const unsigned own = file.st_mode >> 6U;
+  const struct {
+    posix_acl_xattr_header header;
+    std::array<posix_acl_xattr_entry, 6> entries;
+  } list{
+      {htole32(POSIX_ACL_XATTR_VERSION)},
+      {entry(ACL_USER_OBJ, own), entry(ACL_USER, own, std::min(user, file.st_uid)),
+       entry(ACL_USER, own, std::max(user, file.st_uid)), entry(ACL_GROUP_OBJ, file.st_mode >> 3U),
+       entry(ACL_MASK, own), entry(ACL_OTHER, file.st_mode)}};
+  const auto set = [&](const char* name) {
+    return setxattr(path.c_str(), name, &list, sizeof list, 0) == 0;
+  };
+  // With the default, the agent can read and remove what the container makes.
+  return set("system.posix_acl_access") &&
+         (!S_ISDIR(file.st_mode) || set("system.posix_acl_default"));
+}
+
+bool is_mount_point(const Descriptor& file) {
+  struct statx about {};
+  return statx(file.get(), "", AT_EMPTY_PATH, 0, &about) == 0 &&
+         (about.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
+}
+
+// By descriptors, as other processes of the owner can rename what is in the sandbox.
+Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user, uid_t owner,
+                       int depth) {
+  if (depth > kFolderDepthMax) {
+    return refuse("expected at most " + std::to_string(kFolderDepthMax) + " levels of folders");
+  }
+  const Descriptor file(open(name.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC));
+  struct stat about {};
+  if (file.get() < 0 || fstat(file.get(), &about) != 0) return refuse(strerror(errno));
+  if (about.st_uid != owner || (depth > 0 && is_mount_point(file))) return {};
+  const std::string path = "/proc/self/fd/" + std::to_string(file.get());
+  if (S_ISDIR(about.st_mode)) {
+    std::error_code error;
+    for (std::filesystem::directory_iterator next(path, error), end; next != end;
+         next.increment(error)) {
+      TRY(open_tree(next->path(), user, owner, depth + 1));
+    }
+    if (error) return refuse(error.message());
+  }
+  const bool opened = geteuid() == 0
+                          ? fchownat(file.get(), "", user.uid, user.gid, AT_EMPTY_PATH) == 0
+                          : S_ISLNK(about.st_mode) || share_file(path, about, user.uid);
+  if (!opened) return refuse(strerror(errno));
+  return {};
+}
+
+}  // namespace
+
+Result<void> open_sandbox_to(const init::Ids& user, uid_t owner) {
+  if (user.uid == owner) return {};
+  const auto opened = open_tree(".", user, owner, 0);
+  if (opened) return {};
+  return refuse("cannot open the sandbox to user " + std::to_string(user.uid) + ": " +
+                opened.error().message);
+}
+
+}  // namespace meseta::docker

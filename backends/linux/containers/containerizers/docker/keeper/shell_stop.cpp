@@ -1,0 +1,98 @@
+#include "backends/linux/containers/containerizers/docker/keeper/shell_stop.hpp"
+
+#include <poll.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <sstream>
+#include <vector>
+
+#include "backends/linux/containers/containerizers/docker/container_processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+// The name of its program, without a folder, and its first argument.
+std::array<std::string, 2> command_of(int pid) {
+  std::istringstream all(read_file("/proc/" + std::to_string(pid) + "/cmdline").value_or(""));
+  std::array<std::string, 2> words;
+  for (std::string& word : words) std::getline(all, word, '\0');
+  words[0].erase(0, words[0].rfind('/') + 1);
+  return words;
+}
+
+// With the parameter `init`, the container's program is the oldest child.
+int without_init(int first) {
+  const std::string name = command_of(first)[0];
+  if (name != "docker-init" && name != "podman-init") return first;
+  const std::string id = std::to_string(first);
+  return std::atoi(read_file("/proc/" + id + "/task/" + id + "/children").value_or("").c_str());
+}
+
+// `set`: a mask in /proc/PID/status.
+bool has_signal(int pid, const char* set, int signal) {
+  return (std::strtoull(status_field(pid, set).c_str(), nullptr, 16) >> (signal - 1) & 1U) != 0;
+}
+
+// Until SIGSTOP has taken effect, another signal can end a shell that is not process 1.
+bool await_stop(int pid) {
+  constexpr int kAttemptsMax = 200;
+  for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
+    if (status_field(pid, "State").starts_with('T')) return true;
+    poll(nullptr, 0, 5);
+  }
+  return false;
+}
+
+}  // namespace
+
+bool ShellStop::send(int signal) {
+  const int shell = without_init(family_.first());
+  const Descriptor process = family_.open(shell);
+  const auto [name, argument] = command_of(shell);
+  if (process.get() < 0 || (name != "sh" && name != "ash" && name != "dash" && name != "bash")) {
+    return false;
+  }
+  const bool traps = has_signal(shell, "SigCgt", signal);
+  if (traps && argument != "-c") return false;
+  if (!traps && !has_signal(shell, "SigIgn", signal) && signal != SIGWINCH) {
+    held_ = shell;
+    if (!signal_process(process, SIGSTOP)) asked_ = family_.others();
+  }
+  // At once for the whole group, so that no new process is missed.
+  const bool group = geteuid() == 0 && getpgid(shell) == shell &&
+                     (held_ == 0 || await_stop(shell)) && kill(-shell, signal) == 0;
+  std::vector<int> rest;
+  if (!group && held_ == 0) rest.push_back(shell);
+  for (const int pid : family_.others()) {
+    if (pid == shell) continue;
+    // A daemon has left the group.
+    const int parent = std::atoi(status_field(pid, "PPid").c_str());
+    const bool abandoned = held_ != 0 && (parent == shell || parent == family_.first());
+    if (getpgid(pid) == shell ? !group : abandoned) rest.push_back(pid);
+  }
+  return family_.send(signal, rest);
+}
+
+bool ShellStop::is_over() {
+  program_ = Descriptor();
+  if (held_ == 0) return false;
+  // Twice: a program can start another one and end while the processes are read.
+  for (int round = 0; round < 2; ++round) {
+    for (const int pid : family_.others()) {
+      if (asked_ && std::find(asked_->begin(), asked_->end(), pid) == asked_->end()) continue;
+      if (pid != held_) program_ = family_.open(pid);
+      if (program_.get() >= 0) return false;
+    }
+  }
+  return true;
+}
+
+}  // namespace meseta::docker

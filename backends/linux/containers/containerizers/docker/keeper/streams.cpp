@@ -1,0 +1,50 @@
+#include "backends/linux/containers/containerizers/docker/keeper/streams.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdint>
+
+#include "backends/linux/containers/init/program.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+constexpr std::size_t kHeadBytes = 8;
+
+std::size_t size_in(std::string_view head) {
+  std::size_t size = 0;
+  for (const char byte : head.substr(4, 4)) size = size << 8U | static_cast<std::uint8_t>(byte);
+  return size;
+}
+
+}  // namespace
+
+void Streams::write_to(int file, std::string_view data) {
+  const std::size_t rest = data.size() - init::write_all(file, data);
+  if (rest == 0) return tell_loss();
+  if (errno == ENOSPC || errno == EDQUOT) lost_ += rest;
+}
+
+void Streams::tell_loss() {
+  if (lost_ == 0) return;
+  const std::string line =
+      "meseta-docker: " + std::to_string(lost_) + " bytes of output were lost: the disk was full\n";
+  if (init::write_all(STDERR_FILENO, line) == line.size()) lost_ = 0;
+}
+
+void Streams::write(std::string_view part) {
+  if (terminal_) return write_to(STDOUT_FILENO, part);
+  unread_.append(part);
+  std::string_view left = unread_;
+  while (left.size() >= kHeadBytes && left.size() - kHeadBytes >= size_in(left)) {
+    const std::size_t size = size_in(left);
+    write_to(left.front() == 2 ? STDERR_FILENO : STDOUT_FILENO, left.substr(kHeadBytes, size));
+    left.remove_prefix(kHeadBytes + size);
+  }
+  unread_.erase(0, unread_.size() - left.size());
+}
+
+}  // namespace meseta::docker

@@ -1,0 +1,192 @@
+#include "backends/linux/containers/containerizers/docker/keeper/watch.hpp"
+
+#include <poll.h>
+#include <sys/signalfd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <ctime>
+
+#include "backends/linux/containers/containerizers/docker/container_processes.hpp"
+#include "backends/linux/io/os/signal_name.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+constexpr std::chrono::milliseconds kRetry{200};
+// For the last output after SIGKILL. The agent waits a bit longer before it ends this process.
+constexpr std::chrono::seconds kAfterKill{2};
+// For the engine to send signals that this process may not send. No output is copied meanwhile.
+constexpr Duration kSignalWait = seconds(10);
+
+// Seconds since 1970, as the engine compares them with the times of lines.
+std::string now() {
+  timespec time{};
+  clock_gettime(CLOCK_REALTIME, &time);
+  const std::string nanos = std::to_string(time.tv_nsec);
+  return std::to_string(time.tv_sec) + "." + std::string(9 - nanos.size(), '0') + nanos;
+}
+
+// None: the engine does not know it.
+std::optional<int> code_in(const std::string& text) {
+  if (text.empty() || text.starts_with('-')) return std::nullopt;
+  return std::atoi(text.c_str());
+}
+
+// The answer, once it is complete. The call is reset then, and when its connection breaks.
+std::optional<DockerEngine::Answer> answer_of(std::optional<HttpCall>& call) {
+  if (call && !call->send_and_receive()) call.reset();
+  if (!call || !call->done()) return std::nullopt;
+  DockerEngine::Answer answer{call->status(), call->take()};
+  call.reset();
+  return answer;
+}
+
+}  // namespace
+
+Watch::Watch(DockerEngine& engine, Launched container)
+    : engine_(engine),
+      id_(std::move(container.id)),
+      process_(open_process(container.pid, id_)),
+      output_(std::move(container.output)),
+      terminal_(container.terminal),
+      stop_signal_(signal_named(container.stop_signal).value_or(SIGTERM)),
+      shell_(ProcessFamily{container.pid, id_,
+                           engine.with({kSignalWait, engine.wait_limit().cancel})}),
+      hidden_(process_.get() < 0) {}
+
+Watch::End Watch::run(const sigset_t& signals, init::AgentWatch agent, const init::Output& files) {
+  const Descriptor asked(signalfd(-1, &signals, SFD_CLOEXEC));
+  wait_for_exit();
+  while ((!ended_ || output_) && Clock::now() < deadline_) {
+    limit_wait();
+    const timespec pause = grace_.pause(std::min(agent.pause(), files.pause()));
+    const auto span = std::chrono::seconds(pause.tv_sec) + std::chrono::nanoseconds(pause.tv_nsec);
+    serve_calls(std::min(Clock::now() + span, deadline_), asked.get());
+    siginfo_t signal{};
+    const timespec at_once{};
+    while (sigtimedwait(&signals, &signal, &at_once) > 0) hear(signal);
+    if (grace_.expired() || (!forced_ && agent.expired())) kill(true);
+    files.shorten();
+  }
+  streams_.tell_loss();
+  return end_;
+}
+
+void Watch::limit_wait() {
+  const bool gone = dead_ || ended_;
+  if (!gone && !forced_ && !hidden_) return;
+  deadline_ = std::min(deadline_, Clock::now() + (gone && forced_ ? kAfterKill : timeout()));
+}
+
+std::chrono::nanoseconds Watch::timeout() const {
+  return std::chrono::nanoseconds(engine_.wait_limit().timeout.ns);
+}
+
+void Watch::wait_for_exit() {
+  exit_ = begin("POST", "/wait");
+  if (hidden_) retry_ = Clock::now() + timeout() / 4;
+}
+
+// None: the engine is away.
+std::optional<HttpCall> Watch::begin(const char* method, const std::string& what) {
+  auto call = engine_.begin(method, "/containers/" + id_ + what);
+  if (!call) return std::nullopt;
+  return *std::move(call);
+}
+
+// Waits until a signal came, the process has ended, or one of the calls has gone on.
+void Watch::serve_calls(Clock::time_point until, int signals) {
+  std::vector<pollfd> all{
+      {process_.get(), POLLIN, 0}, {signals, POLLIN, 0}, {shell_.descriptor(), POLLIN, 0}};
+  const auto add = [&all](const HttpCall& call) {
+    all.push_back({call.descriptor(), call.events(), 0});
+  };
+  for (const auto* const call : {&output_, &exit_, &state_}) {
+    if (*call) add(**call);
+  }
+  for (const HttpCall& call : kills_) add(call);
+  if (!ended_ && (!exit_ || hidden_) && !state_) until = std::min(until, retry_);
+  const auto left = std::max(until - Clock::now(), Clock::duration());
+  poll(all.data(), all.size(),
+       static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(left).count()));
+  if (all.front().revents != 0) {
+    dead_ = true;
+    process_ = Descriptor();
+  }
+  if (all[2].revents != 0 && shell_.is_over()) signal_first(true);
+  std::erase_if(kills_, [](HttpCall& call) { return !call.send_and_receive() || call.done(); });
+  copy_output();
+  read_exit();
+  if (hidden_ && Clock::now() >= retry_) exit_.reset();
+  if (!ended_ && !exit_) find_again();
+}
+
+void Watch::copy_output() {
+  if (!output_) return;
+  const bool open = output_->send_and_receive().has_value() && !output_->done();
+  const std::string part = output_->take();
+  if (output_->status() / 100 == 2) streams_.write(part);  // Otherwise it is an error.
+  if (!open) output_.reset();
+}
+
+void Watch::read_exit() {
+  const auto answer = answer_of(exit_);
+  if (!answer || !answer->value("Error.Message").empty()) return;
+  end_.code = code_in(answer->value("StatusCode"));
+  ended_ = end_.code.has_value();
+}
+
+// The engine has closed the connection, has answered without an exit code, or has to confirm.
+void Watch::find_again() {
+  if (lost_.empty()) lost_ = now();
+  if (!state_ && Clock::now() >= retry_) {
+    retry_ = Clock::now() + kRetry;
+    state_ = begin("GET", "/json");
+  }
+  const auto state = answer_of(state_);
+  if (!state) return;
+  const std::string running = state->value("State.Running");
+  ended_ = state->status == 404 || running == "false";
+  if (running.empty()) return;
+  if (!output_) {
+    const std::string follow = ended_ ? "" : "follow=1&";
+    output_ = begin("GET", "/logs?" + follow + "stdout=1&stderr=1&since=" + lost_);
+    streams_ = Streams(terminal_);  // A part of a frame is lost.
+  }
+  if (ended_) {
+    end_.code = code_in(state->value("State.ExitCode"));
+    return;
+  }
+  lost_.clear();
+  if (hidden_ && !forced_) deadline_ = Clock::time_point::max();
+  wait_for_exit();
+  if (end_.killed) kill(forced_);  // The engine may not have heard it.
+}
+
+void Watch::hear(const siginfo_t& asked) {
+  if (asked.si_signo == SIGTERM) grace_.begin(asked);
+  if (asked.si_signo != SIGCHLD) kill(asked.si_signo == SIGQUIT);
+}
+
+// Asks the container to end with the signal that its image wants, or ends it.
+void Watch::kill(bool now) {
+  forced_ = forced_ || now;
+  if (ended_) return;
+  end_.killed = true;
+  if (now) return signal_first(true);
+  signaled_ = signaled_ || shell_.send(stop_signal_);
+  if (!signaled_) return signal_first(false);
+  if (shell_.is_over()) signal_first(true);
+}
+
+void Watch::signal_first(bool now) {
+  // The engine waits longer than the grace, after which this process ends the container.
+  auto call = begin("POST", now ? "/kill" : "/stop?t=2147483");
+  // The engine may hang, or be away. With the first process of a container all others end.
+  if (now || !call) signal_process(process_, now ? SIGKILL : stop_signal_);
+  if (call) kills_.push_back(*std::move(call));
+}
+
+}  // namespace meseta::docker

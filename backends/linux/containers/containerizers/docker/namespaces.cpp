@@ -1,0 +1,22 @@
+#include "backends/linux/containers/containerizers/docker/namespaces.hpp"
+
+#include "backends/linux/containers/isolators/ipc_namespace.hpp"
+#include "backends/linux/containers/isolators/pid_namespace.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::docker {
+
+Result<void> set_namespaces(const ContainerConfig& container, DockerBody& body) {
+  TRY(PidNamespace::check(container));
+  TRY(IpcNamespace::check(container));
+  const api::Container& wants = container.wants;
+  if (wants.share_pid_namespace) body.host.set_text("PidMode", "host");
+  if (wants.share_ipc_namespace) body.host.set_text("IpcMode", "host");
+  if (wants.own_ipc_namespace) body.host.set_text("IpcMode", "private");
+  if (wants.shared_memory != 0) {
+    body.host.set_number("ShmSize", static_cast<std::int64_t>(wants.shared_memory));
+  }
+  return {};
+}
+
+}  // namespace meseta::docker

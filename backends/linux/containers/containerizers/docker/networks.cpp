@@ -1,0 +1,279 @@
+#include "backends/linux/containers/containerizers/docker/networks.hpp"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <vector>
+
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/containers/containerizers/docker/parameter_values.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+// The engine lists each port three times in the state of a container, which must stay readable.
+constexpr std::int64_t kPortsMax = 4'096;
+
+bool names_network(const std::string& parameter) {
+  return parameter == "net" || parameter == "network";
+}
+
+bool is_about_endpoint(const std::string& parameter) {
+  return parameter == "net-alias" || parameter == "network-alias" || parameter == "ip" ||
+         parameter == "ip6" || parameter == "link-local-ip";
+}
+
+bool is_ip(int family, const std::string& text) {
+  in6_addr address{};
+  return inet_pton(family, text.c_str(), &address) == 1;
+}
+
+// The place of a container in one network.
+struct NetworkEndpoint {
+  std::string network;
+  JsonObject settings;
+  JsonObject addresses;
+
+  [[nodiscard]] bool is_own() const {
+    return network != "host" && network != "none" && !network.starts_with("container:");
+  }
+  [[nodiscard]] bool is_of_user() const {
+    return is_own() && network != "bridge" && network != "default";
+  }
+  [[nodiscard]] std::string text() const {
+    JsonObject all = settings;
+    all.set_unless_empty("IPAMConfig", addresses);
+    return all.text();
+  }
+
+  Result<void> set(const std::string& key, const std::string& value, DockerBody& body) {
+    const bool alias = key == "alias" || key == "net-alias" || key == "network-alias";
+    if (!is_own() || (!is_of_user() && (alias || key == "ip" || key == "ip6"))) {
+      return refuse("expected a network of the type USER, not " + network);
+    }
+    if (alias) {
+      settings.add_text("Aliases", value);
+    } else if (key == "ip" || key == "ip6") {
+      if (!is_ip(key == "ip" ? AF_INET : AF_INET6, value)) return refuse("expected an address");
+      addresses.set_text(key == "ip" ? "IPv4Address" : "IPv6Address", value);
+    } else if (key == "link-local-ip") {
+      addresses.add_text("LinkLocalIPs", value);
+    } else if (key == "driver-opt") {
+      const auto [option, text] = cut_at(value, '=');
+      settings.put("DriverOpts", option, json_quoted(text));
+    } else if (key == "mac-address") {
+      settings.set_text("MacAddress", value);
+      body.need_version(44, "network");
+    } else if (key == "gw-priority") {
+      const auto priority = read_number(value);
+      TRY(priority);
+      settings.set_number("GwPriority", *priority);
+      body.need_version(48, "network");
+    } else {
+      return refuse("unknown option '" + key + "'");
+    }
+    return {};
+  }
+};
+
+// `blue` or `name=blue,alias=db`
+Result<void> add_endpoint(const std::string& value, std::vector<NetworkEndpoint>& all,
+                          DockerBody& body) {
+  const auto fields = read_fields(value.find('=') == std::string::npos ? "name=" + value : value);
+  TRY(fields);
+  NetworkEndpoint endpoint;
+  for (const auto& [key, text] : *fields) {
+    if (key == "name") endpoint.network = text;
+  }
+  if (endpoint.network.empty()) return refuse("expected the name of a network");
+  for (const auto& [key, text] : *fields) {
+    if (key != "name") TRY(endpoint.set(key, text, body));
+  }
+  const bool fits = std::all_of(all.begin(), all.end(), [&](const NetworkEndpoint& other) {
+    return other.is_own() && endpoint.is_own() && other.network != endpoint.network;
+  });
+  if (fits) all.push_back(std::move(endpoint));
+  return {};
+}
+
+struct PortSpan {
+  std::int64_t first = 0;
+  std::int64_t last = 0;
+};
+
+// `80` or `80-89`
+Result<PortSpan> read_ports(const std::string& text) {
+  const auto parts = split_at(text, '-');
+  const auto first = read_number(parts.front());
+  const auto last = read_number(parts.back());
+  if (parts.size() > 2 || !first || !last || *first < 1 || *last < *first || *last > 65'535) {
+    return refuse("'" + text + "': expected a port, or a range such as 8000-8009");
+  }
+  return PortSpan{*first, *last};
+}
+
+class ContainerPorts {
+ public:
+  ContainerPorts(const ContainerConfig& container, const NetworkEndpoint& endpoint)
+      : owned_(container.ports), endpoint_(endpoint) {}
+
+  // Without `host` the engine chooses a port.
+  Result<void> bind(const std::string& inside, std::optional<PortSpan> host,
+                    const std::string& address = "") {
+    if (!endpoint_.is_own()) {
+      return refuse("expected a network of its own, such as BRIDGE, not " + endpoint_.network);
+    }
+    std::string ports;
+    if (host) {
+      for (std::int64_t port = host->first; port <= host->last; ++port) {
+        if (owned_.contains(static_cast<std::uint32_t>(port))) continue;
+        return refuse("the task does not own port " + std::to_string(port));
+      }
+      ports = std::to_string(host->first);
+      if (host->last > host->first) ports += "-" + std::to_string(host->last);
+    }
+    JsonObject binding;
+    binding.set_text("HostPort", ports);
+    if (!address.empty()) binding.set_text("HostIp", address);
+    bindings_[inside].insert(binding.text());
+    return {};
+  }
+
+  // `80-89/udp`. Returns each port as the engine names it.
+  Result<std::vector<std::string>> expose(const std::string& text) {
+    const auto [numbers, protocol] = cut_at(in_lower_case(text), '/');
+    if (!protocol.empty() && protocol != "tcp" && protocol != "udp" && protocol != "sctp") {
+      return refuse("'" + protocol + "': expected tcp, udp or sctp");
+    }
+    const auto span = read_ports(numbers);
+    TRY(span);
+    count_ += span->last - span->first + 1;
+    if (count_ > kPortsMax) {
+      return refuse("expected at most " + std::to_string(kPortsMax) + " ports in all");
+    }
+    std::vector<std::string> names;
+    for (std::int64_t port = span->first; port <= span->last; ++port) {
+      names.push_back(std::to_string(port) + "/" + (protocol.empty() ? "tcp" : protocol));
+      bindings_.try_emplace(names.back());
+    }
+    return names;
+  }
+
+  // `[[ADDRESS:]HOST:]INSIDE` or `published=HOST,target=PORT,protocol=udp`
+  Result<void> publish(std::string text) {
+    if (text.find('=') != std::string::npos) TRY(shorten(text));
+    const auto inside = expose(take_last(text));
+    TRY(inside);
+    const std::string outside = take_last(text);
+    if (text.starts_with('[') && text.ends_with(']')) text = text.substr(1, text.size() - 2);
+    if (!text.empty() && !is_ip(AF_INET, text) && !is_ip(AF_INET6, text)) {
+      return refuse("'" + text + "': expected an address");
+    }
+    if (outside.empty() || outside == "0") {
+      for (const std::string& port : *inside) TRY(bind(port, std::nullopt, text));
+      return {};
+    }
+    auto host = read_ports(outside);
+    TRY(host);
+    if (inside->size() == 1) return bind(inside->front(), *host, text);
+    if (host->last - host->first + 1 != std::ssize(*inside)) {
+      return refuse("expected two ranges of the same length");
+    }
+    for (const std::string& port : *inside) {
+      TRY(bind(port, PortSpan{host->first, host->first}, text));
+      ++host->first;
+    }
+    return {};
+  }
+
+  void write(DockerBody& body) const {
+    for (const auto& [inside, ports] : bindings_) {
+      body.top.put("ExposedPorts", inside, "{}");
+      if (!ports.empty()) body.host.put("PortBindings", inside, json_array(ports));
+    }
+  }
+
+ private:
+  static std::string take_last(std::string& text) {
+    const std::size_t colon = text.rfind(':');
+    std::string last = text.substr(colon + 1);
+    text.resize(colon == std::string::npos ? 0 : colon);
+    return last;
+  }
+
+  static Result<void> shorten(std::string& text) {
+    const auto fields = read_fields(text);
+    TRY(fields);
+    std::map<std::string, std::string> named(fields->begin(), fields->end());
+    text = named["published"] + ":";
+    text += named["target"] + "/";
+    text += named["protocol"];
+    if (named.size() > 3) return refuse("expected only published, target and protocol");
+    return {};
+  }
+
+  Ranges owned_;
+  const NetworkEndpoint& endpoint_;
+  std::map<std::string, std::set<std::string>> bindings_;  // By the port in the container.
+  std::int64_t count_ = 0;                                 // Of ports that parameters name.
+};
+
+Result<void> set_ports(const ContainerConfig& container, const NetworkEndpoint& endpoint,
+                       DockerBody& body) {
+  ContainerPorts ports(container, endpoint);
+  for (const api::Container::Docker::Port& port : container.wants.docker.ports) {
+    const auto bound = ports.bind(std::to_string(port.container) + "/" + port.protocol,
+                                  PortSpan{port.host, port.host});
+    if (!bound) return refuse("port_mappings: " + bound.error().message);
+  }
+  for (const auto& [name, value] : container.wants.docker.parameters) {
+    if (name == "publish") TRY(of_parameter(name, ports.publish(value)));
+    if (name != "expose") continue;
+    const auto exposed = ports.expose(value);
+    if (!exposed) return of_parameter(name, refuse(exposed.error().message));
+  }
+  ports.write(body);
+  return {};
+}
+
+}  // namespace
+
+bool is_about_networks(const std::string& parameter) {
+  return names_network(parameter) || is_about_endpoint(parameter) || parameter == "publish" ||
+         parameter == "expose";
+}
+
+Result<void> set_networks(const ContainerConfig& container, DockerBody& body) {
+  const api::Container& wants = container.wants;
+  std::vector<NetworkEndpoint> all;
+  for (const auto& [name, value] : wants.docker.parameters) {
+    if (names_network(name)) TRY(of_parameter(name, add_endpoint(value, all, body)));
+  }
+  if (all.empty()) all.push_back({.network = wants.docker.network});
+  NetworkEndpoint& first = all.front();
+  if (first.network.empty()) return refuse("network USER: expected one NetworkInfo with a name");
+  if (first.network == "host" && !wants.hostname.empty()) {
+    return refuse("hostname: a container in the host's network cannot have its own");
+  }
+  body.host.set_text("NetworkMode", first.network);
+  if (!wants.hostname.empty()) body.top.set_text("Hostname", wants.hostname);
+  for (const auto& [name, value] : wants.docker.parameters) {
+    if (is_about_endpoint(name)) TRY(of_parameter(name, first.set(name, value, body)));
+    if (name == "link" && first.is_of_user()) first.settings.add_text("Links", value);
+  }
+  if (const std::string text = first.text(); text != "{}") {
+    body.top.put("NetworkingConfig", "EndpointsConfig", json_object({{first.network, text}}));
+  }
+  for (std::size_t i = 1; i < all.size(); ++i) {
+    body.order(keeper_protocol::kNetwork, percent_encoded(all[i].network) + " " + all[i].text());
+  }
+  return set_ports(container, first, body);
+}
+
+}  // namespace meseta::docker

@@ -1,0 +1,409 @@
+#include "backends/linux/containers/containerizers/init_containerizer.hpp"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <limits>
+#include <thread>
+#include <utility>
+
+#include "backends/linux/containers/common/leftover_processes.hpp"
+#include "backends/linux/containers/containerizers/container_end.hpp"
+#include "backends/linux/containers/containerizers/measure_containers.hpp"
+#include "backends/linux/containers/devices/gpus.hpp"
+#include "backends/linux/containers/isolators/network/cni/cni_networks.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta {
+
+namespace {
+
+// An init that still runs after this time is stuck, for example because somebody has stopped it. It
+// is killed, and this process ends its container.
+constexpr Duration kPatience = seconds(5);
+
+// For an init that is stuck before it has written its pid. The folder is its first argument.
+void kill_init_of(const InitFolder& folder) {
+  const std::string argument = '\0' + folder.path() + '\0';
+  for (const auto& [pid, process] : read_processes()) {
+    const auto arguments = read_file("/proc/" + std::to_string(pid) + "/cmdline");
+    if (arguments && arguments->find(argument) != std::string::npos) ::kill(pid, SIGKILL);
+  }
+}
+
+// The init writes its pid soon after it has locked the folder. None: it has ended.
+std::optional<int> await_pid(const InitFolder& folder) {
+  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kPatience.ns);
+  while (folder.attended()) {
+    if (const auto pid = folder.pid()) return pid;
+    if (std::chrono::steady_clock::now() > end) kill_init_of(folder);
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  return std::nullopt;
+}
+
+// The init sees to the grace, also if this process is gone by then.
+void ask_to_end(int pid, Duration grace) {
+  constexpr std::int64_t kMost = std::numeric_limits<int>::max();
+  const sigval span{.sival_int = static_cast<int>(std::min(grace / milliseconds(1), kMost))};
+  sigqueue(pid, grace > Duration{} ? SIGTERM : SIGQUIT, span);
+  fault_point("end: asked for");
+}
+
+}  // namespace
+
+Preparation InitContainerizer::prepare(const ContainerConfig& container) const {
+  using Answer = Preparation::Answer;
+  auto plan = isolation_->prepare(container);
+  if (plan) return {.plan = *std::move(plan)};
+  const bool lacking = !isolation_->check(container.wants);
+  return {.answer = lacking ? Answer::PassedOn : Answer::Refused, .why = plan.error().message};
+}
+
+void InitContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) {
+  const std::string id = launch.container.id;
+  const auto steps = std::make_shared<ContainerSteps>();
+  Container container{.folder = InitFolder(launch.folder.path()),
+                      .sandbox = launch.container.sandbox,
+                      .callbacks = std::move(callbacks),
+                      .steps = steps};
+  const auto start = std::make_shared<InitStart>(
+      InitStart{init_, std::move(launch), std::any_cast<ContainerPlan>(std::move(plan))});
+  begin(id, std::move(container), [start, steps, isolation = isolation_] {
+    return steps->take("launch", [&] { return start->run(*isolation); });
+  });
+}
+
+void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
+  const InitFolder its(folder.path());
+  Container container{.folder = its,
+                      .sandbox = folder.sandbox(),
+                      .callbacks = std::move(callbacks),
+                      .steps = std::make_shared<ContainerSteps>()};
+  // The agent may tell the master about the task before the init is found.
+  container.ip = its.address();
+  container.cni = CniNetworks(its.plan()).status();
+  begin(folder.container(), std::move(container),
+        [its]() -> Found { return InitStart::Process{.pid = await_pid(its).value_or(0)}; });
+}
+
+void InitContainerizer::begin(const std::string& id, Container container,
+                              std::function<Found()> find_init) {
+  const auto work = std::make_shared<std::packaged_task<Found()>>(std::move(find_init));
+  container.init = work->get_future();
+  containers_.insert_or_assign(id, std::move(container));
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General, [work] { (*work)(); }, [this, id] { begun(id); });
+}
+
+void InitContainerizer::begun(const std::string& id) {
+  const auto found = containers_.find(id);
+  if (found == containers_.end() || !found->second.init.valid()) return;
+  Container& its = found->second;
+  const Found init = its.init.get();
+  its.callbacks.progress(*its.steps);
+  if (!init) {
+    return finish(id, {.how = ContainerEnd::How::Unlaunchable, .message = init.error().message});
+  }
+  if (init->pid == 0) return ended(id, false);
+  its.pid = init->pid;
+  its.reporting = init->report >= 0;
+  if (its.grace) ask_to_end(init->pid, *its.grace);
+  if (its.reporting) {
+    read_report(id, init->report);
+  } else {
+    reconnect(id, its.pid, its.folder.plan());
+    await_program(id, init->pid);
+  }
+  watch(id, init->pid);
+}
+
+// An init that an earlier process has started may still be pulling the image.
+void InitContainerizer::await_program(const std::string& id, int pid) {
+  Container* const its = find(id, pid);
+  if (its == nullptr) return;
+  if (its->folder.runs()) return started(id, *its);
+  reactor_.after(milliseconds(100), [this, id, pid] { await_program(id, pid); });
+}
+
+void InitContainerizer::read_report(const std::string& id, int report) {
+  reactor_.read_once(report, [this, id, pid = containers_.at(id).pid](std::string_view text) {
+    Container* const its = find(id, pid);
+    if (its == nullptr || !its->reporting) return;
+    its->reporting = false;
+    ContainerSteps steps;
+    const bool runs = steps.read(text);
+    its->callbacks.progress(steps);
+    if (runs) started(id, *its);
+    if (its->over) ended(id, true);
+  });
+}
+
+void InitContainerizer::started(const std::string& id, Container& its) {
+  watch_limits(id, its);
+  watch_ports(id, its);
+  its.ip = its.folder.address();
+  its.network = its.folder.network();
+  if (!its.network.empty()) its.cni = CniNetworks(its.folder.plan()).status();
+  its.callbacks.started();
+}
+
+InitContainerizer::Container* InitContainerizer::find(const std::string& id, int pid) {
+  const auto found = containers_.find(id);
+  return found != containers_.end() && found->second.pid == pid ? &found->second : nullptr;
+}
+
+// Some limits do not end the container by themselves.
+void InitContainerizer::watch_limits(const std::string& id, Container& its) {
+  const ContainerPlan plan = its.folder.plan();
+  const int pid = its.pid;
+  its.counts = isolation_->count(plan);
+  const auto interval = milliseconds(static_cast<std::int64_t>(plan.inspection_ms));
+  if (interval > Duration{}) inspect(id, pid, interval);
+  const int alarm = isolation_->alarm(plan);
+  if (alarm < 0) return;
+  const auto passed = [this, id, pid] {
+    Container* const container = find(id, pid);
+    if (container == nullptr) return;
+    container->alarmed = true;
+    ::kill(pid, SIGQUIT);
+  };
+  reactor_.read_once(alarm, [passed](std::string_view) { passed(); });
+  if (isolation_->limitation(plan, false)) passed();  // Before the alarm was set.
+}
+
+// Others have to be looked for.
+void InitContainerizer::inspect(const std::string& id, int pid, Duration interval) {
+  reactor_.after(interval, [this, id, pid, interval] {
+    const Container* const container = find(id, pid);
+    if (container == nullptr) return;
+    const auto found = std::make_shared<std::optional<Limitation>>();
+    reactor_.run_in_background(
+        Reactor::BackgroundQueue::DiskUsage,
+        [isolation = isolation_, folder = container->folder, found] {
+          *found = isolation->inspect(folder.plan());
+        },
+        [this, id, pid, interval, found] {
+          Container* const still = find(id, pid);
+          if (still == nullptr) return;
+          if (!*found) return inspect(id, pid, interval);
+          still->limitation = *found;
+          ::kill(pid, SIGQUIT);
+        });
+  });
+}
+
+void InitContainerizer::watch_ports(const std::string& id, const Container& its) {
+  ports_.add(its.pid, its.folder, [this, id, pid = its.pid](const Limitation& why, bool enforced) {
+    Container* const still = find(id, pid);
+    if (still == nullptr) return;
+    if (!enforced) return still->callbacks.progress({.list = {{"ports", {}, why.message}}});
+    still->limitation = why;
+    ::kill(pid, SIGQUIT);
+  });
+}
+
+void InitContainerizer::watch(const std::string& id, int pid) {
+  // Its checks are part of the container. The pid stays taken until they have ended, too.
+  reactor_.when_exited(pid, [this, id, pid] {
+    checks_.end(pid, [this, id, pid] {
+      waitpid(pid, nullptr, WNOHANG);  // It is no child of this process if it was recovered.
+      Container* const its = find(id, pid);
+      if (its == nullptr) return;
+      its->over = true;
+      if (!its->reporting) ended(id, true);
+    });
+  });
+}
+
+// `seen`: this process has seen the init. Otherwise there may never have been a container.
+void InitContainerizer::ended(const std::string& id, bool seen) {
+  Container& its = containers_.at(id);
+  const int init = std::exchange(its.pid, 0);  // The number may soon be that of another process.
+  ports_.remove(init);
+  const auto end = std::make_shared<ContainerEnd>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [isolation = isolation_, folder = its.folder, sandbox = its.sandbox, alarmed = its.alarmed,
+       init, seen, end] {
+        *end = read_end(folder, sandbox, init, *isolation, alarmed);
+        if (!seen && end->how == ContainerEnd::How::Unknown) {
+          end->how = ContainerEnd::How::NotFound;
+        }
+        fault_point("end: seen");
+      },
+      [this, id, end] {
+        const auto found = containers_.find(id);
+        if (found == containers_.end()) return;
+        if (found->second.limitation) end->limitation = found->second.limitation;
+        finish(id, *end);
+      });
+}
+
+void InitContainerizer::finish(const std::string& id, const ContainerEnd& end) {
+  const auto its = containers_.extract(id);
+  for (const auto& tell : its.mapped().waiting) tell(end);
+}
+
+void InitContainerizer::wait(const std::string& id, Callback<const ContainerEnd&> ended) {
+  const auto found = containers_.find(id);
+  if (found != containers_.end()) return found->second.waiting.push_back(std::move(ended));
+  reactor_.after({}, [ended = std::move(ended)] { ended({.how = ContainerEnd::How::NotFound}); });
+}
+
+void InitContainerizer::update(const std::string& id, const ContainerConfig& resources) {
+  const auto found = containers_.find(id);
+  if (found == containers_.end()) return;
+  // Its folder is read and written at once, as another container may soon have the path.
+  const InitFolder& folder = found->second.folder;
+  const ContainerPlan before = folder.plan();
+  ContainerPlan plan = before;
+  if (!plan.disk_folder.empty()) plan.disk_max = static_cast<std::uint64_t>(resources.disk_bytes);
+  if (!plan.network.ports.empty()) plan_network_resources(resources, plan.network);
+  // If the disk is full, the limit of the sandbox stays as it was.
+  if (plan != before) static_cast<void>(folder.write_plan(plan));
+  if (!plan.devices.empty()) update_cards(id, resources);
+  reconnect(id, found->second.pid, plan);
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::Ordered,
+      [isolation = isolation_, plan = std::move(plan), resources] {
+        isolation->resize(plan, resources);
+      },
+      [] {});
+}
+
+void InitContainerizer::reconnect(const std::string& id, int pid, const ContainerPlan& plan) {
+  if (pid == 0 || plan.network.folder.empty()) return;
+  const auto steps = std::make_shared<ContainerSteps>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::Ordered,
+      [isolation = isolation_, plan, steps] {
+        static_cast<void>(steps->take("network", [&] { return isolation->reconnect(plan); }));
+      },
+      [this, id, pid, steps] {
+        if (const Container* const its = find(id, pid)) its->callbacks.progress(*steps);
+      });
+}
+
+// Not in the background: the executor gets its new task next, and another task may get the old
+// card.
+void InitContainerizer::update_cards(const std::string& id, const ContainerConfig& resources) {
+  const auto found = containers_.find(id);
+  if (found == containers_.end() || found->second.over) return;
+  const auto changed = change_cards(found->second.folder.plan(), resources.cards);
+  if (changed) return;
+  found->second.limitation = {StatusReason::ContainerUpdateFailed, changed.error().message};
+  kill(id, {});
+}
+
+void InitContainerizer::usage(const Ids& ids,
+                              Callback<std::vector<std::optional<ContainerUsage>>> done) {
+  std::vector<std::optional<MeasuredContainer>> running(ids.size());
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const auto found = containers_.find(ids[i]);
+    if (found == containers_.end() || found->second.pid == 0) continue;
+    running[i] = {found->second.folder, found->second.pid, found->second.network};
+  }
+  measure_containers(reactor_, isolation_, std::move(running), std::move(done));
+}
+
+void InitContainerizer::status(const Ids& ids,
+                               Callback<std::vector<std::optional<ContainerStatus>>> done) {
+  std::vector<std::optional<ContainerStatus>> all;
+  for (const std::string& id : ids) all.push_back(known_status(id));
+  reactor_.after({}, [all = std::move(all), done = std::move(done)] { done(all); });
+}
+
+std::optional<ContainerStatus> InitContainerizer::known_status(const std::string& id) const {
+  const auto found = containers_.find(id);
+  if (found == containers_.end()) return std::nullopt;
+  const Container& its = found->second;
+  if (its.pid == 0 && its.ip.empty() && its.cni.empty()) return std::nullopt;
+  if (its.pid == 0) return ContainerStatus{.ip = its.ip, .cni = its.cni};
+  return ContainerStatus{its.pid, its.ip, its.network, its.cni};
+}
+
+void InitContainerizer::check(const std::string& id, const api::Check& check, Duration timeout,
+                              Callback<std::optional<std::int32_t>> answer) {
+  const auto found = containers_.find(id);
+  const bool known = found != containers_.end();
+  if (known && found->second.over) return;
+  const int pid = known ? found->second.pid : 0;
+  if (pid == 0) return reactor_.after({}, [answer = std::move(answer)] { answer(std::nullopt); });
+  // The ports of a container that has ended are closed, which must not make it unhealthy.
+  api::Check its = check;
+  its.host = found->second.ip;
+  if (!found->second.cni.empty()) its.network = found->second.network;
+  checks_.begin(pid, its, timeout,
+                [this, id, pid, answer = std::move(answer)](std::optional<std::int32_t> value) {
+                  if (find(id, pid) != nullptr) answer(value);
+                });
+}
+
+void InitContainerizer::kill(const std::string& id, Duration grace) {
+  const auto found = containers_.find(id);
+  if (found == containers_.end()) return;
+  if (const int pid = found->second.pid; pid != 0) {
+    ask_to_end(pid, grace);
+    return reactor_.after(grace + kPatience, [this, id, pid] {
+      if (find(id, pid) != nullptr) ::kill(pid, SIGKILL);
+    });
+  }
+  std::optional<Duration>& known = found->second.grace;
+  known = std::min(known.value_or(grace), grace);  // As the init does: see Grace.
+}
+
+void InitContainerizer::destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) {
+  const std::string id = folder.container();
+  if (containers_.contains(id)) {
+    kill(id, {});
+    return wait(
+        id, [this, folder, done = std::move(done)](const ContainerEnd&) { destroy(folder, done); });
+  }
+  auto& waiting = removing_[id];
+  waiting.push_back(std::move(done));
+  if (waiting.size() > 1) return;
+  const auto steps = std::make_shared<ContainerSteps>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [folder, steps, isolation = isolation_] { *steps = remove_ended(folder, *isolation); },
+      [this, id, steps] {
+        const auto removed = removing_.extract(id);
+        for (const auto& tell : removed.mapped()) tell(*steps);
+      });
+}
+
+void InitContainerizer::destroy_now(const TaskFolder& folder) const {
+  const InitFolder its(folder.path());
+  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(kPatience.ns);
+  int init = 0;
+  while (its.attended()) {
+    const bool stuck = std::chrono::steady_clock::now() > end;
+    init = its.pid().value_or(0);
+    if (init != 0) ::kill(init, stuck ? SIGKILL : SIGQUIT);
+    if (init == 0 && stuck) kill_init_of(its);
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  if (!its.status()) kill_leftover_processes(folder.sandbox(), init);
+  remove_ended(folder, *isolation_);
+}
+
+void InitContainerizer::forget(const std::string& id) {
+  const auto its = containers_.extract(id);
+  if (!its) return;
+  Container& container = its.mapped();
+  if (container.init.valid()) {
+    if (const Found init = container.init.get(); init && init->pid != 0) {
+      if (init->report >= 0) close(init->report);
+      if (container.grace) ask_to_end(init->pid, *container.grace);
+    }
+  }
+  ports_.remove(container.pid);
+  if (container.pid != 0) checks_.end_now(container.pid);
+}
+
+}  // namespace meseta

@@ -1,0 +1,72 @@
+#include "backends/linux/containers/containerizers/module_containerizer.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace meseta {
+
+namespace {
+
+struct ModuleLaunch {
+  ContainerPlan plan;
+  std::vector<std::string> command;
+};
+
+// What a task asks for and a module is not shown, so that it would be left out silently.
+const char* unseen_wish(const ContainerConfig& container) {
+  const api::Container& wants = container.wants;
+  const auto is_other = [](const api::Container::Volume& volume) {
+    return volume.from != api::Container::Volume::From::Host;
+  };
+  if (wants.type == api::Container::Type::Docker) return "Docker containers";
+  if (container.has_secrets) return "secrets";
+  if (!container.places.empty()) return "persistent volumes";
+  if (std::any_of(wants.volumes.begin(), wants.volumes.end(), is_other)) {
+    return "volumes that are not from the host";
+  }
+  if (!container.shared_sandbox.empty()) return "a shared sandbox";
+  if (!wants.networks.empty()) return "networks";
+  if (!wants.limits.empty()) return "limits";
+  if (wants.capabilities || wants.bounding) return "capabilities";
+  if (!wants.seccomp.empty()) return "seccomp profiles";
+  // They would run on the host, outside of what the module's command makes.
+  if (container.checks_by_command) return "checks by a command";
+  return nullptr;
+}
+
+}  // namespace
+
+ModuleContainerizer::ModuleContainerizer(Reactor& reactor, const std::string& name,
+                                         std::string init,
+                                         const std::shared_ptr<const ContainerizerModule>& its,
+                                         const Cgroups& cgroups)
+    : InitContainerizer(reactor, name, std::move(init),
+                        Isolation::of(name, std::make_unique<ModuleIsolator>(name, its, cgroups))),
+      module_(its),
+      planner_(name, its, cgroups) {}
+
+Preparation ModuleContainerizer::prepare(const ContainerConfig& container) const {
+  using Answer = Preparation::Answer;
+  if (const char* const wish = unseen_wish(container)) {
+    return {.answer = Answer::PassedOn, .why = std::string("a module cannot provide ") + wish};
+  }
+  auto launch = module_->prepare(new_container(container));
+  if (!launch) return {.answer = Answer::Refused, .why = launch.error().message};
+  if (!launch->has_value()) return {.answer = Answer::PassedOn, .why = "it does not run this task"};
+  ModuleLaunch planned{.command = std::move((*launch)->command)};
+  if (auto added = planner_.add((*launch)->setup, container, planned.plan); !added) {
+    return {.answer = Answer::Refused, .why = added.error().message};
+  }
+  return {.plan = std::move(planned)};
+}
+
+void ModuleContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) {
+  auto planned = std::any_cast<ModuleLaunch>(std::move(plan));
+  launch.command.argv = std::move(planned.command);
+  launch.command.program.clear();
+  launch.command.environment.clear();  // By LD_PRELOAD the task could replace the command.
+  InitContainerizer::launch(std::move(launch), std::move(planned.plan), std::move(callbacks));
+}
+
+}  // namespace meseta

@@ -1,0 +1,128 @@
+#include "backends/linux/containers/containerizers/requests.hpp"
+
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+namespace meseta {
+
+namespace {
+
+using Wants = const api::Container&;
+
+// Frameworks such as mesos-compose name a network also where their user has chosen none.
+bool chooses_network(Wants wants) {
+  return std::any_of(wants.networks.begin(), wants.networks.end(), [](const auto& network) {
+    return network.name != "default" && network.name != "host";
+  });
+}
+
+// Airflow asks for it with each task.
+bool mounts_engine(const std::pair<std::string, std::string>& parameter) {
+  return parameter.first == "volume" && parameter.second.ends_with(":/var/run/docker.sock");
+}
+
+// clang-format off
+constexpr ContainerRequest kContainerRequests[]{
+    {"filesystem/linux", "container.mesos.image",
+     [](Wants wants) { return !wants.image.empty(); }, true},
+    {"filesystem/shared", "container.volumes",
+     [](Wants wants) { return !wants.volumes.empty(); }, true},
+    {"namespaces/pid", "container.linux_info.share_pid_namespace",
+     [](Wants wants) { return wants.own_pid_namespace && wants.image.empty(); }, true},
+    {"namespaces/ipc", "container.linux_info.ipc_mode",
+     [](Wants wants) { return wants.own_ipc_namespace; }, true},
+    {"namespaces/ipc", "container.linux_info.shm_size",
+     [](Wants wants) { return wants.shared_memory != 0; }, false},
+    {"namespaces/uts", "container.hostname",
+     [](Wants wants) { return !wants.hostname.empty() && wants.networks.empty(); }, false},
+    {"network/cni", "container.network_infos.name", chooses_network, true},
+    {"network/cni", "container.network_infos.name",
+     [](Wants wants) { return !wants.networks.empty(); }, false},
+    // In the host's network, others could not reach a program by its name in another network.
+    {"network/cni", "container.hostname",
+     [](Wants wants) { return !wants.hostname.empty() && !wants.networks.empty(); }, false},
+    {"posix/rlimits", "container.rlimit_info",
+     [](Wants wants) { return !wants.limits.empty(); }, true},
+    {"linux/capabilities", "container.linux_info.effective_capabilities",
+     [](Wants wants) { return wants.capabilities.has_value(); }, true},
+    {"linux/capabilities", "container.linux_info.bounding_capabilities",
+     [](Wants wants) { return wants.bounding.has_value(); }, true},
+    {"linux/seccomp", "container.linux_info.seccomp.profile_name",
+     [](Wants wants) { return !wants.seccomp.empty(); }, true}};
+// clang-format on
+
+// The plan has the container's limits, in their order.
+Result<void> check_not_raised(Wants wants, const ContainerPlan& plan) {
+  for (std::size_t i = 0; i < wants.limits.size(); ++i) {
+    rlimit own{};
+    getrlimit(static_cast<__rlimit_resource_t>(plan.limits[i].resource), &own);
+    if (plan.limits[i].hard <= own.rlim_max) continue;
+    return refuse("container.rlimit_info: RLMT_" + wants.limits[i].name + ": a hard limit above " +
+                  std::to_string(own.rlim_max) +
+                  " needs a task of root, or an agent of root with --isolation=posix/rlimits");
+  }
+  return {};
+}
+
+}  // namespace
+
+std::span<const ContainerRequest> container_requests() { return kContainerRequests; }
+
+bool asks_for(std::string_view isolator, const api::Container& wants) {
+  return std::any_of(
+      std::begin(kContainerRequests), std::end(kContainerRequests),
+      [&](const auto& each) { return each.isolator == isolator && each.made_by(wants); });
+}
+
+Result<void> keep_rights(std::string_view isolator, const ContainerConfig& container,
+                         ContainerPlan& plan) {
+  if ((container.owner ? container.owner->uid : geteuid()) == 0) return {};
+  if (isolator == "posix/rlimits") return check_not_raised(container.wants, plan);
+  const auto not_granted = [&](const std::string& what) {
+    return refuse(what + " needs a task of root, or --isolation=" + std::string(isolator));
+  };
+  if (isolator == "linux/capabilities" && plan.capabilities.value_or(0) != 0) {
+    return not_granted("container.linux_info.effective_capabilities:");
+  }
+  // A new /proc would show the processes that the host hides with `hidepid`.
+  if (isolator == "filesystem/linux" && !container.wants.image.empty() &&
+      container.wants.share_pid_namespace) {
+    return not_granted("container.linux_info.share_pid_namespace: with an image it");
+  }
+  // A set-uid program must not run in surroundings that its caller has chosen.
+  plan.no_new_privileges = true;
+  return {};
+}
+
+Result<void> check_beyond_isolators(const api::Container& wants) {
+  if (wants.type == api::Container::Type::Docker) {
+    return refuse(
+        "container.type: this agent cannot run Docker containers without "
+        "--containerizers=docker,mesos");
+  }
+  if (wants.docker.network.empty() && wants.networks.empty()) {
+    return refuse("container.docker.network: USER: expected a name in container.network_infos");
+  }
+  for (const auto& parameter : wants.docker.parameters) {
+    if (mounts_engine(parameter)) continue;
+    return refuse("container.docker.parameters: '" + parameter.first +
+                  "' needs the type DOCKER and --containerizers=docker,mesos");
+  }
+  return {};
+}
+
+std::vector<std::string> warnings_beyond_isolators(const api::Container& wants) {
+  std::vector<std::string> all;
+  if (!wants.docker.parameters.empty()) {
+    all.emplace_back("container.docker.parameters is ignored: needs the type DOCKER");
+  }
+  if (wants.maps_ports) {
+    all.emplace_back(
+        "container.network_infos.port_mappings is ignored: needs the name of a network");
+  }
+  return all;
+}
+
+}  // namespace meseta

@@ -1,0 +1,190 @@
+#include "backends/linux/containers/devices/cdi_cards.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <system_error>
+#include <utility>
+
+#include "backends/linux/containers/devices/cdi_file.hpp"
+#include "backends/linux/containers/devices/device_rules.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/try.hpp"
+#include "text/text_encoding.hpp"
+
+namespace meseta {
+
+namespace {
+
+// By the length of the name first, so that 2 comes before 10.
+using CdiDevices = std::map<std::pair<std::size_t, std::string>, CdiCard>;
+
+bool has_nodes(const std::set<DeviceNumber>& all, const std::set<DeviceNumber>& some) {
+  return std::includes(all.begin(), all.end(), some.begin(), some.end());
+}
+
+std::string card_index(const std::string& name) {
+  return name.starts_with("gpu") || name.starts_with("mig") ? name.substr(3) : name;
+}
+
+// NVIDIA's tools describe all cards once more for containers that manage them.
+bool is_searched(const std::string& kind, const CdiSearch& search) {
+  if (!search.kind.empty()) return kind == search.kind;
+  return kind.ends_with("/gpu") && !kind.starts_with("management.");
+}
+
+Result<std::set<std::string>> cdi_paths_in(const std::string& folder) {
+  std::set<std::string> paths;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+       entry.increment(error)) {
+    const std::string path = entry->path().string();
+    std::error_code gone;
+    const bool named = path.ends_with(".json") || path.ends_with(".yaml");
+    if (named && entry->is_regular_file(gone)) paths.insert(path);
+  }
+  if (!error || error == std::errc::no_such_file_or_directory) return paths;
+  return refuse(folder + ": " + error.message());
+}
+
+// A file of another kind has no devices here, and its errors do not matter.
+Result<CdiFile> searched_file(const std::string& path, const CdiSearch& search) {
+  std::error_code error;
+  constexpr std::size_t kSpecBytesMax = 4 << 20;
+  if (std::filesystem::file_size(path, error) > kSpecBytesMax && !error) {
+    return refuse(path + ": expected at most " + std::to_string(kSpecBytesMax) + " bytes");
+  }
+  auto bytes = read_file(path);
+  if (!bytes) return refuse(path + ": cannot be read");
+  const std::string text = utf8_text(*std::move(bytes));
+  const std::string mark = search.kind.empty() ? "/gpu" : search.kind.substr(search.kind.find('/'));
+  if (text.find(mark) == std::string::npos) return CdiFile();
+  const auto root = parse_yaml(text, {.file = path});
+  TRY(root);
+  const YamlNode* const kind = root->find("kind");
+  if (kind != nullptr && !is_searched(kind->text, search)) return CdiFile();
+  return read_cdi_file(*root, path);
+}
+
+Result<CdiDevices> cdi_devices_in(const std::string& folder, const CdiSearch& search,
+                                  std::string& kind) {
+  const auto paths = cdi_paths_in(folder);
+  TRY(paths);
+  CdiDevices devices;
+  for (const std::string& path : *paths) {
+    const auto file = searched_file(path, search);
+    TRY(file);
+    for (const auto& [name, edits] : file->devices) {
+      if (!kind.empty() && kind != file->kind) {
+        return refuse("there are cards of " + kind + " and of " + file->kind +
+                      "; choose one kind, as in --gpu-devices=" + kind + "=all");
+      }
+      kind = file->kind;
+      const auto [known, fresh] =
+          devices.insert({{name.size(), name}, CdiCard{{name}, path, edits, file->common}});
+      if (fresh) continue;
+      return refuse(path + ": device '" + name + "' is also in " + known->second.file +
+                    "; remove one of them");
+    }
+  }
+  return devices;
+}
+
+// Some device numbers change at each boot. An old number would give a task another device.
+Result<void> number_nodes(const std::string& file, DeviceEdits& edits,
+                          std::set<DeviceNumber>& numbers) {
+  for (DeviceNode& node : edits.nodes) {
+    const auto real = device_at(node.source);
+    const bool given = node.number.major != 0;
+    if (!real && !given) {
+      return refuse(file + ": " + node.source +
+                    " is no device; load its driver, or generate the file again");
+    }
+    if (real && given && (real->major != node.number.major || real->minor != node.number.minor)) {
+      return refuse(file + ": " + node.source + " is " + to_string(*real) + ", not " +
+                    to_string(node.number) + "; generate the file again");
+    }
+    node.number = real.value_or(node.number);
+    numbers.insert(node.number);
+  }
+  return {};
+}
+
+// Whether a device stands for several others: for a set of cards, or for a card that has parts.
+bool stands_for_others(const CdiCard& device, const std::vector<CdiCard>& all) {
+  int contained = 0;
+  for (const CdiCard& other : all) {
+    if (&other == &device) continue;
+    if (other.answers_to(device.names.front())) return true;
+    if (has_nodes(device.nodes, other.nodes)) ++contained;
+  }
+  return contained > 1;
+}
+
+Result<void> check_separable(const std::vector<CdiCard>& cards) {
+  std::map<DeviceNumber, int> users;
+  for (const CdiCard& card : cards) {
+    for (const DeviceNumber& number : card.nodes) ++users[number];
+    for (const DeviceNode& node : card.common.nodes) users[node.number] += cards.size() > 1 ? 1 : 0;
+  }
+  for (const CdiCard& card : cards) {
+    const auto own = [&](const DeviceNumber& number) { return users[number] == 1; };
+    if (std::any_of(card.nodes.begin(), card.nodes.end(), own)) continue;
+    return refuse(card.file + ": device '" + card.names.front() +
+                  "' has no device node of its own, so it cannot be kept from other tasks");
+  }
+  return {};
+}
+
+}  // namespace
+
+bool CdiCard::answers_to(const std::string& name) const {
+  return std::any_of(names.begin(), names.end(), [&](const std::string& own) {
+    return (card_index(own) + ":").starts_with(card_index(name) + ":");
+  });
+}
+
+bool CdiCard::was(const std::set<DeviceNumber>& earlier) const {
+  return !earlier.empty() && (has_nodes(nodes, earlier) || has_nodes(earlier, nodes));
+}
+
+Result<CdiCards> find_cdi_cards(const CdiSearch& search) {
+  CdiCards found;
+  CdiDevices devices;
+  std::string folders;
+  for (const std::string& folder : search.folders) {
+    auto later = cdi_devices_in(folder, search, found.kind);
+    TRY(later);
+    later->merge(devices);
+    devices = *std::move(later);
+    folders.append(folders.empty() ? "" : " or ").append(folder);
+  }
+  std::vector<CdiCard> distinct;
+  for (auto& entry : devices) {
+    CdiCard& device = entry.second;
+    TRY(number_nodes(device.file, device.edits, device.nodes));
+    TRY(number_nodes(device.file, device.common, found.nodes));
+    found.nodes.insert(device.nodes.begin(), device.nodes.end());
+    if (device.names.front() == "all" && devices.size() > 1) continue;
+    const auto same = std::find_if(distinct.begin(), distinct.end(),
+                                   [&](const CdiCard& card) { return card.nodes == device.nodes; });
+    if (same == distinct.end()) {
+      distinct.push_back(std::move(device));
+    } else if (same->file == device.file) {  // An overridden file may know a former card.
+      same->names.push_back(device.names.front());
+    }
+  }
+  for (const CdiCard& device : distinct) {
+    if (!stands_for_others(device, distinct)) found.cards.push_back(device);
+  }
+  if (found.cards.empty()) {
+    return refuse(
+        "no *.json or *.yaml in " + folders + " has a card of the kind " +
+        (search.kind.empty() ? "VENDOR/gpu" : search.kind) +
+        "; run `nvidia-ctk cdi generate` or `amd-ctk cdi generate`, or set --cdi-spec-dirs");
+  }
+  TRY(check_separable(found.cards));
+  return found;
+}
+
+}  // namespace meseta

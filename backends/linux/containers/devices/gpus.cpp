@@ -1,0 +1,182 @@
+#include "backends/linux/containers/devices/gpus.hpp"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/linux/containers/devices/device_rules.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr const char* kDamagedDevicePlan = "gpus: the plan of the container is damaged";
+constexpr const char* kFixedCards =
+    ", but Docker cannot change the cards of a running executor; use an executor for each task, or "
+    "the Mesos containerizer";
+
+template <class Item>
+void add_new_edits(const std::vector<Item>& items, std::vector<Item>& to) {
+  for (const Item& item : items) {
+    if (std::find(to.begin(), to.end(), item) == to.end()) to.push_back(item);
+  }
+}
+
+// AMD's files name no groups, although only one group may use a node.
+void add_node_group(const DeviceNode& node, std::vector<std::uint32_t>& groups) {
+  constexpr mode_t kForAll = S_IROTH | S_IWOTH;
+  const auto add = [&](std::uint32_t group, mode_t mode) {
+    const bool needed = (mode & kForAll) != kForAll && group != DeviceNode::kOfTask;
+    if (needed && group != 0 && !node.number.block) add_new_edits({group}, groups);
+  };
+  add(node.gid, node.mode);
+  struct stat about {};
+  if (stat(node.source.c_str(), &about) == 0) add(about.st_gid, about.st_mode);
+}
+
+void add_edits(const DeviceEdits& edits, DeviceEdits& to) {
+  add_new_edits(edits.nodes, to.nodes);
+  add_new_edits(edits.mounts, to.mounts);
+  add_new_edits(edits.hooks, to.hooks);
+  add_new_edits(edits.variables, to.variables);
+  add_new_edits(edits.groups, to.groups);
+  add_new_edits(edits.others, to.others);
+  for (const DeviceNode& node : edits.nodes) add_node_group(node, to.groups);
+}
+
+// Moves the kind from the names to the search.
+Result<void> settle_kind(Gpus::Options& options) {
+  for (std::string& name : options.names) {
+    const std::size_t sign = name.find('=');
+    if (sign == std::string::npos) continue;
+    std::string& kind = options.search.kind;
+    if (name.find('/') > sign || (!kind.empty() && kind != name.substr(0, sign))) {
+      return refuse("--gpu-devices: '" + name + "': expected a card of the kind " +
+                    (kind.empty() ? "VENDOR/CLASS" : kind));
+    }
+    kind = name.substr(0, sign);
+    name.erase(0, sign + 1);
+  }
+  return {};
+}
+
+Result<void> keep_named_cards(const std::vector<std::string>& names, std::vector<CdiCard>& cards) {
+  std::set<std::string> kept;
+  for (const std::string& name : names) {
+    std::string known = "all";
+    bool found = false;
+    for (const CdiCard& card : cards) {
+      known.append(", ").append(card.names.front());
+      if (name != "all" && !card.answers_to(name)) continue;
+      kept.insert(card.names.front());
+      found = true;
+    }
+    if (!found) return refuse("--gpu-devices: '" + name + "': expected some of " + known);
+  }
+  if (names.empty()) return {};
+  std::erase_if(cards, [&](const CdiCard& card) { return !kept.contains(card.names.front()); });
+  return {};
+}
+
+}  // namespace
+
+Result<Gpus> Gpus::find(Options options) {
+  TRY(settle_kind(options));
+  auto found = find_cdi_cards(options.search);
+  TRY(found);
+  TRY(keep_named_cards(options.names, found->cards));
+  auto known = CardNumbers::read(options.numbers_file);
+  TRY(known);
+  Gpus gpus;
+  gpus.search_ = {std::move(options.search.folders), found->kind};
+  gpus.numbers_ = known->assign(found->cards, options.in_use);
+  if (*gpus.numbers_.rbegin() >= Cards::kCountMax) {
+    return refuse("--gpu-devices: expected at most " + std::to_string(Cards::kCountMax) + " cards");
+  }
+  TRY(known->write(options.numbers_file));
+  gpus.guarded_ = std::move(found->nodes);
+  for (const auto& [card, nodes] : known->nodes()) gpus.guarded_.insert(nodes.begin(), nodes.end());
+  gpus.known_ = *std::move(known);
+  return gpus;
+}
+
+Result<DevicePlan> Gpus::plan(const ContainerConfig& container, Reach reach) const {
+  if (container.has_gpus && container.cards.empty()) {
+    return refuse("gpus: only tasks that a master launches get cards");
+  }
+  DevicePlan plan{.rules = {.guarded = {guarded_.begin(), guarded_.end()}}};
+  const std::set<std::uint32_t> allocated(container.cards.begin(), container.cards.end());
+  std::set<std::uint32_t> wanted = allocated;
+  if (reach == Reach::AllCards) wanted.insert(numbers_.begin(), numbers_.end());
+  if (wanted.empty()) return plan;
+  auto now = find_cdi_cards(search_);
+  TRY(now);
+  add_new_edits({now->nodes.begin(), now->nodes.end()}, plan.rules.guarded);
+  for (const std::uint32_t number : wanted) {
+    const auto its = [&](const CdiCard& card) {
+      return numbers_.contains(number) && card.nodes == known_.nodes().at(number);
+    };
+    const auto card = std::find_if(now->cards.begin(), now->cards.end(), its);
+    if (card == now->cards.end()) {
+      if (!allocated.contains(number)) continue;
+      return refuse("gpus: the CDI files no longer have card " + std::to_string(number) +
+                    "; restart the agent");
+    }
+    if (reach == Reach::AllCards) card->edits.variables.clear();
+    add_edits(card->common, plan.edits);
+    add_edits(card->edits, plan.edits);
+    // The longest name is a UUID if there is one, which never means another card.
+    plan.cards.push_back(
+        {number, kind() + "=" + card->names.back(), card->file, card->edits.nodes});
+    add_new_edits(card->common.nodes, plan.cards.back().nodes);
+  }
+  // A folder is mounted before the files in it.
+  std::stable_sort(plan.edits.mounts.begin(), plan.edits.mounts.end(),
+                   [](const auto& a, const auto& b) { return a.target < b.target; });
+  return plan;
+}
+
+DeviceRules rules_with(const DevicePlan& plan, const std::vector<std::uint32_t>& cards) {
+  DeviceRules rules = plan.rules;
+  for (const DevicePlan::Card& card : plan.cards) {
+    if (std::count(cards.begin(), cards.end(), card.number) > 0)
+      add_new_edits(card.nodes, rules.granted);
+  }
+  return rules;
+}
+
+Result<void> check_cards(const ContainerPlan& plan, const std::vector<std::uint32_t>& cards) {
+  if (plan.devices.empty()) return {};
+  const auto devices = parse_device_plan(plan.devices);
+  if (!devices) return refuse(kDamagedDevicePlan);
+  for (const std::uint32_t number : cards) {
+    const auto its = [&](const DevicePlan::Card& card) { return card.number == number; };
+    if (std::any_of(devices->cards.begin(), devices->cards.end(), its)) continue;
+    return refuse(
+        "gpus: the task was allocated card " + std::to_string(number) +
+        (devices->cgroup.empty()
+             ? kFixedCards
+             : ", which was missing or unusable when the executor started; use a new executor"));
+  }
+  return {};
+}
+
+Result<void> change_cards(const ContainerPlan& plan, const std::vector<std::uint32_t>& cards) {
+  if (plan.devices.empty()) return {};
+  const auto devices = parse_device_plan(plan.devices);
+  if (!devices) return refuse(kDamagedDevicePlan);
+  if (!devices->cgroup.empty()) {
+    return change_device_rules(rules_with(*devices, cards),
+                               static_cast<int>(devices->cgroup_version), devices->cgroup);
+  }
+  for (const DevicePlan::Card& card : devices->cards) {
+    if (std::count(cards.begin(), cards.end(), card.number) > 0) continue;
+    return refuse("gpus: the executor's last task with card " + std::to_string(card.number) +
+                  " has ended" + kFixedCards);
+  }
+  return {};
+}
+
+}  // namespace meseta

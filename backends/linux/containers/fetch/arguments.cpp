@@ -1,0 +1,127 @@
+#include "backends/linux/containers/fetch/arguments.hpp"
+
+#include <getopt.h>
+
+#include <array>
+#include <charconv>
+#include <cstring>
+#include <string_view>
+
+#include "backends/linux/containers/fetch/shown_text.hpp"
+
+namespace meseta {
+
+namespace {
+
+const std::array<option, 19> kFlags{{{"uri", required_argument, nullptr, 'u'},
+                                     {"output", required_argument, nullptr, 'o'},
+                                     {"executable", no_argument, nullptr, 'x'},
+                                     {"extract", no_argument, nullptr, 'e'},
+                                     {"cached", no_argument, nullptr, 'k'},
+                                     {"cache-dir", required_argument, nullptr, 'd'},
+                                     {"cache-bytes-max", required_argument, nullptr, 'm'},
+                                     {"bytes-max", required_argument, nullptr, 'b'},
+                                     {"unpacked-bytes-max", required_argument, nullptr, 'p'},
+                                     {"redirects-max", required_argument, nullptr, 'r'},
+                                     {"connect-seconds-max", required_argument, nullptr, 'c'},
+                                     {"stall-seconds-max", required_argument, nullptr, 's'},
+                                     {"kept-layers", required_argument, nullptr, 'L'},
+                                     {"kept-fetched", required_argument, nullptr, 'F'},
+                                     {"uid", required_argument, nullptr, 'U'},
+                                     {"gid", required_argument, nullptr, 'G'},
+                                     {"group", required_argument, nullptr, 'g'},
+                                     {"report", required_argument, nullptr, 'R'},
+                                     {}}};
+
+// False: the flag does not describe the URI before it.
+bool describe(FetchedUri& uri, int flag) {
+  if (flag == 'o') uri.output = optarg;
+  if (flag == 'x') uri.executable = true;
+  if (flag == 'e') uri.extract = true;
+  if (flag == 'k') uri.cached = true;
+  return flag == 'o' || flag == 'x' || flag == 'e' || flag == 'k';
+}
+
+std::int64_t* limit_of(FetchLimits& limits, int flag) {
+  switch (flag) {
+    case 'b':
+      return &limits.bytes_max;
+    case 'p':
+      return &limits.unpacked_bytes_max;
+    case 'm':
+      return &limits.cache_bytes_max;
+    case 'r':
+      return &limits.redirects_max;
+    case 'c':
+      return &limits.connect_seconds_max;
+    case 's':
+      return &limits.stall_seconds_max;
+    default:
+      return nullptr;
+  }
+}
+
+// False: the flag is not a limit, or its number is out of range.
+bool limit(FetchLimits& limits, int flag) {
+  std::int64_t* const number = limit_of(limits, flag);
+  if (number == nullptr) return false;
+  const std::string_view text = optarg;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), *number);
+  const std::int64_t least = flag == 'r' ? 0 : 1;  // 0 redirects: do not follow any.
+  return error == std::errc() && end == text.data() + text.size() && *number >= least;
+}
+
+// For setresuid(2) it means "as before".
+constexpr unsigned kNoId = ~0U;
+
+// False: the flag has no id and no descriptor, or its number is invalid.
+bool identify(FetchArguments& read, int flag) {
+  if (flag != 'U' && flag != 'G' && flag != 'g' && flag != 'R') return false;
+  unsigned number = kNoId;
+  const char* const end = optarg + std::strlen(optarg);
+  if (std::from_chars(optarg, end, number).ptr != end || number == kNoId) return false;
+  if (flag == 'R') {
+    read.report = static_cast<int>(number);
+    return true;
+  }
+  Owner& user = read.user ? *read.user : read.user.emplace(Owner{.uid = kNoId, .gid = kNoId});
+  if (flag == 'U') user.uid = number;
+  if (flag == 'G') user.gid = number;
+  if (flag == 'g') user.groups.push_back(number);
+  return true;
+}
+
+}  // namespace
+
+Result<FetchArguments> read_arguments(int argc, char** argv) {
+  FetchArguments read;
+  opterr = 0;
+  int which = 0;
+  // `+`: the flags end where the program begins, which has flags of its own.
+  for (int flag = 0; (flag = getopt_long(argc, argv, "+", kFlags.data(), &which)) != -1;) {
+    if (flag == '?') {
+      return refuse("unexpected " + std::string(argv[optind - 1]));
+    } else if (flag == 'u') {
+      read.uris.push_back({.value = optarg});
+      std::strncpy(optarg, masked_uri(optarg).c_str(), read.uris.back().value.size());
+    } else if (flag == 'd') {
+      read.cache = optarg;
+    } else if (flag == 'L' || flag == 'F') {
+      (flag == 'L' ? read.kept.layers : read.kept.fetched) = optarg;
+    } else if ((read.uris.empty() || !describe(read.uris.back(), flag)) &&
+               !limit(read.limits, flag) && !identify(read, flag)) {
+      const std::string value = optarg != nullptr ? " " + std::string(optarg) : "";
+      return refuse("unexpected --" + std::string(kFlags.at(which).name) + value);
+    }
+  }
+  if (read.user && (read.user->uid == kNoId || read.user->gid == kNoId)) {
+    return refuse("expected both --uid and --gid");
+  }
+  const bool announced = std::string_view(argv[optind - 1]) == "--";
+  if (announced != (optind < argc)) return refuse("expected a program after --");
+  if (announced) read.program = argv + optind;
+  if (!announced && read.uris.empty()) return refuse("expected a --uri or a program");
+  return read;
+}
+
+}  // namespace meseta

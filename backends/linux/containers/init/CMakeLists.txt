@@ -1,0 +1,15 @@
+# One process of it stays with each task, so it is small and starts fast.
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+meseta_borrow(sources backends/linux/containers/common kill_cgroup plan)
+meseta_borrow(sources backends/linux/containers/devices device_filter device_plan)
+meseta_borrow(sources backends/linux/io/os folder_tree long_output percent signal_name)
+add_executable(meseta_init ${sources})
+# Sanitizers cannot be linked statically.
+meseta_compile_options(meseta_init)
+meseta_join(meseta_init)
+target_compile_options(meseta_init PRIVATE -fno-sanitize=all)
+target_compile_features(meseta_init PRIVATE cxx_std_20)
+target_include_directories(meseta_init PRIVATE "${PROJECT_SOURCE_DIR}")
+target_link_options(meseta_init PRIVATE -static -fno-sanitize=all)
+set_target_properties(meseta_init PROPERTIES OUTPUT_NAME meseta-init
+                      RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")

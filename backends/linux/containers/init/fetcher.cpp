@@ -1,0 +1,52 @@
+#include "backends/linux/containers/init/fetcher.hpp"
+
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+#include <vector>
+
+#include "backends/linux/containers/common/helper_variables.hpp"
+#include "backends/linux/containers/init/error_pipe.hpp"
+#include "backends/linux/io/os/pointers.hpp"
+
+namespace meseta::init {
+
+// Not a file on the disk, which may be full.
+Fetcher::Fetcher() : report_(memfd_create("fetch", MFD_CLOEXEC)) {}
+
+void Fetcher::exec(const ContainerPlan& plan, const Ids& user) const {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+  std::vector<std::string> words = plan.fetch;
+  const auto add = [&](const char* flag, auto number) {
+    words.insert(words.end(), {flag, std::to_string(number)});
+  };
+  if (const int inherited = dup(report_.get()); inherited >= 0) add("--report", inherited);
+  if (!user.same) {
+    add("--uid", user.uid);
+    add("--gid", user.gid);
+    for (const gid_t group : user.groups) add("--group", group);
+  }
+  std::vector<std::string> variables = plan.pull_variables;
+  std::erase_if(variables, [](const auto& each) { return !is_download_variable(each); });
+  execve(words.front().c_str(), pointers(words).data(), pointers(variables).data());
+  ErrorPipe(report_.get()).fail(words.front() + ": " + strerror(errno));
+}
+
+std::string Fetcher::failure(int status) const {
+  std::array<char, 2'000> text{};  // The status has room for it.
+  const ssize_t size = pread(report_.get(), text.data(), text.size(), 0);
+  if (size > 0) return {text.data(), static_cast<std::size_t>(size)};
+  if (WIFSIGNALED(status)) return "meseta-fetch got signal " + std::to_string(WTERMSIG(status));
+  return "meseta-fetch exited with status " + std::to_string(WEXITSTATUS(status));
+}
+
+}  // namespace meseta::init

@@ -1,0 +1,289 @@
+#include "backends/linux/containers/init/file_system.hpp"
+
+#include <fcntl.h>
+#include <grp.h>
+#include <linux/openat2.h>
+#include <sched.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/containers/init/cgroup_view.hpp"
+#include "backends/linux/containers/init/device_files.hpp"
+#include "backends/linux/containers/init/file_user.hpp"
+#include "backends/linux/containers/init/mount_calls.hpp"
+#include "backends/linux/containers/init/mount_points.hpp"
+#include "backends/linux/containers/init/named_volumes.hpp"
+#include "backends/linux/containers/init/persistent_volumes.hpp"
+#include "backends/linux/containers/init/root_files.hpp"
+#include "backends/linux/containers/init/system_folders.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+
+namespace meseta::init {
+
+namespace {
+
+using Mount = ContainerPlan::Mount;
+
+// For an image a missing folder is made, as by Docker.
+int open_on_host(const ContainerPlan& plan, const std::string& path, const Ids& owner) {
+  const FileUser user(owner.uid, owner.gid);
+  const int found = open(path.c_str(), O_PATH | O_CLOEXEC);
+  return found >= 0 || errno != ENOENT || plan.layers.empty() ? found : make_folders(path);
+}
+
+// The owner and mode for a new folder in the sandbox: those of the folder that it replaces. In an
+// image, a task of another user than root owns it, as it may be unknown there.
+struct stat model_for(const ContainerPlan& plan, const Mount& mount, int root,
+                      const struct stat& sandbox) {
+  const Descriptor replaced(open_beneath(root, mount.target.c_str(), O_PATH, RESOLVE_IN_ROOT));
+  struct stat like = sandbox;
+  const bool found = fstat(replaced.get(), &like) == 0;
+  if (plan.layers.empty()) return like;
+  if (!found) like.st_mode = 0755;
+  if (sandbox.st_uid != 0) {
+    like.st_uid = sandbox.st_uid;
+    like.st_gid = sandbox.st_gid;
+  }
+  return like;
+}
+
+int make_as(const Ids& owner, int folder, const std::string& path) {
+  const FileUser user(owner.uid, owner.gid);
+  return make_beneath(folder, path, true, 0777);
+}
+
+// Follows no link: the owner of the sandbox can put links there at any moment.
+int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
+  constexpr std::uint64_t kThere = RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS;
+  const int found = open_beneath(AT_FDCWD, mount.source.c_str(), O_PATH, kThere);
+  if (found >= 0 || errno != ENOENT) return found;
+  struct stat sandbox {};
+  if (stat(".", &sandbox) != 0) return -1;
+  const struct stat like = model_for(plan, mount, root, sandbox);
+  const std::string path = "./" + mount.source;
+  const std::size_t slash = path.rfind('/');
+  const int above = make_as({.uid = sandbox.st_uid, .gid = sandbox.st_gid, .groups = {}}, AT_FDCWD,
+                            path.substr(0, slash));
+  const std::string name = path.substr(slash + 1);
+  if (above < 0) return -1;
+  if (mkdirat(above, name.c_str(), 0700) != 0) {  // A task that shares the sandbox can be first.
+    return errno == EEXIST ? open_beneath(Descriptor(above).get(), name.c_str(), O_PATH, kThere)
+                           : -1;
+  }
+  const int made = open_beneath(above, name.c_str(), O_RDONLY | O_DIRECTORY, kThere);
+  close(above);
+  const bool alike = made >= 0 && fchown(made, like.st_uid, like.st_gid) == 0 &&
+                     fchmod(made, like.st_mode & 07777U) == 0;
+  return alike ? made : -1;
+}
+
+// Tasks of several users may share the first folder, so all can write there; other users cannot
+// reach it. Folders below it belong to the user that makes them.
+int open_in_parent(const std::string& parent, const std::string& path, const Ids& owner) {
+  const int folder = open(parent.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  struct stat like {};
+  if (folder < 0 || fstat(folder, &like) != 0) return -1;
+  const std::size_t slash = path.find('/');
+  const mode_t mask = umask(0);
+  int found = make_as({.uid = like.st_uid, .gid = like.st_gid, .groups = {}}, folder,
+                      path.substr(0, slash));
+  if (found >= 0 && slash != std::string::npos) {
+    const int first = found;
+    found = make_as(owner, first, path.substr(slash + 1));
+    close(first);
+  }
+  umask(mask);
+  close(folder);
+  return found;
+}
+
+int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
+  if (mount.kind == Mount::Kind::Sandbox) return open_in_sandbox(plan, mount, root);
+  if (mount.kind == Mount::Kind::Parent) return open_in_parent(plan.parent, mount.source, owner);
+  for (const PlannedVolume& volume : plan.volumes) {
+    if (mount.kind == Mount::Kind::Provided && mount.source == volume.source())
+      return open_volume(volume);
+  }
+  if (mount.kind == Mount::Kind::Agent || mount.kind == Mount::Kind::Provided) {
+    return open(mount.source.c_str(), O_PATH | O_CLOEXEC);
+  }
+  return open_on_host(plan, mount.source, owner);
+}
+
+// Devices work only in a volume that asks for those of the host.
+bool has_devices(const Mount& mount, int source) {
+  if (mount.kind != Mount::Kind::Host && mount.kind != Mount::Kind::Agent) return false;
+  struct stat about {};
+  fstat(source, &about);
+  return S_ISCHR(about.st_mode) || S_ISBLK(about.st_mode) ||
+         (mount.source + "/").starts_with("/dev/");
+}
+
+// A copy of the source as a mount of its own.
+int copy_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
+  const Descriptor source(open_source(plan, mount, owner, root));
+  if (source.get() < 0) return -1;
+  const unsigned attributes = has_devices(mount, source.get()) ? MOUNT_ATTR_NOSUID : kHarmless;
+  return copy_tree(source.get(), "", attributes | (mount.read_only ? MOUNT_ATTR_RDONLY : 0),
+                   mount.follows);
+}
+
+int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
+  switch (mount.kind) {
+    case Mount::Kind::Host:
+    case Mount::Kind::Sandbox:
+    case Mount::Kind::Parent:
+    case Mount::Kind::Agent:
+    case Mount::Kind::Provided:
+      return copy_of(plan, mount, owner, root);
+    case Mount::Kind::Proc:
+      return new_file_system("proc", {}, kNoPrograms);
+    case Mount::Kind::Sys:
+      return new_file_system("sysfs", {}, kNoPrograms | MOUNT_ATTR_RDONLY);
+    case Mount::Kind::Devices:
+      return new_file_system("tmpfs", {"size", "64m", "mode", "755"}, kNoPrograms);
+    case Mount::Kind::Memory:
+      if (mount.read_only) return new_file_system("tmpfs", {}, kHarmless | MOUNT_ATTR_RDONLY);
+      return mount.size == 0
+                 ? new_file_system("tmpfs", {"mode", "1777"}, kHarmless)
+                 : new_file_system("tmpfs", {"size", std::to_string(mount.size), "mode", "1777"},
+                                   kHarmless);
+  }
+  return -1;
+}
+
+// A mount point in the sandbox or in a volume is made with the rights of the owner, and not behind
+// a link. Elsewhere among the host's files it has to exist.
+int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root,
+                bool is_folder) {
+  const auto find = [&](const std::string& path) {
+    return open_beneath(root, path.c_str(), O_PATH, RESOLVE_IN_ROOT);
+  };
+  const auto make = [&](const Descriptor& folder, const std::string& path) {
+    const FileUser user(owner.uid, owner.gid);
+    return make_beneath(folder.get(), path, is_folder, 0755);
+  };
+  if (!mount.target.starts_with('/')) {
+    return make(Descriptor(plan.layers.empty() ? open(".", O_PATH | O_CLOEXEC) : find(plan.folder)),
+                mount.target);
+  }
+  const int found = find(mount.target);
+  if (found >= 0 || errno != ENOENT) return found;
+  for (const Mount& outer : plan.mounts) {
+    if (!mount.target.starts_with(outer.target + "/")) continue;
+    return make(Descriptor(find(outer.target)), mount.target.substr(outer.target.size() + 1));
+  }
+  return -1;
+}
+
+// Completes a mount in the root of an image.
+void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& root,
+             const ErrorPipe& errors) {
+  if (kind == Mount::Kind::Devices) {
+    fill_devices(tree, errors);
+    root.add_own(tree);
+  } else if (kind == Mount::Kind::Proc) {
+    protect_proc(tree, errors);
+  } else if (kind == Mount::Kind::Sys) {
+    protect_sys(tree, errors);
+    mount_cgroups(plan, tree, errors);
+  }
+}
+
+void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const ErrorPipe& errors) {
+  const bool image = !plan.layers.empty();
+  OwnRoot own(root, owner);
+  if (image) write_root_files(plan, own, errors);
+  // Opened before any is mounted: one may hide the source of another.
+  std::vector<std::pair<const Mount*, Descriptor>> trees;
+  for (const Mount& mount : plan.mounts) {
+    if (is_copied(plan, mount)) continue;
+    const int tree = tree_of(plan, mount, owner, root);
+    errors.check(tree >= 0, mount.source.empty() ? mount.target : mount.source);
+    trees.emplace_back(&mount, tree);
+  }
+  for (const auto& [mount, tree] : trees) {
+    const bool folder = is_folder(tree.get());
+    const Descriptor target(image && mount->target.starts_with('/')
+                                ? own.make(mount->target, folder)
+                                : open_target(plan, *mount, owner, root, folder));
+    errors.check(target.get() >= 0, mount->target);
+    if (folder != is_folder(target.get())) {
+      errors.fail(mount->target + (folder ? ": a folder cannot replace a file"
+                                          : ": a file cannot replace a folder"));
+    }
+    errors.check(attach(tree.get(), target.get()) == 0, mount->target);
+    if (image) arrange(plan, mount->kind, tree.get(), own, errors);
+    if (image && mount->kind == Mount::Kind::Sys) add_device_files(plan, owner, root, own, errors);
+  }
+}
+
+// Mounts the layers as one root, and returns it. The kernel takes at most 4095 bytes of options, so
+// the layers get short names: links in the scratch folder. fsconfig(2) would take only 255.
+int mount_layers(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors) {
+  constexpr const char* kUpper = "upper";  // What the task writes.
+  constexpr const char* kSpare = "spare";  // For the kernel.
+  constexpr const char* kRoot = "merged";  // All layers together.
+  const int before = open(".", O_PATH | O_CLOEXEC);
+  // Closed to the users of the host: it has the task's files, and set-uid programs of the image.
+  const bool made = mkdir(plan.scratch.c_str(), 0700) == 0 && chdir(plan.scratch.c_str()) == 0;
+  errors.check(before >= 0 && made, plan.scratch);
+  for (const char* const folder : {kUpper, kSpare, kRoot}) {
+    errors.check(mkdir(folder, 0755) == 0, folder);
+  }
+  std::string options = std::string("upperdir=") + kUpper + ",workdir=" + kSpare + ",lowerdir=";
+  for (std::size_t i = 0; i < plan.layers.size(); ++i) {
+    const std::string link = std::to_string(i);
+    errors.check(symlink(plan.layers[i].c_str(), link.c_str()) == 0, plan.layers[i]);
+    options.append(i == 0 ? "" : ":").append(link);
+  }
+  // Only for tasks of root may set-uid programs of the image work.
+  const unsigned long flags = MS_NODEV | (owner.uid == 0 ? 0 : MS_NOSUID);
+  errors.check(mount("overlay", kRoot, "overlay", flags, options.c_str()) == 0,
+               "overlay of " + plan.layers.front());
+  const int tree = open(kRoot, O_PATH | O_CLOEXEC);
+  errors.check(tree >= 0, plan.scratch);
+  errors.check(fchdir(before) == 0, "sandbox");
+  close(before);
+  return tree;  // Stays valid when something else is mounted at that path.
+}
+
+}  // namespace
+
+void enter_file_system(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors) {
+  // The host does not see mounts of the container; the container sees later mounts of the host.
+  errors.check(mount("", "/", nullptr, MS_REC | MS_SLAVE, nullptr) == 0, "mounts");
+  // Drops the groups of root, which could open folders that the owner cannot.
+  errors.check(owner.same || setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
+  const int root =
+      plan.layers.empty() ? open("/", O_PATH | O_CLOEXEC) : mount_layers(plan, owner, errors);
+  errors.check(root >= 0, "/");
+  prepare_named_volumes(plan, owner, root, errors);
+  mount_all(plan, owner, root, errors);
+  if (plan.layers.empty()) return;
+  // The old root is mounted over the new one for a moment, and then unmounted.
+  errors.check(fchdir(root) == 0 && syscall(SYS_pivot_root, ".", ".") == 0 &&
+                   umount2(".", MNT_DETACH) == 0 && chdir("/") == 0,
+               "root");
+}
+
+void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors) {
+  const std::string& folder = plan.image.folder;
+  if (folder.empty()) {
+    if (!plan.folder.empty()) errors.check(chdir(plan.folder.c_str()) == 0, plan.folder);
+    return;
+  }
+  errors.check(owner.same || setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
+  const FileUser user(owner.uid, owner.gid);
+  const Descriptor found(make_folders(folder));
+  errors.check(found.get() >= 0 && fchdir(found.get()) == 0, folder);
+}
+
+}  // namespace meseta::init

@@ -1,0 +1,164 @@
+#include "backends/linux/containers/init/image.hpp"
+
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/utsname.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <utility>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/secret_files.hpp"
+#include "backends/linux/containers/init/cgroup_view.hpp"
+#include "backends/linux/containers/init/duty.hpp"
+#include "backends/linux/containers/init/file_user.hpp"
+#include "backends/linux/containers/init/mount_calls.hpp"
+#include "backends/linux/containers/init/program.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/signal_name.hpp"
+
+namespace meseta::init {
+
+namespace {
+
+constexpr const char* kPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+// The task's own logins replace those of the agent.
+void add_own_login(ContainerPlan& plan) {
+  const std::string login = plan.secrets.empty() ? "" : text_of(plan.secrets + "/" + kSecretLogin);
+  if (login.empty()) return;
+  const std::string name = "DOCKER_AUTH_CONFIG=";
+  std::erase_if(plan.pull_variables, [&](const auto& each) { return each.starts_with(name); });
+  plan.pull_variables.push_back(name + login);
+}
+
+// The variables of the task must not reach a program of root.
+[[noreturn]] void run_pull(ContainerPlan plan, int output) {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+  dup2(output, STDOUT_FILENO);
+  add_own_login(plan);
+  execve(plan.pull.front().c_str(), pointers(plan.pull).data(),
+         pointers(plan.pull_variables).data());
+  ErrorPipe(STDOUT_FILENO).fail(plan.pull.front() + ": " + strerror(errno));
+}
+
+void add(ContainerPlan image, ContainerPlan& plan) {
+  plan.layers = std::move(image.layers);
+  plan.image = std::move(image.image);
+}
+
+// The file may be a volume, so it is read with the rights of `owner`.
+std::string home_of(uid_t user, const Ids& owner) {
+  constexpr off_t kBytesMax = 1 << 20;
+  const FileUser rights(owner.uid, owner.gid);
+  struct stat about {};
+  if (stat("/etc/passwd", &about) != 0 || !S_ISREG(about.st_mode)) return "/";
+  const Descriptor file(open_beneath(AT_FDCWD, "/etc/passwd", O_RDONLY | O_NONBLOCK | O_NOCTTY,
+                                     RESOLVE_NO_MAGICLINKS));
+  std::string text(static_cast<std::size_t>(std::min(about.st_size, kBytesMax)), '\n');
+  if (read(file.get(), text.data(), text.size()) < 0) return "/";
+  for (const std::string_view line : parts_of(text, '\n')) {
+    const std::vector<std::string_view> fields = parts_of(line, ':');
+    if (fields.size() > 5 && fields[2] == std::to_string(user)) return std::string(fields[5]);
+  }
+  return "/";
+}
+
+bool is_only_in_root(const std::string& word) {
+  struct stat about {};
+  return stat(("/" + word).c_str(), &about) == 0 && S_ISREG(about.st_mode) &&
+         access(word.c_str(), F_OK) != 0;
+}
+
+}  // namespace
+
+void pull_image(const std::string& folder, ContainerPlan& plan, const ErrorPipe& errors) {
+  std::array<int, 2> pipe{};
+  errors.check(pipe2(pipe.data(), O_CLOEXEC) == 0, "pipe");
+  const pid_t program = fork();
+  if (program == 0) run_pull(plan, pipe[1]);
+  errors.check(program > 0, "fork");
+  close(pipe[1]);
+  const std::string text = rest_of(pipe[0]);
+  int status = 0;
+  errors.check(waitpid(program, &status, 0) == program, "pull");
+  if (status != 0) errors.fail(text.empty() ? "the image could not be pulled" : text);
+  auto image = parse_container_plan(text);
+  if (!image || image->layers.empty()) errors.fail("the image has no layers");
+  if (stop_signal_of(*image) == 0) {
+    errors.fail("StopSignal of the image: '" + image->image.stop_signal +
+                "': expected a signal such as SIGQUIT or 3");
+  }
+  const std::string path = folder + init_protocol::kImageFile;
+  errors.check(write_file(path, text), path);
+  add(*std::move(image), plan);
+}
+
+void read_image(const std::string& folder, ContainerPlan& plan) {
+  if (plan.pull.empty()) return;
+  const int file = open((folder + init_protocol::kImageFile).c_str(), O_RDONLY | O_CLOEXEC);
+  auto image = file < 0 ? std::nullopt : parse_container_plan(rest_of(file));
+  if (image) add(*std::move(image), plan);
+}
+
+Ids user_of(const ContainerPlan& plan, const Ids& owner) {
+  return owner.uid == 0 && !plan.image.owner.empty() ? parse_ids(plan.image.owner) : owner;
+}
+
+void add_image_variables(const ContainerPlan& plan) {
+  for (const std::string& variable : plan.image.variables) {
+    const std::size_t end = variable.find('=');
+    if (end == std::string::npos) continue;
+    setenv(variable.substr(0, end).c_str(), variable.c_str() + end + 1, 0);
+  }
+  if (!plan.pull.empty()) setenv("PATH", kPath, 0);
+}
+
+void enter_image(const ContainerPlan& plan, const Ids& owner, const Ids& user,
+                 const ErrorPipe& errors) {
+  if (plan.layers.empty()) return;
+  enter_cgroup_namespace(errors);
+  const char* const home = getenv("HOME");
+  if (home == nullptr || *home == '\0') setenv("HOME", home_of(user.uid, owner).c_str(), 1);
+  utsname names{};
+  if (uname(&names) == 0) setenv("HOSTNAME", names.nodename, 0);
+}
+
+int stop_signal_of(const ContainerPlan& plan) {
+  const std::string& name = plan.image.stop_signal;
+  return name.empty() ? SIGTERM : signal_named(name).value_or(0);
+}
+
+void enter_folder_of(const ContainerPlan& plan, const std::vector<std::string>& words,
+                     const ErrorPipe& errors) {
+  if (plan.image.folder.empty() && std::any_of(words.begin(), words.end(), is_only_in_root)) {
+    errors.check(chdir("/") == 0, "/");
+  }
+}
+
+std::vector<std::string> image_program(const ContainerPlan& plan, char** arguments,
+                                       const ErrorPipe& errors) {
+  const ContainerPlan::Image& image = plan.image;
+  std::vector<std::string> words = image.entrypoint;
+  const bool own = arguments[1] != nullptr;
+  // Without an entrypoint, the first word of the image's command is the program.
+  if (words.empty() && own && !image.command.empty()) words.push_back(image.command.front());
+  if (!own) words.insert(words.end(), image.command.begin(), image.command.end());
+  if (words.empty()) errors.fail("neither the task nor its image names a program");
+  for (char** next = arguments + 1; *next != nullptr; ++next) words.emplace_back(*next);
+  return words;
+}
+
+}  // namespace meseta::init

@@ -1,0 +1,316 @@
+// meseta-init stays with a container from its first to its last process, whatever happens to the
+// agent. How it is started, and what it tells the agent: see container/init_protocol.hpp.
+//
+// A container with its own namespace of processes has a second meseta-init inside, which is its
+// first process: when that is killed, the kernel kills all others. If the outer one is killed, so
+// is the task's first process.
+#include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <climits>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/common/secret_files.hpp"
+#include "backends/linux/containers/devices/device_filter.hpp"
+#include "backends/linux/containers/init/agent_watch.hpp"
+#include "backends/linux/containers/init/duty.hpp"
+#include "backends/linux/containers/init/ending.hpp"
+#include "backends/linux/containers/init/error_pipe.hpp"
+#include "backends/linux/containers/init/exec_in_container.hpp"
+#include "backends/linux/containers/init/fetcher.hpp"
+#include "backends/linux/containers/init/file_system.hpp"
+#include "backends/linux/containers/init/hostname.hpp"
+#include "backends/linux/containers/init/image.hpp"
+#include "backends/linux/containers/init/membership.hpp"
+#include "backends/linux/containers/init/named_volumes.hpp"
+#include "backends/linux/containers/init/network.hpp"
+#include "backends/linux/containers/init/output.hpp"
+#include "backends/linux/containers/init/persistent_volumes.hpp"
+#include "backends/linux/containers/init/privileges.hpp"
+#include "backends/linux/containers/init/program.hpp"
+#include "backends/linux/containers/init/progress.hpp"
+#include "backends/linux/containers/init/relay.hpp"
+#include "backends/linux/containers/init/terminal.hpp"
+#include "backends/linux/containers/init/waiting.hpp"
+
+namespace meseta::init {
+namespace {
+
+namespace protocol = init_protocol;
+
+struct Task {
+  std::string folder;
+  Ids requested_user;
+  Ids user;  // Of its programs: an image can name another one.
+  const char* life;
+  Output output;
+  char** program;
+  ContainerPlan plan;
+  Progress progress;
+  sigset_t signals;  // That this process waits for.
+  Terminal* terminal = nullptr;
+  Relay* relay = nullptr;
+};
+
+// Why the container's cgroups could not be made; empty if they are there.
+std::string make_cgroups(const ContainerPlan& plan) {
+  for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {
+    if (mkdir(cgroup.folder.c_str(), 0755) != 0) return cgroup.folder + ": " + strerror(errno);
+    for (const auto& [name, value] : cgroup.settings) {
+      const std::string path = cgroup.folder + "/" + name;
+      const int file = open(path.c_str(), O_WRONLY | O_CLOEXEC);
+      const bool set = file >= 0 && write(file, value.data(), value.size()) >= 0;
+      const int reason = errno;
+      if (file >= 0) close(file);
+      if (!set) return path + " = " + value + ": " + strerror(reason);
+    }
+    if (!cgroup.device_filter.empty() && !filter_devices(cgroup.folder, cgroup.device_filter)) {
+      return cgroup.folder + ": device filter: " + strerror(errno);
+    }
+  }
+  return {};
+}
+
+[[noreturn]] void run_task(const Task& task, const ErrorPipe& errors) {
+  const ContainerPlan& plan = task.plan;
+  add_image_variables(plan);
+  enter_image(plan, task.requested_user, task.user, errors);
+  task.terminal->enter(task.user.uid, errors);
+  if (plan.by_image) {
+    std::vector<std::string> words = image_program(plan, task.program, errors);
+    enter_folder_of(plan, words, errors);
+    exec_program(plan, task.user, words.front(), pointers(words).data(), errors);
+  }
+  const std::string& file = plan.program;
+  exec_program(plan, task.user, file.empty() ? task.program[0] : file, task.program, errors);
+}
+
+// The sandbox was made for the user that was asked for.
+void pull(Task& task, const ErrorPipe& errors) {
+  pull_image(task.folder, task.plan, errors);
+  task.user = user_of(task.plan, task.requested_user);
+  if (task.user.uid == task.requested_user.uid) return;
+  const auto give = [&](int file) { return fchown(file, task.user.uid, task.user.gid) == 0; };
+  const int sandbox = open(".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  errors.check(give(sandbox) && give(STDOUT_FILENO) && give(STDERR_FILENO), "sandbox");
+  close(sandbox);
+}
+
+// It looks again and again, because a user can have only 128 instances of inotify.
+void await_turn(const Task& task, const ErrorPipe& errors) {
+  constexpr useconds_t kPauseMax = 50'000;
+  const std::string link = task.folder + protocol::kAfterLink;
+  AgentWatch agent(task.life);
+  struct stat about {};
+  for (useconds_t pause = 1'000; lstat(link.c_str(), &about) == 0;
+       pause = std::min(pause + 1'000, kPauseMax)) {
+    if (agent.expired()) errors.fail("the agent was away for too long while the task waited");
+    usleep(pause);
+  }
+}
+
+// As the task's user, with the files of the host and without the limits of the container.
+void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors) {
+  if (task.plan.fetch.empty()) return;
+  const Fetcher fetcher;
+  const pid_t child = cgroups.fork(errors);
+  if (child == 0) fetcher.exec(task.plan, task.user);
+  int status = 0;
+  errors.check(child > 0 && waitpid(child, &status, 0) == child, "fetch");
+  if (status != 0) errors.fail(fetcher.failure(status));
+}
+
+// The first process in the container's namespace. Processes there whose parent ends become its
+// children.
+[[noreturn]] void run_inner_init(const Task& task, const Membership& cgroups, int errors,
+                                 int end_pipe) {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  const pid_t first = cgroups.fork(ErrorPipe(errors));
+  if (first == 0) run_task(task, ErrorPipe(errors));
+  ErrorPipe(errors).check(first > 0, "fork");
+  close(errors);  // The outer init reads it to its end.
+  close(protocol::kReportPipe);
+  close(protocol::kLock);
+  int status = 0;
+  wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), *task.relay,
+           task.plan, status);
+  const std::string end = end_text(status);
+  static_cast<void>(write(end_pipe, end.data(), end.size()));
+  _exit(0);
+}
+
+// Directly after /dev, so that a volume can replace either.
+void add_console(Task& task) {
+  using Kind = ContainerPlan::Mount::Kind;
+  auto& mounts = task.plan.mounts;
+  const auto devices = std::find_if(mounts.begin(), mounts.end(),
+                                    [](const auto& mount) { return mount.kind == Kind::Devices; });
+  if (devices == mounts.end() || task.plan.terminal.empty()) return;
+  mounts.insert(devices + 1,
+                {.kind = Kind::Agent, .source = task.terminal->path(), .target = "/dev/console"});
+}
+
+[[noreturn]] void launch(Task task, int error_pipe, int end_pipe) {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);  // Otherwise it would launch the task without an init.
+  const ErrorPipe errors(error_pipe);
+  const Membership cgroups(task.plan, errors);
+  if (!task.plan.pull.empty()) {
+    task.progress.enter(Progress::Step::Pull);
+    pull(task, errors);
+  }
+  await_turn(task, errors);
+  task.progress.enter(Progress::Step::Fetch);
+  fetch(task, cgroups, errors);
+  task.progress.enter(Progress::Step::Execute);
+  for (const PlannedVolume& volume : task.plan.volumes) {
+    const std::string why = prepare_volume(task.plan, volume, task.user, AT_FDCWD);
+    if (!why.empty()) errors.fail(why);
+  }
+  task.relay->enter();
+  enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
+  enter_hostname(task.folder, task.plan, errors);
+  if ((task.plan.namespaces & CLONE_NEWNS) != 0) {
+    add_console(task);
+    enter_file_system(task.plan, task.requested_user, errors);
+  }
+  enter_working_folder(task.plan, task.requested_user, errors);
+  if ((task.plan.namespaces & CLONE_NEWPID) != 0) {
+    run_inner_init(task, cgroups, error_pipe, end_pipe);
+  }
+  cgroups.enter(errors);
+  run_task(task, errors);
+}
+
+// The error of the child, empty once it runs the task. None: SIGTERM or SIGQUIT came before that.
+std::optional<std::string> await_launch(int errors) {
+  sigset_t ends;
+  sigemptyset(&ends);
+  for (const int signal : {SIGTERM, SIGQUIT}) sigaddset(&ends, signal);
+  const int asked = signalfd(-1, &ends, SFD_CLOEXEC);
+  std::array<pollfd, 2> both{{{errors, POLLIN, 0}, {asked, POLLIN, 0}}};
+  while (poll(both.data(), both.size(), -1) < 0) continue;
+  close(asked);
+  if (both[1].revents != 0) return std::nullopt;
+  return rest_of(errors);
+}
+
+// Returns the status of the container, when none of its processes is left.
+std::string run_container(Task task) {
+  Terminal terminal;
+  task.terminal = &terminal;
+  if (!task.plan.terminal.empty() && !terminal.open_in(task.folder, task.plan.terminal)) {
+    return status_text(protocol::kUnlaunchable, std::string("terminal: ") + strerror(errno));
+  }
+  Relay relay;
+  task.relay = &relay;
+  std::array<int, 2> errors{};
+  std::array<int, 2> end_pipe{};
+  if (!relay.open(task.signals, task.plan.cgroups.empty()) ||
+      pipe2(errors.data(), O_CLOEXEC) != 0 || pipe2(end_pipe.data(), O_CLOEXEC) != 0) {
+    return status_text(protocol::kUnlaunchable, std::string("pipe: ") + strerror(errno));
+  }
+  const pid_t first = fork_with(task.plan.namespaces);
+  if (first == 0) launch(task, errors[1], end_pipe[1]);
+  const std::string no_fork = first < 0 ? std::string("fork: ") + strerror(errno) : "";
+  close(errors[1]);
+  close(end_pipe[1]);
+  const std::optional<std::string> error = await_launch(errors[0]);
+  if (first < 0 || !error || !error->empty()) {
+    if (first > 0) kill(first, SIGKILL);
+    end_all(task.plan.cgroups);
+    relay.finish();
+    const std::string why = no_fork + error.value_or("killed before the program ran");
+    report(task.progress.text(why));
+    return error ? status_text(protocol::kUnlaunchable, why)
+                 : status_text(protocol::kKilled, end_text(SIGKILL));
+  }
+  task.progress.enter(Progress::Step::Done);
+  unlink((task.folder + protocol::kStartingLink).c_str());
+  terminal.start();
+  setpgid(first, first);  // The child does so, too, as either may be first.
+  report(task.progress.text() + protocol::kStarted);
+  close(protocol::kReportPipe);
+  int status = 0;
+  // An inner init expects SIGTERM, and sends the image's signal itself.
+  if ((task.plan.namespaces & CLONE_NEWPID) == 0) read_image(task.folder, task.plan);
+  const bool killed =
+      wait_for(first, task.signals, AgentWatch(task.life), task.output, relay, task.plan, status);
+  end_all(task.plan.cgroups);
+  relay.finish();
+  task.output.shorten();
+  std::string end = rest_of(end_pipe[0]);  // Written by an inner init.
+  if (end.empty()) end = end_text(status);
+  return killed ? status_text(protocol::kKilled, end) : end;
+}
+
+int main(char** arguments) {
+  Task task{.folder = arguments[1],
+            .requested_user = parse_ids(arguments[2]),
+            .user = parse_ids(arguments[2]),
+            .life = arguments[3],
+            .output = Output(arguments[4]),
+            .program = arguments + 5};
+  if (!begin_duty(task.life, task.signals)) return 1;
+
+  const std::string folder = arguments[1];
+  const auto end = [&](const std::string& status) {
+    return write_file(folder + protocol::kStatusFile, status) ? 0 : 1;
+  };
+  auto plan = read_plan(folder);
+  if (!plan) {
+    return end(status_text(protocol::kUnlaunchable, folder + protocol::kPlanFile + ": invalid"));
+  }
+  task.plan = *std::move(plan);
+  // Before the pid: the next agent looks for the cgroups as soon as it knows of this process.
+  std::string why = make_cgroups(task.plan);
+  if (why.empty()) why = lock_named_volumes(task.plan);
+  if (why.empty() && !write_file(folder + protocol::kPidFile, std::to_string(getpid()))) {
+    why = folder + protocol::kPidFile + ": " + strerror(errno);
+  }
+  if (!why.empty()) {
+    report(task.progress.text(why));
+    return end(status_text(protocol::kUnlaunchable, why));
+  }
+  const std::string secrets = task.plan.secrets;
+  const std::string status = run_container(std::move(task));
+  remove_secret_files(secrets);
+  return end(status);
+}
+
+}  // namespace
+}  // namespace meseta::init
+
+int main(int argc, char** argv) {
+  namespace protocol = meseta::init_protocol;
+  const std::string_view first = argc > 4 ? argv[1] : "";
+  if (first == protocol::kExec || first == protocol::kExecOlder) {
+    return meseta::init::exec_in_container(argv + 2, argv[4], argv + 4);
+  }
+  if (first == protocol::kExecFile && argc > 5) {
+    return meseta::init::exec_in_container(argv + 2, argv[4], argv + 5);
+  }
+  if (first == protocol::kNested && argc > 6) return meseta::init::run_nested(argv + 2);
+  if (argc < 6) {
+    std::fprintf(stderr, "meseta-init: started by agents only; run `meseta agent`\n");
+    return 2;
+  }
+  return meseta::init::main(argv);
+}

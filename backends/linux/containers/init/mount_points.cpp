@@ -1,0 +1,106 @@
+#include "backends/linux/containers/init/mount_points.hpp"
+
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <climits>
+#include <optional>
+#include <utility>
+
+#include "backends/linux/containers/init/file_user.hpp"
+#include "backends/linux/containers/init/mount_calls.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+
+namespace meseta::init {
+
+namespace {
+
+constexpr int kLinksMax = 40;  // As in the kernel.
+
+// `flags`: O_NOFOLLOW opens a link itself, which is an error otherwise.
+int make_entry(int folder, const std::string& name, bool is_folder, mode_t mode, unsigned flags) {
+  const int made = is_folder ? mkdirat(folder, name.c_str(), mode)
+                             : mknodat(folder, name.c_str(), S_IFREG | 0644, 0);
+  const int reason = errno;
+  const int entry =
+      open_beneath(folder, name.c_str(), O_PATH | flags, RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS);
+  if (entry < 0 && errno == ENOENT && made != 0) errno = reason;
+  return entry;
+}
+
+dev_t file_system_of(int file) {
+  struct stat about {};
+  fstat(file, &about);
+  return about.st_dev;
+}
+
+}  // namespace
+
+int make_beneath(int folder, const std::string& path, bool is_folder, mode_t mode) {
+  Descriptor at(openat(folder, ".", O_PATH | O_CLOEXEC));
+  for (std::size_t begin = 0; begin < path.size() && at.get() >= 0;) {
+    const std::size_t end = std::min(path.find('/', begin), path.size());
+    const std::string name = path.substr(begin, end - begin);
+    at = Descriptor(make_entry(at.get(), name, end < path.size() || is_folder, mode, 0));
+    begin = end + 1;
+  }
+  return at.release();
+}
+
+int make_folders(const std::string& path) {
+  Descriptor at(open("/", O_PATH | O_CLOEXEC));
+  for (std::size_t begin = 0; begin < path.size() && at.get() >= 0;) {
+    const std::string name = path.substr(begin, path.find('/', begin) - begin);
+    begin += name.size() + 1;
+    if (name.empty()) continue;
+    if (mkdirat(at.get(), name.c_str(), 0755) != 0 && errno != EEXIST) return -1;
+    at = Descriptor(
+        open_beneath(at.get(), name.c_str(), O_PATH | O_DIRECTORY, RESOLVE_NO_MAGICLINKS));
+  }
+  return at.release();
+}
+
+OwnRoot::OwnRoot(int folder, const Ids& owner) : folder_(folder), uid_(owner.uid), gid_(owner.gid) {
+  add_own(folder);
+}
+
+void OwnRoot::add_own(int tree) { own_.push_back(file_system_of(tree)); }
+
+int OwnRoot::step(int folder, const std::string& name, bool is_folder) const {
+  std::optional<FileUser> user;
+  if (std::find(own_.begin(), own_.end(), file_system_of(folder)) == own_.end())
+    user.emplace(uid_, gid_);
+  return make_entry(folder, name, is_folder, 0755, O_NOFOLLOW);
+}
+
+// The kernel never sees `..` or follows a link here, so nothing leads out of the root.
+int OwnRoot::make(std::string path, bool is_folder) const {
+  std::vector<Descriptor> way;
+  for (int links = 0; !path.empty();) {
+    const std::string name = path.substr(0, path.find('/'));
+    path.erase(0, name.size() + 1);
+    if (name == ".." && !way.empty()) way.pop_back();
+    if (name.empty() || name == "." || name == "..") continue;
+    Descriptor next(
+        step(way.empty() ? folder_ : way.back().get(), name, is_folder || !path.empty()));
+    if (next.get() < 0) return -1;
+    std::array<char, PATH_MAX> link{};
+    if (readlinkat(next.get(), "", link.data(), link.size() - 1) < 0) {
+      way.push_back(std::move(next));
+      continue;
+    }
+    errno = ELOOP;
+    if (++links > kLinksMax) return -1;
+    if (link[0] == '/') way.clear();
+    path.insert(0, "/").insert(0, link.data());
+  }
+  errno = EBUSY;  // Nothing can be mounted over the root.
+  return way.empty() ? -1 : way.back().release();
+}
+
+}  // namespace meseta::init

@@ -1,0 +1,112 @@
+#include "backends/linux/containers/init/named_volumes.hpp"
+
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+
+#include "backends/linux/containers/init/file_user.hpp"
+#include "backends/linux/containers/init/folder_copy.hpp"
+#include "backends/linux/containers/init/image.hpp"
+#include "backends/linux/containers/init/mount_calls.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+
+namespace meseta::init {
+
+namespace {
+
+std::string volume_folder(const std::string& data) { return data.substr(0, data.rfind('/')); }
+
+// Negative: the image has no such folder that the owner can read.
+Descriptor open_in_image(const ContainerPlan& plan, const std::string& target, const Ids& owner,
+                         int root) {
+  if (plan.layers.empty() || !target.starts_with('/')) return Descriptor();
+  const FileUser rights(owner.uid, owner.gid);
+  return Descriptor(open_beneath(root, target.c_str(), O_RDONLY | O_DIRECTORY, RESOLVE_IN_ROOT));
+}
+
+// A volume that another user than root owns keeps its owner and mode.
+bool finish_copy(int folder) {
+  struct stat copy {};
+  struct stat data {};
+  if (fstatat(folder, "copy", &copy, 0) != 0) return errno == ENOENT;
+  if (fstatat(folder, "data", &data, 0) != 0) {
+    return errno == ENOENT && renameat(folder, "copy", folder, "data") == 0 && fsync(folder) == 0;
+  }
+  const auto names = names_in(folder, "copy");
+  if (!names) return false;
+  for (const std::string& name : *names) {
+    const int moved = renameat2(folder, ("copy/" + name).c_str(), folder, ("data/" + name).c_str(),
+                                RENAME_NOREPLACE);
+    if (moved != 0 && errno != EEXIST) return false;
+  }
+  if (data.st_uid == 0 && (fchmodat(folder, "data", copy.st_mode & 07777U, 0) != 0 ||
+                           fchownat(folder, "data", copy.st_uid, copy.st_gid, 0) != 0)) {
+    return false;
+  }
+  return renameat(folder, "copy", folder, "draft") == 0;
+}
+
+void fill_volume(const ContainerPlan& plan, const ContainerPlan::Mount& mount, const Ids& owner,
+                 int root, const ErrorPipe& errors) {
+  const std::string path = volume_folder(mount.source);
+  const std::string what = "volume " + mount.target;
+  const Descriptor locked(open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  const int folder = locked.get();
+  errors.check(folder >= 0 && flock(folder, LOCK_EX) == 0 && finish_copy(folder), what);
+  remove_tree(path + "/draft");
+  const Descriptor files = open_in_image(plan, mount.target, owner, root);
+  if (struct stat data{}; fstatat(folder, "data", &data, 0) == 0) {
+    const auto names = names_in(folder, "data", 1);
+    const bool writes = owner.uid == 0 || owner.uid == data.st_uid;
+    if (files.get() < 0 || !writes || !names || !names->empty()) return;
+  }
+  errors.check(mkdirat(folder, "draft", 0700) == 0, what);
+  const Descriptor draft(openat(folder, "draft", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (files.get() < 0) {
+    const Ids user = user_of(plan, owner);
+    errors.check(fchown(draft.get(), user.uid, user.gid) == 0 && fchmod(draft.get(), 0755) == 0,
+                 what);
+  } else if (!copy_folder(files.get(), draft.get(), owner)) {
+    const std::string why = strerror(errno);
+    remove_tree(path + "/draft");
+    errors.fail(what + ": cannot copy the image's files: " + why);
+  }
+  errors.check(renameat(folder, "draft", folder, "copy") == 0 && finish_copy(folder), what);
+  remove_tree(path + "/draft");
+}
+
+}  // namespace
+
+std::string lock_named_volumes(const ContainerPlan& plan) {
+  for (const std::string& data : plan.local_volumes) {
+    const std::string path = volume_folder(data) + "/lock";
+    const int lock = open(path.c_str(), O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
+    if (lock >= 0 && flock(lock, LOCK_SH | LOCK_NB) == 0) continue;
+    return path + ": " + (errno == EWOULDBLOCK ? "another process holds it" : strerror(errno));
+  }
+  return {};
+}
+
+void prepare_named_volumes(const ContainerPlan& plan, const Ids& owner, int root,
+                           const ErrorPipe& errors) {
+  for (const ContainerPlan::Mount& mount : plan.mounts) {
+    if (mount.kind != ContainerPlan::Mount::Kind::Provided) continue;
+    const auto among = [&](const std::vector<std::string>& sources) {
+      return std::find(sources.begin(), sources.end(), mount.source) != sources.end();
+    };
+    if (among(plan.local_volumes)) fill_volume(plan, mount, owner, root, errors);
+    if (mount.read_only || !among(plan.given_volumes)) continue;
+    const Ids user = user_of(plan, owner);
+    errors.check(user.uid == 0 || chown(mount.source.c_str(), user.uid, user.gid) == 0,
+                 "volume " + mount.target + ": --docker-volume-chown");
+  }
+}
+
+}  // namespace meseta::init

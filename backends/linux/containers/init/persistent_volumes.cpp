@@ -1,0 +1,105 @@
+#include "backends/linux/containers/init/persistent_volumes.hpp"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <sched.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+
+#include "backends/linux/containers/init/file_user.hpp"
+#include "backends/linux/containers/init/mount_calls.hpp"
+#include "backends/linux/containers/init/mount_points.hpp"
+#include "backends/linux/containers/init/volume_owner.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+
+namespace meseta::init {
+
+namespace {
+
+// Another task may have made the entry. To remove a folder would unmount the volume of that task.
+bool make_shared_entry(const ContainerPlan& plan, const std::string& source, bool of_folder,
+                       int above, const std::string& name) {
+  if (links_volumes(plan)) {
+    if (symlinkat(source.c_str(), above, name.c_str()) == 0) return true;
+    if (errno != EEXIST) return false;
+    std::string text(source.size() + 1, '\0');
+    const ssize_t size = readlinkat(above, name.c_str(), text.data(), text.size());
+    errno = ENOTEMPTY;
+    return size == std::ssize(source) && text.starts_with(source);
+  }
+  const Descriptor entry(make_beneath(above, name, of_folder, 0755));
+  if (entry.get() < 0) return false;
+  DIR* const folder = fdopendir(openat(entry.get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (folder == nullptr) return !of_folder;
+  int names = 0;  // With `.` and `..`.
+  while (names <= 2 && readdir(folder) != nullptr) ++names;
+  closedir(folder);
+  errno = ENOTEMPTY;
+  return names <= 2;
+}
+
+// The volume would hide what is there, unless that is an empty folder.
+bool make_volume_entry(const ContainerPlan& plan, const PlannedVolume& volume, bool of_folder,
+                       int sandbox) {
+  struct stat about {};
+  if (fstatat(sandbox, "", &about, AT_EMPTY_PATH) != 0) return false;
+  const FileUser owner(about.st_uid, about.st_gid);
+  const std::string path = "./" + volume.target;
+  const std::string name = path.substr(path.rfind('/') + 1);
+  const Descriptor above(make_beneath(sandbox, path.substr(0, path.rfind('/')), true, 0755));
+  if (above.get() >= 0 && !plan.shared_sandbox.empty())
+    return make_shared_entry(plan, volume.source(), of_folder, above.get(), name);
+  if (above.get() < 0 ||
+      (unlinkat(above.get(), name.c_str(), AT_REMOVEDIR) != 0 && errno != ENOENT)) {
+    return false;
+  }
+  if (links_volumes(plan))
+    return symlinkat(volume.source().c_str(), above.get(), name.c_str()) == 0;
+  return Descriptor(make_beneath(above.get(), name, of_folder, 0755)).get() >= 0;
+}
+
+}  // namespace
+
+bool links_volumes(const ContainerPlan& plan) {
+  return plan.docker.socket.empty() && (plan.namespaces & CLONE_NEWNS) == 0;
+}
+
+int open_volume(const PlannedVolume& volume) {
+  return open_beneath(AT_FDCWD, volume.source().c_str(), O_PATH, RESOLVE_NO_SYMLINKS);
+}
+
+std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volume, const Ids& user,
+                           int sandbox) {
+  const auto failed = [&](const std::string& what) {
+    return volume.error(what + ": " + (errno == ELOOP ? "expected no link" : strerror(errno)));
+  };
+  const std::string closed = "cannot open it to user " + std::to_string(user.uid);
+  const Descriptor whole(
+      open_beneath(AT_FDCWD, volume.folder.c_str(), O_PATH | O_DIRECTORY, RESOLVE_NO_SYMLINKS));
+  if (whole.get() < 0) return failed(volume.folder);
+  if (!open_volume_to(user, volume, whole.get())) return failed(closed);
+  Descriptor source(open_volume(volume));
+  if (source.get() < 0 && errno == ENOENT && !volume.read_only) {
+    const FileUser rights(user.uid, user.gid);
+    source = Descriptor(make_beneath(whole.get(), volume.inner, true, 0755));
+  }
+  if (source.get() < 0) return failed(volume.inner);
+  const bool of_folder = is_folder(source.get());
+  // The modes of folders that another user has closed stay as they are.
+  struct stat part {};
+  if (!volume.inner.empty() && of_folder && fstat(source.get(), &part) == 0 &&
+      (part.st_mode & S_IXOTH) != 0 && !open_volume_to(user, volume, source.get())) {
+    return failed(closed);
+  }
+  if (!volume.in_sandbox() || make_volume_entry(plan, volume, of_folder, sandbox)) return {};
+  if (errno != ENOTEMPTY && errno != ENOTDIR) return failed("container_path");
+  return volume.error(
+      "container_path: the sandbox has files there, such as those of command.uris; expected a free "
+      "path");
+}
+
+}  // namespace meseta::init

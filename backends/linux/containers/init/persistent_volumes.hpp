@@ -1,0 +1,23 @@
+// Makes a persistent volume ready for a container: its owner, and its mount point or link.
+//
+// No link is followed in the sandbox or in the volume. Call it after the fetcher has ended.
+#pragma once
+
+#include <string>
+
+#include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/init/privileges.hpp"
+
+namespace meseta::init {
+
+// Whether the volumes of this container are links in its sandbox.
+[[nodiscard]] bool links_volumes(const ContainerPlan& plan);
+
+// `sandbox`: its descriptor. Returns the error; empty: none.
+[[nodiscard]] std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volume,
+                                         const Ids& user, int sandbox);
+
+// A descriptor of O_PATH for what is mounted. -1: see errno.
+[[nodiscard]] int open_volume(const PlannedVolume& volume);
+
+}  // namespace meseta::init

@@ -1,0 +1,113 @@
+#include "backends/linux/containers/init/privileges.hpp"
+
+#include <grp.h>
+#include <linux/capability.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <linux/securebits.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <csignal>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+
+namespace meseta::init {
+
+namespace {
+
+constexpr int kCapabilitiesMax = 64;
+
+bool has(std::uint64_t set, int capability) { return (set >> capability & 1U) != 0; }
+
+void set_limits(const ContainerPlan& plan, const ErrorPipe& errors) {
+  for (const ContainerPlan::Limit& limit : plan.limits) {
+    const rlimit both{.rlim_cur = limit.soft, .rlim_max = limit.hard};
+    errors.check(setrlimit(static_cast<__rlimit_resource_t>(limit.resource), &both) == 0,
+                 "limit " + std::to_string(limit.resource));
+  }
+}
+
+// Drops all others for good, also for programs that are marked with them.
+void bound(std::uint64_t allowed, const ErrorPipe& errors) {
+  for (int capability = 0; capability < kCapabilitiesMax; ++capability) {
+    if (has(allowed, capability)) continue;
+    const bool dropped = prctl(PR_CAPBSET_DROP, capability) == 0 || errno == EINVAL;  // Unknown.
+    errors.check(dropped, "bounding set");
+  }
+}
+
+// Also in the ambient set, so that they are still there once the program runs.
+void keep_only(std::uint64_t set, const ErrorPipe& errors) {
+  __user_cap_header_struct header{.version = _LINUX_CAPABILITY_VERSION_3, .pid = 0};
+  __user_cap_data_struct data[2]{};
+  for (int half = 0; half < 2; ++half) {
+    const auto bits = static_cast<std::uint32_t>(set >> (32 * half));
+    data[half] = {.effective = bits, .permitted = bits, .inheritable = bits};
+  }
+  errors.check(syscall(SYS_capset, &header, data) == 0, "capabilities");
+  for (int capability = 0; capability < kCapabilitiesMax; ++capability) {
+    if (!has(set, capability)) continue;
+    errors.check(prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, capability, 0, 0) == 0,
+                 "ambient capabilities");
+  }
+}
+
+void set_ids(const Ids& owner, std::vector<gid_t> groups, const ErrorPipe& errors) {
+  if (owner.same && groups.empty()) return;
+  groups.insert(groups.end(), owner.groups.begin(), owner.groups.end());
+  errors.check(setgroups(groups.size(), groups.data()) == 0, "groups");
+  errors.check(setresgid(owner.gid, owner.gid, owner.gid) == 0, "group");
+  errors.check(setresuid(owner.uid, owner.uid, owner.uid) == 0, "user");
+}
+
+void filter(const std::string& program, const ErrorPipe& errors) {
+  std::vector<sock_filter> code(program.size() / sizeof(sock_filter));
+  std::copy_n(program.data(), code.size() * sizeof(sock_filter),
+              reinterpret_cast<char*>(code.data()));
+  const sock_fprog filter{.len = static_cast<unsigned short>(code.size()), .filter = code.data()};
+  errors.check(prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0, "seccomp");
+}
+
+}  // namespace
+
+Ids parse_ids(std::string_view text) {
+  if (text == init_protocol::kSameOwner)
+    return {.uid = geteuid(), .gid = getegid(), .groups = {}, .same = true};
+  std::vector<unsigned> numbers;
+  while (!text.empty()) {
+    unsigned number = 0;
+    const auto end = std::from_chars(text.data(), text.data() + text.size(), number).ptr;
+    numbers.push_back(number);
+    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+    if (!text.empty()) text.remove_prefix(1);
+  }
+  // An invalid text gives an invalid user.
+  numbers.resize(std::max<std::size_t>(numbers.size(), 2), ~0U);
+  return {.uid = numbers[0], .gid = numbers[1], .groups = {numbers.begin() + 2, numbers.end()}};
+}
+
+void drop_privileges(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors) {
+  set_limits(plan, errors);
+  if (plan.bounding) bound(*plan.bounding, errors);
+  if (plan.capabilities) {
+    // Otherwise root would have all of the bounding set again once the program runs.
+    constexpr unsigned long kNoRoot = SECBIT_KEEP_CAPS | SECBIT_NOROOT | SECBIT_NOROOT_LOCKED;
+    errors.check(prctl(PR_SET_SECUREBITS, kNoRoot) == 0, "secure bits");
+  }
+  set_ids(owner, plan.device_groups, errors);
+  if (plan.capabilities) keep_only(*plan.capabilities, errors);
+  // The task ends with its init. A change of user has reset this.
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (plan.no_new_privileges || !plan.seccomp.empty()) {
+    errors.check(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0, "no_new_privs");
+  }
+  if (!plan.seccomp.empty()) filter(plan.seccomp, errors);
+}
+
+}  // namespace meseta::init

@@ -1,0 +1,111 @@
+#include "backends/linux/containers/init/program.hpp"
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <sys/select.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <climits>
+#include <cstring>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+
+namespace meseta::init {
+
+std::string rest_of(int file) {
+  std::string text;
+  std::array<char, 512> part{};
+  for (ssize_t size = 0; (size = read(file, part.data(), part.size())) > 0;) {
+    text.append(part.data(), static_cast<std::size_t>(size));
+  }
+  close(file);
+  return text;
+}
+
+std::string text_of(const std::string& path) {
+  return rest_of(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+}
+
+std::vector<std::string_view> parts_of(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    parts.push_back(text.substr(0, text.find(separator)));
+    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
+  }
+  return parts;
+}
+
+std::size_t write_all(int file, std::string_view text) {
+  std::size_t done = 0;
+  while (done < text.size()) {
+    const ssize_t size = write(file, text.data() + done, text.size() - done);
+    if (size <= 0) break;
+    done += static_cast<std::size_t>(size);
+  }
+  return done;
+}
+
+std::optional<ContainerPlan> read_plan(const std::string& folder) {
+  const int plan =
+      open((folder + init_protocol::kPlanFile).c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+  if (plan >= 0) return parse_container_plan(rest_of(plan));
+  // After any other error a task must not run without its container.
+  return errno == ENOENT ? std::optional(ContainerPlan()) : std::nullopt;
+}
+
+// Not with clone3(2): a seccomp filter cannot read its flags, so that of Docker refuses it always.
+pid_t fork_with(std::uint64_t namespaces) {
+  return static_cast<pid_t>(
+      syscall(SYS_clone, namespaces | SIGCHLD, nullptr, nullptr, nullptr, nullptr));
+}
+
+namespace {
+
+// The agent has raised its own limit. A program that uses select(2) would write beyond its memory
+// with descriptors above these; others can raise the limit again.
+void lower_file_limit() {
+  rlimit files{};
+  getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = std::min<rlim_t>(files.rlim_cur, FD_SETSIZE);
+  setrlimit(RLIMIT_NOFILE, &files);
+}
+
+// execve(2) would close them only after it has followed the program's path, which can lead through
+// /proc/self/fd. Among them are folders of the host.
+void close_files_except(const ErrorPipe& errors) {
+  const auto kept = static_cast<unsigned>(errors.descriptor());
+  if (kept > STDERR_FILENO + 1) close_range(STDERR_FILENO + 1, kept - 1, 0);
+  close_range(kept + 1, UINT_MAX, 0);
+}
+
+bool is_program(const std::string& path) {
+  struct stat file {};
+  return stat(path.c_str(), &file) == 0 && S_ISREG(file.st_mode) && access(path.c_str(), X_OK) == 0;
+}
+
+}  // namespace
+
+void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string& file,
+                  char** arguments, const ErrorPipe& errors) {
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+  // A shell ignores the last two for an agent that it starts in the background, and nohup SIGHUP.
+  for (const int number : {SIGPIPE, SIGXFSZ, SIGHUP, SIGINT, SIGQUIT}) signal(number, SIG_DFL);
+  close_files_except(errors);
+  lower_file_limit();
+  drop_privileges(plan, owner, errors);
+  const std::string here = "./" + file;
+  const bool is_here = file.find('/') == std::string::npos && is_program(here);
+  if (is_here && plan.by_image) execvp(file.c_str(), arguments);
+  execvp(is_here ? here.c_str() : file.c_str(), arguments);
+  const char* const hint = errno == ENOEXEC ? "; is it built for another architecture?" : "";
+  errors.fail(file + ": " + strerror(errno) + hint);
+}
+
+}  // namespace meseta::init

@@ -1,0 +1,58 @@
+#include "backends/linux/containers/init/progress.hpp"
+
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <iterator>
+#include <new>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+
+namespace meseta::init {
+
+namespace {
+
+using Instant = std::chrono::steady_clock::time_point;
+
+using init_protocol::kSteps;
+constexpr std::size_t kFailureMax = 400;  // Bytes. The agent reads the report at once.
+
+}  // namespace
+
+struct Progress::Marks {
+  std::size_t step = 0;
+  std::array<Instant, std::size(kSteps) + 1> begun{std::chrono::steady_clock::now()};
+};
+
+Progress::Progress() {
+  void* const place =
+      mmap(nullptr, sizeof(Marks), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  marks_ = place == MAP_FAILED ? new Marks : new (place) Marks;
+}
+
+void Progress::enter(Step step) const {
+  const auto next = static_cast<std::size_t>(step);
+  marks_->begun[next] = std::chrono::steady_clock::now();
+  marks_->step = next;
+}
+
+std::string Progress::text(const std::string& failure) const {
+  std::string text;
+  for (std::size_t i = 0; i < std::size(kSteps) && i <= marks_->step; ++i) {
+    if (marks_->begun[i] == Instant()) continue;  // Left out.
+    std::size_t next = i + 1;
+    while (next < marks_->step && marks_->begun[next] == Instant()) ++next;
+    const Instant end = i < marks_->step ? marks_->begun[next] : std::chrono::steady_clock::now();
+    const auto took = std::chrono::duration_cast<std::chrono::microseconds>(end - marks_->begun[i]);
+    text += std::string(kSteps[i]) + " " + std::to_string(took.count());
+    if (i == marks_->step && !failure.empty()) {
+      text += " " + failure.substr(0, std::min(failure.find('\n'), kFailureMax));
+    }
+    text += "\n";
+  }
+  return text;
+}
+
+}  // namespace meseta::init

@@ -1,0 +1,26 @@
+// `cgroups/devices` lets a container use and make only harmless devices: null, zero, full, random,
+// urandom, tty, console and terminals.
+//
+// Mesos lets a container make any device, since it cannot use it. But other processes of the host
+// could use a device in its sandbox.
+#pragma once
+
+#include <utility>
+
+#include "backends/linux/containers/common/cgroups.hpp"
+#include "backends/linux/containers/common/isolator.hpp"
+
+namespace meseta {
+
+class DevicesCgroup final : public Isolator {
+ public:
+  explicit DevicesCgroup(Cgroups::Controller controller) : controller_(std::move(controller)) {}
+
+  [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
+                                     ContainerPlan& plan) const override;
+
+ private:
+  Cgroups::Controller controller_;
+};
+
+}  // namespace meseta

@@ -1,0 +1,161 @@
+#include "backends/linux/containers/isolators/memory_cgroup.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <limits>
+#include <string>
+
+#include "backends/linux/containers/common/cgroup_bounds.hpp"
+#include "backends/linux/containers/isolators/memory_pressure.hpp"
+
+namespace meseta {
+
+namespace {
+
+struct MemoryFiles {
+  const char* soft;
+  const char* hard;
+  const char* used;
+  const char* most;
+  const char* kills;
+};
+constexpr MemoryFiles kFiles[]{
+    {"memory.soft_limit_in_bytes", "memory.limit_in_bytes", "memory.usage_in_bytes",
+     "memory.max_usage_in_bytes", "memory.oom_control"},
+    {"memory.low", "memory.max", "memory.current", "memory.peak", "memory.events"}};
+
+const MemoryFiles& files_of(const Cgroups::Controller& controller) {
+  return kFiles[controller.version - 1];
+}
+
+// Version 1 limits memory and swap together.
+constexpr const char* kBoth = "memory.memsw.limit_in_bytes";
+constexpr const char* kSwap = "memory.swap.max";
+
+// The kernel also ends processes of containers within their limits, if the whole computer runs out
+// of memory.
+bool has_exceeded(const Cgroups::Controller& controller, const std::string& folder) {
+  const char* const kills = files_of(controller).kills;
+  if (Cgroups::read_number(folder + kills, "oom_kill").value_or(0) == 0) return false;
+  const auto hits = controller.version == 1 ? Cgroups::read_number(folder + "memory.failcnt")
+                                            : Cgroups::read_number(folder + kills, "oom");
+  return hits.value_or(0) > 0;
+}
+
+std::string megabytes(std::optional<std::uint64_t> bytes) {
+  return bytes ? std::to_string(*bytes >> 20U) + " MB" : "unknown";
+}
+
+}  // namespace
+
+Result<void> MemoryCgroup::check_swap_limit(const Cgroups::Controller& controller) {
+  // With version 2 only cgroups below the first have the file, and that of the containers is one.
+  const std::string file = controller.folder + "/" + (controller.version == 1 ? kBoth : kSwap);
+  if (access(file.c_str(), F_OK) == 0) return {};
+  return refuse("--cgroups-limit-swap needs a kernel that counts swap; " + file + " is missing");
+}
+
+Result<void> MemoryCgroup::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
+  const MemoryFiles& files = files_of(controller_);
+  auto& settings = cgroup_in(controller_, container.id, plan).settings;
+  const std::int64_t soft = std::max(container.mem_bytes, kMemoryMin);
+  settings.emplace_back(files.soft, std::to_string(soft));
+  const std::optional<std::int64_t> most = container.wants.mem_max;
+  if (most == std::numeric_limits<std::int64_t>::max()) return {};
+  const std::int64_t hard = most ? std::max(*most / 1'000 << 20U, soft) : soft;
+  settings.emplace_back(files.hard, std::to_string(hard));
+  if (swap_limited_) {
+    settings.emplace_back(controller_.version == 1 ? kBoth : kSwap,
+                          controller_.version == 1 ? std::to_string(hard) : "0");
+  }
+  // The kernel ends all processes of the container: some of them could not go on without the
+  // others.
+  if (controller_.version == 2) settings.emplace_back("memory.oom.group", "1");
+  return {};
+}
+
+void MemoryCgroup::resize(const ContainerPlan& plan, const ContainerConfig& container) const {
+  const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
+  if (cgroup == nullptr) return;
+  const MemoryFiles& files = files_of(controller_);
+  const std::string folder = cgroup->folder + "/";
+  const auto bytes = static_cast<std::uint64_t>(std::max(container.mem_bytes, kMemoryMin));
+  const auto hard = Cgroups::read_number(folder + files.hard);  // Nullopt: no limit.
+  const auto most = static_cast<std::uint64_t>(updated_memory_max(container));
+  if (hard && *hard < most) {
+    // Memory alone cannot have a higher limit than both together.
+    if (swap_limited_ && controller_.version == 1) {
+      Cgroups::write(folder + kBoth, std::to_string(most));
+    }
+    Cgroups::write(folder + files.hard, std::to_string(most));
+  }
+  Cgroups::write(folder + files.soft, std::to_string(bytes));
+  if (controller_.version == 2) protection_->resize(cgroup->folder, bytes);
+}
+
+std::optional<Limitation> MemoryCgroup::limitation(const ContainerPlan& plan, bool alarmed) const {
+  const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
+  if (cgroup == nullptr) return std::nullopt;
+  const MemoryFiles& files = files_of(controller_);
+  const std::string folder = cgroup->folder + "/";
+  if (!alarmed && !has_exceeded(controller_, folder)) return std::nullopt;
+  return Limitation{
+      .reason = StatusReason::ContainerLimitationMemory,
+      .message = "Memory limit exceeded: Requested: " +
+                 megabytes(Cgroups::read_number(folder + files.hard)) +
+                 " Maximum Used: " + megabytes(Cgroups::read_number(folder + files.most))};
+}
+
+// With version 1 the kernel ends only one process, and notifies the agent through a descriptor.
+int MemoryCgroup::alarm(const ContainerPlan& plan) const {
+  const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
+  if (cgroup == nullptr || controller_.version != 1) return -1;
+  return Cgroups::event(cgroup->folder, "memory.oom_control");
+}
+
+std::shared_ptr<const void> MemoryCgroup::count(const ContainerPlan& plan) const {
+  const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
+  if (cgroup == nullptr) return nullptr;
+  if (controller_.version == 2) {
+    const auto soft = Cgroups::read_number(cgroup->folder + "/" + files_of(controller_).soft);
+    return protection_->protect(cgroup->folder, soft.value_or(0));
+  }
+  auto pressure = std::make_shared<MemoryPressure>(cgroup->folder);
+  const std::lock_guard lock(mutex_);
+  std::erase_if(pressures_, [](const auto& each) { return each.second.expired(); });
+  pressures_[cgroup->folder] = pressure;
+  return pressure;
+}
+
+void MemoryCgroup::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
+  const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
+  if (cgroup == nullptr) return;
+  const MemoryFiles& files = files_of(controller_);
+  const std::string folder = cgroup->folder + "/";
+  const auto of_all = [&](const char* first, const char* second) {
+    const char* const key = controller_.version == 1 ? first : second;
+    return Cgroups::read_number(folder + "memory.stat", key);
+  };
+  usage.mem_soft_limit_bytes = Cgroups::read_number(folder + files.soft);
+  usage.mem_limit_bytes = Cgroups::read_number(folder + files.hard);
+  usage.mem_total_bytes = Cgroups::read_number(folder + files.used);
+  usage.mem_rss_bytes = usage.mem_anon_bytes = of_all("total_rss", "anon");
+  usage.mem_file_bytes = usage.mem_cache_bytes = of_all("total_cache", "file");
+  usage.mem_mapped_file_bytes = of_all("total_mapped_file", "file_mapped");
+  usage.mem_unevictable_bytes = of_all("total_unevictable", "unevictable");
+  usage.mem_swap_bytes = controller_.version == 1
+                             ? of_all("total_swap", "")
+                             : Cgroups::read_number(folder + "memory.swap.current");
+  if (controller_.version == 2) {
+    usage.mem_low_pressure_counter = Cgroups::read_number(folder + "memory.events", "max");
+    usage.mem_critical_pressure_counter = Cgroups::read_number(folder + "memory.events", "oom");
+    return;
+  }
+  const std::lock_guard lock(mutex_);
+  const auto found = pressures_.find(cgroup->folder);
+  const auto pressure = found == pressures_.end() ? nullptr : found->second.lock();
+  if (pressure) pressure->measure(usage);
+}
+
+}  // namespace meseta

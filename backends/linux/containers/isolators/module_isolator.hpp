@@ -1,0 +1,48 @@
+// ModuleIsolator is the isolator for a module: it writes the module's ContainerSetup into the plan.
+//
+// The plan also names the module. So a module hears only of containers that it has prepared, also
+// if the agent was restarted with other flags.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "backends/linux/containers/common/cgroups.hpp"
+#include "backends/linux/containers/common/isolator.hpp"
+
+namespace meseta {
+
+// What a module is shown of a container.
+[[nodiscard]] NewContainer new_container(const ContainerConfig& container);
+
+class ModuleIsolator final : public Isolator {
+ public:
+  ModuleIsolator(std::string name, std::shared_ptr<const IsolatorModule> its, Cgroups cgroups)
+      : name_(std::move(name)),
+        isolator_(its.get()),
+        module_(std::move(its)),
+        cgroups_(std::move(cgroups)) {}
+  // For a containerizer, which calls add() instead of prepare().
+  ModuleIsolator(std::string name, std::shared_ptr<const ContainerizerModule> its, Cgroups cgroups)
+      : name_(std::move(name)), module_(std::move(its)), cgroups_(std::move(cgroups)) {}
+
+  [[nodiscard]] Result<void> add(const ContainerSetup& setup, const ContainerConfig& container,
+                                 ContainerPlan& plan) const;
+
+  [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
+                                     ContainerPlan& plan) const override;
+  [[nodiscard]] Result<void> create(const ContainerPlan& plan) const override;
+  [[nodiscard]] std::optional<Limitation> inspect(const ContainerPlan& plan) const override;
+  [[nodiscard]] Result<void> clean_up(const ContainerPlan& plan) const override;
+
+ private:
+  [[nodiscard]] bool is_in(const ContainerPlan& plan) const;
+
+  std::string name_;
+  const IsolatorModule* isolator_ = nullptr;
+  std::shared_ptr<const ContainerModule> module_;
+  Cgroups cgroups_;
+};
+
+}  // namespace meseta

@@ -1,0 +1,145 @@
+#include "backends/linux/containers/isolators/network/port_mapping/requirements.hpp"
+
+#include <linux/ethtool.h>
+#include <linux/sockios.h>
+#include <net/if.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <bit>
+#include <sstream>
+
+#include "backends/linux/containers/isolators/network/port_mapping/filter_layout.hpp"
+#include "backends/linux/io/os/network_namespace.hpp"
+
+namespace meseta::port_mapping {
+
+namespace {
+
+// `what` and `advice` are parts of the error.
+Result<void> check_apart(const Ranges& a, const Ranges& b, const std::string& what,
+                         const std::string& advice) {
+  Ranges only_a = a;
+  only_a.subtract(b);
+  Ranges both = a;
+  both.subtract(only_a);
+  if (both.empty()) return {};
+  return refuse(what + " overlap in " + to_string(both) + "; " + advice);
+}
+
+// The ports from which the host's own connections come.
+Ranges local_ports_of_host() {
+  Range range;
+  std::istringstream(network_setting("ipv4/ip_local_port_range").value_or("")) >> range.begin >>
+      range.end;
+  Ranges ports({range});
+  const std::string reserved = network_setting("ipv4/ip_local_reserved_ports").value_or("");
+  ports.subtract(parse_ranges("[" + reserved + "]").value_or(Ranges()));
+  return ports;
+}
+
+// Bytes per second. None: the link does not tell, as most virtual ones.
+std::optional<std::int64_t> speed_of(const netlink::Link& link) {
+  ethtool_cmd settings{.cmd = ETHTOOL_GSET};
+  ifreq request{};
+  link.name.copy(request.ifr_name, IFNAMSIZ - 1);
+  request.ifr_data = reinterpret_cast<char*>(&settings);
+  const Descriptor any(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  if (ioctl(any.get(), SIOCETHTOOL, &request) != 0) return std::nullopt;
+  const auto megabits = static_cast<std::int32_t>(ethtool_cmd_speed(&settings));
+  return megabits > 0 ? std::optional(std::int64_t{megabits} * 125'000) : std::nullopt;
+}
+
+Result<void> check_rate(const BandwidthLimit& limit, const std::string& way,
+                        const netlink::Link& link) {
+  const std::string per_container = "--" + way + "-rate-limit-per-container";
+  const std::string per_cpu = "--" + way + "-rate-per-cpu";
+  const std::string min = "--minimum-" + way + "-rate-limit";
+  const std::string max = "--maximum-" + way + "-rate-limit";
+  if (limit.per_container != 0 && limit.per_cpu != 0) {
+    return refuse(per_container + " and " + per_cpu + " exclude each other; set one of them");
+  }
+  if (limit.per_cpu == 0 && (limit.min != 0 || limit.max != 0)) {
+    return refuse((limit.min != 0 ? min : max) + " needs " + per_cpu);
+  }
+  if (limit.max != 0 && limit.min > limit.max) return refuse(min + " is larger than " + max);
+  const std::int64_t speed = speed_of(link).value_or(kRateMax);
+  for (const auto& [flag, rate] : {std::pair(per_container, limit.per_container),
+                                   {per_cpu, limit.per_cpu},
+                                   {min, limit.min},
+                                   {max, limit.max}}) {
+    const std::string given = flag + ": " + std::to_string(rate) + " bytes per second: ";
+    if (rate != 0 && rate < kRateMin) return refuse(given + "expected 0, or at least 1KB");
+    if (rate <= speed) continue;
+    return refuse(given + "the link " + link.name + " carries only " + std::to_string(speed));
+  }
+  return {};
+}
+
+Result<void> needs_feature(const char* feature, const Result<void>& attempt) {
+  if (attempt) return {};
+  return refuse(std::string("needs a kernel with ") + feature + ": " + attempt.error().message);
+}
+
+Result<QueueKind> try_features(bool limits) {
+  auto socket = netlink::Socket::open();
+  TRY(socket);
+  TRY(needs_feature("CONFIG_VETH", add_veth(*socket, {.name = "test", .peer = "peer"})));
+  const auto link = get_link(*socket, "test");
+  TRY(link);
+  const netlink::Filter filter = to_container({}, link->index);
+  TRY(needs_feature("CONFIG_NET_SCH_INGRESS", add_ingress(*socket, *link)));
+  TRY(needs_feature("CONFIG_NET_CLS_U32", add_table(*socket, *link, filter.place.table, 1)));
+  TRY(needs_feature("CONFIG_NET_ACT_MIRRED", add_filter(*socket, *link, filter)));
+  if (!limits) return QueueKind::Fifo;
+  if (limit_bandwidth(*socket, loopback(), kRateMin, QueueKind::Fair)) return QueueKind::Fair;
+  TRY(needs_feature("CONFIG_NET_SCH_HTB",
+                    limit_bandwidth(*socket, *link, kRateMin, QueueKind::Fifo)));
+  return QueueKind::Fifo;
+}
+
+}  // namespace
+
+Result<void> check_ports(const PortMappingOptions& options) {
+  const Ranges ports(options.ports);
+  const Ranges ephemeral(options.ephemeral_ports);
+  const std::uint32_t size = options.ephemeral_ports_per_container;
+  if (ephemeral.empty()) {
+    return refuse(
+        "the agent needs the resource ephemeral_ports, as in "
+        "--resources 'ephemeral_ports:[32768-57343]'");
+  }
+  if (!std::has_single_bit(size) || size < kEphemeralPortsMin) {
+    return refuse("--ephemeral-ports-per-container: '" + std::to_string(size) +
+                  "': expected a power of two, at least 16");
+  }
+  for (const auto& [name, its] : {std::pair("ephemeral_ports", ephemeral), {"ports", ports}}) {
+    if (!Ranges({{0, kPorts - 1}}).contains(its)) {
+      return refuse(name + (" " + to_string(its)) + ": the highest port is 65535");
+    }
+    TRY(check_apart(its, local_ports_of_host(), name + std::string(" and the host's local ports"),
+                    "change the resource, or the sysctl net.ipv4.ip_local_port_range"));
+  }
+  TRY(check_apart(ephemeral, Ranges({{0, 1'023}}), "ephemeral_ports and the privileged ports",
+                  "begin at 1024 or above"));
+  TRY(check_apart(ephemeral, ports, "ephemeral_ports and ports", "change one of the resources"));
+  if (!whole_blocks_of(ephemeral, size).empty()) return {};
+  return refuse("ephemeral_ports " + to_string(ephemeral) + " has no block of " +
+                std::to_string(size) + " ports that begins at a multiple of its size; add ports, " +
+                "or lower --ephemeral-ports-per-container");
+}
+
+Result<void> check_rates(const PortMappingOptions& options, const netlink::Link& link) {
+  TRY(check_rate(options.egress, "egress", link));
+  return check_rate(options.ingress, "ingress", link);
+}
+
+Result<QueueKind> check_kernel(const PortMappingOptions& options) {
+  const auto scratch = NetworkNamespace::make();
+  TRY(scratch);
+  const bool limits = rate_of(options.egress, 0) != 0 || rate_of(options.ingress, 0) != 0;
+  return scratch->run([limits] { return try_features(limits); });
+}
+
+}  // namespace meseta::port_mapping

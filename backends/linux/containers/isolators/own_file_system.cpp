@@ -1,0 +1,139 @@
+#include "backends/linux/containers/isolators/own_file_system.hpp"
+
+#include <sched.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+#include <utility>
+
+#include "backends/linux/containers/common/image_reference.hpp"
+#include "backends/linux/containers/common/mounts.hpp"
+#include "backends/linux/containers/isolators/pid_namespace.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+using MountKind = ContainerPlan::Mount::Kind;
+
+constexpr const char* kSandbox = "/mnt/mesos/sandbox";  // The path that tasks of Mesos expect.
+constexpr std::size_t kLayersMax = 125;                 // As for Docker.
+constexpr std::size_t kLoginsMax = 100'000;  // Bytes. The kernel takes variables of 128 KiB.
+
+// Files that a container needs to resolve host names.
+constexpr const char* kNameFiles[]{"/etc/resolv.conf", "/etc/hosts"};
+
+// The name of one entry, not a path.
+bool is_name(std::string_view name) {
+  return !name.empty() && name != "." && name != ".." && name.find('/') == std::string_view::npos;
+}
+
+// An archive begins with the header of its first file.
+bool is_archive(const std::string& path) {
+  constexpr std::string_view kMark = "ustar";
+  constexpr std::streamoff kPlace = 257;
+  std::ifstream file(path, std::ios::binary);
+  std::string mark(kMark.size(), '\0');
+  file.seekg(kPlace);
+  file.read(mark.data(), static_cast<std::streamsize>(mark.size()));
+  return file && mark == kMark;
+}
+
+// Docker takes the configuration itself or the name of its file.
+Result<std::string> logins_of(const std::string& config) {
+  std::string logins = config;
+  if (!config.empty() && config.find('{') == std::string::npos) {
+    auto text = read_file(config);
+    if (!text) return refuse("--docker-config: " + config + ": cannot be read");
+    logins = *std::move(text);
+  }
+  if (logins.size() <= kLoginsMax) return logins;
+  return refuse("--docker-config: larger than " + std::to_string(kLoginsMax) + " bytes");
+}
+
+}  // namespace
+
+// Containers are made in another folder, so a relative path would lead elsewhere.
+OwnFileSystem::OwnFileSystem(const ImageOptions& images) : images_(images) {
+  if (!images.folder.empty()) images_.folder = std::filesystem::absolute(images.folder).string();
+}
+
+Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
+  const api::Container& wants = container.wants;
+  if (wants.image.empty()) return shared_.prepare(container, plan);
+  TRY(PidNamespace::check(container));
+  auto layers = layers_of(wants.image);
+  TRY(layers);
+  if (*layers) {
+    plan.layers = **std::move(layers);
+  } else
+    TRY(plan_pull(wants, plan));
+  plan.scratch = container.sandbox + ".root";
+  plan.namespaces |= CLONE_NEWNS | CLONE_NEWUTS;
+  // Through the host's processes, /proc would lead to the host's root.
+  if (!wants.share_pid_namespace) plan.namespaces |= CLONE_NEWPID;
+  mount_once({.kind = MountKind::Proc, .target = "/proc"}, plan);
+  mount_once({.kind = MountKind::Sys, .target = "/sys"}, plan);
+  // First, or it would hide the /dev/shm of `namespaces/ipc`.
+  plan.mounts.insert(plan.mounts.begin(), {.kind = MountKind::Devices, .target = "/dev"});
+  mount_once({.kind = MountKind::Memory, .target = "/dev/shm"}, plan);
+  for (const char* const file : kNameFiles) {
+    if (access(file, R_OK) != 0) continue;
+    plan.mounts.push_back(
+        {.kind = MountKind::Agent, .read_only = true, .source = file, .target = file});
+  }
+  plan.mounts.push_back({.kind = MountKind::Sandbox, .source = ".", .target = kSandbox});
+  plan.folder = kSandbox;
+  return add_volumes(container, plan);
+}
+
+Result<std::optional<std::vector<std::string>>> OwnFileSystem::layers_of(
+    const std::string& image) const {
+  if (images_.folder.empty() || !is_name(image)) return std::nullopt;
+  const std::string path = images_.folder + "/" + image;
+  std::error_code error;
+  if (std::filesystem::is_directory(path, error)) {
+    if (std::filesystem::exists(path + "/oci-layout", error)) return std::nullopt;
+    return std::vector<std::string>{path};
+  }
+  if (!std::filesystem::exists(path, error) || is_archive(path)) return std::nullopt;
+  std::ifstream file(path);
+  std::vector<std::string> layers;
+  for (std::string name; std::getline(file, name);) {
+    if (layers.size() == kLayersMax) {
+      return refuse(path + ": an image can have at most " + std::to_string(kLayersMax) +
+                    " layers; expected at most as many lines");
+    }
+    if (!is_name(name) || !std::filesystem::is_directory(images_.folder + "/" + name, error)) {
+      return refuse(path + ":" + std::to_string(layers.size() + 1) +
+                    ": expected the name of a folder in " + images_.folder);
+    }
+    layers.push_back(images_.folder + "/" + name);
+  }
+  if (layers.empty()) return refuse(path + ": expected names of folders, one a line");
+  return layers;
+}
+
+// InitStart adds the folders of the program and of the store.
+Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan& plan) const {
+  if (wants.appc) return refuse("no such image in --images-dir: " + wants.image);
+  TRY(parse_image_reference(wants.image, images_.registry));
+  plan.pull = {"meseta-pull", "--registry", images_.registry};
+  if (!images_.folder.empty()) {
+    plan.pull.insert(plan.pull.end(), {"--images-dir", images_.folder});
+  }
+  if (wants.docker.force_pull) plan.pull.emplace_back("--force");
+  if (wants.ignores_image_user) plan.pull.emplace_back("--as-root");
+  plan.pull.push_back(wants.image);
+  const auto logins = logins_of(images_.logins);
+  TRY(logins);
+  if (!logins->empty()) plan.pull_variables.push_back("DOCKER_AUTH_CONFIG=" + *logins);
+  return {};
+}
+
+}  // namespace meseta

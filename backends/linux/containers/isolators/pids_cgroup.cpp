@@ -1,0 +1,23 @@
+#include "backends/linux/containers/isolators/pids_cgroup.hpp"
+
+#include <algorithm>
+
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta {
+
+Result<void> PidsCgroup::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
+  cgroup_in(controller_, container.id, plan)
+      .settings.emplace_back("pids.max", std::to_string(pids_max_));
+  return {};
+}
+
+void PidsCgroup::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
+  const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
+  if (cgroup == nullptr) return;
+  usage.threads = Cgroups::read_number(cgroup->folder + "/pids.current");
+  const auto processes = read_file(cgroup->folder + "/cgroup.procs");
+  if (processes) usage.processes = std::count(processes->begin(), processes->end(), '\n');
+}
+
+}  // namespace meseta

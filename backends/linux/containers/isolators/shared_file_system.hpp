@@ -1,0 +1,16 @@
+// `filesystem/shared` lets a container see the host's files, except for folders that its volumes
+// replace. So `{"container_path": "/var/tmp", "host_path": "tmp"}` gives it its own /var/tmp, which
+// is in its sandbox.
+#pragma once
+
+#include "backends/linux/containers/common/isolator.hpp"
+
+namespace meseta {
+
+class SharedFileSystem final : public Isolator {
+ public:
+  [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
+                                     ContainerPlan& plan) const override;
+};
+
+}  // namespace meseta

@@ -1,0 +1,119 @@
+#include <unistd.h>
+
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/containerizers/container_network.hpp"
+#include "backends/linux/containers/launcher/container_launcher.hpp"
+#include "backends/linux/containers/secrets/executor_secrets.hpp"
+#include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
+#include "engine/agent/custom_executor.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kSweepInterval = minutes(1);
+
+}  // namespace
+
+Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::optional<Access> access) {
+  const Result<int> lock = await_lock(lock_of(work));
+  TRY(lock);
+  TaskFolder::drop_copies(work);
+  for (const TaskFolder& folder : TaskFolder::leftovers(work)) {
+    containerizers_->of(folder).destroy_now(folder);
+  }
+  disconnect_orphans(work);
+  const auto mounts =
+      std::make_shared<PluginMounts>(reactor_, work, containerizers_->named_volumes(), observer_);
+  mounts->recover();
+  agents_.insert_or_assign(agent, Agent{std::move(work), std::move(access), *lock, {}, mounts});
+  sweep(agent);
+  return {};
+}
+
+// Repeated, because the Docker engine can be down.
+void ContainerLauncher::sweep(NodeId agent) {
+  const auto host = agents_.find(agent);
+  if (host == agents_.end() || !containerizers_->sweeps()) return;
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [containerizers = containerizers_, work = host->second.work] { containerizers->sweep(work); },
+      [] {});
+  reactor_.after(kSweepInterval, [this, agent] { sweep(agent); });
+}
+
+void ContainerLauncher::leave(NodeId agent) {
+  std::vector<Task> tasks;
+  for (auto task = tasks_.begin(); task != tasks_.end();) {
+    const auto its = task++;
+    if (its->first.agent != agent) continue;
+    // A launch that has begun is completed, so that the next process finds the container.
+    if (its->second.ready.valid()) {
+      if (auto ready = its->second.ready.get();
+          ready && its->second.outlives && ready->named.plugins.empty()) {
+        begin(its->first, its->second, *std::move(ready));
+      }
+    }
+    tasks.push_back(std::move(tasks_.extract(its).mapped()));
+  }
+  // All of them are asked to end at once, and then awaited one by one.
+  for (const Task& task : tasks) {
+    if (task.containerizer != nullptr && !task.outlives) {
+      task.containerizer->kill(task.container, {});
+    }
+  }
+  for (const Task& task : tasks) {
+    if (task.containerizer != nullptr) task.containerizer->forget(task.container);
+  }
+  for (const Task& task : tasks) {
+    if (!task.outlives && task.folder.exists()) {
+      containerizers_->of(task.folder).destroy_now(task.folder);
+    }
+  }
+  if (const auto left = agents_.extract(agent)) {
+    PluginMounts::unmount_unused(left.mapped().work, containerizers_->named_volumes(), observer_);
+    close(left.mapped().lock);
+  }
+}
+
+void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text& task) {
+  const Key key{agent, framework, task};
+  Agent& host = agents_.at(agent);
+  const TaskFolder folder(host.work, framework, task);
+  if (!folder.exists()) return report(key, {.how = ContainerEnd::How::NotFound});
+  if (const std::string parent = executor_sandbox(folder.sandbox()); !parent.empty()) {
+    host.parents.recover({framework, task}, parent,
+                         MemberPaths::of(InitFolder(folder.path()).plan(), parent));
+  }
+  Task known{.folder = folder,
+             .outlives = true,
+             .containerizer = &containerizers_->of(folder),
+             .container = folder.container(),
+             .parent = container_name(executor_sandbox(folder.sandbox()))};
+  // Also without a store: the earlier process can have had one.
+  if (!known.parent.empty() || task.view().starts_with(process_name(Text()).view())) {
+    auto& secrets = known.parent.empty() ? known.secrets : host.parents.secrets({framework, task});
+    if (!secrets) secrets = std::make_shared<ExecutorSecrets>(sandboxes_.secret_resolver, "");
+    secrets->recover(folder);
+    known.secrets = secrets;
+  }
+  const Task& its = tasks_.insert_or_assign(key, std::move(known)).first->second;
+  its.containerizer->recover(folder, callbacks(key, its.container));
+  watch(key, its);
+  if (!its.parent.empty()) recover_order(key, its);
+}
+
+// The earlier process can have ended between the failure of a task and the kill of its group.
+void ContainerLauncher::recover_order(const Key& key, const Task& task) {
+  agents_.at(key.agent).order.recover({key.framework, key.task}, task.folder.path());
+  reactor_.after({}, [this, key, container = task.container] {
+    if (find(key, container) == nullptr) return;
+    const auto awaited = agents_.at(key.agent).order.awaited_by({key.framework, key.task});
+    if (awaited && !tasks_.contains({key.agent, key.framework, *awaited}))
+      kill(key.agent, key.framework, key.task, {});
+  });
+}
+
+}  // namespace meseta

@@ -1,0 +1,56 @@
+#include "backends/linux/containers/launcher/describe_containers.hpp"
+
+#include <map>
+#include <memory>
+
+namespace meseta {
+
+namespace {
+
+// Containers of several containerizers, which answer one after the other.
+struct Description {
+  HostLauncher::RunningContainers containers;
+  std::size_t awaited = 0;  // Containerizers that have not answered.
+  std::function<void(HostLauncher::RunningContainers)> done;
+};
+
+// `places`: of `ids` in the description.
+void add_containers(Containerizer& containerizer, const Containerizer::Ids& ids,
+                    const std::vector<std::size_t>& places,
+                    const std::shared_ptr<Description>& to) {
+  containerizer.status(ids, [&containerizer, ids, places, to](const auto& statuses) {
+    containerizer.usage(ids, [ids, places, to, statuses](auto usages) {
+      for (std::size_t i = 0; i < ids.size(); ++i) {
+        if (!statuses[i] || !usages[i]) continue;
+        to->containers[places[i]] = {ids[i], *statuses[i], *std::move(usages[i])};
+      }
+      if (--to->awaited == 0) to->done(std::move(to->containers));
+    });
+  });
+}
+
+}  // namespace
+
+void describe_containers(Reactor& reactor,
+                         const std::vector<std::pair<Containerizer*, std::string>>& containers,
+                         std::function<void(HostLauncher::RunningContainers)> done) {
+  struct Asked {
+    Containerizer::Ids ids;
+    std::vector<std::size_t> places;
+  };
+  std::map<Containerizer*, Asked> asked;
+  for (std::size_t i = 0; i < containers.size(); ++i) {
+    const auto& [containerizer, id] = containers[i];
+    if (containerizer == nullptr) continue;
+    asked[containerizer].ids.push_back(id);
+    asked[containerizer].places.push_back(i);
+  }
+  const auto all = std::make_shared<Description>(Description{
+      HostLauncher::RunningContainers(containers.size()), asked.size(), std::move(done)});
+  if (asked.empty()) return reactor.after({}, [all] { all->done(std::move(all->containers)); });
+  for (const auto& [containerizer, its] : asked) {
+    add_containers(*containerizer, its.ids, its.places, all);
+  }
+}
+
+}  // namespace meseta

@@ -1,0 +1,43 @@
+#include "backends/linux/containers/launcher/driver_variables.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+namespace {
+
+bool command_sets(const api::Command& command, const std::string& name) {
+  const std::string start = name + "=";
+  return command.secrets.contains(name) ||
+         std::any_of(command.environment.begin(), command.environment.end(),
+                     [&](const std::string& one) { return one.starts_with(start); });
+}
+
+bool has_agent_address(const api::Container& container) {
+  if (container.type != api::Container::Type::Docker) return container.networks.empty();
+  std::string network = container.docker.network;
+  for (const auto& [name, value] : container.docker.parameters) {
+    if (name == "net" || name == "network") network = value;
+  }
+  return network == "host";
+}
+
+}  // namespace
+
+void DriverVariables::add_to(ContainerLaunch& launch) const {
+  const auto add = [&](const std::string& name, const std::string& value) {
+    if (!command_sets(launch.command, name)) launch.variables.push_back(name + "=" + value);
+  };
+  const api::Container& wants = launch.container.wants;
+  // An image lacks the file, and may have a library of its own.
+  if (!java_library.empty() && wants.image.empty() &&
+      !command_sets(launch.command, "MESOS_NATIVE_LIBRARY")) {
+    add("MESOS_NATIVE_JAVA_LIBRARY", java_library);
+  }
+  if (agent_ip.empty() || !launch.container.is_executor) return;
+  add("LIBPROCESS_PORT", "0");
+  // With 0.0.0.0 a driver names itself by the address of the container's host name.
+  add("LIBPROCESS_IP", has_agent_address(wants) ? agent_ip : "0.0.0.0");
+}
+
+}  // namespace meseta

@@ -1,0 +1,19 @@
+// DriverVariables are the environment variables that the v0 drivers in a container need.
+//
+// They are defaults: a value of the task wins, also in Docker.
+#pragma once
+
+#include <string>
+
+#include "backends/linux/containers/containerizers/container_launch.hpp"
+
+namespace meseta {
+
+struct DriverVariables {
+  std::string java_library;  // On the host. Empty: there is none.
+  std::string agent_ip;      // Empty: the v0 protocol is off.
+
+  void add_to(ContainerLaunch& launch) const;
+};
+
+}  // namespace meseta

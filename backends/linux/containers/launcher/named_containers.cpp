@@ -1,0 +1,236 @@
+#include "backends/linux/containers/launcher/named_containers.hpp"
+
+#include <fcntl.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <csignal>
+#include <filesystem>
+
+#include "backends/linux/containers/launcher/nested_start.hpp"
+#include "backends/linux/containers/launcher/task_report.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+
+namespace meseta {
+
+namespace {
+
+// An init that still runs after this time is stuck, for example on output that no client reads.
+constexpr Duration kNestedPatience = seconds(5);
+
+// The part of its path below the host. Empty: it is the host.
+api::ContainerPath nested_ids(const NamedContainer& nested) {
+  const bool in_group = !executor_sandbox(nested.host.sandbox).empty();
+  return {nested.path.begin() + (in_group ? 2 : 1), nested.path.end()};
+}
+
+void adopt_nested(Reactor& reactor, NestedStart::Process process, NamedContainer& to) {
+  const auto pipe_of = [&](Descriptor& end) {
+    return end.get() < 0 ? nullptr : std::make_unique<Pipe>(reactor, std::move(end));
+  };
+  to.init = process.pid;
+  to.input = pipe_of(process.input);
+  to.output = pipe_of(process.output);
+  to.errors = pipe_of(process.errors);
+  to.window = std::move(process.window);
+  if (to.has_terminal()) fcntl(to.window.get(), F_SETFL, O_NONBLOCK);
+}
+
+// The role in the `run` of a custom executor changes with its tasks.
+std::string role_of_nested(const NamedContainer& parent) {
+  if (!parent.run.framework.valid()) return "";
+  return parent.run.task->command ? parent.run.task->role.str() : parent.host.executor_role;
+}
+
+void tell_launched(NamedContainer& container) {
+  if (container.launched) std::exchange(container.launched, nullptr)();
+}
+
+}  // namespace
+
+api::ContainerPath container_path_of(const api::ContainerFacts& facts) {
+  if (facts.parent.empty()) return {facts.container};
+  return {facts.parent, facts.container};
+}
+
+NamedContainers::NamedContainers(Reactor& reactor, HostLauncher& launcher)
+    : reactor_(reactor), launcher_(launcher) {
+  const auto ended = [this](NodeId agent, const TaskEnded& end) {
+    const auto host = hosts_.extract({agent, {end.framework, end.task}});
+    if (!host) return false;
+    const bool standalone = host.mapped()->kind == NamedContainer::Kind::Standalone;
+    if (standalone) launcher_.reap(agent, end.framework, end.task);
+    finish(host.mapped(), end);
+    return standalone;
+  };
+  launcher_.listen(
+      {.started = [this](NodeId agent, const TaskId& task) { return started(agent, task); },
+       .ended = ended});
+}
+
+void NamedContainers::add_agent(NodeId node, const Agent& agent, const std::string& work) {
+  agents_.emplace(node, &agent);
+  for (const TaskFolder& folder : TaskFolder::leftovers(work, true)) {
+    const Text name(std::filesystem::path(folder.path()).filename().string());
+    if (TaskFolder(work, {}, name).path() != folder.path()) continue;
+    add_standalone(node, make_ref(TaskInfo{.name = name}))->host.sandbox = folder.sandbox();
+    launcher_.recover(node, {}, name);
+  }
+}
+
+NamedContainers::Container NamedContainers::add(NamedContainer container) {
+  auto added = std::make_shared<NamedContainer>(std::move(container));
+  Container& place = all_[added->path];
+  std::erase(ended_, place);
+  place = added;
+  if (added->kind != NamedContainer::Kind::Nested) hosts_[{added->agent, added->task()}] = added;
+  return added;
+}
+
+NamedContainers::Container NamedContainers::add_standalone(NodeId agent,
+                                                           const Ref<TaskInfo>& task) {
+  return add({.kind = NamedContainer::Kind::Standalone,
+              .path = {task->name.str()},
+              .agent = agent,
+              .run = {.task = task, .checkpoint = true},
+              .user = user_of(*task)});
+}
+
+NamedContainers::Container NamedContainers::find(const api::ContainerPath& path) {
+  if (const auto known = all_.find(path); known != all_.end()) return known->second;
+  for (const auto& [node, agent] : agents_) {
+    for (const RunTask& run : agent->launched()) {
+      const TaskId task{run.framework, run.task->name};
+      const auto facts = launcher_.find_container(node, task, {});
+      if (!facts || container_path_of(*facts) != path) continue;
+      const auto host = launcher_.find_started(node, task);
+      if (!host) return nullptr;
+      Container found = add({.path = path, .agent = node, .run = run, .user = user_of(*run.task)});
+      found->connect(reactor_, *host);
+      return found;
+    }
+  }
+  return nullptr;
+}
+
+std::vector<NamedContainers::Container> NamedContainers::running() const {
+  std::vector<Container> found;
+  for (const auto& [path, container] : all_) {
+    if (!container->end && container->kind != NamedContainer::Kind::Task)
+      found.push_back(container);
+  }
+  return found;
+}
+
+NamedContainers::Container NamedContainers::launch_standalone(NodeId agent,
+                                                              const api::AgentCall& call) {
+  Container container = add_standalone(agent, call.launch);
+  launcher_.launch(agent, container->run);
+  return container;
+}
+
+bool NamedContainers::started(NodeId agent, const TaskId& task) {
+  const auto found = hosts_.find({agent, task});
+  if (found == hosts_.end() || found->second->kind != NamedContainer::Kind::Standalone)
+    return false;
+  if (const auto host = launcher_.find_started(agent, task))
+    found->second->connect(reactor_, *host);
+  tell_launched(*found->second);
+  return true;
+}
+
+NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& parent,
+                                                          const api::AgentCall& call) {
+  const TaskInfo& wanted = *call.launch;
+  Container container = add({.kind = NamedContainer::Kind::Nested,
+                             .path = call.container,
+                             .agent = parent.agent,
+                             .run = parent.run,
+                             .host = parent.host,
+                             .user = wanted.user.empty() ? parent.user : wanted.user.str(),
+                             .other_user = parent.other_user || !wanted.user.empty(),
+                             .session = call.type == api::AgentCall::Type::LaunchSession});
+  const NestedStart start{.parent = parent.host,
+                          .ids = nested_ids(*container),
+                          .command = api::command_of(wanted).value_or(api::Command()),
+                          .user = container->other_user ? container->user : "",
+                          .terminal = api::container_of(wanted).terminal,
+                          .session = container->session,
+                          .role = role_of_nested(parent)};
+  const auto process = std::make_shared<Result<NestedStart::Process>>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General, [start, process] { *process = start.run(); },
+      [this, container, process] {
+        if (!*process) {
+          const ContainerEnd end{.how = ContainerEnd::How::Unlaunchable,
+                                 .message = process->error().message};
+          return finish(container, task_report({}, {}, end));
+        }
+        adopt_nested(reactor_, std::move(**process), *container);
+        if (container->killed) kill(container);
+        tell_launched(*container);
+        watch_nested(container);
+      });
+  return container;
+}
+
+void NamedContainers::watch_nested(const Container& container) {
+  reactor_.when_exited(container->init, [this, container] {
+    int status = 0;
+    waitpid(container->init, &status, 0);
+    const bool exited = WIFEXITED(status);
+    const ContainerEnd end{.how = exited ? ContainerEnd::How::Exited : ContainerEnd::How::Signaled,
+                           .code = exited ? WEXITSTATUS(status) : WTERMSIG(status),
+                           .killed = container->killed && !exited};
+    finish(container, task_report({}, {}, end));
+  });
+}
+
+void NamedContainers::kill(const Container& container) {
+  if (container->end) return;
+  container->killed = true;
+  if (container->kind != NamedContainer::Kind::Nested) {
+    return launcher_.kill(container->agent, container->run.framework, container->run.task->name,
+                          {});
+  }
+  if (container->init == 0) return;
+  ::kill(container->init, SIGQUIT);
+  reactor_.after(kNestedPatience, [container] {
+    if (container->init != 0) ::kill(container->init, SIGKILL);
+  });
+}
+
+void NamedContainers::finish(const Container& container, const TaskEnded& end) {
+  container->end = end;
+  container->init = 0;
+  container->input = nullptr;
+  container->window = Descriptor();
+  const api::ContainerPath& path = container->path;
+  for (const Container& other : running()) {
+    if (other->path.size() > path.size() &&
+        std::equal(path.begin(), path.end(), other->path.begin()))
+      kill(other);
+  }
+  ended_.push_back(container);
+  if (ended_.size() > kEndedMax) {
+    all_.erase(ended_.front()->path);
+    ended_.pop_front();
+  }
+  tell_launched(*container);
+  if (container->input_ended) std::exchange(container->input_ended, nullptr)();
+  for (const auto& waiter : std::exchange(container->waiters, {})) waiter.tell(end);
+}
+
+void NamedContainers::remove(const Container& container, std::function<void()> removed) {
+  all_.erase(container->path);
+  std::erase(ended_, container);
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [sandbox = container->host.sandbox, ids = nested_ids(*container)] {
+        if (!ids.empty()) return remove_nested_output(sandbox, ids);
+        if (!sandbox.empty()) remove_tree(sandbox);
+      },
+      std::move(removed));
+}
+
+}  // namespace meseta

@@ -1,0 +1,111 @@
+#include "backends/linux/containers/launcher/nested_start.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/containers/common/helper_variables.hpp"
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/secrets/secret_reader.hpp"
+#include "backends/linux/io/os/spawn.hpp"
+#include "backends/linux/io/os/window_size.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+Descriptor open_real_folder(int at, const std::string& name) {
+  return Descriptor(openat(at, name.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+}
+
+// Makes it if it is missing, for the owner of `at`.
+Descriptor enter_own_folder(const Descriptor& at, const std::string& name) {
+  struct stat above {};
+  if (at.get() < 0 || fstat(at.get(), &above) != 0) return Descriptor();
+  const bool made = mkdirat(at.get(), name.c_str(), 0755) == 0;
+  Descriptor folder = open_real_folder(at.get(), name);
+  if (made) static_cast<void>(fchown(folder.get(), above.st_uid, above.st_gid));
+  return folder;
+}
+
+Result<void> make_nested_output(const std::string& sandbox, const std::vector<std::string>& ids,
+                                NestedStart::Process& to) {
+  Descriptor folder = open_real_folder(AT_FDCWD, sandbox);
+  for (const std::string& id : ids) {
+    folder = enter_own_folder(enter_own_folder(folder, kMemberSandboxes), id);
+  }
+  constexpr int kNew = O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC;
+  if (folder.get() >= 0) to.output = Descriptor(openat(folder.get(), "stdout", kNew, 0644));
+  if (to.output.get() >= 0) to.errors = Descriptor(openat(folder.get(), "stderr", kNew, 0644));
+  if (to.errors.get() >= 0) return {};
+  return refuse("cannot make containers/" + ids.back() +
+                " in the parent's sandbox: " + strerror(errno));
+}
+
+Result<void> make_nested_pipe(Descriptor& reader, Descriptor& writer) {
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) return refuse(std::string("pipe: ") + strerror(errno));
+  reader = Descriptor(ends[0]);
+  writer = Descriptor(ends[1]);
+  return {};
+}
+
+}  // namespace
+
+Result<NestedStart::Process> NestedStart::run() const {
+  const auto owner = owner_of(user);
+  TRY(owner);
+  std::vector<std::string> variables = command.environment;
+  TRY(SecretReader(parent.secret_resolver.get(), role).add_variables(command.secrets, variables));
+  Process ours;
+  Process its;
+  if (session) {
+    TRY(make_nested_pipe(ours.output, its.output));
+    TRY(make_nested_pipe(ours.errors, its.errors));
+  } else {
+    remove_nested_output(parent.sandbox, ids);  // Of an earlier container with this id.
+    TRY(make_nested_output(parent.sandbox, ids, its));
+  }
+  if (session || terminal) TRY(make_nested_pipe(its.input, ours.input));
+  if (terminal) TRY(make_nested_pipe(its.window, ours.window));
+  Spawn spawn;
+  int number = STDIN_FILENO;  // Up to kWindowPipe.
+  for (const Descriptor* const file : {&its.input, &its.output, &its.errors, &its.window}) {
+    if (file->get() >= 0) {
+      posix_spawn_file_actions_adddup2(spawn.actions(), file->get(), number++);
+    } else {
+      posix_spawn_file_actions_addopen(spawn.actions(), number++, "/dev/null", O_RDONLY, 0);
+    }
+  }
+  std::vector<std::string> arguments{
+      parent.program,
+      init_protocol::kNested,
+      std::to_string(parent.init),
+      user.empty() ? "" : to_string(*owner),
+      terminal ? window_size_text(terminal->rows, terminal->columns) : "",
+      command.program.empty() ? command.argv.front() : command.program};
+  arguments.insert(arguments.end(), command.argv.begin(), command.argv.end());
+  const Result<int> pid = spawn.run(std::move(arguments), wrapped_variables(variables));
+  TRY(pid);
+  ours.pid = *pid;
+  return ours;
+}
+
+void remove_nested_output(const std::string& sandbox, const std::vector<std::string>& ids) {
+  Descriptor all;
+  Descriptor folder = open_real_folder(AT_FDCWD, sandbox);
+  for (const std::string& id : ids) {
+    all = open_real_folder(folder.get(), kMemberSandboxes);
+    folder = open_real_folder(all.get(), id);
+  }
+  for (const char* const file : {"stdout", "stderr"}) unlinkat(folder.get(), file, 0);
+  unlinkat(all.get(), ids.back().c_str(), AT_REMOVEDIR);
+}
+
+}  // namespace meseta

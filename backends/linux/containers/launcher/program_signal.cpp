@@ -1,0 +1,129 @@
+#include "backends/linux/containers/launcher/program_signal.hpp"
+
+#include <sys/wait.h>
+
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <cstdlib>
+#include <map>
+#include <thread>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/containerizers/docker/container_processes.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/io/os/processes.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/spawn.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kInnerKillTimeout = seconds(10);
+
+std::string proc_text(int pid, const char* file) {
+  return read_file("/proc/" + std::to_string(pid) + "/" + file).value_or("");
+}
+
+// The last value of a line of /proc/PID/status.
+std::string proc_value(const std::string& status, const std::string& key) {
+  const std::size_t begin = ("\n" + status).find("\n" + key + ":\t");
+  if (begin == std::string::npos) return "";
+  const std::string line = status.substr(begin, status.find('\n', begin) - begin);
+  return line.substr(line.rfind('\t') + 1);
+}
+
+enum class Reception : std::uint8_t { Handles, Ignores, Unprepared };
+
+Reception reception_of(int pid, int signal) {
+  const std::string status = proc_text(pid, "status");
+  const auto has = [&](const char* set) {
+    return (std::strtoull(proc_value(status, set).c_str(), nullptr, 16) >> (signal - 1) & 1U) != 0;
+  };
+  const std::string line = proc_text(pid, "cmdline");
+  const std::string path = line.substr(0, line.find('\0'));
+  const std::string name = path.substr(path.rfind('/') + 1);
+  if (name == "meseta-init" || name == "docker-init") return Reception::Unprepared;
+  if (name == "sh" || name == "ash" || name == "dash" || name == "bash") {
+    // A shell catches SIGINT without a trap, and blocks all signals while it forks.
+    return has("SigCgt") && signal != SIGINT ? Reception::Handles : Reception::Unprepared;
+  }
+  if (has("SigIgn")) return Reception::Ignores;  // A program may do so while it reloads.
+  // During sigwait(3) the signals that it waits for are not shown as blocked.
+  const bool waits = proc_text(pid, "wchan").find("sigtimedwait") != std::string::npos;
+  return has("SigCgt") || has("SigBlk") || waits ? Reception::Handles : Reception::Unprepared;
+}
+
+Result<std::vector<int>> find_receivers(const HostLauncher::StartedContainer& container,
+                                        int signal) {
+  std::multimap<int, int> children;
+  for (const auto& [pid, process] : read_processes()) {
+    if (process.state != 'Z') children.emplace(process.parent, pid);
+  }
+  std::vector<int> unseen;
+  const auto descend = [&](int pid) {
+    while (const auto child = children.extract(pid)) unseen.push_back(child.mapped());
+  };
+  const std::string of_docker = container.folder + init_protocol::kDockerFile;
+  if (const auto first = read_file(of_docker)) {
+    unseen.push_back(static_cast<int>(std::strtol(first->c_str(), nullptr, 10)));
+    const std::string id = read_file(of_docker + keeper_protocol::kIdFile).value_or("");
+    if (docker::open_process(unseen.back(), id).get() < 0)
+      return refuse("the agent cannot see the processes of the Docker container");
+  } else if (container.init > 1) {
+    descend(container.init);
+  }
+  std::vector<int> receivers;
+  while (!unseen.empty()) {
+    const int pid = unseen.back();
+    unseen.pop_back();
+    const Reception reception = reception_of(pid, signal);
+    if (reception == Reception::Handles) receivers.push_back(pid);
+    if (reception == Reception::Unprepared) descend(pid);
+  }
+  return receivers;
+}
+
+// An agent without root may not signal the user of a Docker container.
+bool kill_from_inside(const HostLauncher::StartedContainer& container, int signal,
+                      const std::string& pids) {
+  const auto helper =
+      Spawn().run({container.program, init_protocol::kExec, std::to_string(container.init),
+                   std::to_string(kInnerKillTimeout.ns), "/bin/sh", "-c",
+                   "kill -" + std::to_string(signal) + pids},
+                  {});
+  if (!helper) return false;
+  const auto end =
+      std::chrono::steady_clock::now() + std::chrono::nanoseconds(kInnerKillTimeout.ns);
+  int status = -1;
+  while (waitpid(*helper, &status, WNOHANG) == 0) {
+    if (std::chrono::steady_clock::now() > end) ::kill(*helper, SIGKILL);
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  return status == 0;
+}
+
+}  // namespace
+
+Result<std::vector<int>> signal_program(const HostLauncher::StartedContainer& container,
+                                        int signal) {
+  const auto receivers = find_receivers(container, signal);
+  TRY(receivers);
+  if (receivers->empty()) return refuse("no process of the task handles it");
+  std::string denied;
+  for (const int pid : *receivers) {
+    if (::kill(pid, signal) != 0 && errno == EPERM)
+      denied += " " + proc_value(proc_text(pid, "status"), "NSpid");
+  }
+  if (denied.empty() || kill_from_inside(container, signal, denied)) return *receivers;
+  return refuse("the agent may not send it, and `kill` in the container has failed");
+}
+
+bool is_at_work(int pid) {
+  const std::string state = proc_value(proc_text(pid, "status"), "State");
+  return state.starts_with('R') || state.starts_with('D');
+}
+
+}  // namespace meseta

@@ -1,0 +1,159 @@
+#include "backends/linux/containers/launcher/sandbox_gc.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstring>
+#include <filesystem>
+#include <system_error>
+
+#include "backends/linux/containers/common/framework_file.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/containers/launcher/ended_sandboxes.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+
+namespace meseta {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::int64_t kKeptFreeMilliMin = 20;  // With this much no disk is full.
+
+bool older(const fs::path& folder, fs::file_time_type than) {
+  std::error_code error;
+  const fs::file_time_type changed = fs::last_write_time(folder, error);
+  return !error && changed < than;
+}
+
+struct Look {
+  fs::file_time_type oldest;
+  const TaskFolder::Needs& needed;
+  const std::atomic<bool>& stopped;
+  SandboxGc::Run& counts;
+};
+
+// What a container writes over its image is in `RUN.root`, beside its sandbox `RUN`.
+void remove_runs(const fs::path& runs, const Look& look) {
+  for_each_entry(runs, [&](const fs::path& run) {
+    std::error_code error;
+    if (look.stopped || fs::is_symlink(run, error)) return;  // `latest`
+    const fs::path sandbox = fs::path(run).replace_extension();
+    if (look.needed.has(sandbox.string())) return;
+    if (!older(run, look.oldest)) {
+      if (run == sandbox) ++look.counts.pending;
+      return;
+    }
+    const int failure = remove_tree(run);
+    if (failure != 0) look.counts.failure = run.string() + ": " + strerror(failure);
+    if (run == sandbox) ++(failure != 0 ? look.counts.failed : look.counts.removed);
+  });
+}
+
+void remove_executors(const fs::path& all, const Look& look) {
+  std::error_code error;
+  for_each_entry(all, [&](const fs::path& executor) {
+    const fs::path runs = executor / "runs";
+    remove_runs(runs, look);
+    // A new run may have begun meanwhile.
+    if (!fs::exists(runs / "latest", error)) fs::remove(runs / "latest", error);
+    fs::remove(runs, error);
+    fs::remove(executor, error);
+  });
+  fs::remove(all, error);
+}
+
+// The sandboxes of a group's tasks, while their executor is still needed.
+void remove_members(const Look& look) {
+  for (const std::string& executor : look.needed.groups) {
+    remove_runs(fs::path(executor) / kMemberSandboxes, look);
+    remove_dead_links(executor);
+  }
+}
+
+}  // namespace
+
+Duration SandboxGc::age_max(const Options& options, double used) {
+  const double left = 1 - static_cast<double>(options.headroom_milli) / 1'000 - used;
+  return {static_cast<std::int64_t>(static_cast<double>(options.delay.ns) * std::max(0.0, left))};
+}
+
+// Only remove_runs() removes folders that are not empty.
+SandboxGc::Run SandboxGc::remove(const std::string& work, Duration age_max,
+                                 const std::atomic<bool>& stopped) {
+  Run run{.age_max = std::max(age_max, kDelayMin)};
+  // Counted from now, however long this takes: a task that is launched meanwhile is not in
+  // `needed`.
+  const fs::file_time_type oldest =
+      fs::file_time_type::clock::now() - std::chrono::nanoseconds(run.age_max.ns);
+  const auto needed = TaskFolder::needs(work);
+  if (!needed) {
+    run.failure = needed.error().message;
+    return run;
+  }
+  const Look look{oldest, *needed, stopped, run};
+  remove_members(look);
+  remove_executors(fs::path(work) / kStandaloneSandboxes, look);
+  std::error_code error;
+  for_each_entry(work + "/slaves", [&](const fs::path& agent) {
+    for_each_entry(agent / "frameworks", [&](const fs::path& framework) {
+      remove_executors(framework / "executors", look);
+      if (!fs::exists(framework / "executors", error))
+        fs::remove(framework / kFrameworkFile, error);
+      fs::remove(framework, error);
+    });
+    fs::remove(agent / "frameworks", error);
+    fs::remove(agent, error);
+  });
+  return run;
+}
+
+void SandboxGc::Run::add(const Run& other) {
+  removed += other.removed;
+  failed += other.failed;
+  pending += other.pending;
+  age_max = other.age_max;
+  if (!other.failure.empty()) failure = other.failure;
+}
+
+SandboxGc::Run SandboxGc::collect(const std::vector<Folders>& agents, const Options& options,
+                                  const std::atomic<bool>& stopped) {
+  Run all;
+  std::vector<std::string> full;
+  for (const auto& [work, kept] : agents) {
+    keep_disk_free(kept, std::max(options.headroom_milli * 3 / 2, kKeptFreeMilliMin), stopped);
+    const DiskRoom room = DiskRoom::of(work);
+    all.add(remove(work, age_max(options, room.full() ? 1 : room.used()), stopped));
+    if (room.full()) full.push_back(work);
+  }
+  all.emptied = empty_ended_sandboxes(full, stopped);
+  return all;
+}
+
+void SandboxGc::schedule() {
+  reactor_.after(options_.pause, [this] { run([this] { schedule(); }); });
+}
+
+void SandboxGc::run(std::function<void()> done) {
+  waiting_.push_back(std::move(done));
+  if (!running_) begin_run();
+}
+
+void SandboxGc::begin_run() {
+  running_ = true;
+  const auto all = std::make_shared<Run>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [agents = agents_, options = options_, stopped = stopped_, all] {
+        *all = collect(agents, options, *stopped);
+      },
+      [this, all, waiting = std::exchange(waiting_, {})] {
+        finished_(*all);
+        for (const auto& done : waiting) done();
+        running_ = false;
+        if (!waiting_.empty()) begin_run();
+      });
+}
+
+}  // namespace meseta

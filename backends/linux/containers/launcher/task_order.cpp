@@ -1,0 +1,89 @@
+#include "backends/linux/containers/launcher/task_order.hpp"
+
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+#include <system_error>
+
+#include "backends/linux/containers/common/init_protocol.hpp"
+
+namespace meseta {
+
+namespace {
+
+// The text of the link is one of these, and the id of the task.
+constexpr const char* kAwaitsStart = "start ";
+constexpr const char* kAwaitsEnd = "end ";
+
+void release_init(const std::string& folder) {
+  const std::string link = folder + init_protocol::kAfterLink;
+  // A new name can need room on the disk.
+  if (rename(link.c_str(), (folder + init_protocol::kStartingLink).c_str()) != 0)
+    ::unlink(link.c_str());
+}
+
+}  // namespace
+
+Result<void> TaskOrder::enter(const RunTask& run, const GroupTerms& terms) {
+  const Text& name = run.task->name;
+  const Wait wait{Text(terms.after), terms.after_start ? Stage::Started : Stage::Finished, {}};
+  auto& stages = arriving_[run.framework];
+  if (name == run.task->group->tasks.front()) stages.clear();
+  stages[name] = Stage::Launched;
+  const bool waits = !terms.after.empty() && stages[wait.task] < wait.stage;
+  if (name == run.task->group->tasks.back()) arriving_.erase(run.framework);
+  if (!waits) return {};
+  for (std::optional next = wait.task; next; next = awaited_by({run.framework, *next})) {
+    if (*next != name) continue;
+    return refuse("the order of the group has a cycle: '" + name.str() + "' waits for '" +
+                  terms.after + "', and so for itself");
+  }
+  waits_.insert_or_assign({run.framework, name}, wait);
+  return {};
+}
+
+// `starting` keeps the next agent from taking a task for started while it fetches its files.
+Result<void> TaskOrder::hold(const TaskId& task, const std::string& folder) {
+  std::string link = folder + init_protocol::kStartingLink;
+  std::string text = "none";
+  if (const auto found = waits_.find(task); found != waits_.end()) {
+    Wait& wait = found->second;
+    wait.folder = folder;
+    link = folder + init_protocol::kAfterLink;
+    text = (wait.stage == Stage::Started ? kAwaitsStart : kAwaitsEnd) + wait.task.str();
+  }
+  if (symlink(text.c_str(), link.c_str()) == 0) return {};
+  return refuse(link + ": " + strerror(errno));
+}
+
+void TaskOrder::recover(const TaskId& task, const std::string& folder) {
+  std::error_code error;
+  const std::string text = std::filesystem::read_symlink(folder + init_protocol::kAfterLink, error);
+  if (error) return;
+  waits_[task] = {Text(text.substr(text.find(' ') + 1)),
+                  text.starts_with(kAwaitsStart) ? Stage::Started : Stage::Finished, folder};
+}
+
+void TaskOrder::reach(const TaskId& task, Stage stage) {
+  if (const auto group = arriving_.find(task.framework); group != arriving_.end()) {
+    if (const auto its = group->second.find(task.name); its != group->second.end())
+      its->second = stage;
+  }
+  for (auto next = waits_.lower_bound({task.framework, Text()});
+       next != waits_.end() && next->first.framework == task.framework;) {
+    const auto its = next++;
+    if (its->second.task != task.name || stage < its->second.stage) continue;
+    if (!its->second.folder.empty()) release_init(its->second.folder);
+    waits_.erase(its);
+  }
+}
+
+std::optional<Text> TaskOrder::awaited_by(const TaskId& task) const {
+  const auto found = waits_.find(task);
+  return found == waits_.end() ? std::nullopt : std::optional(found->second.task);
+}
+
+}  // namespace meseta

@@ -1,0 +1,77 @@
+#include "backends/linux/containers/launcher/container_launcher.hpp"
+#include "backends/linux/containers/launcher/describe_containers.hpp"
+#include "backends/linux/containers/secrets/executor_secrets.hpp"
+#include "engine/agent/custom_executor.hpp"
+
+namespace meseta {
+
+std::optional<api::ContainerFacts> ContainerLauncher::find_container(
+    NodeId agent, const TaskId& task, const std::string& executor) const {
+  auto found = tasks_.find({agent, task.framework, task.name});
+  if (found == tasks_.end() && !executor.empty()) {
+    found = tasks_.find({agent, task.framework, process_name(Text(executor))});
+  }
+  if (found == tasks_.end()) {
+    const auto over = warned_.find({agent, task.framework, task.name});
+    return over == warned_.end() ? std::nullopt : std::optional(over->second);
+  }
+  const Task& its = found->second;
+  api::ContainerFacts facts{.executor = its.executor,
+                            .container = its.container,
+                            .parent = its.parent,
+                            .health_failure = its.health_failure};
+  for (const std::string& warning : its.warnings) {
+    facts.warning.append(facts.warning.empty() ? "" : "; ").append(warning);
+  }
+  if (its.containerizer == nullptr) return facts;
+  if (const auto status = its.containerizer->known_status(its.container)) {
+    if (status->pid) facts.pid = static_cast<std::uint32_t>(*status->pid);
+    facts.ip = status->ip;
+    facts.networks = status->cni;
+  }
+  return facts;
+}
+
+std::optional<HostLauncher::StartedContainer> ContainerLauncher::find_started(
+    NodeId agent, const TaskId& task) const {
+  const auto found = tasks_.find({agent, task.framework, task.name});
+  if (found == tasks_.end() || !found->second.started) return std::nullopt;
+  const Task& its = found->second;
+  const auto status = its.containerizer->known_status(its.container);
+  if (!status || !status->pid) return std::nullopt;
+  auto store = sandboxes_.secret_resolver;
+  if (store && its.secrets) store = its.secrets;
+  return StartedContainer{*status->pid,      its.containerizer->init_program(),
+                          its.folder.path(), its.folder.sandbox(),
+                          std::move(store),  its.secrets ? its.secrets->role() : ""};
+}
+
+std::string ContainerLauncher::container_of(NodeId agent, FrameworkId framework,
+                                            const Text& executor) const {
+  const auto found = tasks_.find({agent, framework, process_name(executor)});
+  const bool runs = found != tasks_.end() && found->second.containerizer != nullptr;
+  return runs ? found->second.container : "";
+}
+
+std::map<std::string, std::string> ContainerLauncher::networks(NodeId agent) const {
+  std::map<std::string, std::string> all;
+  for (const auto& [key, task] : tasks_) {
+    if (key.agent != agent || task.containerizer == nullptr) continue;
+    const auto status = task.containerizer->known_status(task.container);
+    if (status && !status->network.empty()) all.emplace(task.container, status->network);
+  }
+  return all;
+}
+
+void ContainerLauncher::describe(NodeId agent, const std::vector<TaskId>& tasks,
+                                 std::function<void(RunningContainers)> done) {
+  std::vector<std::pair<Containerizer*, std::string>> containers(tasks.size());
+  for (std::size_t i = 0; i < tasks.size(); ++i) {
+    const auto found = tasks_.find({agent, tasks[i].framework, tasks[i].name});
+    if (found != tasks_.end())
+      containers[i] = {found->second.containerizer, found->second.container};
+  }
+  describe_containers(reactor_, containers, std::move(done));
+}
+
+}  // namespace meseta

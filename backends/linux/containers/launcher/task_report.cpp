@@ -1,0 +1,76 @@
+#include "backends/linux/containers/launcher/task_report.hpp"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <cstring>
+#include <string>
+
+#include "api/check.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Its first line, cut between two characters of UTF-8.
+std::string first_words(const std::string& text) {
+  constexpr std::size_t kBytesMax = 100;
+  std::size_t end = std::min(text.find('\n'), kBytesMax);
+  if (end >= text.size()) return text;
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
+  return text.substr(0, end) + "...";
+}
+
+}  // namespace
+
+std::string end_failure(const ContainerEnd& end) {
+  if (end.limitation) return end.limitation->message;
+  return end.how == ContainerEnd::How::Unknown ? "exit status unknown" : "";
+}
+
+std::string health_failure(const TaskInfo& task, std::optional<std::int32_t> value) {
+  const std::string failed = "the health check failed: ";
+  const auto check = api::check_of(task, CheckPurpose::Health);
+  if (!check) return failed + "it is invalid";
+  const std::string port = "port " + std::to_string(check->port);
+  if (check->kind == CheckKind::Tcp) return failed + "no connection to " + port;
+  const std::string status = "status " + std::to_string(value.value_or(0));
+  if (check->kind == CheckKind::Http) {
+    return failed + "GET " + first_words(check->path.empty() ? "/" : check->path) + " on " + port +
+           " got " + (value ? status : "no answer");
+  }
+  std::string line;
+  for (const std::string& word : check->command.argv) line += (line.empty() ? "" : " ") + word;
+  return failed + "`" + first_words(check->command.shell ? check->command.argv.back() : line) +
+         "` " + (value ? "exited with " + status : "timed out or got a signal");
+}
+
+TaskEnded task_report(FrameworkId framework, const Text& task, const ContainerEnd& end) {
+  using How = ContainerEnd::How;
+  TaskEnded report{.framework = framework, .task = task, .state = TaskState::Failed};
+  report.status = end.how == How::Exited ? W_EXITCODE(end.code, 0) : end.code;
+  if (end.how == How::NotFound) {
+    report.state = TaskState::Gone;
+  } else if (end.limitation) {
+    report.reason = end.limitation->reason;
+    if (report.reason == StatusReason::ContainerPreempted) report.state = TaskState::Gone;
+    report.message = Text(end.limitation->message);
+  } else if (end.how == How::Unknown) {
+    report.reason = StatusReason::ExecutorTerminated;
+    report.message = Text(end_failure(end));
+  } else if (end.how == How::Unlaunchable) {
+    report.reason = StatusReason::ContainerLaunchFailed;
+    report.message = Text(end.message);
+  } else if (end.killed) {
+    report.state = TaskState::Killed;
+    report.message = Text("Command was killed" + (end.message.empty() ? "" : "; " + end.message));
+  } else if (end.how == How::Signaled) {
+    report.message = Text("Command terminated with signal " + std::string(strsignal(end.code)));
+  } else {
+    if (end.code == 0) report.state = TaskState::Finished;
+    report.message = Text("Command exited with status " + std::to_string(end.code));
+  }
+  return report;
+}
+
+}  // namespace meseta

@@ -1,0 +1,196 @@
+#include "backends/linux/containers/netlink/filters.hpp"
+
+#include <arpa/inet.h>
+#include <linux/pkt_cls.h>
+#include <linux/tc_act/tc_mirred.h>
+#include <netlink/route/act/mirred.h>
+#include <netlink/route/action.h>
+#include <netlink/route/classifier.h>
+#include <netlink/route/cls/u32.h>
+
+#include <cerrno>
+#include <cstdio>
+
+#include "backends/linux/containers/netlink/libnl.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::netlink {
+
+namespace {
+
+// Both the qdisc `ingress` and `clsact` know this parent.
+constexpr std::uint32_t kReceived = TC_H_MAKE(TC_H_CLSACT, TC_H_MIN_INGRESS);
+constexpr std::uint32_t kRootIdMin = 0x800;  // The kernel numbers root tables from here on.
+constexpr unsigned kTableShift = 20;
+constexpr unsigned kBucketShift = 12;
+
+std::uint32_t handle_of(const FilterPlace& place) {
+  return place.table.id << kTableShift | place.bucket << kBucketShift | place.node;
+}
+
+// As tc(8) shows it.
+std::string place_text(const FilterPlace& place) {
+  std::array<char, 64> text{};
+  std::snprintf(text.data(), text.size(), "u32 filter %x:%x:%x of priority %u", place.table.id,
+                place.bucket, place.node, place.table.priority);
+  return text.data();
+}
+
+// The header of a request about the filter in that place.
+Result<tcmsg> header_of(Socket& socket, const Link& link, const FilterPlace& place) {
+  const auto protocol = static_cast<std::uint16_t>(place.table.protocol);
+  tcmsg header{.tcm_ifindex = link.index,
+               .tcm_handle = handle_of(place),
+               .tcm_parent = kReceived,
+               .tcm_info = std::uint32_t{place.table.priority} << 16U | htons(protocol)};
+  if (place.table.id != 0) return header;
+  // The kernel chooses the id of a root table.
+  tcmsg root = header;
+  root.tcm_handle = TC_U32_ROOT;
+  const auto add_id = [&](nl_msg* message) {
+    header.tcm_handle |= static_cast<const tcmsg*>(nlmsg_data(nlmsg_hdr(message)))->tcm_handle;
+  };
+  TRY(socket.send({.what = "find the table of " + place_text(place) + " on " + link.name,
+                   .build = query(RTM_GETTFILTER, 0, root),
+                   .read = add_id,
+                   .harmless = {ENOENT, EINVAL}}));
+  return header;
+}
+
+Owned<rtnl_cls> new_u32(const Link& link, const FilterPlace& place) {
+  auto made = own(rtnl_cls_alloc());
+  rtnl_tc_set_ifindex(TC_CAST(made.get()), link.index);
+  rtnl_tc_set_parent(TC_CAST(made.get()), kReceived);
+  rtnl_tc_set_handle(TC_CAST(made.get()), handle_of(place));
+  rtnl_tc_set_kind(TC_CAST(made.get()), "u32");
+  rtnl_cls_set_prio(made.get(), place.table.priority);
+  rtnl_cls_set_protocol(made.get(), static_cast<std::uint16_t>(place.table.protocol));
+  return made;
+}
+
+auto addition_of(const Owned<rtnl_cls>& filter) {
+  return [&filter](nl_msg** to) {
+    return rtnl_cls_build_add_request(filter.get(), NLM_F_CREATE | NLM_F_EXCL, to);
+  };
+}
+
+void write_action(const Filter& filter, rtnl_cls* to) {
+  if (filter.action == Filter::Action::Jump) {
+    rtnl_u32_set_link(to, static_cast<std::uint32_t>(filter.target) << kTableShift);
+    rtnl_u32_set_hashmask(to, filter.bucket.mask, filter.bucket.offset);
+    return;
+  }
+  rtnl_u32_set_cls_terminal(to);
+  if (filter.action == Filter::Action::Pass) return;
+  const bool mirror = filter.action == Filter::Action::Mirror;
+  const auto action = own(rtnl_act_alloc());
+  rtnl_tc_set_kind(TC_CAST(action.get()), "mirred");
+  rtnl_mirred_set_action(action.get(), mirror ? TCA_EGRESS_MIRROR : TCA_EGRESS_REDIR);
+  rtnl_mirred_set_policy(action.get(), mirror ? TC_ACT_UNSPEC : TC_ACT_STOLEN);
+  rtnl_mirred_set_ifindex(action.get(), filter.target);
+  rtnl_u32_add_action(to, action.get());
+}
+
+// The attribute at the end of a path through nested ones; null if there is none.
+const nlattr* below(const nlattr* from, std::initializer_list<int> path) {
+  for (const int type : path) {
+    if (from == nullptr) break;
+    from = nla_find(static_cast<const nlattr*>(nla_data(from)), nla_len(from), type);
+  }
+  return from;
+}
+
+// libnl's own objects do not tell where a filter jumps. None: a table, or another kind of filter.
+std::optional<Filter> filter_in(nl_msg* message) {
+  nlmsghdr* const head = nlmsg_hdr(message);
+  const auto& about = *static_cast<const tcmsg*>(nlmsg_data(head));
+  const nlattr* const kind = nlmsg_find_attr(head, sizeof about, TCA_KIND);
+  const nlattr* const options = nlmsg_find_attr(head, sizeof about, TCA_OPTIONS);
+  const nlattr* const keys = below(options, {TCA_U32_SEL});
+  if (kind == nullptr || nla_strcmp(kind, "u32") != 0 || keys == nullptr) return std::nullopt;
+
+  const std::uint32_t id = TC_U32_USERHTID(about.tcm_handle);
+  const FilterTable table{static_cast<std::uint16_t>(about.tcm_info >> 16U),
+                          Protocol{ntohs(static_cast<std::uint16_t>(about.tcm_info))},
+                          id < kRootIdMin ? id : 0};
+  const auto& selector = *static_cast<const tc_u32_sel*>(nla_data(keys));
+  Filter filter{.place = {table, TC_U32_HASH(about.tcm_handle), TC_U32_NODE(about.tcm_handle)},
+                .bucket = {selector.hoff, ntohl(selector.hmask)}};
+  for (unsigned i = 0; i < selector.nkeys; ++i) {
+    const tc_u32_key& key = selector.keys[i];
+    if (key.mask != 0) filter.keys.push_back({{key.off, ntohl(key.mask)}, ntohl(key.val)});
+  }
+  if (const nlattr* const jump = below(options, {TCA_U32_LINK})) {
+    filter.action = Filter::Action::Jump;
+    filter.target = static_cast<int>(nla_get_u32(jump) >> kTableShift);
+  }
+  const nlattr* const action = below(options, {TCA_U32_ACT, 1, TCA_ACT_OPTIONS, TCA_MIRRED_PARMS});
+  if (action != nullptr && nla_len(action) == sizeof(tc_mirred)) {
+    const auto& mirred = *static_cast<const tc_mirred*>(nla_data(action));
+    const bool mirror = mirred.eaction == TCA_EGRESS_MIRROR;
+    filter.action = mirror ? Filter::Action::Mirror : Filter::Action::Redirect;
+    filter.target = static_cast<int>(mirred.ifindex);
+  }
+  return filter;
+}
+
+}  // namespace
+
+Result<void> add_table(Socket& socket, const Link& link, const FilterTable& table,
+                       std::uint32_t buckets) {
+  const FilterPlace place{.table = table, .node = 0};
+  const auto made = new_u32(link, place);
+  rtnl_u32_set_divisor(made.get(), buckets);
+  return socket.send({.what = "add " + place_text(place) + " to " + link.name,
+                      .build = addition_of(made),
+                      .harmless = {EEXIST}});
+}
+
+Result<void> add_filter(Socket& socket, const Link& link, const Filter& filter) {
+  const FilterPlace& place = filter.place;
+  const auto made = new_u32(link, place);
+  if (place.table.id != 0) rtnl_u32_set_hashtable(made.get(), handle_of(place) - place.node);
+  if (filter.keys.empty()) rtnl_u32_add_key(made.get(), 0, 0, 0, 0);  // The kernel needs one.
+  for (const Filter::Key& key : filter.keys) {
+    rtnl_u32_add_key(made.get(), htonl(key.value), htonl(key.bits.mask), key.bits.offset, 0);
+  }
+  write_action(filter, made.get());
+  return socket.send(
+      {.what = "add " + place_text(place) + " to " + link.name, .build = addition_of(made)});
+}
+
+Result<void> remove_filter(Socket& socket, const Link& link, const FilterPlace& place) {
+  const auto header = header_of(socket, link, place);
+  TRY(header);
+  return socket.send({.what = "remove " + place_text(place) + " from " + link.name,
+                      .build = query(RTM_DELTFILTER, 0, *header),
+                      .harmless = {ENOENT}});
+}
+
+Result<std::optional<Filter>> find_filter(Socket& socket, const Link& link,
+                                          const FilterPlace& place) {
+  const auto header = header_of(socket, link, place);
+  TRY(header);
+  std::optional<Filter> found;
+  return socket
+      .send({.what = "find " + place_text(place) + " on " + link.name,
+             .build = query(RTM_GETTFILTER, 0, *header),
+             .read = [&](nl_msg* message) { found = filter_in(message); },
+             .harmless = {ENOENT, EINVAL}})  // EINVAL: the link has no filters at all.
+      .map([&] { return std::move(found); });
+}
+
+Result<std::vector<Filter>> filters(Socket& socket, const Link& link) {
+  std::vector<Filter> all;
+  const auto add = [&](nl_msg* message) {
+    if (auto filter = filter_in(message)) all.push_back(*std::move(filter));
+  };
+  const tcmsg wanted{.tcm_ifindex = link.index, .tcm_parent = kReceived};
+  return socket
+      .send({.what = "list filters of " + link.name,
+             .build = query(RTM_GETTFILTER, NLM_F_DUMP, wanted),
+             .read = add})
+      .map([&] { return std::move(all); });
+}
+
+}  // namespace meseta::netlink

@@ -1,0 +1,35 @@
+#include "backends/linux/containers/netlink/tcp_sockets.hpp"
+
+#include <arpa/inet.h>
+#include <linux/inet_diag.h>
+#include <netlink/idiag/msg.h>
+
+#include "backends/linux/containers/netlink/libnl.hpp"
+#include "backends/linux/containers/netlink/socket.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::netlink {
+
+Result<std::vector<TcpSocket>> tcp_sockets(TcpSocket::State state) {
+  auto socket = Socket::open(Socket::Family::Diagnostics);
+  TRY(socket);
+  std::vector<TcpSocket> all;
+  const auto add = [&](nl_msg* message) {
+    idiagnl_msg* parsed = nullptr;
+    if (idiagnl_msg_parse(nlmsg_hdr(message), &parsed) < 0) return;
+    const auto its = own(parsed);
+    all.push_back({.port = ntohs(idiagnl_msg_get_sport(its.get())),
+                   .inode = idiagnl_msg_get_inode(its.get()),
+                   .round_trip_us = idiagnl_msg_get_tcpinfo(its.get()).tcpi_rtt});
+  };
+  // This older form of the request finds both families in one walk through the kernel's table.
+  const inet_diag_req wanted{.idiag_ext = 1U << (INET_DIAG_INFO - 1),
+                             .idiag_states = 1U << static_cast<unsigned>(state)};
+  return socket
+      ->send({.what = "list TCP sockets",
+              .build = query(TCPDIAG_GETSOCK, NLM_F_DUMP, wanted),
+              .read = add})
+      .map([&] { return std::move(all); });
+}
+
+}  // namespace meseta::netlink

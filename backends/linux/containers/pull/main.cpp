@@ -1,0 +1,302 @@
+// meseta-pull gets an image of Docker or the OCI for a container. The container's meseta-init runs
+// it as root, before it mounts the image.
+//
+//     meseta-pull --store DIR [--container ID] [--headroom N] [--images-dir DIR]
+//                 [--registry HOST] [--layer-timeout N] [--force] [--as-root]
+//                 [--kept-fetched DIR] IMAGE
+//     meseta-pull --resolve [--registry HOST] IMAGE
+//
+//   --store DIR        where layers are kept (layer_store.hpp)
+//   --container ID     that uses them
+//   --headroom N       thousandths of the disk to keep free of layers that no container uses
+//   --images-dir DIR   where an image is looked for first (local_image.hpp)
+//   --registry HOST    of names without a registry; it can have a path
+//   --layer-timeout N  seconds in which a registry must have sent a layer, 1 to 604,800 (a week).
+//                      Default: 21,600 (6 hours)
+//   --force            ask the registry, even if the image is there already
+//   --as-root          ignore the user of the image
+//   --kept-fetched DIR caches of fetched files, which can be removed to make room
+//   --resolve          only print the digest that the tag has in its registry. It needs no root
+//
+// DOCKER_AUTH_CONFIG has Docker's configuration with the logins for registries.
+//
+// Prints `layers` and `image` as lines of a ContainerPlan. The exit code is 1 if there is no image,
+// and 2 for invalid arguments; then it prints why.
+#include <getopt.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <clocale>
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "backends/linux/containers/common/image_reference.hpp"
+#include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/fetch/sha256.hpp"
+#include "backends/linux/containers/pull/disk_space.hpp"
+#include "backends/linux/containers/pull/documents.hpp"
+#include "backends/linux/containers/pull/image_user.hpp"
+#include "backends/linux/containers/pull/layer_store.hpp"
+#include "backends/linux/containers/pull/local_image.hpp"
+#include "backends/linux/containers/pull/registry.hpp"
+#include "backends/linux/containers/pull/unpack_layer.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+struct Arguments {
+  std::string store;
+  std::string fetched;
+  std::string container;
+  std::int64_t headroom_milli = 0;
+  std::string images;
+  std::string registry = kDockerHub;
+  long layer_seconds_max = 21'600;
+  bool force = false;
+  bool as_root = false;
+  bool resolve = false;
+  std::string image;
+};
+
+std::optional<Arguments> read_arguments(int argc, char** argv) {
+  constexpr std::array<option, 11> kFlags{{{"store", required_argument, nullptr, 's'},
+                                           {"container", required_argument, nullptr, 'c'},
+                                           {"headroom", required_argument, nullptr, 'h'},
+                                           {"images-dir", required_argument, nullptr, 'i'},
+                                           {"registry", required_argument, nullptr, 'r'},
+                                           {"layer-timeout", required_argument, nullptr, 't'},
+                                           {"force", no_argument, nullptr, 'f'},
+                                           {"as-root", no_argument, nullptr, 'a'},
+                                           {"kept-fetched", required_argument, nullptr, 'k'},
+                                           {"resolve", no_argument, nullptr, 'd'},
+                                           {}}};
+  Arguments read;
+  for (int flag = 0; (flag = getopt_long(argc, argv, "", kFlags.data(), nullptr)) != -1;) {
+    if (flag == 's') read.store = optarg;
+    if (flag == 'k') read.fetched = optarg;
+    if (flag == 'c') read.container = optarg;
+    if (flag == 'h') read.headroom_milli = std::atoll(optarg);
+    if (flag == 'i') read.images = optarg;
+    if (flag == 'r') read.registry = optarg;
+    if (flag == 't') read.layer_seconds_max = std::atol(optarg);
+    if (flag == 'f') read.force = true;
+    if (flag == 'a') read.as_root = true;
+    if (flag == 'd') read.resolve = true;
+    if (flag == '?') return std::nullopt;
+  }
+  constexpr long kWeek = 604'800;
+  if (read.layer_seconds_max < 1 || read.layer_seconds_max > kWeek) return std::nullopt;
+  if (optind + 1 != argc || (read.store.empty() && !read.resolve)) return std::nullopt;
+  read.image = argv[optind];
+  return read;
+}
+
+// A layer is fetched before others have to wait for it (LayerStore::get).
+Result<std::string> get_layer(const std::string& digest, const FoundLayer& layer,
+                              const LayerStore& store) {
+  if (auto folder = store.find(digest)) return *std::move(folder);
+  Descriptor turn;
+  if (!layer.source.empty()) {
+    auto lock = store.lock_source(layer.source);
+    TRY(lock);
+    turn = *std::move(lock);
+    if (auto folder = store.find(digest)) return *std::move(folder);
+  }
+  const auto packed = layer.open();
+  TRY(packed);
+  return store.get(digest, [&](int empty) { return unpack_layer(*packed, digest, empty); });
+}
+
+// The layers of the image, the topmost first. One that is there twice counts where it is higher:
+// the other has nothing that it does not have, and the kernel takes no layer twice.
+Result<std::vector<std::string>> get_layers(const ImageConfig& config, const FoundImage& image,
+                                            const LayerStore& store) {
+  if (config.layers.size() != image.layers.size()) {
+    return refuse("its manifest and its configuration have different numbers of layers");
+  }
+  std::vector<std::string> folders;
+  for (std::size_t i = config.layers.size(); i-- > 0;) {
+    const auto folder = get_layer(config.layers[i], image.layers[i], store);
+    if (!folder) return refuse("layer " + std::to_string(i + 1) + ": " + folder.error().message);
+    if (std::find(folders.begin(), folders.end(), *folder) == folders.end()) {
+      folders.push_back(*folder);
+    }
+  }
+  return folders;
+}
+
+// Refused: a layer is missing, or no such image was pulled before.
+Result<FoundImage> find_stored(const LayerStore& store, const std::string& name) {
+  const auto refuse_all = []() -> Result<NextBytes> { return refuse("not in the store"); };
+  auto text = store.find_image(name);
+  if (!text) return refuse("not in the store");
+  const auto config = parse_image_config(*text);
+  TRY(config);
+  for (const std::string& layer : config->layers) {
+    if (!store.find(layer)) return refuse("not in the store");
+  }
+  FoundImage image{.config = *std::move(text), .layers = {}};
+  image.layers.assign(config->layers.size(), {refuse_all});
+  return image;
+}
+
+// Another architecture is no error: the kernel may have an emulator, or the label may be wrong.
+Result<void> check_platform(const Platform& platform, const std::string& image) {
+  if (rank_of(platform)) return {};
+  const std::string words =
+      "it is for " + to_string(platform) + ", and this agent is " + to_string(own_platform());
+  if (platform.os == "windows") return refuse(words);
+  std::fprintf(stderr, "warning: image %s: %s\n", image.c_str(), words.c_str());
+  return {};
+}
+
+Result<ContainerPlan> plan_of(const Arguments& arguments, const FoundImage& image,
+                              const LayerStore& store) {
+  auto config = parse_image_config(image.config);
+  TRY(config);
+  TRY(check_platform(config->platform, arguments.image));
+  TRY(store.use(arguments.container, config->layers));
+  auto layers = get_layers(*config, image, store);
+  TRY(layers);
+  if (arguments.as_root) config->program.owner.clear();
+  auto owner = find_image_user(config->program.owner, *layers);
+  TRY(owner);
+  ContainerPlan plan;
+  plan.layers = *std::move(layers);
+  plan.image = std::move(config->program);
+  plan.image.owner = *std::move(owner);
+  return plan;
+}
+
+// Also refused if another process removes its layers before they are in use.
+Result<ContainerPlan> stored_plan(const Arguments& arguments, const ImageReference& name,
+                                  const LayerStore& store) {
+  return find_stored(store, to_string(name)).and_then([&](const FoundImage& image) {
+    return plan_of(arguments, image, store);
+  });
+}
+
+Result<std::shared_ptr<Registry>> registry_for(const Arguments& arguments,
+                                               const ImageReference& name) {
+  const char* const logins = std::getenv("DOCKER_AUTH_CONFIG");
+  auto login = find_login(logins == nullptr ? "" : logins, name.registry);
+  TRY(login);
+  return std::make_shared<Registry>(
+      Registry::Options{.image = name,
+                        .places = repository_places(arguments.image, arguments.registry),
+                        .login = *std::move(login),
+                        .layer_seconds_max = arguments.layer_seconds_max,
+                        .waits_for_server = !arguments.resolve});
+}
+
+// Containers take turns for one image, because registries count each GET of a manifest. One that
+// has waited long makes no other wait: if the registry is down, their times would add up.
+Result<Descriptor> await_turn(const ImageReference& name, const LayerStore& store) {
+  constexpr std::chrono::seconds kLong(5);
+  const auto begun = std::chrono::steady_clock::now();
+  auto turn = store.lock_source(to_string(name));
+  if (std::chrono::steady_clock::now() - begun > kLong) return Descriptor();
+  return turn;
+}
+
+void keep(const ImageReference& name, const std::string& config, const LayerStore& store) {
+  if (store.find_image(to_string(name)) == config) return;
+  if (const auto kept = store.keep_image(to_string(name), config); !kept) {
+    std::fprintf(stderr, "%s: not kept: %s\n", to_string(name).c_str(),
+                 kept.error().message.c_str());
+  }
+}
+
+Result<ContainerPlan> pull_from_registry(const Arguments& arguments, const ImageReference& name,
+                                         const LayerStore& store) {
+  const auto registry = registry_for(arguments, name);
+  TRY(registry);
+  const auto turn = await_turn(name, store);
+  TRY(turn);
+  ImageReference exact = name;
+  if (!arguments.force) {
+    if (auto plan = stored_plan(arguments, name, store)) return plan;
+  } else if (const auto known = store.find_image(to_string(name))) {
+    const auto digest = (*registry)->present_digest();
+    if (!digest) return refuse(name.registry + ": " + digest.error().message);
+    exact.digest = *digest;
+    if (!digest->empty() && store.find_image(to_string(exact)) == known) {
+      if (auto plan = stored_plan(arguments, exact, store)) return plan;
+    }
+  }
+  const auto image = find_in_registry(*registry, store);
+  if (!image) return refuse(name.registry + ": " + image.error().message);
+  auto plan = plan_of(arguments, *image, store);
+  if (!plan) return plan;
+  exact.digest = image->digest;
+  keep(exact, image->config, store);
+  keep(name, image->config, store);
+  std::fprintf(stderr, "pulled %s\n", to_string(name).c_str());
+  return plan;
+}
+
+Result<ContainerPlan> pull(const Arguments& arguments) {
+  DiskSpace::kept() = {.layers = arguments.store, .fetched = arguments.fetched};
+  const auto store = LayerStore::open(arguments.store, arguments.headroom_milli);
+  TRY(store);
+  umask(0);  // The files of layers have their own modes.
+  const auto name = parse_image_reference(arguments.image, arguments.registry);
+  TRY(name);
+  if (!arguments.images.empty()) {
+    const auto found = find_local_image(arguments.images, arguments.image, arguments.registry);
+    TRY(found);
+    if (*found) return plan_of(arguments, **found, *store);
+  }
+  if (!arguments.force) {
+    if (auto plan = stored_plan(arguments, *name, *store)) return plan;
+  }
+  return pull_from_registry(arguments, *name, *store);
+}
+
+// Of the index if there is one, so that it holds for all processors.
+Result<std::string> resolve(const Arguments& arguments) {
+  const auto name = parse_image_reference(arguments.image, arguments.registry);
+  TRY(name);
+  const auto registry = registry_for(arguments, *name);
+  TRY(registry);
+  auto digest = (*registry)->present_digest();
+  if (!digest) return refuse(name->registry + ": " + digest.error().message);
+  if (!digest->empty()) return digest;
+  const auto text = (*registry)->manifest("");
+  if (!text) return refuse(name->registry + ": " + text.error().message);
+  if (!parse_json(*text)) return refuse(name->registry + ": the answer is no manifest");
+  return digest_of(*text);
+}
+
+}  // namespace
+
+}  // namespace meseta
+
+int main(int argc, char** argv) {
+  // Without it libarchive cannot unpack files whose names are not ASCII.
+  std::setlocale(LC_CTYPE, "C.UTF-8");
+  const auto arguments = meseta::read_arguments(argc, argv);
+  if (!arguments) {
+    std::fprintf(stderr, "meseta-pull: started by containers only; run `meseta agent`\n");
+    return 2;
+  }
+  if (arguments->resolve) {
+    const auto digest = meseta::resolve(*arguments);
+    std::fputs((digest ? *digest : digest.error().message).c_str(), stdout);
+    return digest ? 0 : 1;
+  }
+  const auto plan = meseta::pull(*arguments);
+  const std::string text =
+      plan ? meseta::to_text(*plan) : "image " + arguments->image + ": " + plan.error().message;
+  std::fputs(text.c_str(), stdout);
+  return plan ? 0 : 1;
+}

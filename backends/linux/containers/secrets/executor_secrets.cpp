@@ -1,0 +1,93 @@
+#include "backends/linux/containers/secrets/executor_secrets.hpp"
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <fstream>
+
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr const char* kExecutorRoleFile = "/role";
+
+}  // namespace
+
+std::string ExecutorSecrets::role() const {
+  const std::lock_guard lock(mutex_);
+  return role_;
+}
+
+Result<void> ExecutorSecrets::admit(const std::string& role) {
+  const std::lock_guard lock(mutex_);
+  if (role_.empty() || role == role_) return {};
+  if (past_ != Past::Secrets) return note(Past::SeveralRoles);
+  return refuse("executor.executor_id: the executor has secrets of role '" + role_ +
+                "', and the task has role '" + role + "'; use an executor for each role");
+}
+
+Result<std::string> ExecutorSecrets::resolve(const SecretRequest& request) const {
+  std::unique_lock lock(mutex_);
+  TRY(check_one_role());
+  lock.unlock();  // The store can block.
+  auto value = store_->resolve(request);
+  TRY(value);
+  lock.lock();
+  TRY(check_one_role());
+  TRY(note(Past::Secrets));
+  return value;
+}
+
+Result<void> ExecutorSecrets::keep_in(const TaskFolder& folder) {
+  const std::lock_guard lock(mutex_);
+  if (role_.empty()) return {};
+  std::erase_if(folders_,
+                [](const auto& one) { return !TaskFolder::records(one.first, one.second); });
+  folders_[folder.path()] = folder.container();
+  return write_to(folder.path(), past_);
+}
+
+void ExecutorSecrets::recover(const TaskFolder& folder) {
+  const std::string text = read_file(folder.path() + kExecutorRoleFile).value_or("");
+  if (text.size() <= 2) return;
+  const std::lock_guard lock(mutex_);
+  folders_[folder.path()] = folder.container();
+  role_ = text.substr(2);
+  if (past_ == Past::Neither) past_ = static_cast<Past>(text.front());
+}
+
+Result<void> ExecutorSecrets::check_one_role() const {
+  if (role_.empty()) {
+    return refuse("the executor began before the agent had a store of secrets; use a new executor");
+  }
+  if (past_ != Past::SeveralRoles) return {};
+  return refuse("the executor has had tasks of several roles; use an executor for each role");
+}
+
+// Also if `past` is not new: an earlier process can have ended between two folders.
+Result<void> ExecutorSecrets::note(Past past) const {
+  for (const auto& [folder, container] : folders_) {
+    if (!TaskFolder::records(folder, container)) continue;
+    auto written = write_to(folder, past);
+    if (!written && TaskFolder::records(folder, container)) return written;
+  }
+  past_ = past;
+  return {};
+}
+
+// Not synced, as no executor outlives the machine.
+Result<void> ExecutorSecrets::write_to(const std::string& folder, Past past) const {
+  const std::string path = folder + kExecutorRoleFile;
+  const std::string text = std::string{static_cast<char>(past), ' '} + role_;
+  if (read_file(path) == text) return {};
+  const std::string draft = path + ".new";
+  std::ofstream file(draft);
+  file << text << std::flush;
+  if (file && std::rename(draft.c_str(), path.c_str()) == 0) return {};
+  return refuse("cannot write " + path + ": " + strerror(errno));
+}
+
+}  // namespace meseta

@@ -1,0 +1,165 @@
+#include "backends/linux/containers/volumes/named/named_volumes.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <mutex>
+#include <set>
+#include <sstream>
+
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/try.hpp"
+#include "text/text_encoding.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kVolumeNameMax = 255;
+constexpr const char* kVolumeNameRule =
+    "up to 255 letters, digits and _.- that begin with a letter or a digit";
+
+bool is_plain_volume_name(const std::string& name) {
+  const auto letter = [](unsigned char each) { return std::isalnum(each) != 0; };
+  return !name.empty() && name.size() <= kVolumeNameMax &&
+         letter(static_cast<unsigned char>(name.front())) &&
+         std::all_of(name.begin(), name.end(), [&](unsigned char each) {
+           return letter(each) || each == '_' || each == '.' || each == '-';
+         });
+}
+
+// Some plugins take a server's path or options as a name. Others make a path of it, unchecked.
+bool is_plugin_volume_name(const std::string& name) {
+  return !name.empty() && name.size() <= kVolumeNameMax && !name.starts_with('.') &&
+         (name + "/").find("/../") == std::string::npos &&
+         std::all_of(name.begin(), name.end(), [](char each) { return ' ' < each && each <= '~'; });
+}
+
+bool has_agent_rights(const ContainerConfig& container) {
+  return !container.owner || container.owner->uid == 0;
+}
+
+// A driver runs as root, and options can make it mount any folder or device.
+Result<void> check_driver_options(const api::Container::Volume& volume, bool root,
+                                  const NamedVolumeOptions& options) {
+  std::set<std::string> keys;
+  for (const auto& [key, value] : volume.driver_options) {
+    const std::string field = "driver_options: '" + key + "' ";
+    if (!keys.insert(key).second) return refuse(field + "is given twice");
+    if (volume.path.starts_with('/')) return refuse(field + "needs a name that is not a path");
+    const bool listed =
+        key.find(',') == std::string::npos &&
+        ("," + options.user_options + ",").find("," + key + ",") != std::string::npos;
+    if (!root && !listed) {
+      return refuse(field + "needs a task of root, or an entry in --docker-volume-user-options");
+    }
+  }
+  return {};
+}
+
+Result<void> take_named_volume(api::Container::Volume& volume, const ContainerConfig& container,
+                               const NamedVolumeOptions& options, NamedVolumes& taken) {
+  const bool root = has_agent_rights(container);
+  if (volume.path.empty()) return refuse("name: is empty");
+  TRY(check_driver_options(volume, root, options));
+  if (container.wants.type == api::Container::Type::Docker) return {};
+  if (volume.path.starts_with('/')) {  // As in `docker run --volume`, whatever the driver is.
+    volume.from = api::Container::Volume::From::Host;
+    return {};
+  }
+  const bool local = volume.driver.empty() || volume.driver == "local";
+  if (root && !local ? !is_plugin_volume_name(volume.path) : !is_plain_volume_name(volume.path)) {
+    return refuse("name: '" + volume.path + "': expected an absolute path, or " + kVolumeNameRule);
+  }
+  const std::string all = named_volumes_in(container.work);
+  if (local) {
+    if (!volume.driver_options.empty()) {
+      return refuse("driver_options: '" + volume.driver_options.front().first +
+                    "': the driver local has options only in Docker containers; mount the file "
+                    "system on the agent's machine and use host_path");
+    }
+    taken.local.push_back(volume.path);
+    volume.path = all + "/local/" + volume.path + "/data";
+  } else {
+    if (!is_plain_volume_name(volume.driver)) {
+      return refuse("driver: '" + volume.driver + "': expected " + kVolumeNameRule);
+    }
+    taken.plugins.push_back({volume, all + "/plugin/" + std::to_string(taken.plugins.size())});
+    volume.path = taken.plugins.back().source;
+  }
+  volume.from = api::Container::Volume::From::Provided;
+  return {};
+}
+
+// The first task decides. Root could mount the folder by its path, so it is not refused.
+Result<void> admit_to_volume(const std::string& path, const std::string& role, bool root) {
+  static std::mutex first;
+  const std::lock_guard lock(first);
+  std::error_code error;
+  if (!std::filesystem::exists(path, error) && !error) return write_durably(path, role + "\n");
+  if (root) return {};
+  std::istringstream roles(utf8_text(read_file(path).value_or("")));
+  for (std::string each; roles >> each;) {
+    if (each == role) return {};
+  }
+  return refuse("belongs to another role; choose another name, or add '" + role + "' to " + path);
+}
+
+}  // namespace
+
+Result<NamedVolumes> NamedVolumes::take_from(ContainerConfig& container,
+                                             const NamedVolumeOptions& options) {
+  NamedVolumes taken;
+  for (api::Container::Volume& volume : container.wants.volumes) {
+    if (volume.from != api::Container::Volume::From::Docker) continue;
+    if (const auto done = take_named_volume(volume, container, options, taken); !done) {
+      return refuse("volume " + volume.target + ": docker_volume." + done.error().message);
+    }
+  }
+  return taken;
+}
+
+Result<void> NamedVolumes::make_local(const ContainerConfig& container, const std::string& role,
+                                      ContainerPlan& plan) const {
+  for (const std::string& name : local) {
+    const std::string folder = named_volumes_in(container.work) + "/local/" + name;
+    auto made = make_in_named_volumes(container.work, "local/" + name);
+    if (made)
+      made = admit_to_volume(folder + "/roles", role.empty() ? "*" : role,
+                             has_agent_rights(container));
+    if (!made) return refuse("docker_volume '" + name + "': " + made.error().message);
+    plan.local_volumes.push_back(folder + "/data");
+  }
+  return {};
+}
+
+void NamedVolumes::plan_mounted(const std::vector<std::string>& folders,
+                                const NamedVolumeOptions& options, ContainerPlan& plan) const {
+  for (ContainerPlan::Mount& mount : plan.mounts) {
+    if (mount.kind != ContainerPlan::Mount::Kind::Provided) continue;
+    for (std::size_t i = 0; i < plugins.size(); ++i) {
+      if (mount.source == plugins[i].source) mount.source = folders.at(i);
+    }
+  }
+  if (options.chown) plan.given_volumes = folders;
+}
+
+// Plans have no `..`, and that can follow a link.
+std::string named_volumes_in(const std::string& work) {
+  std::error_code error;
+  const std::filesystem::path real = std::filesystem::canonical(work, error);
+  return (error ? work : real.string()) + "/named_volumes";
+}
+
+Result<void> make_in_named_volumes(const std::string& work, const std::string& path) {
+  const std::string all = named_volumes_in(work);
+  std::error_code error;
+  std::filesystem::create_directories(all, error);
+  if (!error) std::filesystem::permissions(all, std::filesystem::perms::owner_all, error);
+  if (!error) std::filesystem::create_directories(all + "/" + path, error);
+  if (error) return refuse(all + "/" + path + ": " + error.message());
+  return {};
+}
+
+}  // namespace meseta

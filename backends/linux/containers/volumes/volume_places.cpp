@@ -1,0 +1,208 @@
+#include "backends/linux/containers/volumes/volume_places.hpp"
+
+#include <fcntl.h>
+#include <sched.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <mutex>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/containers/common/mounts.hpp"
+#include "backends/linux/containers/volumes/volume_store.hpp"
+#include "backends/linux/io/os/access_list.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+using VolumePlaces = std::vector<PlannedVolume>;
+using WantedVolume = api::Container::Volume;
+
+constexpr std::size_t kVolumePlacesMax = 256;
+
+// Root in an unprivileged container cannot.
+bool agent_can_mount() {
+  constexpr unsigned kCopy = OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | AT_RECURSIVE;
+  return geteuid() == 0 && Descriptor(open_tree(AT_FDCWD, "/proc", kCopy)).get() >= 0;
+}
+
+// An empty path is the sandbox itself.
+bool paths_overlap(const std::string& a, const std::string& b) {
+  return a.empty() || b.empty() || path_holds(a, b) || path_holds(b, a);
+}
+
+Result<void> check_place_paths(const PlannedVolume& place) {
+  if (!is_plain_path(place.target.substr(place.in_sandbox() ? 0 : 1))) {
+    return refuse(place.error("container_path: expected a path such as data, without .."));
+  }
+  if (place.inner.empty() || is_plain_path(place.inner)) return {};
+  return refuse(place.error("'" + place.inner + "': expected a path in the volume without .."));
+}
+
+// Adds the places that `wanted` gives to these volumes. True: nothing else is left of it.
+bool add_places_through(const WantedVolume& wanted, const VolumePlaces& volumes,
+                        VolumePlaces& places) {
+  const std::string source = tidy_path(wanted.path);
+  for (PlannedVolume place : volumes) {
+    if (!place.in_sandbox() || !paths_overlap(source, place.target)) continue;
+    const bool is_inside = path_holds(place.target, source);
+    if (is_inside) place.inner = source.substr(std::min(source.size(), place.target.size() + 1));
+    place.target =
+        tidy_path(wanted.target + (is_inside ? "" : "/" + place.target.substr(source.size())));
+    place.read_only = place.read_only || wanted.read_only;
+    if (std::find(places.begin(), places.end(), place) == places.end()) places.push_back(place);
+    if (is_inside) return true;
+  }
+  return false;
+}
+
+Result<void> check_place_is_free(const PlannedVolume& place, const ContainerConfig& container) {
+  for (const PlannedVolume& other : container.places) {
+    const bool collide = place.in_sandbox() ? paths_overlap(place.target, other.target)
+                                            : place.target == other.target;
+    if (collide)
+      return refuse(place.error("container_path: it overlaps that of '" + other.id + "'"));
+  }
+  for (const WantedVolume& other : container.wants.volumes) {
+    if (tidy_path(other.target) != place.target) continue;
+    return refuse(place.error("two volumes have this container_path"));
+  }
+  return {};
+}
+
+Result<void> add_volume_place(const PlannedVolume& place, ContainerConfig& container) {
+  TRY(check_place_paths(place));
+  TRY(check_place_is_free(place, container));
+  if (container.places.size() == kVolumePlacesMax) return refuse("expected at most 256 volumes");
+  const bool in_docker = container.wants.type == api::Container::Type::Docker;
+  // The engine opens the path as root, and by then another task could have made it a link.
+  if (in_docker && place.shared && !place.inner.empty()) {
+    return refuse(
+        place.error("Docker mounts a shared volume only as a whole, not '" + place.inner + "'"));
+  }
+  if (in_docker || !place.in_sandbox()) {
+    container.wants.volumes.push_back({.from = WantedVolume::From::Provided,
+                                       .path = place.source(),
+                                       .target = place.target,
+                                       .read_only = place.read_only});
+  } else if (!agent_can_mount()) {
+    TRY(allow_link_to(place, container.owner ? container.owner->uid : geteuid()));
+  }
+  container.places.push_back(place);
+  return {};
+}
+
+}  // namespace
+
+Result<PlannedVolume> place_of_volume(const PersistentVolume& volume, const std::string& work) {
+  std::error_code error;
+  const std::string folder = volume.folder(work);
+  PlannedVolume place{.role = volume.role,
+                      .id = volume.id,
+                      .folder = std::filesystem::canonical(folder, error),
+                      .target = tidy_path(volume.target),
+                      .disk_root = volume.root,
+                      .bytes = static_cast<std::uint64_t>(volume.bytes),
+                      .whole_disk = volume.source == DiskSource::Mount,
+                      .read_only = volume.read_only,
+                      .shared = volume.shared || volume.holder == PersistentVolume::Holder::Group};
+  if (error) return refuse(place.error("its folder " + folder + ": " + error.message()));
+  if (place.whole_disk && volume.root.empty())
+    return refuse(place.error("its MOUNT disk has no root"));
+  TRY(check_volume_is_ready(work, volume));
+  TRY(check_place_paths(place));
+  return place;
+}
+
+Result<void> check_passing_place(const PlannedVolume& place, const api::Container& wants) {
+  const auto uses_path = [&](const WantedVolume& other) {
+    return paths_overlap(tidy_path(other.target), place.target) ||
+           (other.from == WantedVolume::From::Sandbox &&
+            paths_overlap(tidy_path(other.path), place.target));
+  };
+  const std::string otherwise = ", or the volume in the resources of the executor";
+  if (place.target.find('/') != std::string::npos) {
+    return refuse(place.error("container_path: expected a name without /" + otherwise));
+  }
+  if (std::none_of(wants.volumes.begin(), wants.volumes.end(), uses_path)) return {};
+  return refuse(place.error(
+      "container_path: expected one that executor.container.volumes do not use" + otherwise));
+}
+
+Result<void> allow_link_to(const PlannedVolume& place, unsigned uid) {
+  if (place.read_only) {
+    return refuse(
+        place.error("mode RO needs a mount, but this container gets a link; expected an agent that "
+                    "runs as root, and a container that starts with a volume or an image"));
+  }
+  if (uid == geteuid() || place.whole_disk) return {};
+  static std::mutex lists;
+  const std::scoped_lock lock(lists);
+  const std::filesystem::path role = std::filesystem::path(place.folder).parent_path();
+  if (role.parent_path().filename() != "roles") return {};  // The operator has moved it.
+  for (const auto& folder : {role, role.parent_path(), role.parent_path().parent_path()}) {
+    struct stat about {};
+    if (stat(folder.c_str(), &about) == 0 && (about.st_mode & S_IXOTH) == 0)
+      allow_traversal(folder, uid);
+  }
+  return {};
+}
+
+Result<void> place_persistent_volumes(ContainerConfig& container) {
+  using Holder = PersistentVolume::Holder;
+  if (std::max(container.persistent.size(), container.wants.volumes.size()) > kVolumePlacesMax) {
+    return refuse("expected at most 256 volumes");
+  }
+  VolumePlaces own;
+  VolumePlaces of_group;
+  VolumePlaces of_tasks;
+  for (const PersistentVolume& volume : container.persistent) {
+    auto place = place_of_volume(volume, container.work);
+    if (volume.holder == Holder::Task) {  // The task is refused later, and its executor runs.
+      if (place && check_passing_place(*place, container.wants)) of_tasks.push_back(*place);
+      continue;
+    }
+    TRY(place);
+    (volume.holder == Holder::Group ? of_group : own).push_back(*std::move(place));
+  }
+  VolumePlaces places = own;
+  std::erase_if(container.wants.volumes, [&](const WantedVolume& wanted) {
+    if (wanted.from == WantedVolume::From::Sandbox) return add_places_through(wanted, own, places);
+    return wanted.from == WantedVolume::From::Parent &&
+           (add_places_through(wanted, of_group, places) ||
+            add_places_through(wanted, own, places));
+  });
+  for (const PlannedVolume& place : places) TRY(add_volume_place(place, container));
+  for (PlannedVolume& place : of_tasks) {
+    place.state = PlannedVolume::State::Early;
+    if (check_place_is_free(place, container)) TRY(add_volume_place(place, container));
+  }
+  return {};
+}
+
+void plan_persistent_volumes(const ContainerConfig& container, ContainerPlan& plan) {
+  plan.volumes = container.places;
+  if (!plan.docker.socket.empty() || !agent_can_mount()) return;
+  plan.namespaces |= CLONE_NEWNS;
+  for (const PlannedVolume& place : plan.volumes) {
+    if (!place.in_sandbox()) continue;
+    const auto is_inside = [&](const auto& mount) {
+      return path_holds(place.target, mount.target);
+    };
+    plan.mounts.insert(std::find_if(plan.mounts.begin(), plan.mounts.end(), is_inside),
+                       {.kind = ContainerPlan::Mount::Kind::Provided,
+                        .read_only = place.read_only,
+                        .source = place.source(),
+                        .target = place.target});
+  }
+}
+
+}  // namespace meseta
