@@ -15,14 +15,14 @@ endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
-               COLD io/client/* io/coordination/* election/* namespaces/* scenario/* containers/secrets/* usage/usage_folder usage/usage_writer containers/volumes/* web/* log/log_toggle containers/common/persistent_volume
+               COLD io/client/* io/coordination/* election/* scenario/* containers/secrets/* usage/usage_folder usage/usage_writer containers/volumes/* web/* log/log_toggle containers/common/persistent_volume
                     daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes !daemon/master_endpoints !daemon/request_path
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/preemption_* metrics/preemption_metrics metrics/service_metrics pages/cluster_timeline
                     endpoints/scheduler_tap endpoints/operators/why_page endpoints/v0/cram_* endpoints/v0/executor_pid_file pages/group_usage pages/network_statistics pages/volumes_page
                     io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/signal_name io/os/temporary_folder
-                    services/* !services/services_scheduler !services/state_folder
+                    services/* !services/folder/services_scheduler !services/folder/state_folder
                     io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
                     transport/leader_search transport/registration_size transport/remote_master transport/security_watch
                     # What each start and end of a task runs is hot.

@@ -95,7 +95,7 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "backends/linux/containers/netlink/libnl.hpp": (["backends/linux/containers/netlink"], "another header of that folder"),
     **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
     "zookeeper": (["backends/linux/io/coordination"], "backends/linux/io/coordination/coordinator.hpp"),
-    "kainjow": (["backends/linux/services"], "backends/linux/services/listing_text.hpp"),
+    "kainjow": (["backends/linux/services"], "backends/linux/services/common/listing_text.hpp"),
     "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
 }
 

@@ -15,7 +15,7 @@
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/libprocess/http_messenger.hpp"
 #include "backends/linux/log/request_log.hpp"
-#include "backends/linux/namespaces/services_endpoint.hpp"
+#include "backends/linux/services/master/services_endpoint.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {

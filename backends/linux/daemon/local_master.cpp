@@ -8,9 +8,9 @@
 #include "backends/linux/endpoints/v0/v0_schedulers.hpp"
 #include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/io/store/cluster_identity.hpp"
-#include "backends/linux/namespaces/master_namespaces.hpp"
-#include "backends/linux/namespaces/service_source.hpp"
-#include "backends/linux/namespaces/services_endpoint.hpp"
+#include "backends/linux/services/master/master_namespaces.hpp"
+#include "backends/linux/services/master/service_source.hpp"
+#include "backends/linux/services/master/services_endpoint.hpp"
 #include "backends/linux/usage/usage_recorder.hpp"
 #include "engine/base/try.hpp"
 

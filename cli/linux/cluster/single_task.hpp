@@ -15,7 +15,7 @@
 #include <thread>
 
 #include "api/client_task.hpp"
-#include "backends/linux/services/remote_framework.hpp"
+#include "backends/linux/services/common/remote_framework.hpp"
 #include "cli/linux/cluster/master_query.hpp"
 
 namespace meseta::cli {

@@ -5,7 +5,7 @@
 #include "backends/linux/endpoints/operators/settings_json.hpp"
 #include "backends/linux/io/store/backup_file.hpp"
 #include "backends/linux/io/store/held_framework.hpp"
-#include "backends/linux/namespaces/entry_format.hpp"
+#include "backends/linux/services/master/entry_format.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "cli/linux/registry/registry_place.hpp"

@@ -1,6 +1,6 @@
 // `meseta handover`: gives the services of a state folder to the cluster, while they run.
 #include "backends/linux/io/coordination/master_finder.hpp"
-#include "backends/linux/namespaces/handed_state.hpp"
+#include "backends/linux/services/master/handed_state.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/services/handover_folder.hpp"
 #include "cli/linux/services/namespace_client.hpp"

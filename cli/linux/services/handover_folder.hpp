@@ -10,7 +10,7 @@
 // schedulers of all releases, on all computers, and none starts again.
 #pragma once
 
-#include "backends/linux/services/state_folder.hpp"
+#include "backends/linux/services/folder/state_folder.hpp"
 #include "cli/linux/services/handover_mark.hpp"
 
 namespace meseta::cli {

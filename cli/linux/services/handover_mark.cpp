@@ -6,7 +6,7 @@
 
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/read_file.hpp"
-#include "backends/linux/services/state_folder.hpp"
+#include "backends/linux/services/folder/state_folder.hpp"
 #include "engine/base/try.hpp"
 #include "model/scenario/forms.hpp"
 

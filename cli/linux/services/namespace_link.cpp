@@ -9,7 +9,7 @@
 #include "backends/linux/io/os/owner.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/io/os/secret.hpp"
-#include "backends/linux/services/status_json.hpp"
+#include "backends/linux/services/common/status_json.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/scheduler_link.hpp"
 #include "engine/base/try.hpp"

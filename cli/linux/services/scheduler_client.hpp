@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "backends/linux/services/state_folder.hpp"
+#include "backends/linux/services/folder/state_folder.hpp"
 #include "cli/flags/flags.hpp"
 
 namespace meseta::cli {

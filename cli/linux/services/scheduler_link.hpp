@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/services/state_folder.hpp"
+#include "backends/linux/services/folder/state_folder.hpp"
 #include "cli/linux/services/namespace_client.hpp"
 #include "cli/linux/services/services_view.hpp"
 #include "cli/linux/services/stack_file.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "backends/linux/services/status_json.hpp"
+#include "backends/linux/services/common/status_json.hpp"
 #include "cli/linux/services/namespace_client.hpp"
 #include "engine/base/try.hpp"
 

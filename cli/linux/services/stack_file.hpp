@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/services/stack_sources.hpp"
+#include "backends/linux/services/common/stack_sources.hpp"
 #include "engine/base/result.hpp"
 #include "model/reader/services_file.hpp"
 #include "services/stack.hpp"

@@ -9,7 +9,7 @@
 
 #include "backends/linux/io/os/owner.hpp"
 #include "backends/linux/io/os/percent.hpp"
-#include "backends/linux/services/services_scheduler.hpp"
+#include "backends/linux/services/folder/services_scheduler.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/dry_run.hpp"

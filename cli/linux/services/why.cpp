@@ -1,6 +1,6 @@
 // `meseta why`: the master's reason why a task, a service, a framework or a role receives nothing.
 #include "backends/linux/io/os/percent.hpp"
-#include "backends/linux/services/status_json.hpp"
+#include "backends/linux/services/common/status_json.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/named_service.hpp"

@@ -1,0 +1,105 @@
+#include "backends/linux/services/common/real_host.hpp"
+
+#include <chrono>
+
+#include "api/refill.hpp"
+#include "api/service_group.hpp"
+#include "api/service_task.hpp"
+#include "backends/linux/services/common/listing_text.hpp"
+
+namespace meseta {
+
+namespace {
+
+Result<std::string> filled_for(const services::InstanceFacts& facts,
+                               const services::Template& pattern) {
+  services::Addresses named;
+  for (const std::string& service : pattern.services) {
+    std::vector<services::Address>& all = named[service];
+    if (const auto found = facts.addresses.find(service); found != facts.addresses.end())
+      all = found->second;
+    for (services::Address& one : all)
+      one.address = api::address_for(facts.task, facts.instance, one.address);
+  }
+  return filled_text(pattern.file.text, named);
+}
+
+Result<void> fill_templates(const services::InstanceFacts& facts, services::TaskSpec& task) {
+  std::size_t bytes = 0;
+  for (services::Template& one : task.templates) {
+    auto text = filled_for(facts, one);
+    if (!text) return refuse("template " + one.file.name + ": " + text.error().message);
+    bytes += text->size();
+    if (bytes > api::kRefillBytesMax)
+      return refuse("the filled templates are too large; expected at most 4 MiB together");
+    one.file.text = *std::move(text);
+  }
+  return {};
+}
+
+// A launch cannot be refused here, so the instance fails and its log says why.
+void fail_at_start(services::TaskSpec& task, std::string why) {
+  task.environment = {{.name = "FAILURE", .text = std::move(why)}};
+  task.command = R"(printf '%s\n' "$FAILURE" >&2; exit 1)";
+  for (auto* const companions : {&task.before, &task.sidecars}) {
+    for (services::Companion& one : *companions) one.command = task.command;
+  }
+  task.templates.clear();
+}
+
+// The scheduler of a folder also serves Mesos, which has another form for secret variables than
+// agents of 0.1.0 understand. Neither shows plain variables of tasks on its pages.
+void make_secrets_plain(services::TaskSpec& task) {
+  const auto make_plain = [](std::vector<services::NamedText>& variables) {
+    for (services::NamedText& variable : variables) variable.secret = false;
+  };
+  make_plain(task.environment);
+  for (services::Companion& step : task.before) make_plain(step.environment);
+  for (services::Companion& sidecar : task.sidecars) make_plain(sidecar.environment);
+}
+
+}  // namespace
+
+bool RealHost::hear(const MessageToFramework& message, services::ServicesPolicy& policy) {
+  const auto answer = api::read_refill(message.data.view());
+  if (answer) policy.refilled(message.executor, answer->ticket);
+  return answer.has_value();
+}
+
+Text RealHost::payload(const services::Service& service, const services::TaskSpec& task,
+                       const services::Instance& instance) {
+  return api::service_payload(service.name, task, instance, service.terms.job);
+}
+
+services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
+  services::TaskSpec task = facts.task;
+  if (const auto filled = fill_templates(facts, task); !filled)
+    fail_at_start(task, filled.error().message);
+  if (!options_.owner.in_cluster) make_secrets_plain(task);
+  if (task.is_group())
+    return api::group_payloads(facts.service.name, task, facts.instance, facts.service.terms.job);
+  return {.task = payload(facts.service, task, facts.instance)};
+}
+
+bool RealHost::refill(const services::InstanceFacts& facts, std::uint64_t ticket) {
+  api::Refill request{.ticket = ticket};
+  for (const services::Template& one : facts.task.templates) {
+    if (one.signal.empty()) continue;
+    auto text = filled_for(facts, one);
+    if (!text) return false;
+    request.files.push_back({one.file.name, *std::move(text), one.signal});
+  }
+  if (request.files.empty()) return true;
+  // A call that the master refuses would end the subscription.
+  if (const std::string data = api::write_refill(request); data.size() <= api::kRefillBytesMax) {
+    options_.send(
+        {.agent = facts.instance.agent, .executor = facts.instance.task, .data = Text(data)});
+  }
+  return false;
+}
+
+Time RealHost::wall_time(Time) const {
+  return {std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count()};
+}
+
+}  // namespace meseta

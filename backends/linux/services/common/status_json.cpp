@@ -1,0 +1,207 @@
+#include "backends/linux/services/common/status_json.hpp"
+
+#include "text/utc_time.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr auto kOneLine = JsonWriter::Shape::Flat;
+
+void write_ports_of(const std::vector<services::Port>& ports, JsonWriter& json) {
+  json.key("ports").open_array();
+  for (const services::Port& port : ports) json.number(port.host);
+  json.close();
+  json.key("port_details").open_array();
+  for (const services::Port& port : ports) {
+    json.open_object();
+    json.key("name").text(port.name);
+    json.key("inner").number(port.inner);
+    json.key("udp").boolean(port.udp);
+    json.close();
+  }
+  json.close();
+}
+
+void write_members(const services::InstanceStatus& instance, JsonWriter& json) {
+  json.key("task").text(instance.task);
+  json.key("state").text(instance.state);
+  json.key("version").number(instance.version);
+  json.key("hostname").text(instance.hostname);
+  json.key("address").text(instance.address);
+  write_ports_of(instance.ports, json);
+  if (instance.index) json.key("index").number(*instance.index);
+  write_texts(instance.companions, json.key("companions"));
+}
+
+void write_members(const services::Address& instance, JsonWriter& json) {
+  json.key("task").text(instance.task);
+  json.key("version").number(instance.version);
+  json.key("index").number(instance.index);
+  json.key("hostname").text(instance.hostname);
+  json.key("address").text(instance.address);
+  write_ports_of(instance.ports, json);
+}
+
+void write_members(const services::VolumeStatus& volume, JsonWriter& json) {
+  json.key("index").number(volume.index);
+  json.key("id").text(volume.id);
+  json.key("state").text(volume.state);
+  json.key("hostname").text(volume.hostname);
+  json.key("megabytes").number(volume.megabytes);
+}
+
+void write_members(const services::VersionStatus& version, JsonWriter& json) {
+  json.key("version").number(version.version);
+  json.key("outcome").text(version.outcome);
+  json.key("author").text(version.author);
+  if (version.at != Time{}) json.key("at").text(cli::utc_text(version.at.ns));
+  json.key("image").text(version.image);
+  write_texts(version.changes, json.key("changes"));
+}
+
+void write_members(const services::JobRun& run, JsonWriter& json) {
+  json.key("number").number(run.number);
+  json.key("version").number(run.version);
+  json.key("began").text(cli::utc_text(run.began.ns));
+  if (run.ended != kTimeMax) json.key("ended").text(cli::utc_text(run.ended.ns));
+  json.key("instances").number(run.instances);
+  json.key("finished").number(run.finished);
+  json.key("failure").text(run.failure);
+}
+
+template <class Item>
+void write_objects(const std::vector<Item>& items, JsonWriter& json) {
+  json.open_array();
+  for (const Item& item : items) {
+    json.open_object(kOneLine);
+    write_members(item, json);
+    json.close();
+  }
+  json.close();
+}
+
+std::uint32_t count_at(cli::Json object, std::string_view key) {
+  return static_cast<std::uint32_t>(cli::integer_in(object, key).value_or(0));
+}
+
+Time time_at(cli::Json object, std::string_view key, Time missing) {
+  return {cli::parse_utc(cli::text_in(object, key)).value_or(missing.ns)};
+}
+
+std::vector<services::Port> ports_at(cli::Json instance) {
+  std::vector<services::Port> ports;
+  const std::vector<cli::Json> details = cli::list_in(instance, "port_details");
+  for (const cli::Json number : cli::list_in(instance, "ports")) {
+    const cli::Json detail = ports.size() < details.size() ? details[ports.size()] : number;
+    ports.push_back({.inner = count_at(detail, "inner"),
+                     .host = count_at(number, ""),
+                     .name = cli::text_in(detail, "name"),
+                     .udp = cli::is_set(detail, "udp")});
+  }
+  return ports;
+}
+
+services::InstanceStatus instance_from(cli::Json one) {
+  return {
+      .task = cli::text_in(one, "task"),
+      .state = cli::text_in(one, "state"),
+      .version = count_at(one, "version"),
+      .hostname = cli::text_in(one, "hostname"),
+      .address = cli::text_in(one, "address"),
+      .ports = ports_at(one),
+      .index = cli::json_at(one, "index") ? std::optional(count_at(one, "index")) : std::nullopt,
+      .companions = cli::texts_in(one, "companions")};
+}
+
+}  // namespace
+
+void write_texts(const std::vector<std::string>& texts, JsonWriter& json) {
+  json.open_array();
+  for (const std::string& text : texts) json.text(text);
+  json.close();
+}
+
+void write_status(const services::ServiceStatus& status, JsonWriter& json, bool instances) {
+  json.open_object();
+  json.key("name").text(status.name);
+  json.key("job").boolean(status.job);
+  json.key("state").text(status.state);
+  json.key("version").number(status.version);
+  json.key("wanted").number(status.wanted);
+  json.key("healthy").number(status.healthy);
+  json.key("detail").text(status.detail);
+  if (status.next_run != kTimeMax) json.key("next_run").text(cli::utc_text(status.next_run.ns));
+  json.key("waiting").number(status.waiting);
+  json.key("updated").number(status.updated);
+  json.key("settled").boolean(status.settled);
+  json.key("failed").boolean(status.failed);
+  json.key("role").text(status.role);
+  json.key("resources").text(status.resources);
+  write_objects(status.volumes, json.key("volumes"));
+  if (instances) {
+    write_objects(status.instances, json.key("instances"));
+    write_objects(status.history, json.key("history"));
+    write_objects(status.runs, json.key("runs"));
+  }
+  json.close();
+}
+
+services::ServiceStatus status_from(cli::Json object) {
+  using cli::text_in;
+  services::ServiceStatus status{.name = text_in(object, "name"),
+                                 .job = cli::is_set(object, "job"),
+                                 .state = text_in(object, "state"),
+                                 .version = count_at(object, "version"),
+                                 .wanted = count_at(object, "wanted"),
+                                 .healthy = count_at(object, "healthy"),
+                                 .detail = text_in(object, "detail"),
+                                 .settled = cli::is_set(object, "settled"),
+                                 .failed = cli::is_set(object, "failed"),
+                                 .next_run = time_at(object, "next_run", kTimeMax),
+                                 .waiting = count_at(object, "waiting"),
+                                 .updated = count_at(object, "updated"),
+                                 .role = text_in(object, "role"),
+                                 .resources = text_in(object, "resources")};
+  for (const cli::Json one : cli::list_in(object, "instances")) {
+    status.instances.push_back(instance_from(one));
+  }
+  for (const cli::Json one : cli::list_in(object, "volumes")) {
+    status.volumes.push_back({count_at(one, "index"), text_in(one, "id"), text_in(one, "state"),
+                              text_in(one, "hostname"), count_at(one, "megabytes")});
+  }
+  for (const cli::Json one : cli::list_in(object, "history")) {
+    status.history.push_back({count_at(one, "version"), text_in(one, "outcome"),
+                              text_in(one, "author"), time_at(one, "at", {}), text_in(one, "image"),
+                              cli::texts_in(one, "changes")});
+  }
+  for (const cli::Json one : cli::list_in(object, "runs")) {
+    status.runs.push_back({.number = count_at(one, "number"),
+                           .version = count_at(one, "version"),
+                           .began = time_at(one, "began", {}),
+                           .ended = time_at(one, "ended", kTimeMax),
+                           .instances = count_at(one, "instances"),
+                           .finished = count_at(one, "finished"),
+                           .failure = text_in(one, "failure")});
+  }
+  return status;
+}
+
+void write_addresses(const std::vector<services::Address>& listed, JsonWriter& json) {
+  write_objects(listed, json);
+}
+
+services::Addresses addresses_from(cli::Json object) {
+  services::Addresses addresses;
+  for (const auto& [name, listed] : cli::members_in(object, "")) {
+    std::vector<services::Address>& all = addresses[name];
+    for (const cli::Json item : cli::list_in(listed, "")) {
+      const services::InstanceStatus one = instance_from(item);
+      all.push_back(
+          {one.task, one.version, one.index.value_or(0), one.hostname, one.address, one.ports});
+    }
+  }
+  return addresses;
+}
+
+}  // namespace meseta

@@ -1,0 +1,226 @@
+#include "backends/linux/services/folder/state_folder.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "backends/linux/services/folder/later_features.hpp"
+#include "engine/base/crc32c.hpp"
+#include "engine/base/try.hpp"
+#include "engine/event/decoder.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Each file is the line of a format, the checksum of the rest on a line, and the encoded values.
+struct ServicesFormat {
+  std::string_view line;
+  std::uint32_t encoding;
+};
+constexpr ServicesFormat kServicesFormat1{"meseta services 1\n", 8};
+constexpr ServicesFormat kServicesFormat2{"meseta services 2\n", services::kFactsEncoding};
+constexpr ServicesFormat kServicesFormat3{"meseta services 3\n", 12};
+
+// The latest one if the text begins with no other.
+ServicesFormat services_format_in(std::string_view text) {
+  if (text.starts_with(kServicesFormat1.line)) return kServicesFormat1;
+  return text.starts_with(kServicesFormat2.line) ? kServicesFormat2 : kServicesFormat3;
+}
+
+// That of the scheduler that has led last.
+ServicesFormat format_of_state(const std::string& folder) {
+  std::string line(kServicesFormat3.line.size(), '\0');
+  std::ifstream(folder + "/state", std::ios::binary).read(line.data(), std::ssize(line));
+  return services_format_in(line);
+}
+
+template <class... Values>
+std::string sealed(const ServicesFormat& format, const Values&... values) {
+  std::string bytes;
+  Encoder encoder(bytes, format.encoding);
+  (encoder.encode(values), ...);
+  return std::string(format.line) + std::to_string(crc32c(bytes)) + "\n" + bytes;
+}
+
+// The values stay as they are if the file does not exist.
+template <class... Values>
+Result<void> unseal(const std::string& path, Values&... values) {
+  const std::optional<std::string> text = read_file(path);
+  if (!text) return errno == ENOENT ? Result<void>() : refuse(path + ": " + strerror(errno));
+  std::string_view rest = *text;
+  const auto format = services_format_in(rest);
+  if (!rest.starts_with(format.line) && rest.starts_with("meseta services ")) {
+    return refuse(path + ": written by another version of meseta; use that version");
+  }
+  rest.remove_prefix(std::min(format.line.size(), rest.size()));
+  const std::string_view checksum = rest.substr(0, rest.find('\n'));
+  rest.remove_prefix(std::min(checksum.size() + 1, rest.size()));
+  Decoder decoder(format.encoding);
+  decoder.feed(rest);
+  if (checksum == std::to_string(crc32c(rest))) {
+    (decoder.decode(values), ...);
+    if (decoder.done()) return {};
+  }
+  return refuse(path + ": the file is damaged");
+}
+
+Result<void> write_named(const std::string& path, const std::string& bytes) {
+  const auto written = write_durably(path, bytes);
+  return written ? written : refuse(path + ": " + written.error().message);
+}
+
+// Not synced: the next scheduler writes it again.
+Result<void> replace_report(const std::string& path, const std::string& bytes) {
+  const std::string fresh = path + ".new";
+  const bool written = (std::ofstream(fresh, std::ios::binary) << bytes).flush().good();
+  if (written && rename(fresh.c_str(), path.c_str()) == 0) return {};
+  return refuse(path + ": " + strerror(errno));
+}
+
+}  // namespace
+
+Result<StateFolder> StateFolder::open(const std::string& path) {
+  struct stat about {};
+  if (stat(path.c_str(), &about) != 0) {
+    if (errno != ENOENT) return refuse(path + ": " + strerror(errno));
+    return refuse("there are no services in " + path + "; start some with `meseta up FILE`");
+  }
+  if (!S_ISDIR(about.st_mode)) return refuse(path + ": not a folder");
+  if (about.st_uid != geteuid()) {
+    return refuse(path + ": belongs to " + user_name(about.st_uid) +
+                  "; run the command as that user");
+  }
+  if ((about.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
+    return refuse(path + ": other users can write to it; change that with `chmod go-w`");
+  }
+  return StateFolder(path);
+}
+
+Result<StateFolder> StateFolder::create(const std::string& path) {
+  std::error_code error;
+  if (std::filesystem::create_directories(path, error)) chmod(path.c_str(), S_IRWXU);
+  if (error) return refuse(path + ": " + error.message());
+  auto folder = open(path);
+  if (folder && mkdir((path + "/requests").c_str(), S_IRWXU) != 0 && errno != EEXIST) {
+    return refuse(path + "/requests: " + strerror(errno));
+  }
+  return folder;
+}
+
+Result<Descriptor> StateFolder::join() const {
+  const std::string path = path_ + "/schedulers";
+  Descriptor file(::open(path.c_str(), O_RDONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
+  struct flock lock {
+    .l_type = F_RDLCK
+  };
+  if (file.get() < 0 || fcntl(file.get(), F_OFD_SETLK, &lock) != 0) {
+    return refuse(path + ": " + strerror(errno));
+  }
+  return file;
+}
+
+// It only asks: a command that took the lock would look like a scheduler to another one.
+bool StateFolder::has_scheduler() const {
+  const Descriptor file(::open((path_ + "/schedulers").c_str(), O_RDONLY | O_CLOEXEC));
+  struct flock lock {
+    .l_type = F_WRLCK
+  };
+  return fcntl(file.get(), F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+}
+
+bool StateFolder::has_older_scheduler() const {
+  return has_scheduler() && format_of_state(path_).line == kServicesFormat1.line;
+}
+
+Result<StoredServices> StateFolder::load() const {
+  StoredServices stored;
+  TRY(unseal(path_ + "/state", stored.framework, stored.answers, stored.state));
+  return stored;
+}
+
+Result<ServicesReport> StateFolder::report() const {
+  ServicesReport report;
+  const std::string status = path_ + "/status";
+  const bool is_whole =
+      format_of_state(path_).line == kServicesFormat3.line && access(status.c_str(), F_OK) == 0;
+  TRY(unseal(is_whole ? status : path_ + "/report", report));
+  return report;
+}
+
+Result<void> StateFolder::store(const Enrollment& framework,
+                                const std::vector<ChangeAnswer>& answers,
+                                const services::State& state) {
+  std::string bytes = sealed(kServicesFormat3, framework, answers, state);
+  if (bytes == stored_) return {};
+  if (auto written = write_named(path_ + "/state", bytes); !written) {
+    std::error_code ignored;
+    if (!std::filesystem::is_directory(path_ + "/state.new", ignored)) return written;
+    return refuse(written.error().message + "; `meseta handover` stops a scheduler in this way");
+  }
+  stored_ = std::move(bytes);
+  return {};
+}
+
+Result<void> StateFolder::publish(const ServicesReport& report) {
+  std::string bytes = sealed(kServicesFormat3, report);
+  if (bytes == published_) return {};
+  TRY(replace_report(path_ + "/report", sealed(kServicesFormat1, report)));
+  TRY(replace_report(path_ + "/status", bytes));
+  published_ = std::move(bytes);
+  return {};
+}
+
+void StateFolder::forget() {
+  stored_.clear();
+  published_.clear();
+}
+
+Result<std::string> StateFolder::submit(const ChangeRequest& request) const {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  std::string id = std::to_string(now.count()) + "-" + new_secret();
+  const auto format = has_scheduler() ? format_of_state(path_) : kServicesFormat3;
+  const std::string feature =
+      format.line == kServicesFormat3.line ? "" : later_feature(request.change);
+  if (!feature.empty()) {
+    return refuse("the scheduler in " + path_ + " is too old for " + feature +
+                  "; restart it with this version of meseta, which restarts no instance");
+  }
+  TRY(write_named(path_ + "/requests/" + id, sealed(format, request)));
+  return id;
+}
+
+std::vector<std::string> StateFolder::requests() const {
+  std::vector<std::string> ids;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(path_ + "/requests", error), end;
+       !error && entry != end; entry.increment(error)) {
+    if (!entry->path().has_extension())
+      ids.push_back(entry->path().filename());  // Else unfinished.
+  }
+  std::sort(ids.begin(), ids.end());
+  return ids;
+}
+
+Result<ChangeRequest> StateFolder::request(const std::string& id) const {
+  ChangeRequest request;  // One that was withdrawn changes nothing.
+  TRY(unseal(path_ + "/requests/" + id, request));
+  return request;
+}
+
+bool StateFolder::remove_request(const std::string& id) const {
+  return ::unlink((path_ + "/requests/" + id).c_str()) == 0;
+}
+
+}  // namespace meseta

@@ -1,0 +1,246 @@
+#include "backends/linux/services/master/change_requests.hpp"
+
+#include <sstream>
+
+#include "api/codec/ids.hpp"
+#include "backends/linux/services/master/dry_run.hpp"
+#include "engine/base/try.hpp"
+#include "engine/master/master.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta {
+
+struct ChangeRequests::Work : Asked {
+  Result<ServicesRequest> request;
+  NamespaceCopy copy;
+  HttpResponse answer;
+};
+
+namespace {
+
+constexpr std::size_t kWaitingChangesMax = 64;
+constexpr std::size_t kWaitingChangeBytesMax = 64U << 20U;
+
+// `write` can add keys, and returns the lines.
+HttpResponse answer_with_lines(const std::function<Result<std::string>(JsonWriter&)>& write) {
+  std::string body;
+  JsonWriter json(body);
+  json.open_object(JsonWriter::Shape::Flat);
+  const auto text = write(json);
+  if (!text) return refused(400, text.error().message);
+  json.key("lines").open_array();
+  std::istringstream lines(*text);
+  for (std::string line; std::getline(lines, line);) json.text(line);
+  json.close();
+  json.close();
+  return json_response(std::move(body));
+}
+
+HttpResponse handover_answer(const std::string& space) {
+  return json_response(R"({"namespace": ")" + space + "\"}");
+}
+
+HttpResponse refusal_of_change(const std::string& space, const ChangeOutcome& outcome) {
+  switch (outcome.kind) {
+    case ChangeOutcome::Kind::Refused:
+      return refused(400, outcome.text);
+    case ChangeOutcome::Kind::Unknown:
+      return unknown_namespace(space);
+    case ChangeOutcome::Kind::Taken:
+      return refused(409, outcome.text);
+    case ChangeOutcome::Kind::Stale:
+      return namespaces_unavailable("the namespace has just changed; repeat the request");
+    default:
+      return namespaces_unavailable(outcome.text);
+  }
+}
+
+std::string notes_on_file(const ServicesRequest& request, const Master& master) {
+  std::string lines;
+  for (const services::ServiceSpec& spec : request.change.stack.services) {
+    if (!spec.task.priority || master.allocator() == nullptr) continue;
+    const Priority highest = master.allocator()->quotas().priorities(Text(spec.task.role)).highest;
+    if (*spec.task.priority <= highest) continue;
+    lines += spec.name + ": the priority " + std::to_string(*spec.task.priority) + " counts as " +
+             std::to_string(highest) + ", the highest of the role '" + spec.task.role + "'\n";
+  }
+  if (!request.has_listings) return lines;
+  return lines + "listings: a master writes none; run `meseta listings FILE` where the proxy is\n";
+}
+
+std::string note_on_unknown_instances(const services::Change& change,
+                                      const services::State& state) {
+  if (change.kind != services::Change::Kind::Down || !change.subjects.empty()) return "";
+  for (const auto& [task, stray] : state.strays) {
+    if (stray.unwanted) continue;
+    return "unknown instances: they run on; see `meseta ps`, and name them as in `meseta down " +
+           services::instance_of(task).str() + "`\n";
+  }
+  return "";
+}
+
+// Rights and images depend only on the services that it names, and on jobs. A dry run needs all.
+std::set<std::string> services_to_copy(const ServicesRequest& request) {
+  std::set<std::string> names;
+  if (request.dry_run) return names;
+  for (const auto& subject : request.change.subjects) names.insert(subject.name);
+  for (const auto& spec : request.change.stack.services) names.insert(spec.name);
+  return names;
+}
+
+}  // namespace
+
+void ChangeRequests::add(Asked asked, const std::shared_ptr<HttpExchange>& exchange) {
+  if (count_ == kWaitingChangesMax || bytes_ + asked.body.size() > kWaitingChangeBytesMax) {
+    return exchange->answer(namespaces_unavailable("too many changes wait; try again later"));
+  }
+  ++count_;
+  bytes_ += asked.body.size();
+  const Job job = std::make_shared<Work>(Work{std::move(asked)});
+  auto& queue = queues_[job->space];
+  queue.emplace_back(job, exchange);
+  if (queue.size() == 1) begin(job);
+}
+
+void ChangeRequests::begin(const Job& job) {
+  in_background([job] { job->request = read_services_request(job->space, job->verb, job->body); },
+                [this, job] {
+                  if (!job->request) return finish(job, refused(400, job->request.error().message));
+                  copy(job);
+                });
+}
+
+void ChangeRequests::copy(const Job& job) {
+  cluster_.copy(job->space, services_to_copy(*job->request),
+                [this, job](Result<NamespaceCopy> copy) {
+                  if (!copy || !cluster_.ready()) return finish(job, namespaces_unavailable());
+                  job->copy = *std::move(copy);
+                  if (job->request->handed) return hand_over(job);
+                  change(job);
+                });
+}
+
+void ChangeRequests::change(const Job& job) {
+  ServicesRequest& request = *job->request;
+  const NamespaceCopy& copy = job->copy;
+  const ServicesCaller& caller = job->caller;
+  const bool is_up = request.change.kind == services::Change::Kind::Up;
+  const std::string& owner = copy.exists ? copy.principal : caller.principal;
+  const std::string& user = copy.exists ? copy.user : request.user;
+  const NamespaceAccess access = caller.access(job->space, owner, user);
+  if (!is_up && !access.may_see()) return finish(job, unknown_namespace(job->space));
+  if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));
+  if (is_up && !copy.exists && user.empty()) {
+    return finish(job, refused(400, "user: expected the user as which the new namespace runs"));
+  }
+  if (const auto allowed = access.check(request.change, copy.state); !allowed) {
+    return finish(job, refused(403, allowed.error().message));
+  }
+  complete_images(request, copy.state);
+  request.facts.author = caller.principal.empty() ? request.user : caller.principal;
+  request.facts.at = {cli::utc_now()};
+  cluster_.change({.name = job->space,
+                   .request_id = request.dry_run ? "" : request.id,
+                   .owner = owner,
+                   .user = user,
+                   .edition = copy.edition,
+                   .check_only = request.dry_run,
+                   .change = request.change,
+                   .facts = request.facts},
+                  [this, job](const ChangeOutcome& outcome) { changed(job, outcome); });
+}
+
+void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
+  if (outcome.kind != ChangeOutcome::Kind::Done) {
+    return finish(job, refusal_of_change(job->space, outcome));
+  }
+  const std::string lines = outcome.text + notes_on_file(*job->request, master_) +
+                            note_on_unknown_instances(job->request->change, job->copy.state);
+  const auto write = [job, lines](JsonWriter& json) -> Result<std::string> {
+    // Even to free these takes a while.
+    const ServicesRequest request = *std::move(job->request);
+    services::State before = std::move(job->copy.state);
+    if (!request.dry_run) return lines;
+    TRY(write_dry_run(request.change, request.facts, std::move(before), json));
+    return lines;
+  };
+  in_background([job, write] { job->answer = answer_with_lines(write); },
+                [this, job] { finish(job, std::move(job->answer)); });
+}
+
+// 400 and 409 tell the client that no namespace has the framework.
+void ChangeRequests::hand_over(const Job& job) {
+  Adoption& handed = *job->request->handed;
+  const ServicesCaller& caller = job->caller;
+  for (const auto& [name, view] : cluster_.views()) {
+    if (view->framework_id != handed.framework_id) continue;
+    // The client would remove what may be the only copy of the state.
+    if (!view->whole)
+      return finish(job, namespaces_unavailable(
+                             "the namespace of this framework lacks its state; see `meseta ps`"));
+    return finish(job, caller.refusal(name, view->principal).value_or(handover_answer(name)));
+  }
+  const Slot slot = master_.frameworks().find(api::framework_id(handed.framework_id));
+  const std::string framework = "framework " + quote_input(handed.framework_id);
+  if (slot == kNoSlot || !master_.frameworks()[slot].info) {
+    return finish(job, refused(400, "the master knows no " + framework + "; check --master"));
+  }
+  const FrameworkInfo& info = *master_.frameworks()[slot].info;
+  const std::string owner = info.principal.str();
+  if (owner != caller.principal && !caller.unverified && (!owner.empty() || caller.must_log_in)) {
+    return finish(job, refused(403, "the " + framework +
+                                        " has another principal; use its scheduler's credential"));
+  }
+  if (job->copy.exists) {
+    return finish(job, refused(409, "the namespace '" + job->space +
+                                        "' exists; choose another with --namespace"));
+  }
+  if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));
+  const NamespaceAccess access = caller.access(job->space, owner, info.user.str());
+  for (const services::Service& service : handed.state.services) {
+    const auto allowed = service.removed ? Result<void>() : access.check_running(service);
+    if (!allowed) return finish(job, refused(403, allowed.error().message));
+  }
+  cluster_.change({.name = job->space,
+                   .owner = owner,
+                   .user = info.user.str(),
+                   .check_only = job->request->dry_run,
+                   .adoption = std::move(handed)},
+                  [this, job](const ChangeOutcome& outcome) {
+                    finish(job, outcome.kind == ChangeOutcome::Kind::Done
+                                    ? handover_answer(job->request->dry_run ? "" : job->space)
+                                    : refusal_of_change(job->space, outcome));
+                  });
+}
+
+void ChangeRequests::finish(const Job& job, HttpResponse answer) {
+  auto& queue = queues_.at(job->space);
+  const std::shared_ptr<HttpExchange> exchange = std::move(queue.front().second);
+  queue.pop_front();
+  --count_;
+  bytes_ -= job->body.size();
+  if (queue.empty()) {
+    queues_.erase(job->space);
+  } else {
+    begin(queue.front().first);
+  }
+  exchange->answer(std::move(answer));
+}
+
+void ChangeRequests::in_background(Step work, Step done) {
+  steps_.emplace_back(std::move(work), std::move(done));
+  if (steps_.size() == 1) run_next_step();
+}
+
+void ChangeRequests::run_next_step() {
+  reactor_.run_in_background(Reactor::BackgroundQueue::General, std::move(steps_.front().first),
+                             [this] {
+                               const Step done = std::move(steps_.front().second);
+                               steps_.pop_front();
+                               if (!steps_.empty()) run_next_step();
+                               done();
+                             });
+}
+
+}  // namespace meseta

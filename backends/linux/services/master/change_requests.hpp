@@ -1,0 +1,63 @@
+// ChangeRequests are the POSTs below /services that change a namespace, on their way to it.
+//
+//     read the body --> copy the state --> check the rights --> change, unless the copy is stale
+//
+// Those of one namespace go one after the other. What takes as long as a file or a state is large
+// runs in the background, one step at a time.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+#include "backends/linux/services/master/cluster_services.hpp"
+#include "backends/linux/services/master/services_caller.hpp"
+#include "backends/linux/services/master/services_request.hpp"
+
+namespace meseta {
+
+class Master;
+
+class ChangeRequests {
+ public:
+  struct Asked {
+    ServicesCaller caller;
+    std::string space;
+    std::string verb;
+    std::string body;
+  };
+
+  ChangeRequests(Reactor& reactor, ClusterServices& cluster, const Master& master)
+      : reactor_(reactor), cluster_(cluster), master_(master) {}
+
+  void add(Asked asked, const std::shared_ptr<HttpExchange>& exchange);
+
+ private:
+  struct Work;
+  using Job = std::shared_ptr<Work>;
+  using Step = std::function<void()>;
+
+  void begin(const Job& job);
+  void copy(const Job& job);
+  void change(const Job& job);
+  void changed(const Job& job, const ChangeOutcome& outcome);
+  void hand_over(const Job& job);
+  void finish(const Job& job, HttpResponse answer);
+  void in_background(Step work, Step done);
+  void run_next_step();
+
+  Reactor& reactor_;
+  ClusterServices& cluster_;
+  const Master& master_;
+  // By namespace. The first one is being served.
+  std::map<std::string, std::deque<std::pair<Job, std::shared_ptr<HttpExchange>>>> queues_;
+  std::deque<std::pair<Step, Step>> steps_;
+  std::size_t count_ = 0;
+  std::size_t bytes_ = 0;
+};
+
+}  // namespace meseta

@@ -1,0 +1,67 @@
+#include "backends/linux/services/master/dry_run.hpp"
+
+#include "backends/linux/services/common/status_json.hpp"
+#include "engine/base/try.hpp"
+#include "engine/event/encoder.hpp"
+#include "services/version_history.hpp"
+#include "text/base64.hpp"
+
+namespace meseta {
+
+namespace {
+
+// It follows all that is encoded, so a new field with texts cannot be forgotten.
+struct TextEraser {
+  void operator()(const char* /*name*/, services::NamedText& named) const { named.text.clear(); }
+  template <class T>
+  void operator()(const char* name, std::optional<T>& value) const {
+    if (value) (*this)(name, *value);
+  }
+  template <class T>
+  void operator()(const char* name, std::vector<T>& values) const {
+    for (T& value : values) (*this)(name, value);
+  }
+  template <class T>
+  void operator()(const char* /*name*/, T& value) const {
+    if constexpr (Visitable<T>) T::visit_fields(value, *this);
+  }
+  template <class T>
+  void since(std::uint32_t /*encoding*/, const char* name, T& value) const {
+    (*this)(name, value);
+  }
+};
+
+std::string encoded_without_texts(services::State state) {
+  TextEraser()("", state);
+  std::string bytes;
+  Encoder(bytes, kEncoding).encode(state);
+  return to_base64(bytes);
+}
+
+}  // namespace
+
+Result<void> write_dry_run(const services::Change& change, const services::ChangeFacts& facts,
+                           services::State before, JsonWriter& json) {
+  services::State after = before;
+  TRY(services::make_change(change, facts, after));
+  json.key("changes").open_array();
+  for (const services::ServiceSpec& spec : change.stack.services) {
+    const services::Service* const old = before.find(spec.name);
+    const bool is_new = old == nullptr || old->removed;
+    json.open_object();
+    json.key("service").text(spec.name);
+    json.key("new").boolean(is_new);
+    json.key("new_version")
+        .boolean(is_new || old->target.number != after.find(spec.name)->target.number);
+    write_texts(services::changed_keys(is_new ? spec.task : old->target.task, spec.task),
+                json.key("keys"));
+    json.close();
+  }
+  json.close();
+  json.key("encoding").number(kEncoding);
+  json.key("before").text(encoded_without_texts(std::move(before)));
+  json.key("after").text(encoded_without_texts(std::move(after)));
+  return {};
+}
+
+}  // namespace meseta

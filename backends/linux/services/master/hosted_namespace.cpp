@@ -1,0 +1,296 @@
+#include "backends/linux/services/master/hosted_namespace.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "backends/linux/endpoints/namespace_mark.hpp"
+#include "backends/linux/services/common/real_host.hpp"
+#include "text/re2_matchers.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kNamespaceRetryPause = seconds(2);
+constexpr std::uint64_t kTicksPerClockCheck = 10;  // The wall clock can jump at any time.
+constexpr const char* kUnknownOwner = "(unknown)";
+
+}  // namespace
+
+HostedNamespace::HostedNamespace(Shared& shared, std::string name)
+    : shared_(shared),
+      name_(std::move(name)),
+      entries_(name_, shared.key),
+      framework_(shared.reactor, shared.ports, shared.connect) {
+  framework_.on_message([this](const MessageToFramework& message) {
+    if (RealHost::hear(message, *policy_)) framework_.wake();
+  });
+}
+
+void HostedNamespace::load(const RegistryEntries& entries) {
+  head_ = {.principal = kUnknownOwner};
+  for (const SeenFramework* const one : shared_.cluster.frameworks(name_)) {
+    head_ = {.principal = one->principal, .user = one->user, .framework_id = one->id};
+  }
+  auto state = entries_.load(entries, head_);
+  if (!state) {
+    lock_ = state.error().message;
+    return run({});
+  }
+  if (entries_.restored()) state->note_restored(shared_.reactor.clock().now());
+  if (head_.has_listing_clients) clients_awaited_until_ = now() + kListingClientsWait;
+  create(head_, *std::move(state));
+}
+
+// A leader can end before it has stored the id of a new framework, or before it has removed one.
+void HostedNamespace::create(NamespaceHead head, services::State state) {
+  head_ = std::move(head);
+  for (const SeenFramework* const left : shared_.cluster.frameworks(name_)) {
+    if (!head_.framework_id.empty() || left->principal != head_.principal ||
+        left->user != head_.user)
+      continue;
+    head_.framework_id = left->id;
+    state.note_restored(shared_.reactor.clock().now());
+  }
+  run(std::move(state));
+}
+
+void HostedNamespace::run(services::State state) {
+  framework_.stop();
+  info_ = nullptr;
+  RealHost::Options host{
+      .owner = {.name = head_.volume_name, .principal = head_.principal, .in_cluster = true},
+      .publication = [this] { return publication(); },
+      .master_preempts = [this] { return framework_.preemption().enabled; },
+      .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); }};
+  policy_ = std::make_unique<services::ServicesPolicy>(std::move(state),
+                                                       std::make_shared<RealHost>(std::move(host)),
+                                                       std::make_shared<Re2Matchers>());
+  touched_ = renewed_ = true;
+  agents_revision_ = 0;
+  tell_agents();
+}
+
+// Only services with seats ask for agents.
+void HostedNamespace::tell_agents() {
+  const std::vector<services::Service>& all = state().services;
+  if (agents_revision_ == shared_.cluster.agents_revision() ||
+      std::none_of(all.begin(), all.end(), [](const auto& one) { return one.has_seats(); })) {
+    return;
+  }
+  agents_revision_ = shared_.cluster.agents_revision();
+  policy_->set_agents(shared_.cluster.agents());
+  framework_.wake();
+}
+
+Result<std::string> HostedNamespace::change(const services::Change& change,
+                                            const services::ChangeFacts& facts) {
+  auto lines = policy_->change(change, facts);
+  if (!lines) return lines;
+  if (change.kind == services::Change::Kind::Up) head_.lost = false;
+  refused_roles_.clear();
+  retry_at_ = {};
+  touched_ = true;
+  tell_agents();
+  subscribe();
+  framework_.wake();
+  return lines;
+}
+
+void HostedNamespace::set_listings(ListingProgress progress) {
+  listings_ = std::move(progress);
+  touched_ = true;
+  framework_.wake();
+}
+
+// A master does not tell of the tasks that an agent brings along.
+void HostedNamespace::hear(const ClusterNews& news) {
+  touched_ = touched_ || news.frameworks || news.volumes;
+  tell_agents();
+  const auto brought = news.tasks.find(head_.framework_id);
+  if (brought == news.tasks.end()) return;
+  Reconcile call;
+  for (const std::string& task : brought->second) call.tasks.push_back({Text(task), {}});
+  framework_.reconcile(std::move(call));
+}
+
+void HostedNamespace::tick() {
+  if (++ticks_ % kTicksPerClockCheck == 0) framework_.wake();
+  touched_ = touched_ || !info_ || clients_awaited_until_ != Time{};
+  if (now() >= clients_awaited_until_) clients_awaited_until_ = {};
+}
+
+services::Publication HostedNamespace::publication() {
+  const bool lags = listings_.has_clients && (listings_.applied != views_.addresses_revision() ||
+                                              views_.lags_behind(state()));
+  if (!lags && clients_awaited_until_ == Time{}) return services::Publication::Current;
+  holds_back_ = true;
+  return listings_.problem.empty() ? services::Publication::Pending : services::Publication::Failed;
+}
+
+FrameworkInfo HostedNamespace::needed_info() const {
+  std::vector<Text> roles = state().roles();
+  if ((roles.empty() || roles == refused_roles_) && !head_.roles.empty()) {
+    roles = std::vector<Text>(head_.roles.begin(), head_.roles.end());
+  }
+  if (roles.empty()) roles = {Text("*")};
+  return {.name = Text(name_),
+          .user = Text(head_.user),
+          .principal = Text(head_.principal),
+          .roles = std::move(roles),
+          .failover_timeout = kNamespaceFailoverTimeout,
+          .checkpoint = true,
+          .capabilities = {.gpu_resources = state().needs_gpus(),
+                           .reservation_refinement = true,
+                           .region_aware = true}};
+}
+
+// Again if the services need other offers.
+void HostedNamespace::subscribe() {
+  if (now() < retry_at_ || (state().services.empty() && head_.framework_id.empty())) return;
+  if (info_ && !framework_.id().empty()) head_.framework_id = framework_.id();
+  if (info_ && head_.framework_id.empty()) return;  // It would become a second framework.
+  FrameworkInfo needed = needed_info();
+  if (info_ &&
+      std::includes(info_->roles.begin(), info_->roles.end(), needed.roles.begin(),
+                    needed.roles.end()) &&
+      (info_->capabilities.gpu_resources || !needed.capabilities.gpu_resources)) {
+    return;
+  }
+  info_ = make_ref(std::move(needed));
+  framework_.start(*policy_, info_, head_.framework_id);
+}
+
+void HostedNamespace::follow_refusal() {
+  const std::string why = framework_.problem();
+  const auto says = [&](const char* words) { return why.find(words) != std::string::npos; };
+  if (says("has been removed") || says("subscribe without an id")) return note_teardown();
+  refusal_ = why;
+  const std::vector<Text> accepted(head_.roles.begin(), head_.roles.end());
+  if (says("role") && !accepted.empty() && accepted != info_->roles) {
+    refused_roles_ = info_->roles;
+  } else {
+    refused_roles_.clear();
+    retry_at_ = now() + kNamespaceRetryPause;
+  }
+  framework_.stop();
+  info_ = nullptr;
+}
+
+void HostedNamespace::note_teardown() {
+  if (!lock_.empty()) return;
+  services::State left = state();
+  // Otherwise the framework was a leftover, in which none of these services has run.
+  if (!head_.roles.empty()) {
+    std::erase_if(left.services, [](const services::Service& one) { return one.volumes.empty(); });
+    for (services::Service& with_data : left.services) {
+      with_data.instances.clear();
+      with_data.removed = true;
+      with_data.terms.instances = 0;
+    }
+  }
+  left.strays.clear();
+  left.gaps.clear();
+  shared_.cluster.note_leaving(std::exchange(head_.framework_id, {}), now());
+  head_.roles.clear();
+  run(std::move(left));
+}
+
+bool HostedNamespace::is_over() const {
+  if (!state().services.empty() || !state().strays.empty()) return false;
+  if (info_ && (!framework_.subscribed() || framework_.has_unsent())) return false;
+  const auto all = shared_.cluster.frameworks(name_);
+  return state().gaps.empty() || std::none_of(all.begin(), all.end(), [&](const auto* one) {
+           return one->id == head_.framework_id && one->has_tasks;
+         });
+}
+
+bool HostedNamespace::collect(NamespaceBatch& batch) {
+  const bool stirred = framework_.take_activity();
+  if (!std::exchange(touched_, false) && !stirred) return true;
+  if (lock_.empty()) {
+    if (framework_.refused()) follow_refusal();
+    const bool is_first = framework_.subscribed() && head_.roles.empty();
+    if (framework_.subscribed()) {
+      head_.framework_id = framework_.id();
+      head_.roles.clear();
+      for (const Text& role : info_->roles) head_.roles.push_back(role.str());
+    }
+    framework_.flush();
+    if (is_over()) return false;
+    if (!info_ || is_first) subscribe();
+    head_.has_listing_clients = listings_.has_clients || clients_awaited_until_ != Time{};
+    entries_.store(head_, state(), renewed_, batch.entries);
+    views_.follow(state(), std::exchange(renewed_, false));
+  }
+  NamespaceView next = frame();
+  if (next.listed && std::exchange(holds_back_, false)) framework_.wake();
+  if (auto view = views_.next(std::move(next))) batch.views[name_] = std::move(view);
+  return true;
+}
+
+// After a restore, an agent that is away can have unknown instances, which a teardown would kill.
+void HostedNamespace::end(NamespaceBatch& batch) {
+  framework_.stop();
+  entries_.remove(batch.entries);
+  batch.views[name_] = nullptr;
+  if (head_.framework_id.empty() || !state().gaps.empty()) return;
+  batch.teardowns.push_back(head_.framework_id);
+  shared_.cluster.note_leaving(head_.framework_id, now());
+}
+
+std::vector<UnknownVolume> HostedNamespace::unknown_volumes() {
+  std::set<std::string_view> marks;
+  for (const services::Service& service : state().services) {
+    for (const services::DataVolume& volume : service.volumes) {
+      marks.insert(volume.mark);
+      if (volume.phase == services::DataVolume::Phase::Deleting)
+        shared_.cluster.note_leaving(volume.mark, now());
+    }
+  }
+  std::vector<UnknownVolume> unknown;
+  for (const SeenVolume* const one : shared_.cluster.volumes(head_.volume_name)) {
+    if (one->principal == head_.principal && !marks.contains(one->mark))
+      unknown.push_back(one->shown);
+  }
+  return unknown;
+}
+
+std::vector<std::string> HostedNamespace::problems() const {
+  if (!lock_.empty()) return {"it is locked, and its instances run unwatched: " + lock_};
+  std::vector<std::string> all;
+  if (head_.lost)
+    all.emplace_back("the registry has lost its services; run `meseta up` with their files");
+  if (!refused_roles_.empty()) {
+    all.push_back("services in new roles get no offers: " + refusal_);
+  } else if (!framework_.subscribed() && !refusal_.empty() && framework_.problem() == refusal_) {
+    all.push_back("the master refuses its framework: " + refusal_);
+  }
+  if (!listings_.problem.empty()) {
+    all.push_back("old instances stay until the listing is written: " + listings_.problem);
+  }
+  for (const SeenFramework* const other : shared_.cluster.frameworks(name_)) {
+    if (other->id == head_.framework_id || !other->has_tasks) continue;
+    all.push_back("unknown instances of an earlier namespace of this name run in the framework " +
+                  other->id + "; `meseta teardown` with that id stops them");
+  }
+  return all;
+}
+
+NamespaceView HostedNamespace::frame() {
+  NamespaceView view{.name = name_,
+                     .principal = head_.principal,
+                     .user = head_.user,
+                     .framework_id = head_.framework_id,
+                     .listed = publication() == services::Publication::Current,
+                     .whole = lock_.empty() && !head_.lost,
+                     .problems = problems()};
+  if (lock_.empty()) view.unknown_volumes = unknown_volumes();
+  for (const auto& [task, stray] : state().strays) {
+    view.unknown_instances.push_back({task.str(), framework_.agent_id(stray.agent)});
+  }
+  return view;
+}
+
+}  // namespace meseta

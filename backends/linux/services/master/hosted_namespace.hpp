@@ -1,0 +1,90 @@
+// HostedNamespace is one namespace in its master: the policy of services and its framework.
+//
+//     changes, events, timers --> turns of the policy --> collect(): entries, calls, view
+//
+// One whose entries cannot be read is locked. It does not subscribe and writes nothing, so its
+// instances run on, and a master that can read them finds them as they were.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "backends/linux/services/common/remote_framework.hpp"
+#include "backends/linux/services/master/known_cluster.hpp"
+#include "backends/linux/services/master/namespace_entries.hpp"
+#include "backends/linux/services/master/view_maker.hpp"
+
+namespace meseta {
+
+class HostedNamespace {
+ public:
+  // What all namespaces share. It must outlive them.
+  struct Shared {
+    Reactor& reactor;
+    RemoteFramework::Ports ports{reactor};
+    RemoteFramework::Connect connect;
+    SecretsKey key;
+    KnownCluster cluster;
+  };
+
+  HostedNamespace(Shared& shared, std::string name);
+
+  // One of these two comes first.
+  void load(const RegistryEntries& entries);
+  void create(NamespaceHead head, services::State state);
+
+  [[nodiscard]] const NamespaceHead& head() const { return head_; }
+  [[nodiscard]] const services::State& state() const { return policy_->state(); }
+  [[nodiscard]] const std::string& lock() const { return lock_; }  // Empty: it is not locked.
+
+  [[nodiscard]] Result<std::string> change(const services::Change& change,
+                                           const services::ChangeFacts& facts);
+  void set_listings(ListingProgress progress);
+  void hear(const ClusterNews& news);
+  // An operator has removed its framework. That is `down` for all its services.
+  void note_teardown();
+  void tick();  // Each second.
+
+  // Adds what has happened since the last call. False: nothing is left of it, and end() must
+  // follow.
+  [[nodiscard]] bool collect(NamespaceBatch& batch);
+  void end(NamespaceBatch& batch);
+
+ private:
+  void run(services::State state);
+  void tell_agents();
+  void subscribe();
+  void follow_refusal();
+  [[nodiscard]] FrameworkInfo needed_info() const;
+  [[nodiscard]] services::Publication publication();
+  [[nodiscard]] bool is_over() const;
+  [[nodiscard]] NamespaceView frame();
+  [[nodiscard]] std::vector<UnknownVolume> unknown_volumes();
+  [[nodiscard]] std::vector<std::string> problems() const;
+  [[nodiscard]] Time now() const { return shared_.reactor.clock().now(); }
+
+  Shared& shared_;
+  std::string name_;
+  NamespaceHead head_;
+  NamespaceEntries entries_;
+  ViewMaker views_;
+  std::string lock_;
+  std::unique_ptr<services::ServicesPolicy> policy_;
+  RemoteFramework framework_;
+  Ref<FrameworkInfo> info_;  // Of the subscription. Null: there is none.
+  Time retry_at_;
+  // It was refused with these roles. Until the next change it keeps its earlier ones.
+  std::vector<Text> refused_roles_;
+  std::string refusal_;
+  ListingProgress listings_;
+  Time clients_awaited_until_;  // 0: none are.
+  bool holds_back_ = false;     // The policy was told that the listings are not current.
+  std::uint64_t agents_revision_ = 0;
+  std::uint64_t ticks_ = 0;
+  bool touched_ = true;  // Since collect().
+  bool renewed_ = true;  // The revisions of its services are those of another policy.
+};
+
+}  // namespace meseta

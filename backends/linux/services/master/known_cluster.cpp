@@ -1,0 +1,61 @@
+#include "backends/linux/services/master/known_cluster.hpp"
+
+#include <set>
+#include <utility>
+
+#include "api/framework_codec.hpp"
+#include "backends/linux/services/master/entry_format.hpp"
+
+namespace meseta {
+
+void KnownCluster::apply(const ClusterNews& news, Time now) {
+  constexpr Duration kLeavingMax = minutes(10);
+  std::erase_if(leaving_, [&](const auto& one) { return now - one.second > kLeavingMax; });
+  for (const ClusterNews::Agent& agent : news.agents) {
+    ++agents_revision_;
+    if (AgentInfo info; decode_entry({agent.info}, info)) {
+      agents_[agent.id] = {api::FrameworkCodec::agent_id_of(agent.id), make_ref(std::move(info)),
+                           agent.offered};
+    } else {
+      agents_.erase(agent.id);
+    }
+  }
+  const auto replace = [](auto& by_name, const auto& all) {
+    by_name.clear();
+    for (const auto& one : all) by_name.emplace(one.name, one);
+  };
+  if (news.frameworks) replace(frameworks_, *news.frameworks);
+  if (news.volumes) replace(volumes_, *news.volumes);
+}
+
+std::vector<services::KnownAgent> KnownCluster::agents() const {
+  std::vector<services::KnownAgent> all;
+  all.reserve(agents_.size());
+  for (const auto& [id, agent] : agents_) all.push_back(agent);
+  return all;
+}
+
+std::vector<std::string> KnownCluster::names() const {
+  std::set<std::string> all;
+  for (const auto& [name, framework] : frameworks_) all.insert(name);
+  for (const auto& [name, volume] : volumes_) all.insert(name);
+  return {all.begin(), all.end()};
+}
+
+std::vector<const SeenFramework*> KnownCluster::frameworks(const std::string& name) const {
+  std::vector<const SeenFramework*> all;
+  for (auto [one, end] = frameworks_.equal_range(name); one != end; ++one) {
+    if (!leaving_.contains(one->second.id)) all.push_back(&one->second);
+  }
+  return all;
+}
+
+std::vector<const SeenVolume*> KnownCluster::volumes(const std::string& name) const {
+  std::vector<const SeenVolume*> all;
+  for (auto [one, end] = volumes_.equal_range(name); one != end; ++one) {
+    if (!leaving_.contains(one->second.mark)) all.push_back(&one->second);
+  }
+  return all;
+}
+
+}  // namespace meseta

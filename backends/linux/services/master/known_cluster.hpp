@@ -1,0 +1,36 @@
+// KnownCluster is the cluster as the namespaces' thread knows it: the sum of all ClusterNews.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "backends/linux/services/master/thread_messages.hpp"
+#include "services/policy.hpp"
+
+namespace meseta {
+
+class KnownCluster {
+ public:
+  void apply(const ClusterNews& news, Time now);
+  // The id of a framework or the mark of a volume that is being removed. Late news still have it.
+  void note_leaving(const std::string& id, Time now) { leaving_[id] = now; }
+
+  [[nodiscard]] std::vector<services::KnownAgent> agents() const;
+  [[nodiscard]] std::uint64_t agents_revision() const { return agents_revision_; }
+  // Of frameworks and of volumes.
+  [[nodiscard]] std::vector<std::string> names() const;
+  // Both without those that leave.
+  [[nodiscard]] std::vector<const SeenFramework*> frameworks(const std::string& name) const;
+  [[nodiscard]] std::vector<const SeenVolume*> volumes(const std::string& name) const;
+
+ private:
+  std::map<std::string, services::KnownAgent> agents_;
+  std::uint64_t agents_revision_ = 1;
+  std::multimap<std::string, SeenFramework> frameworks_;
+  std::multimap<std::string, SeenVolume> volumes_;
+  std::map<std::string, Time> leaving_;
+};
+
+}  // namespace meseta

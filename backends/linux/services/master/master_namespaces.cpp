@@ -1,0 +1,269 @@
+#include "backends/linux/services/master/master_namespaces.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "api/codec/ids.hpp"
+#include "backends/linux/endpoints/namespace_mark.hpp"
+#include "backends/linux/services/master/cluster_survey.hpp"
+#include "backends/linux/services/master/local_subscriptions.hpp"
+#include "backends/linux/services/master/scheduler_thread.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kSurveyPause = milliseconds(100);
+constexpr Duration kIdleSurveyPause = seconds(1);  // Without namespaces.
+constexpr std::int64_t kPausePerSurvey = 200;      // In a large cluster: times its duration.
+constexpr Duration kEntriesRetryPause = seconds(1);
+constexpr const char* kLeadsNoNamespaces = "this master does not lead, or is starting";
+
+}  // namespace
+
+// What exists while the master leads.
+class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
+ public:
+  Tenure(MasterNamespaces& owner, Epoch epoch, RegistryEntries entries, Put put, SecretsKey key)
+      : owner_(owner),
+        epoch_(epoch),
+        entries_(std::move(entries)),
+        put_(std::move(put)),
+        key_(std::move(key)) {}
+
+  [[nodiscard]] bool leads() const {
+    return options_.master.leading() && options_.master.epoch() == epoch_;
+  }
+
+  void watch_cluster() {
+    const Time begun = reactor_.clock().now();
+    Duration pause = milliseconds(1);
+    if (leads()) {
+      const bool is_first = !thread_;
+      if (thread_ || !owner_.ready_ || survey_.finds_remains()) pass_news();
+      const Duration spent = is_first && thread_ ? Duration{} : reactor_.clock().now() - begun;
+      pause = std::clamp(spent * kPausePerSurvey, thread_ ? kSurveyPause : kIdleSurveyPause,
+                         kIdleSurveyPause * 2);
+    }
+    reactor_.after(pause, guarded([this] { watch_cluster(); }));
+  }
+
+  // Why it takes no change now. Empty: it does.
+  [[nodiscard]] std::string obstacle() const {
+    return changes_.size() >= kWaitingMax ? "too many changes of services wait" : trouble_;
+  }
+
+  void change(NamespaceChange change, std::function<void(ChangeOutcome)> done) {
+    pass_news();
+    if (change.adoption) change.adoption->state = unshared_copy(change.adoption->state);
+    const auto view = owner_.views_.find(change.name);
+    auto order = std::make_shared<NamespaceOrder>(NamespaceOrder{++tickets_, std::move(change)});
+    survey_.complete(*order, view == owner_.views_.end() ? "" : view->second->framework_id);
+    changes_[tickets_] = std::move(done);
+    thread_->post([order](NamespaceScheduler& all) { all.order(std::move(*order)); });
+  }
+
+  void copy(const std::string& name, const std::set<std::string>& only,
+            std::function<void(Result<NamespaceCopy>)> done) {
+    copies_[++tickets_] = std::move(done);
+    auto made = std::make_shared<NamespaceCopy>();
+    auto answer = guarded(
+        [this, made, ticket = tickets_] { copies_.extract(ticket).mapped()(std::move(*made)); });
+    if (!thread_) return reactor_.post(std::move(answer));
+    thread_->post([&reactor = reactor_, name, only, made, answer](const NamespaceScheduler& all) {
+      *made = all.copy(name, only);
+      reactor.post(answer);
+    });
+  }
+
+  void set_listings(const std::string& name, ListingProgress progress) {
+    if (!thread_) return;
+    thread_->post([name, progress = std::move(progress)](NamespaceScheduler& all) {
+      all.set_listings(name, progress);
+    });
+  }
+
+  void end() {
+    give_up_changes(kLeadsNoNamespaces);
+    for (auto& one : copies_)
+      reactor_.post([done = std::move(one.second)] { done(refuse(kLeadsNoNamespaces)); });
+  }
+
+ private:
+  // It does nothing after the tenure. The tenure can also end within it.
+  [[nodiscard]] std::function<void()> guarded(std::function<void()> work) {
+    return [weak = weak_from_this(), work = std::move(work)] {
+      if (const auto kept = weak.lock()) work();
+    };
+  }
+
+  void pass_news() {
+    ClusterNews news = survey_.news(options_.record_writes());
+    if (thread_) {
+      if (!news.empty())
+        thread_->post([news = std::move(news)](NamespaceScheduler& all) { all.hear(news); });
+      return;
+    }
+    const auto pass = [&reactor = reactor_, weak = weak_from_this()](NamespaceBatch batch) {
+      reactor.post([weak, shared = std::make_shared<NamespaceBatch>(std::move(batch))] {
+        if (const auto tenure = weak.lock()) tenure->store(shared);
+      });
+    };
+    thread_ = std::make_unique<SchedulerThread>(
+        NamespaceScheduler::Options{key_, options_.master.options().preemption.enabled, pass},
+        std::exchange(entries_, {}), std::move(news));
+  }
+
+  void store(const std::shared_ptr<NamespaceBatch>& batch) {
+    if (batch->entries.empty()) return act_on(*batch);
+    const auto stored = std::make_shared<Result<void>>();
+    const auto go_on = [this, batch, stored] {
+      if (!*stored) note_trouble(stored->error().message);
+      if (!options_.goes_on(stored->has_value())) return;
+      if (*stored) return act_on(*batch);
+      reactor_.after(kEntriesRetryPause, guarded([this, batch] { store(batch); }));
+    };
+    reactor_.run_in_background(
+        Reactor::BackgroundQueue::Store,
+        [put = put_, batch, stored] { *stored = put(batch->entries); }, guarded(go_on));
+  }
+
+  void note_trouble(const std::string& why) {
+    if (!trouble_.empty()) return;
+    trouble_ = "services stand still, as the registry cannot be written: " + why;
+    options_.log.write(LogLevel::Error, "namespaces_not_stored", {{"why", why}});
+    give_up_changes(trouble_);
+    NamespaceViews troubled = untroubled_ = owner_.views_;
+    for (auto& [name, view] : troubled) {
+      NamespaceView next = *view;
+      next.revision += ".stuck";
+      next.problems.push_back(trouble_);
+      view = std::make_shared<const NamespaceView>(std::move(next));
+    }
+    if (owner_.ready_) owner_.publish(troubled);
+  }
+
+  void give_up_changes(const std::string& why) {
+    for (auto& one : std::exchange(changes_, {})) {
+      reactor_.post([done = std::move(one.second), why] {
+        done({ChangeOutcome::Kind::Unavailable, why});
+      });
+    }
+  }
+
+  void tear_down(FrameworkId framework, Duration pause) {
+    if (options_.endpoint.tear_down(framework)) return;
+    const Duration longer = std::min(pause * 2, kIdleSurveyPause);
+    reactor_.after(pause, guarded([this, framework, longer] { tear_down(framework, longer); }));
+  }
+
+  void act_on(NamespaceBatch& batch) {
+    thread_->post([](NamespaceScheduler& all) { all.confirm(); });
+    trouble_.clear();
+    batch.views.merge(std::exchange(untroubled_, {}));
+    for (SubscriptionCall& call : batch.calls) subscriptions_.send(std::move(call));
+    for (const std::string& id : batch.teardowns) tear_down(api::framework_id(id), milliseconds(1));
+    if (!std::exchange(owner_.ready_, true) || !batch.views.empty()) owner_.publish(batch.views);
+    for (auto& [ticket, outcome] : batch.answers) {
+      if (const auto waiting = changes_.extract(ticket)) waiting.mapped()(std::move(outcome));
+    }
+  }
+
+  MasterNamespaces& owner_;
+  const Options& options_ = owner_.options_;
+  Reactor& reactor_ = options_.reactor;
+  Epoch epoch_;
+  RegistryEntries entries_;  // Until the thread starts.
+  Put put_;
+  SecretsKey key_;
+  ClusterSurvey survey_{options_.master};
+  std::uint64_t tickets_ = 0;
+  std::map<std::uint64_t, std::function<void(ChangeOutcome)>> changes_;
+  std::map<std::uint64_t, std::function<void(Result<NamespaceCopy>)>> copies_;
+  std::string trouble_;
+  NamespaceViews untroubled_;
+  LocalSubscriptions subscriptions_{
+      reactor_, options_.endpoint, options_.drain_timeout,
+      [this](std::vector<SubscriptionEvent> events) {
+        thread_->post([events = std::move(events)](NamespaceScheduler& all) { all.hear(events); });
+      }};
+  std::unique_ptr<SchedulerThread> thread_;
+};
+
+MasterNamespaces::MasterNamespaces(Options options) : options_(std::move(options)) {}
+
+MasterNamespaces::~MasterNamespaces() = default;
+
+void MasterNamespaces::begin(RegistryContent& content, Put put, SecretsKey key) {
+  end();
+  // A registry of an earlier release lacks the delay, and a draining agent can come first.
+  for (Record& record : content.records) {
+    auto* const admitted = std::get_if<FrameworkAdmitted>(&record);
+    if (admitted == nullptr || !is_namespace(admitted->info)) continue;
+    FrameworkInfo info = *admitted->info;
+    info.drain_delay = options_.drain_timeout;
+    admitted->info = make_ref(std::move(info));
+  }
+  RegistryEntries own;
+  ready_ = true;
+  for (auto& [name, value] : content.entries) {
+    const bool of_namespace = name.starts_with(kNamespaceEntries);
+    if (of_namespace || name.starts_with(kAnswerEntries)) own[name] = std::move(value);
+    if (of_namespace) ready_ = false;
+  }
+  tenure_ = std::make_shared<Tenure>(*this, content.identity.epoch, std::move(own), std::move(put),
+                                     std::move(key));
+  tenure_->watch_cluster();
+  publish({});
+}
+
+void MasterNamespaces::end() {
+  if (!tenure_) return;
+  std::exchange(tenure_, nullptr)->end();
+  ready_ = false;
+  views_.clear();
+  publish({});
+}
+
+void MasterNamespaces::publish(const NamespaceViews& changed) {
+  for (const auto& [name, view] : changed) {
+    const auto before = views_.extract(name);
+    if (before && !view)
+      options_.log.write(LogLevel::Info, "namespace_removed", {{"namespace", name}});
+    if (!view) continue;
+    views_[name] = view;
+    if (!before) {
+      options_.log.write(LogLevel::Info, "namespace_added",
+                         {{"namespace", name}, {"principal", view->principal}});
+    }
+    const auto known = before ? before.mapped()->problems : std::vector<std::string>();
+    for (const std::string& problem : view->problems) {
+      if (std::find(known.begin(), known.end(), problem) != known.end()) continue;
+      options_.log.write(LogLevel::Warning, "namespace_problem",
+                         {{"namespace", name}, {"why", problem}});
+    }
+  }
+  for (const auto& watcher : watchers_) watcher();
+}
+
+void MasterNamespaces::change(NamespaceChange change, std::function<void(ChangeOutcome)> done) {
+  const std::string obstacle =
+      ready_ && tenure_->leads() ? tenure_->obstacle() : kLeadsNoNamespaces;
+  if (obstacle.empty()) return tenure_->change(std::move(change), std::move(done));
+  options_.reactor.post([done = std::move(done), obstacle] {
+    done({ChangeOutcome::Kind::Unavailable, obstacle});
+  });
+}
+
+void MasterNamespaces::copy(const std::string& name, const std::set<std::string>& only,
+                            std::function<void(Result<NamespaceCopy>)> done) {
+  if (ready_) return tenure_->copy(name, only, std::move(done));
+  options_.reactor.post([done = std::move(done)] { done(refuse(kLeadsNoNamespaces)); });
+}
+
+void MasterNamespaces::set_listings(const std::string& name, ListingProgress progress) {
+  if (tenure_) tenure_->set_listings(name, std::move(progress));
+}
+
+}  // namespace meseta

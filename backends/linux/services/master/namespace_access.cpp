@@ -1,0 +1,164 @@
+#include "backends/linux/services/master/namespace_access.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/base/try.hpp"
+#include "services/dependency_graph.hpp"
+#include "services/instance_launch.hpp"
+
+namespace meseta {
+
+namespace {
+
+std::optional<Text> unless_empty(const std::string& name) {
+  return name.empty() ? std::nullopt : std::optional(Text(name));
+}
+
+// The jobs that follow those which the change names, before it or after it.
+std::vector<const services::Service*> jobs_started_by(const services::Change& change,
+                                                      const services::State& state) {
+  const std::set<std::string> later = services::followers_with(state, change.stack);
+  std::map<std::string, std::vector<const services::Service*>> next;
+  for (const services::Service& one : state.services) {
+    if (one.removed || (!one.job.follows && !later.contains(one.name))) continue;
+    for (const std::string& name : one.terms.depends_on) {
+      const services::Service* const first = state.find(name);
+      if (first != nullptr && first->terms.job) next[name].push_back(&one);
+    }
+  }
+  std::vector<std::string> open;
+  for (const auto& subject : change.subjects) open.push_back(subject.name);
+  for (const auto& spec : change.stack.services) open.push_back(spec.name);
+  std::set<std::string> seen(open.begin(), open.end());
+  std::vector<const services::Service*> started;
+  while (!open.empty()) {
+    const auto& followers = next[open.back()];
+    open.pop_back();
+    for (const services::Service* const one : followers) {
+      if (!seen.insert(one->name).second) continue;
+      started.push_back(one);
+      open.push_back(one->name);
+    }
+  }
+  return started;
+}
+
+}  // namespace
+
+bool NamespaceAccess::is_granted(Action action) const {
+  return authorizer_.grants({.principal = unless_empty(parties_.caller)}, action,
+                            {.value = Text(parties_.space)});
+}
+
+bool NamespaceAccess::may_change() const {
+  if (!parties_.owner.empty()) {
+    return parties_.caller == parties_.owner || is_granted(Action::ChangeNamespaces);
+  }
+  return authorizer_.permits({.principal = unless_empty(parties_.caller)}, Action::ChangeNamespaces,
+                             {.value = Text(parties_.space)});
+}
+
+bool NamespaceAccess::may_see() const { return may_change() || is_granted(Action::ViewNamespaces); }
+
+Result<void> NamespaceAccess::need(Action action, const std::string& object,
+                                   const std::string& service, const std::string& deed) const {
+  for (const std::string* const who : {&parties_.caller, &parties_.owner}) {
+    if (authorizer_.permits({.principal = unless_empty(*who)}, action,
+                            {.value = unless_empty(object)})) {
+      continue;
+    }
+    return refuse(service + ": the ACL " + std::string(name_of(action)) + " does not let " +
+                  (who == &parties_.caller ? "the caller " : "the namespace's owner ") +
+                  (who->empty() ? "without a principal" : "'" + *who + "'") + " " + deed);
+  }
+  return {};
+}
+
+Result<void> NamespaceAccess::need_role(const std::string& service, const std::string& role) const {
+  return need(Action::RegisterFrameworks, role, service, "use the role '" + role + "'");
+}
+
+Result<void> NamespaceAccess::check_task(const std::string& service,
+                                         const services::TaskSpec& task) const {
+  const auto run_as = [&](const std::string& named, const std::string& image) {
+    if (named.empty() && !image.empty()) {
+      return need(Action::RunTasks, "root", service,
+                  "run tasks as 'root', which the user of an image needs; set `user` in the file");
+    }
+    const std::string& user = named.empty() ? parties_.user : named;
+    return need(Action::RunTasks, user, service, "run tasks as '" + user + "'");
+  };
+  TRY(need_role(service, task.role));
+  TRY(run_as(task.user, task.image));
+  for (const services::Companion* const one : services::companions_of(task)) {
+    TRY(run_as(one->user.empty() ? task.user : one->user,
+               one->image.empty() ? task.image : one->image));
+  }
+  if (task.data.empty()) return {};
+  const std::string role = " for the role '" + task.role + "'";
+  TRY(need(Action::ReserveResources, task.role, service, "reserve disk" + role));
+  return need(Action::CreateVolumes, task.role, service, "create volumes" + role);
+}
+
+Result<void> NamespaceAccess::check_running(const services::Service& service) const {
+  TRY(check_task(service.name, service.target.task));
+  const bool by_other = parties_.caller != parties_.owner;
+  return by_other && service.stable ? check_task(service.name, service.stable->task)
+                                    : Result<void>();
+}
+
+Result<void> NamespaceAccess::check_subject(services::Change::Kind kind, std::uint32_t version,
+                                            const services::Service& service) const {
+  using Asked = services::Change::Kind;
+  const std::string& name = service.name;
+  // The owner can always get rid of what it may no longer run.
+  if (parties_.caller != parties_.owner) TRY(check_running(service));
+  if (kind == Asked::Down || kind == Asked::Up) return {};
+  if (kind == Asked::DeleteData || kind == Asked::ForgetData) {
+    TRY(need_role(name, service.target.task.role));
+    TRY(need(Action::DestroyVolumes, parties_.owner, name, "destroy its volumes"));
+    return need(Action::UnreserveResources, parties_.owner, name, "unreserve its disk");
+  }
+  if (kind != Asked::Rollback) return check_task(name, service.target.task);
+  if (version == 0) {
+    const bool updating = service.stable && service.stable->number != service.target.number;
+    const auto& earlier = updating ? service.stable : service.previous;
+    return earlier ? check_task(name, earlier->task) : Result<void>();
+  }
+  const services::Version* const wanted = service.version(version);
+  return wanted == nullptr ? Result<void>() : check_task(name, wanted->task);
+}
+
+Result<void> NamespaceAccess::check(const services::Change& change,
+                                    const services::State& state) const {
+  std::vector<services::Change::Subject> subjects = change.subjects;
+  for (const services::ServiceSpec& spec : change.stack.services) {
+    TRY(check_task(spec.name, spec.task));
+    subjects.push_back({.name = spec.name});
+  }
+  if (subjects.empty()) {
+    for (const services::Service& one : state.services) subjects.push_back({.name = one.name});
+  }
+  // Nothing tells which rights it would take to run what the state does not have.
+  const auto is_instance = [](const auto& one) { return one.name.find('.') != std::string::npos; };
+  if (change.kind == services::Change::Kind::Down && !parties_.owner.empty() &&
+      parties_.caller != parties_.owner &&
+      (subjects.empty() || std::any_of(subjects.begin(), subjects.end(), is_instance))) {
+    return refuse("only the namespace's owner '" + parties_.owner + "' may stop unknown instances");
+  }
+  for (const services::Change::Subject& subject : subjects) {
+    const services::Service* const service = state.find(subject.name);
+    if (service != nullptr) TRY(check_subject(change.kind, subject.version, *service));
+  }
+  const bool starts =
+      change.kind == services::Change::Kind::Up || change.kind == services::Change::Kind::Restart;
+  if (!starts || parties_.caller == parties_.owner) return {};
+  for (const services::Service* const job : jobs_started_by(change, state)) {
+    TRY(check_task(job->name, job->target.task));
+  }
+  return {};
+}
+
+}  // namespace meseta

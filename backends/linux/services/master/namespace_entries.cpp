@@ -1,0 +1,314 @@
+#include "backends/linux/services/master/namespace_entries.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::uint64_t kLaunchesPerEntry = 64;
+
+struct HeadEntry {
+  NamespaceHead head;
+  std::uint64_t launches = 0;
+  std::vector<services::LaunchGap> gaps;
+  std::uint64_t service_count = 0;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    services::visit_all(v, self.head, self.launches, self.gaps, self.service_count);
+  }
+};
+
+// The types between a Service and its tasks.
+template <class T>
+concept HoldsTask =
+    std::is_same_v<T, services::Version> || std::is_same_v<T, services::PastVersion>;
+
+std::string task_entry(const std::string& service, std::uint64_t number) {
+  return service + "/t" + std::to_string(number);
+}
+
+std::string instances_entry(const std::string& service, std::uint64_t number) {
+  return service + "/i" + std::to_string(number);
+}
+
+auto flawed_entry(const std::string& name,
+                  const std::string& flaw = "is damaged; see `meseta registry restore`") {
+  return refuse("the entry " + name + " of the registry " + flaw);
+}
+
+Result<EntryBody> body_in(const RegistryEntries& entries, const std::string& name) {
+  const auto found = entries.find(name);
+  if (found == entries.end())
+    return flawed_entry(name, "is missing; see `meseta registry restore`");
+  auto body = entry_body(found->second);
+  if (!body) return flawed_entry(name, body.error().message);
+  return body;
+}
+
+}  // namespace
+
+bool NamespaceHead::seals(const services::TaskSpec& task) const {
+  const auto has_secret = [&](const auto& part) {
+    return std::any_of(part.environment.begin(), part.environment.end(),
+                       [&](const auto& one) { return one.secret || (adopted && !one.reference); });
+  };
+  return has_secret(task) || std::any_of(task.before.begin(), task.before.end(), has_secret) ||
+         std::any_of(task.sidecars.begin(), task.sidecars.end(), has_secret);
+}
+
+std::vector<const services::TaskSpec*> tasks_in(const services::Service& service) {
+  std::vector<const services::TaskSpec*> tasks{&service.target.task};
+  const auto add = [&](const services::Version& version) {
+    const auto is_same = [&](const services::TaskSpec* other) { return *other == version.task; };
+    if (std::none_of(tasks.begin(), tasks.end(), is_same)) tasks.push_back(&version.task);
+  };
+  if (service.stable) add(*service.stable);
+  if (service.previous) add(*service.previous);
+  for (const services::PastVersion& past : service.history) add(past.version);
+  return tasks;
+}
+
+// Encodes one service, and puts its tasks and instances into entries of their own.
+class NamespaceEntries::Writer {
+ public:
+  Writer(std::string entry, const NamespaceHead& head, const SecretsKey& key, StoredService& stored,
+         std::vector<EntryChange>& changes)
+      : entry_(std::move(entry)), head_(head), key_(key), stored_(stored), changes_(changes) {}
+
+  void write(const services::Service& service) {
+    services::Service::visit_fields(service, *this);
+    parts_[entry_] = {bytes_};
+    for (const auto& [name, body] : parts_) {
+      const auto before = stored_.parts.extract(name);
+      if (!before || before.mapped() != body) changes_.push_back({name, entry_value(body)});
+    }
+    for (const auto& [name, body] : stored_.parts) changes_.push_back({name});
+    stored_.parts = std::move(parts_);
+    std::erase_if(stored_.tasks, [&](const auto& one) {
+      if (used_.contains(one.first)) return false;
+      changes_.push_back({task_entry(entry_, one.first)});
+      return true;
+    });
+  }
+
+  void operator()(const char* /*name*/, const auto& value) { put(value); }
+  void since(std::uint32_t /*since*/, const char* /*name*/, const auto& value) { put(value); }
+
+ private:
+  template <class T>
+  void put(const T& value) {
+    if constexpr (HoldsTask<T>) {
+      T::visit_fields(value, *this);
+    } else {
+      encoder_.encode(value);
+    }
+  }
+  void put(const std::optional<services::Version>& version) {
+    encoder_.encode(version.has_value());
+    if (version) put(*version);
+  }
+  void put(const std::vector<services::PastVersion>& history) {
+    encoder_.put_word(history.size());
+    for (const services::PastVersion& past : history) put(past);
+  }
+  void put(const std::vector<services::Instance>& instances) {
+    std::map<std::uint64_t, std::vector<const services::Instance*>> groups;
+    for (const services::Instance& one : instances) {
+      groups[services::launch_number_of(one.task) / kLaunchesPerEntry].push_back(&one);
+    }
+    encoder_.put_word(groups.size());
+    for (const auto& [number, group] : groups) {
+      encoder_.put_word(number);
+      Encoder part(parts_[instances_entry(entry_, number)].bytes);
+      part.put_word(group.size());
+      for (const services::Instance* const one : group) part.encode(*one);
+    }
+  }
+  // Equal tasks can differ in what they call a secret. The first one decides, which is the target.
+  void put(const services::TaskSpec& task) {
+    auto& tasks = stored_.tasks;
+    const auto same = std::find_if(tasks.begin(), tasks.end(),
+                                   [&](const auto& one) { return one.second.task == task; });
+    const bool is_new = same == tasks.end();
+    const std::uint64_t next = tasks.empty() ? 1 : tasks.rbegin()->first + 1;
+    const std::uint64_t number = is_new ? next : same->first;
+    encoder_.put_word(number);
+    const bool seals = head_.seals(task);
+    if (!used_.insert(number).second || (!is_new && !gains_secrecy(same->second, task))) return;
+    tasks[number] = {task, seals};
+    const std::string name = task_entry(entry_, number);
+    const std::string bytes = encoded_bytes(task);
+    changes_.push_back({name, entry_value({seals ? key_.seal(name, bytes) : bytes, seals})});
+  }
+  [[nodiscard]] bool gains_secrecy(const StoredTask& stored, const services::TaskSpec& task) const {
+    const auto is_known = [](const auto& now, const auto& was) {
+      return was.secret || !now.secret;
+    };
+    return (head_.seals(task) && !stored.sealed) ||
+           !std::equal(task.environment.begin(), task.environment.end(),
+                       stored.task.environment.begin(), is_known);
+  }
+
+  std::string entry_;
+  const NamespaceHead& head_;
+  const SecretsKey& key_;
+  StoredService& stored_;
+  std::vector<EntryChange>& changes_;
+  std::string bytes_;
+  Encoder encoder_{bytes_};
+  std::map<std::string, EntryBody> parts_;
+  std::set<std::uint64_t> used_;
+};
+
+class NamespaceEntries::Reader {
+ public:
+  Reader(std::string entry, const RegistryEntries& entries, SecretsKey& key, StoredService& stored)
+      : entry_(std::move(entry)), entries_(entries), key_(key), stored_(stored) {}
+
+  Result<void> read(services::Service& service) {
+    const auto body = body_in(entries_, entry_);
+    TRY(body);
+    encoding_ = body->encoding;
+    decoder_ = Decoder(encoding_);
+    decoder_.feed((stored_.parts[entry_] = *body).bytes);
+    services::Service::visit_fields(service, *this);
+    TRY(result_);
+    if (!decoder_.done() || !entry_.ends_with("/" + service.name)) return flawed_entry(entry_);
+    return {};
+  }
+
+  void operator()(const char* /*name*/, auto& value) {
+    if (goes_on()) take(value);
+  }
+  void since(std::uint32_t since, const char* name, auto& value) {
+    if (encoding_ >= since) (*this)(name, value);
+  }
+
+ private:
+  [[nodiscard]] bool goes_on() const { return result_ && decoder_.ok(); }
+
+  template <class T>
+  void take(T& value) {
+    if constexpr (HoldsTask<T>) {
+      T::visit_fields(value, *this);
+    } else {
+      decoder_.decode(value);
+    }
+  }
+  void take(std::optional<services::Version>& version) {
+    if (decoder_.get_word() != 0) take(version.emplace());
+  }
+  void take(std::vector<services::PastVersion>& history) {
+    for (auto left = decoder_.get_word(); left > 0 && goes_on(); --left)
+      take(history.emplace_back());
+  }
+  void take(std::vector<services::Instance>& instances) {
+    for (auto left = decoder_.get_word(); left > 0 && goes_on(); --left) {
+      result_ = read_instances(instances_entry(entry_, decoder_.get_word()), instances);
+    }
+  }
+  void take(services::TaskSpec& task) {
+    const auto [known, is_new] = stored_.tasks.try_emplace(decoder_.get_word());
+    if (is_new) result_ = read_task(task_entry(entry_, known->first), known->second);
+    task = known->second.task;
+  }
+
+  Result<void> read_instances(const std::string& name, std::vector<services::Instance>& instances) {
+    auto body = body_in(entries_, name);
+    TRY(body);
+    std::vector<services::Instance> group;
+    if (!decode_entry(*body, group)) return flawed_entry(name);
+    for (services::Instance& one : group) instances.push_back(std::move(one));
+    stored_.parts[name] = *std::move(body);
+    return {};
+  }
+
+  Result<void> read_task(const std::string& name, StoredTask& stored) {
+    auto body = body_in(entries_, name);
+    TRY(body);
+    if (body->sealed) {
+      auto opened = key_.open(name, body->bytes);
+      if (!opened) {
+        return refuse("its secrets cannot be decrypted: " + opened.error().message +
+                      "; restart the masters with the --secrets-key that has encrypted them");
+      }
+      body->bytes = std::move(opened->text);
+      stored.sealed = !opened->outdated;
+    }
+    if (!decode_entry(*body, stored.task)) return flawed_entry(name);
+    return {};
+  }
+
+  std::string entry_;
+  const RegistryEntries& entries_;
+  SecretsKey& key_;
+  StoredService& stored_;
+  std::uint32_t encoding_ = kEncoding;
+  Decoder decoder_;
+  Result<void> result_;
+};
+
+Result<services::State> NamespaceEntries::load(const RegistryEntries& entries,
+                                               NamespaceHead& head) {
+  for (const auto& [name, value] : entries) others_.insert(name);
+  const auto body = body_in(entries, root_);
+  TRY(body);
+  HeadEntry stored;
+  if (!decode_entry(*body, stored)) return flawed_entry(root_);
+  head = stored.head;
+  head_ = *body;
+  services::State state{.launches = stored.launches, .gaps = stored.gaps};
+  for (const auto& [name, value] : entries) {
+    if (name.rfind('/') != root_.size() || name.ends_with(kRestoredEntry)) continue;
+    Reader reader(name, entries, key_, services_[name.substr(root_.size() + 1)]);
+    TRY(reader.read(state.services.emplace_back()));
+  }
+  if (state.services.size() != stored.service_count) {
+    return flawed_entry(root_,
+                        "counts other services than there are; see `meseta registry restore`");
+  }
+  std::erase_if(others_, [](const std::string& name) { return !name.ends_with(kRestoredEntry); });
+  return state;
+}
+
+void NamespaceEntries::store(const NamespaceHead& head, const services::State& state, bool all,
+                             std::vector<EntryChange>& changes) {
+  for (const std::string& name : std::exchange(others_, {})) changes.push_back({name});
+  const EntryBody body{
+      encoded_bytes(HeadEntry{head, state.launches, state.gaps, state.services.size()})};
+  if (std::exchange(head_, body) != body) changes.push_back({root_, entry_value(body)});
+  auto next = services_.begin();
+  for (const services::Service& service : state.services) {
+    if (next == services_.end() || next->first != service.name)
+      next = services_.try_emplace(service.name).first;
+    StoredService& stored = (next++)->second;
+    if (std::exchange(stored.revision, service.revision) == service.revision && !all) continue;
+    Writer(root_ + "/" + service.name, head, key_, stored, changes).write(service);
+  }
+  if (services_.size() == state.services.size()) return;
+  std::erase_if(services_, [&](const auto& one) {
+    if (state.find(one.first) != nullptr) return false;
+    remove(one.first, changes);
+    return true;
+  });
+}
+
+void NamespaceEntries::remove(const std::string& service, std::vector<EntryChange>& changes) const {
+  const StoredService& stored = services_.at(service);
+  for (const auto& [name, body] : stored.parts) changes.push_back({name});
+  for (const auto& [number, task] : stored.tasks)
+    changes.push_back({task_entry(root_ + "/" + service, number)});
+}
+
+void NamespaceEntries::remove(std::vector<EntryChange>& changes) const {
+  changes.push_back({root_});
+  for (const std::string& name : others_) changes.push_back({name});
+  for (const auto& [name, stored] : services_) remove(name, changes);
+}
+
+}  // namespace meseta

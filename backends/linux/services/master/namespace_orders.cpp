@@ -1,0 +1,189 @@
+// How the scheduler of namespaces checks and makes the changes that callers ask for.
+#include <utility>
+
+#include "backends/linux/services/master/namespace_scheduler.hpp"
+#include "engine/base/try.hpp"
+#include "model/reader/services_file.hpp"
+
+namespace meseta {
+
+namespace {
+
+ChangeOutcome outcome_of_change(const Result<std::string>& lines) {
+  if (lines) return {ChangeOutcome::Kind::Done, *lines};
+  return {ChangeOutcome::Kind::Refused, lines.error().message};
+}
+
+std::string adoption_lines(const services::State& state) {
+  std::string lines;
+  for (const services::Service& service : state.services) lines += service.name + ": handed over\n";
+  return lines;
+}
+
+}  // namespace
+
+void NamespaceScheduler::order(NamespaceOrder order) {
+  const NamespaceChange& asked = order.change;
+  const auto earlier = asked.check_only ? std::nullopt : answers_.find(asked);
+  ChangeOutcome outcome = earlier ? ChangeOutcome{.text = *earlier} : carry_out(order);
+  if (!earlier && !asked.check_only && outcome.kind == ChangeOutcome::Kind::Done) {
+    answers_.add(asked, outcome.text, batch_.entries);
+  }
+  batch_.answers.emplace_back(order.ticket, std::move(outcome));
+}
+
+ChangeOutcome NamespaceScheduler::carry_out(NamespaceOrder& order) {
+  using Outcome = ChangeOutcome::Kind;
+  const NamespaceChange& asked = order.change;
+  const std::string named = "namespace '" + asked.name + "'";
+  const auto found = members_.find(asked.name);
+  const std::uint64_t edition = found == members_.end() ? 0 : found->second.edition;
+  if (asked.edition.value_or(edition) != edition)
+    return {Outcome::Stale, "the " + named + " has changed"};
+  if (found == members_.end()) {
+    if (asked.adoption || asked.change.kind == services::Change::Kind::Up) return create(order);
+    return {Outcome::Unknown, "unknown " + named};
+  }
+  HostedNamespace& space = *found->second.space;
+  if (space.head().principal != asked.owner)
+    return {Outcome::Stale, "the " + named + " has another owner"};
+  if (asked.adoption) {
+    const std::string& id = asked.adoption->framework_id;
+    if (!id.empty() && id == space.head().framework_id)
+      return {.text = adoption_lines(space.state())};
+    return {Outcome::Taken, "the " + named + " exists already; choose another with --namespace"};
+  }
+  if (!order.removed.empty() && order.removed == space.head().framework_id) space.note_teardown();
+  if (space.lock().empty()) return outcome_of_change(change(found->second, asked));
+  if (asked.change.kind != services::Change::Kind::Down || !asked.change.subjects.empty()) {
+    return {Outcome::Refused, "the " + named + " is locked: " + space.lock()};
+  }
+  if (!asked.check_only) {
+    space.end(batch_);
+    members_.erase(found);
+    rearranged_ = true;
+  }
+  return {.text = "all instances of the locked " + named + " stop; their data stay\n"};
+}
+
+Result<NamespaceHead> NamespaceScheduler::adopted_head(const NamespaceOrder& order) const {
+  const NamespaceChange& asked = order.change;
+  const Adoption& adoption = asked.adoption.value();
+  const std::string framework = "the framework '" + adoption.framework_id + "'";
+  for (const auto& [name, member] : members_) {
+    const NamespaceHead& other = member.space->head();
+    if (other.framework_id != adoption.framework_id || other.principal != asked.owner) continue;
+    return refuse(framework + " is the namespace '" + name + "' already");
+  }
+  if (!order.adoptee || order.adoptee->name != adoption.framework_name) {
+    return refuse(framework + " is unknown; expected the masters of the folder's scheduler");
+  }
+  if (order.adoptee->principal != asked.owner) {
+    return refuse(framework + " has another principal; expected the --credential of its scheduler");
+  }
+  NamespaceHead head{.principal = asked.owner,
+                     .user = order.adoptee->user,
+                     .volume_name = asked.name,
+                     .framework_id = order.adoptee->id,
+                     .roles = order.adoptee->roles,
+                     .adopted = true};
+  for (const services::Service& service : adoption.state.services) {
+    if (service.has_data() || !service.volumes.empty()) head.volume_name = adoption.framework_name;
+  }
+  return head;
+}
+
+ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
+  using Outcome = ChangeOutcome::Kind;
+  NamespaceChange& asked = order.change;
+  if (const auto valid = check_namespace(asked.name); !valid)
+    return {Outcome::Refused, valid.error().message};
+  if (!order.rival.empty()) {
+    return {Outcome::Taken, "another scheduler runs '" + asked.name + "' as the framework " +
+                                order.rival +
+                                "; use the commands in its state folder, run `meseta handover` "
+                                "there, or choose another namespace"};
+  }
+  if (members_.size() >= kNamespacesMax) {
+    return {Outcome::Refused, "the cluster has " + std::to_string(kNamespacesMax) +
+                                  " namespaces, which is the most; use one of them"};
+  }
+  auto head =
+      asked.adoption ? adopted_head(order) : NamespaceHead{asked.owner, asked.user, asked.name};
+  if (!head) return {Outcome::Refused, head.error().message};
+  if (head->user.empty()) return {Outcome::Refused, "a new namespace needs a user"};
+  if (has_volumes_of(head->volume_name, head->principal)) {
+    return {Outcome::Taken, "the volumes of another namespace of this principal are named after '" +
+                                head->volume_name + "'"};
+  }
+  services::State state = asked.adoption ? std::move(asked.adoption->state) : services::State();
+  const auto lines = asked.adoption ? adoption_lines(state)
+                                    : services::make_change(asked.change, asked.facts, state);
+  if (!lines) return outcome_of_change(lines);
+  const auto bytes = admit(*head, state, 0);
+  if (!bytes) return {Outcome::Refused, bytes.error().message};
+  if (asked.check_only) return outcome_of_change(lines);
+  Member& member = add(asked.name);
+  member.task_bytes = *bytes;
+  member.space->create(*std::move(head), std::move(state));
+  return outcome_of_change(lines);
+}
+
+Result<std::string> NamespaceScheduler::change(Member& member, const NamespaceChange& asked) {
+  if (asked.check_only || asked.change.kind == services::Change::Kind::Up) {
+    services::State trial = member.space->state();
+    auto lines = services::make_change(asked.change, asked.facts, trial);
+    TRY(lines);
+    const auto bytes = admit(member.space->head(), trial, member.task_bytes);
+    TRY(bytes);
+    if (asked.check_only) return lines;
+    member.task_bytes = *bytes;
+  }
+  auto lines = member.space->change(asked.change, asked.facts);
+  if (lines) member.edition = ++editions_;
+  return lines;
+}
+
+std::size_t NamespaceScheduler::task_bytes(const services::State& state) {
+  std::size_t bytes = 0;
+  for (const services::Service& service : state.services) {
+    for (const services::TaskSpec* const task : tasks_in(service))
+      bytes += encoded_bytes(*task).size();
+  }
+  return bytes;
+}
+
+Result<std::size_t> NamespaceScheduler::admit(const NamespaceHead& head,
+                                              const services::State& state, std::size_t bytes) {
+  for (const services::Service& service : state.services) {
+    for (const services::TaskSpec* const task : tasks_in(service)) {
+      const auto key = head.seals(*task) ? shared_.key.provide() : Result<void>();
+      if (key) continue;
+      return refuse("'" + service.name + "' has " +
+                    (head.adopted ? "variables that may be secrets" : "secrets") +
+                    ", which cannot be encrypted: " + key.error().message +
+                    "; give all masters the same --secrets-key, or use agent_secrets");
+    }
+  }
+  const std::size_t needed = task_bytes(state);
+  if (needed <= bytes) return needed;
+  const auto too_large = [](const std::string& whose, std::size_t most) {
+    return refuse(
+        "the services of " + whose + " would take more than " + std::to_string(most >> 20U) +
+        " MB with their files and earlier versions; put large files into images or `uris`");
+  };
+  if (needed > kTaskBytesMax) return too_large("the namespace", kTaskBytesMax);
+  // Services end without a change, so the sizes can be too high.
+  for (const bool anew : {false, true}) {
+    std::size_t all = needed - bytes;
+    for (auto& [name, member] : members_) {
+      if (anew && &member.space->head() != &head)
+        member.task_bytes = task_bytes(member.space->state());
+      all += member.task_bytes;
+    }
+    if (all <= kAllTaskBytesMax) return needed;
+  }
+  return too_large("all namespaces", kAllTaskBytesMax);
+}
+
+}  // namespace meseta

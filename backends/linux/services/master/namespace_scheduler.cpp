@@ -1,0 +1,180 @@
+#include "backends/linux/services/master/namespace_scheduler.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/reader/services_file.hpp"
+
+namespace meseta {
+
+// A subscription whose calls leave with the next batch.
+class NamespaceScheduler::Link final : public MasterLink {
+ public:
+  Link(NamespaceScheduler& all, std::string subscribe, Listener listener, Duration pause)
+      : all_(all), number_(++all.subscriptions_), pause_(pause) {
+    all.listeners_[number_] = std::move(listener);
+    add(SubscriptionCall::Kind::Subscribe, std::move(subscribe));
+  }
+  ~Link() override {
+    all_.listeners_.erase(number_);
+    add(SubscriptionCall::Kind::Close, {});
+  }
+  Link(const Link&) = delete;
+  Link& operator=(const Link&) = delete;
+
+  void send(std::string call) override { add(SubscriptionCall::Kind::Other, std::move(call)); }
+  [[nodiscard]] bool idle() const override { return all_.batch_.calls.empty() && !all_.passing_; }
+  [[nodiscard]] const api::PreemptionNotice& preemption() const override {
+    return all_.preemption_;
+  }
+
+ private:
+  void add(SubscriptionCall::Kind kind, std::string body) {
+    all_.batch_.calls.push_back({number_, kind, std::move(body), pause_});
+  }
+
+  NamespaceScheduler& all_;
+  std::uint64_t number_;
+  Duration pause_;
+};
+
+NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, RegistryEntries entries,
+                                       const ClusterNews& news)
+    : pass_(std::move(options.pass)),
+      preemption_{.enabled = options.preemption},
+      editions_(static_cast<std::uint64_t>(reactor.clock().now().ns)),
+      answers_(entries),
+      shared_{.reactor = reactor, .key = std::move(options.key)} {
+  shared_.connect = [this](std::string subscribe, MasterLink::Listener listener, Duration pause) {
+    return std::make_unique<Link>(*this, std::move(subscribe), std::move(listener), pause);
+  };
+  shared_.cluster.apply(news, reactor.clock().now());
+  std::map<std::string, RegistryEntries> sorted;
+  for (auto& [name, value] : entries) sorted[namespace_of_entry(name)][name] = std::move(value);
+  sorted.erase("");
+  for (const auto& [name, own] : sorted) {
+    Member& member = add(name);
+    member.space->load(own);
+    member.task_bytes = task_bytes(member.space->state());
+  }
+  find_lost_ones();
+  reactor.after_turns([this] { pass_batch(); });
+  tick();
+}
+
+NamespaceScheduler::Member& NamespaceScheduler::add(const std::string& name) {
+  rearranged_ = true;
+  return members_[name] = {std::make_unique<HostedNamespace>(shared_, name), ++editions_};
+}
+
+void NamespaceScheduler::tick() {
+  for (const auto& [name, member] : members_) member.space->tick();
+  shared_.reactor.turn();
+  shared_.reactor.after(seconds(1), [this] { tick(); });
+}
+
+void NamespaceScheduler::hear(const ClusterNews& news) {
+  shared_.cluster.apply(news, shared_.reactor.clock().now());
+  for (const auto& [name, member] : members_) member.space->hear(news);
+  if (news.frameworks) find_lost_ones();
+  rearranged_ = rearranged_ || news.volumes;
+}
+
+void NamespaceScheduler::hear(const std::vector<SubscriptionEvent>& events) {
+  for (const SubscriptionEvent& event : events) {
+    const auto found = listeners_.find(event.subscription);
+    if (found == listeners_.end()) continue;
+    const auto tell =
+        event.ends ? found->second.ended : found->second.received;  // It can erase it.
+    tell(event.text);
+  }
+}
+
+void NamespaceScheduler::set_listings(const std::string& name, ListingProgress progress) {
+  const auto found = members_.find(name);
+  if (found != members_.end()) found->second.space->set_listings(std::move(progress));
+}
+
+NamespaceCopy NamespaceScheduler::copy(const std::string& name,
+                                       const std::set<std::string>& only) const {
+  const auto found = members_.find(name);
+  if (found == members_.end()) return {};
+  const HostedNamespace& space = *found->second.space;
+  NamespaceCopy copy{true, space.head().principal, space.head().user, found->second.edition,
+                     only.empty() ? unshared_copy(space.state()) : services::State()};
+  // A change of a job can start others.
+  const std::vector<services::Service>& all = space.state().services;
+  const bool of_job = std::any_of(all.begin(), all.end(), [&](const services::Service& one) {
+    return one.terms.job && only.contains(one.name);
+  });
+  for (const services::Service& one : all) {
+    if (only.contains(one.name) || (of_job && one.terms.job))
+      copy.state.services.push_back(unshared_copy(one));
+  }
+  for (const auto& [task, stray] : space.state().strays)
+    copy.state.strays[Text(task.view())] = stray;
+  return copy;
+}
+
+// It subscribes, so that users see its instances and can stop them.
+void NamespaceScheduler::find_lost_ones() {
+  for (const std::string& name : shared_.cluster.names()) {
+    for (const SeenFramework* const one : shared_.cluster.frameworks(name)) {
+      if (!one->has_tasks || members_.contains(name) || !check_namespace(name)) continue;
+      services::State state;
+      state.note_restored(shared_.reactor.clock().now());
+      add(name).space->create({.principal = one->principal,
+                               .user = one->user,
+                               .volume_name = name,
+                               .framework_id = one->id,
+                               .roles = one->roles,
+                               .lost = true},
+                              std::move(state));
+    }
+  }
+}
+
+bool NamespaceScheduler::has_volumes_of(const std::string& name,
+                                        const std::string& principal) const {
+  return std::any_of(members_.begin(), members_.end(), [&](const auto& one) {
+    const NamespaceHead& head = one.second.space->head();
+    return head.volume_name == name && head.principal == principal;
+  });
+}
+
+void NamespaceScheduler::show_lone_volumes() {
+  auto before = std::exchange(lone_volumes_, {});
+  for (const std::string& name : shared_.cluster.names()) {
+    if (members_.contains(name) || !check_namespace(name) || lone_volumes_.size() == kNamespacesMax)
+      continue;
+    NamespaceView view{.name = name,
+                       .whole = false,
+                       .problems = {"only volumes are left of it; `meseta up` with the files of "
+                                    "their services uses them again"}};
+    for (const SeenVolume* const one : shared_.cluster.volumes(name)) {
+      if (has_volumes_of(name, one->principal)) continue;
+      if (view.unknown_volumes.empty()) view.principal = one->principal;
+      if (view.principal == one->principal) view.unknown_volumes.push_back(one->shown);
+    }
+    if (view.unknown_volumes.empty()) continue;
+    if (!batch_.views.contains(name)) lone_volumes_.insert(before.extract(name));
+    if (auto next = lone_volumes_[name].next(std::move(view))) batch_.views[name] = std::move(next);
+  }
+  for (const auto& [name, maker] : before) batch_.views.try_emplace(name);
+}
+
+void NamespaceScheduler::pass_batch() {
+  if (passing_) return;
+  const auto ended = std::erase_if(members_, [&](const auto& one) {
+    if (one.second.space->collect(batch_)) return false;
+    one.second.space->end(batch_);
+    return true;
+  });
+  if (std::exchange(rearranged_, false) || ended > 0) show_lone_volumes();
+  if (std::exchange(passed_, true) && batch_.empty()) return;
+  passing_ = true;
+  pass_(std::exchange(batch_, {}));
+  if (ended > 0) find_lost_ones();
+}
+
+}  // namespace meseta

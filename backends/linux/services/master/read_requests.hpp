@@ -1,0 +1,46 @@
+// ReadRequests are the GETs below /services. Some wait for the next revision.
+#pragma once
+
+#include <list>
+#include <memory>
+#include <string>
+
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+#include "backends/linux/services/master/cluster_services.hpp"
+#include "backends/linux/services/master/services_caller.hpp"
+
+namespace meseta {
+
+class ReadRequests {
+ public:
+  struct Reader {
+    ServicesCaller caller;
+    std::string space;    // Empty: all.
+    std::string service;  // Empty: all.
+    std::shared_ptr<HttpExchange> exchange;
+    bool instances = true;
+    std::string revision;
+    Time until;
+  };
+
+  ReadRequests(Reactor& reactor, const ClusterServices& cluster)
+      : reactor_(reactor), cluster_(cluster) {}
+
+  // The query of the request sets the rest of the reader.
+  void add(Reader reader, const HttpRequest& request);
+  void views_changed();
+
+ private:
+  // Nothing if it has to wait.
+  [[nodiscard]] std::optional<HttpResponse> answer_to(const Reader& reader) const;
+  [[nodiscard]] bool serve(const Reader& reader) const;
+  void review_later();
+
+  Reactor& reactor_;
+  const ClusterServices& cluster_;
+  std::list<Reader> waiting_;
+  bool reviewing_ = false;
+};
+
+}  // namespace meseta

@@ -1,0 +1,13 @@
+// The source of services is how the metrics and the timeline of a master read its namespaces.
+#pragma once
+
+#include "backends/linux/metrics/service_metrics.hpp"
+#include "backends/linux/services/master/cluster_services.hpp"
+#include "engine/master/master.hpp"
+
+namespace meseta {
+
+// Both must outlive its last use.
+[[nodiscard]] ServiceSource service_source_of(const ClusterServices& cluster, const Master& master);
+
+}  // namespace meseta

@@ -1,0 +1,105 @@
+#include "backends/linux/services/master/services_endpoint.hpp"
+
+#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/io/net/request_origin.hpp"
+#include "backends/linux/services/master/change_requests.hpp"
+#include "backends/linux/services/master/listing_clients.hpp"
+#include "backends/linux/services/master/read_requests.hpp"
+#include "engine/master/master.hpp"
+#include "model/reader/services_file.hpp"
+
+namespace meseta {
+
+struct ServicesEndpoint::Requests {
+  ReadRequests reads;
+  ChangeRequests changes;
+  ListingClients listings;
+};
+
+namespace {
+
+constexpr std::size_t kServicesFileBodyMax = 16U << 20U;
+constexpr std::size_t kServicesOtherBodyMax = 1U << 20U;
+constexpr std::size_t kServicesPathMax = 256;
+
+struct ServicesRoute {
+  std::string space;
+  std::string last;  // A service, or a verb.
+};
+
+ServicesRoute services_route(std::string_view path) {
+  path.remove_prefix(std::min(path.size(), std::string_view("/services/").size()));
+  const std::string_view space = path.substr(0, path.find('/'));
+  path.remove_prefix(std::min(path.size(), space.size() + 1));
+  return {std::string(space), std::string(path.substr(0, kServicesPathMax))};
+}
+
+std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const HttpRequest& head) {
+  if (!route.space.empty() || !route.last.empty()) {
+    const auto valid = check_namespace(route.space);
+    if (!valid) return refused(400, valid.error().message);
+  }
+  if (head.method == "GET") return std::nullopt;
+  const bool has_verb = route.last == "listings" || is_services_verb(route.last);
+  if (head.method != "POST" || !has_verb) {
+    HttpResponse response = refused(405,
+                                    "expected GET, or POST to /services/NAMESPACE/ and up, scale, "
+                                    "restart, rollback, promote, down, delete-data or forget-data");
+    response.headers.emplace_back("Allow", has_verb ? "GET, POST" : "GET");
+    return response;
+  }
+  if (is_from_other_site(head)) return other_site_refusal();
+  const std::string_view type = head.header("Content-Type");
+  if (!same_name(type.substr(0, type.find_first_of("; ")), "application/json")) {
+    return refused(415, "expected Content-Type: application/json");
+  }
+  if (head.query.empty()) return std::nullopt;
+  return refused(400, "a POST has no parameters; expected them in its body");
+}
+
+}  // namespace
+
+ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, const Master& master,
+                                   const Security& security)
+    : cluster_(cluster),
+      master_(master),
+      security_(security),
+      requests_(new Requests{{reactor, cluster}, {reactor, cluster, master}, {reactor, cluster}}) {
+  cluster.watch([this] {
+    requests_->reads.views_changed();
+    requests_->listings.review();
+  });
+}
+
+ServicesEndpoint::~ServicesEndpoint() = default;
+
+HttpServer::Admission ServicesEndpoint::admission(std::string_view path,
+                                                  const HttpRequest& head) const {
+  const bool reads = head.method == "GET";
+  // With a mistyped secret a caller would create a namespace that is open to all.
+  const bool tries = security_.can_authenticate() &&
+                     (!head.header("Authorization").empty() || head.parameter("login") == "true");
+  const Login login{
+      .realm = reads ? "mesos-master-readonly" : "mesos-master-readwrite",
+      .required = tries || (reads ? security_.readers : security_.writers || security_.frameworks)};
+  if (const auto identity = login.authenticate(head); !identity) return {identity.error()};
+  const ServicesRoute route = services_route(path);
+  const bool is_long = !reads && (route.last == "up" || route.last == "handover");
+  return {refusal_of_route(route, head), is_long ? kServicesFileBodyMax : kServicesOtherBodyMax};
+}
+
+void ServicesEndpoint::handle(std::string_view path, const HttpRequest& request,
+                              const std::shared_ptr<HttpExchange>& exchange) {
+  if (!cluster_.ready()) return exchange->answer(namespaces_unavailable());
+  const auto [space, last] = services_route(path);
+  const ServicesCaller caller{.authorizer = &master_.authorizer(),
+                              .principal = request.principal.value_or(""),
+                              .must_log_in = security_.writers || security_.frameworks,
+                              .unverified = !security_.can_authenticate()};
+  if (request.method == "GET")
+    return requests_->reads.add({caller, space, last, exchange}, request);
+  if (last == "listings") return requests_->listings.renew(caller, space, request.body, exchange);
+  requests_->changes.add({caller, space, last, request.body}, exchange);
+}
+
+}  // namespace meseta

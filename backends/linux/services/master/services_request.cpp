@@ -1,0 +1,295 @@
+#include "backends/linux/services/master/services_request.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+
+#include "backends/linux/containers/common/image_reference.hpp"
+#include "backends/linux/services/common/stack_sources.hpp"
+#include "backends/linux/services/master/handed_state.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/services_file.hpp"
+#include "text/base64.hpp"
+#include "text/known_names.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta {
+
+namespace {
+
+using AskedKind = services::Change::Kind;
+using PullKind = services::ImageChoice::Kind;
+
+constexpr std::size_t kRequestWordMax = 128;
+constexpr std::size_t kRequestTextMax = 4096;
+constexpr std::size_t kRequestItemsMax = 10'000;
+
+std::optional<AskedKind> kind_of_verb(std::string_view verb) {
+  static const std::map<std::string_view, AskedKind> kKinds{{"up", AskedKind::Up},
+                                                            {"scale", AskedKind::Scale},
+                                                            {"restart", AskedKind::Restart},
+                                                            {"rollback", AskedKind::Rollback},
+                                                            {"promote", AskedKind::Promote},
+                                                            {"down", AskedKind::Down},
+                                                            {"delete-data", AskedKind::DeleteData},
+                                                            {"forget-data", AskedKind::ForgetData}};
+  const auto found = kKinds.find(verb);
+  return found == kKinds.end() ? std::nullopt : std::optional(found->second);
+}
+
+// The keys of one object. It keeps the first error, and refuses keys that nobody has asked for.
+class RequestKeys {
+ public:
+  explicit RequestKeys(cli::Json object, std::string place = "")
+      : object_(object), place_(std::move(place)) {}
+
+  void expect(bool holds, const std::string& key, const std::string& what) {
+    if (!holds && result_) result_ = refuse(place_ + key + ": expected " + what);
+  }
+  std::optional<cli::Json> value(const std::string& key) {
+    known_.push_back(key);
+    return cli::json_at(object_, key);
+  }
+  std::string text(const std::string& key, std::size_t size_max = kRequestTextMax) {
+    const auto found = value(key);
+    expect(!found || found->is_string(), key, "a text");
+    std::string text = cli::text_in(object_, key);
+    expect(text.size() <= size_max, key, "at most " + std::to_string(size_max) + " bytes");
+    return text;
+  }
+  std::string word(const std::string& key) {
+    std::string word = text(key, kRequestWordMax);
+    const auto is_plain = [](unsigned char c) {
+      return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
+    };
+    expect(std::all_of(word.begin(), word.end(), is_plain), key,
+           "letters, digits, '-', '_' and '.'");
+    return word;
+  }
+  bool flag(const std::string& key) {
+    const auto found = value(key);
+    expect(!found || found->is_bool(), key, "true or false");
+    return cli::is_set(object_, key);
+  }
+  std::optional<std::uint32_t> number(const std::string& key, std::uint32_t highest) {
+    const auto found = value(key);
+    if (!found) return std::nullopt;
+    std::uint64_t number = 0;
+    expect(found->get(number) == simdjson::SUCCESS && number <= highest, key,
+           "a whole number from 0 to " + std::to_string(highest));
+    return static_cast<std::uint32_t>(number);
+  }
+  std::vector<cli::Json> list(const std::string& key) {
+    const auto found = value(key);
+    const bool fits = !found || (found->is_array() &&
+                                 found->get_array().value_unsafe().size() <= kRequestItemsMax);
+    expect(fits, key, "a list of at most " + std::to_string(kRequestItemsMax) + " items");
+    return fits ? cli::list_in(object_, key) : std::vector<cli::Json>();
+  }
+  [[nodiscard]] Result<void> finish() const {
+    simdjson::dom::object members;
+    if (object_.get(members) != simdjson::SUCCESS) return refuse(place_ + "expected an object");
+    for (const auto member : members) {
+      if (std::find(known_.begin(), known_.end(), member.key) != known_.end()) continue;
+      const std::string key(member.key.substr(0, kRequestWordMax));
+      return refuse(place_ + "unknown key " + quote_input(key) + known_names(key, known_, "none"));
+    }
+    return result_;
+  }
+
+ private:
+  cli::Json object_;
+  std::string place_;
+  std::vector<std::string> known_;
+  Result<void> result_;
+};
+
+Result<RequestKeys> keys_of_body(simdjson::dom::parser& parser, const std::string& body) {
+  cli::Json object;
+  if (parser.parse(body).get(object) == simdjson::SUCCESS) return RequestKeys(object);
+  return refuse("the body is not JSON; expected an object");
+}
+
+Result<services::Change::Subject> read_change_subject(cli::Json item, AskedKind kind) {
+  if (item.is_string() && kind != AskedKind::Scale) {
+    return services::Change::Subject{.name = cli::value_text(item).substr(0, kRequestWordMax)};
+  }
+  RequestKeys keys(item, "services: ");
+  services::Change::Subject subject{.name = keys.text("name", kRequestWordMax)};
+  keys.expect(!subject.name.empty(), "name", "the name of a service");
+  if (kind == AskedKind::Scale) {
+    const auto instances = keys.number("instances", services::kInstancesMax);
+    keys.expect(instances.has_value(), "instances", "a number");
+    subject.instances = instances.value_or(0);
+  } else if (kind == AskedKind::Rollback) {
+    subject.version = keys.number("version", UINT32_MAX).value_or(0);
+  } else if (kind == AskedKind::DeleteData || kind == AskedKind::ForgetData) {
+    subject.index = keys.number("index", services::kInstancesMax);
+  }
+  TRY(keys.finish());
+  return subject;
+}
+
+Result<void> read_change_subjects(RequestKeys& keys, services::Change& change) {
+  for (const cli::Json item : keys.list("services")) {
+    auto subject = read_change_subject(item, change.kind);
+    TRY(subject);
+    change.subjects.push_back(*std::move(subject));
+  }
+  const bool down = change.kind == AskedKind::Down;
+  keys.expect(change.subjects.empty() == (down && keys.flag("all")), "services",
+              down ? "either some names, or \"all\": true" : "at least one");
+  return keys.finish();
+}
+
+Result<services::ChangeFacts::Image> read_chosen_image(cli::Json item) {
+  RequestKeys keys(item, "images: ");
+  services::ChangeFacts::Image image{keys.text("service"), keys.text("name")};
+  keys.expect(!image.service.empty() && !image.name.empty(), "service and name", "both");
+  const std::string pull = keys.text("pull");
+  keys.expect(pull.empty() || pull == "always" || pull == "missing", "pull", "always or missing");
+  if (!pull.empty()) image.choice.kind = pull == "always" ? PullKind::Tag : PullKind::Kept;
+  if (const std::string digest = keys.text("digest"); !digest.empty()) {
+    const std::string none = "none.invalid";
+    const auto pinned = parse_image_reference(image.name + "@" + digest, none);
+    keys.expect(pinned.has_value(), "digest", "sha256: and 64 digits, for a name that has none");
+    keys.expect(pull != "missing", "digest", "none if pull is missing");
+    image.choice = {PullKind::Digest, digest, pinned && pinned->registry == none};
+  }
+  TRY(keys.finish());
+  return image;
+}
+
+SourceTexts read_sent_files(RequestKeys& keys) {
+  SourceTexts texts;
+  const auto files = keys.value("files");
+  if (!files) return texts;
+  keys.expect(files->is_object(), "files", "an object");
+  for (const auto& [path, sent] : cli::members_in(*files, "")) {
+    std::optional<std::string> text;
+    if (sent.is_string()) text = cli::value_text(sent);
+    if (sent["base64"].is_string()) text = from_base64(cli::text_in(sent, "base64"));
+    keys.expect(text.has_value(), "files", "a text, or an object with base64, for each path");
+    texts[path] = text.value_or("");
+  }
+  return texts;
+}
+
+Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
+                             ServicesRequest& request) {
+  const std::filesystem::path path = keys.text("path");
+  ServicesFile file{.name = path.empty() ? "file" : path.string(),
+                    .text = keys.text("file", SIZE_MAX),
+                    .space = space};
+  keys.expect(!file.text.empty(), "file", "the text of a services file");
+  for (const cli::Json item : keys.list("set")) {
+    keys.expect(item.is_string(), "set", "texts such as services.web.instances=5");
+    file.overrides.push_back(cli::value_text(item));
+  }
+  const SourceTexts texts = read_sent_files(keys);
+  request.dry_run = keys.flag("dry_run");
+  TRY(keys.finish());
+  auto stack = parse_stack(file);
+  TRY(stack);
+  const std::string folder = path.is_absolute() ? path.parent_path().string() : "";
+  if (const auto whole = complete_services(*stack, sources_among(texts, folder)); !whole) {
+    return refuse(file.name + ": " + whole.error().message);
+  }
+  request.has_listings = stack->listings && !stack->listings->empty();
+  stack->listings.reset();
+  request.change.stack = *std::move(stack);
+  return {};
+}
+
+Result<void> read_handover(RequestKeys& keys, ServicesRequest& request) {
+  Adoption handed{keys.text("framework_id"), keys.text("framework_name")};
+  keys.expect(!handed.framework_id.empty(), "framework_id", "the id of a framework");
+  const auto encoding = keys.number("encoding", UINT32_MAX);
+  const auto bytes = from_base64(keys.text("state", SIZE_MAX));
+  keys.expect(bytes.has_value(), "state", "base64");
+  request.dry_run = keys.flag("dry_run");
+  TRY(keys.finish());
+  auto state = read_handed_state(bytes.value_or(""), encoding.value_or(0));
+  if (!state) return refuse("the state is invalid: " + state.error().message);
+  handed.state = *std::move(state);
+  request.handed = std::move(handed);
+  return {};
+}
+
+bool names_its_digest(const std::string& image) { return image.find('@') != std::string::npos; }
+
+}  // namespace
+
+bool is_services_verb(std::string_view verb) { return verb == "handover" || kind_of_verb(verb); }
+
+Result<ServicesRequest> read_services_request(const std::string& space, std::string_view verb,
+                                              const std::string& body) {
+  simdjson::dom::parser parser;
+  auto keys = keys_of_body(parser, body);
+  TRY(keys);
+  ServicesRequest request;
+  const auto kind = kind_of_verb(verb);
+  if (!kind) {
+    TRY(read_handover(*keys, request));
+    return request;
+  }
+  request.change.kind = *kind;
+  request.id = keys->word("request_id");
+  request.user = keys->text("user", kRequestWordMax);
+  const auto is_odd = [](unsigned char c) { return c < ' ' || c == '/' || c == ':'; };
+  keys->expect(std::none_of(request.user.begin(), request.user.end(), is_odd), "user",
+               "the name of a user");
+  if (kind == AskedKind::Up || kind == AskedKind::Restart) {
+    for (const cli::Json item : keys->list("images")) {
+      auto image = read_chosen_image(item);
+      TRY(image);
+      request.facts.images.push_back(*std::move(image));
+    }
+  }
+  TRY(kind == AskedKind::Up ? read_sent_stack(*keys, space, request)
+                            : read_change_subjects(*keys, request.change));
+  return request;
+}
+
+Result<ListingClaim> read_listing_claim(const std::string& body) {
+  simdjson::dom::parser parser;
+  auto keys = keys_of_body(parser, body);
+  TRY(keys);
+  ListingClaim claim{keys->word("client"), keys->text("seen"), keys->text("applied"),
+                     keys->text("problem")};
+  keys->expect(!claim.client.empty(), "client", "a name");
+  TRY(keys->finish());
+  return claim;
+}
+
+bool pulls_if_missing(const std::string& image, const services::ImageChoice& choice) {
+  return choice.kind == PullKind::Kept && !names_its_digest(image);
+}
+
+void complete_images(ServicesRequest& request, const services::State& state) {
+  std::map<std::pair<std::string, std::string>, services::ImageChoice> given;
+  for (const auto& one : std::exchange(request.facts.images, {})) {
+    given[{one.service, one.name}] = one.choice;
+  }
+  const auto choose = [&](const std::string& name, const std::string& image) {
+    if (image.empty()) return;
+    services::ImageChoice choice = given[{name, image}];
+    if (choice.kind == PullKind::None) {
+      const services::Service* const service = state.find(name);
+      const bool kept =
+          service != nullptr && pulls_if_missing(service->target.task.image, service->target.image);
+      choice.kind = kept ? PullKind::Kept : PullKind::Tag;
+    }
+    if (names_its_digest(image)) choice.kind = PullKind::Kept;
+    request.facts.images.push_back({name, image, choice});
+  };
+  for (const auto& spec : request.change.stack.services) choose(spec.name, spec.task.image);
+  if (request.change.kind != AskedKind::Restart) return;
+  for (const auto& subject : request.change.subjects) {
+    const services::Service* const service = state.find(subject.name);
+    if (service != nullptr) choose(subject.name, service->target.task.image);
+  }
+}
+
+}  // namespace meseta

@@ -1,0 +1,75 @@
+#include "backends/linux/services/master/view_maker.hpp"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "backends/linux/io/os/secret.hpp"
+#include "backends/linux/services/master/entry_format.hpp"
+#include "services/address_book.hpp"
+
+namespace meseta {
+
+ViewMaker::ViewMaker() : origin_(new_secret().substr(0, 13)), addresses_revision_(new_revision()) {}
+
+std::string ViewMaker::new_revision() { return origin_ + "." + std::to_string(++revisions_); }
+
+void ViewMaker::follow(const services::State& state, bool all) {
+  bool moved = false;
+  lags_ = false;
+  compared_ = 0;
+  auto next = services_.begin();
+  for (const services::Service& service : state.services) {
+    if (next == services_.end() || next->first != service.name)
+      next = services_.try_emplace(service.name).first;
+    Known& known = (next++)->second;
+    compared_ = std::max(compared_, service.revision);
+    // The status of a service that waits names others.
+    const bool waits = service.stage == services::Service::Stage::Waiting;
+    if (std::exchange(known.revision, service.revision) == service.revision && !all && !waits)
+      continue;
+    ServiceView view{services::status_of(state, service), services::listed_addresses(service),
+                     service.target.task.image, service.target.image};
+    std::string bytes = encoded_bytes(view.status) + encoded_bytes(view.image_choice) + view.image;
+    const bool stays = known.view && known.view->addresses == view.addresses;
+    if (stays && bytes == known.bytes) continue;
+    known.bytes = std::move(bytes);
+    known.view = std::make_shared<const ServiceView>(std::move(view));
+    moved = moved || !stays;
+    changed_ = true;
+  }
+  if (services_.size() != state.services.size()) {
+    std::erase_if(services_, [&](const auto& one) { return state.find(one.first) == nullptr; });
+    moved = changed_ = true;
+  }
+  if (moved) addresses_revision_ = new_revision();
+}
+
+bool ViewMaker::lags_behind(const services::State& state) {
+  const std::uint64_t before = compared_;
+  for (const services::Service& service : state.services) {
+    if (lags_) break;
+    if (service.revision <= before) continue;
+    compared_ = std::max(compared_, service.revision);
+    const auto known = services_.find(service.name);
+    lags_ = known == services_.end() ||
+            known->second.view->addresses != services::listed_addresses(service);
+  }
+  return lags_;
+}
+
+std::shared_ptr<const NamespaceView> ViewMaker::next(NamespaceView frame) {
+  const auto parts = [](const NamespaceView& view) {
+    return std::tie(view.principal, view.user, view.framework_id, view.listed, view.whole,
+                    view.problems, view.unknown_instances, view.unknown_volumes);
+  };
+  if (!std::exchange(changed_, false) && parts(frame) == parts(frame_)) return nullptr;
+  frame_ = frame;
+  frame.revision = new_revision();
+  frame.addresses_revision = addresses_revision_;
+  frame.services.reserve(services_.size());
+  for (const auto& [name, known] : services_) frame.services.push_back(known.view);
+  return std::make_shared<const NamespaceView>(std::move(frame));
+}
+
+}  // namespace meseta

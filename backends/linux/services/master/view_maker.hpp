@@ -1,0 +1,46 @@
+// ViewMaker is the latest view of one namespace. It makes the next one at the cost of the services
+// that have changed, and gives it another revision only if a reader would see a difference.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "backends/linux/services/master/namespace_view.hpp"
+
+namespace meseta {
+
+class ViewMaker {
+ public:
+  ViewMaker();
+
+  // It passes over services whose revision is the same, unless `all` is set.
+  void follow(const services::State& state, bool all);
+  // Adds services and revisions to `frame`. Null if that gives the same view as before.
+  [[nodiscard]] std::shared_ptr<const NamespaceView> next(NamespaceView frame);
+
+  [[nodiscard]] const std::string& addresses_revision() const { return addresses_revision_; }
+  // Whether the state has other addresses than that revision. It can be asked within a step.
+  [[nodiscard]] bool lags_behind(const services::State& state);
+
+ private:
+  struct Known {
+    std::uint64_t revision = 0;
+    std::string bytes;  // Of the view, for comparisons.
+    std::shared_ptr<const ServiceView> view;
+  };
+
+  [[nodiscard]] std::string new_revision();
+
+  std::string origin_;
+  std::uint64_t revisions_ = 0;
+  std::string addresses_revision_;
+  std::map<std::string, Known> services_;
+  bool changed_ = true;
+  NamespaceView frame_;
+  std::uint64_t compared_ = 0;  // The highest revision of a service whose addresses were compared.
+  bool lags_ = false;
+};
+
+}  // namespace meseta
