@@ -10,9 +10,9 @@
 
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/containerizers/container_network.hpp"
+#include "backends/linux/daemon/pages/container_page.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/secret.hpp"
-#include "backends/linux/pages/container_page.hpp"
 #include "bench/container_host.hpp"
 #include "bench/private_network.hpp"
 

@@ -14,9 +14,9 @@
 #include <string_view>
 #include <thread>
 
+#include "backends/linux/daemon/pages/master_pages.hpp"
 #include "backends/linux/io/net/http_client.hpp"
 #include "backends/linux/io/net/http_server.hpp"
-#include "backends/linux/pages/master_pages.hpp"
 #include "engine/base/check.hpp"
 #include "engine/event/bodies.hpp"
 #include "engine/resources/text_form.hpp"

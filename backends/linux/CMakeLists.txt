@@ -15,16 +15,16 @@ endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
-               COLD io/client/* io/coordination/* election/* scenario/* containers/secrets/* usage/usage_folder usage/usage_writer containers/volumes/* web/* log/log_toggle containers/common/persistent_volume
-                    daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes !daemon/master_endpoints !daemon/request_path
-                    endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
-                    endpoints/operators/preemption_* metrics/preemption_metrics metrics/service_metrics pages/cluster_timeline
-                    endpoints/scheduler_tap endpoints/operators/why_page endpoints/v0/cram_* endpoints/v0/executor_pid_file pages/group_usage pages/network_statistics pages/volumes_page
+               COLD io/client/* io/coordination/* daemon/election/* daemon/scenario/* containers/secrets/* daemon/usage/usage_folder daemon/usage/usage_writer containers/volumes/* daemon/web/* daemon/log/log_toggle containers/common/persistent_volume
+                    daemon/process/* !daemon/process/daemon !daemon/process/local_master !daemon/process/agent_transport !daemon/process/task_changes !daemon/process/master_endpoints !daemon/process/request_path
+                    daemon/endpoints/agent/* !daemon/endpoints/agent/*_feed daemon/endpoints/operators/*setting* daemon/endpoints/operators/obstacle_words
+                    daemon/endpoints/operators/preemption_* daemon/metrics/preemption_metrics daemon/metrics/service_metrics daemon/pages/cluster_timeline
+                    daemon/endpoints/scheduler_tap daemon/endpoints/operators/why_page daemon/endpoints/v0/cram_* daemon/endpoints/v0/executor_pid_file daemon/pages/group_usage daemon/pages/network_statistics daemon/pages/volumes_page
                     io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/signal_name io/os/temporary_folder
                     services/* !services/folder/services_scheduler !services/folder/state_folder
                     io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
-                    transport/leader_search transport/registration_size transport/remote_master transport/security_watch
+                    daemon/transport/leader_search daemon/transport/registration_size daemon/transport/remote_master daemon/transport/security_watch
                     # What each start and end of a task runs is hot.
                     containers/common/container_namespace containers/common/image_reference containers/common/kept_files
                     containers/common/leftover_processes containers/common/network_folder containers/common/network_members containers/common/registry_login

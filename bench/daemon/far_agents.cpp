@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/daemon/agent_transport.hpp"
-#include "backends/linux/log/event_log.hpp"
-#include "backends/linux/transport/remote_master.hpp"
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/process/agent_transport.hpp"
+#include "backends/linux/daemon/transport/remote_master.hpp"
 #include "bench/daemon/idle_launcher.hpp"
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"

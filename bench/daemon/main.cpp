@@ -57,7 +57,7 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/daemon/process/daemon.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "bench/daemon/child.hpp"
 #include "bench/daemon/far_agents.hpp"

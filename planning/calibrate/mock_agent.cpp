@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
-#include "backends/linux/transport/peer_codec.hpp"
-#include "backends/linux/transport/peer_session.hpp"
+#include "backends/linux/daemon/transport/peer_codec.hpp"
+#include "backends/linux/daemon/transport/peer_session.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
 

@@ -15,7 +15,7 @@
 #include <string>
 #include <string_view>
 
-#include "backends/linux/endpoints/scheduler_tap.hpp"
+#include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
 #include "serving/faults/fault_book.hpp"
 #include "serving/witness/witness.hpp"
 

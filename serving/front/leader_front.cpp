@@ -2,15 +2,15 @@
 
 #include <utility>
 
-#include "backends/linux/daemon/daemon_address.hpp"
-#include "backends/linux/daemon/request_path.hpp"
-#include "backends/linux/election/masters_page.hpp"
-#include "backends/linux/endpoints/scheduler_tap.hpp"
+#include "backends/linux/daemon/election/masters_page.hpp"
+#include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
+#include "backends/linux/daemon/log/request_log.hpp"
+#include "backends/linux/daemon/process/daemon_address.hpp"
+#include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/io/os/secret.hpp"
-#include "backends/linux/log/request_log.hpp"
 #include "serving/faults/fault_route.hpp"
 #include "serving/front/unserved.hpp"
 

@@ -10,11 +10,11 @@
 #include <memory>
 #include <string>
 
-#include "backends/linux/daemon/master_endpoints.hpp"
-#include "backends/linux/endpoints/v0/v0_schedulers.hpp"
-#include "backends/linux/libprocess/http_messenger.hpp"
-#include "backends/linux/log/engine_observer.hpp"
-#include "backends/linux/transport/pending_updates.hpp"
+#include "backends/linux/daemon/endpoints/v0/v0_schedulers.hpp"
+#include "backends/linux/daemon/libprocess/http_messenger.hpp"
+#include "backends/linux/daemon/log/engine_observer.hpp"
+#include "backends/linux/daemon/process/master_endpoints.hpp"
+#include "backends/linux/daemon/transport/pending_updates.hpp"
 #include "serving/faults/external_faults.hpp"
 #include "serving/world/live_world.hpp"
 

@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/io/net/known_sites.hpp"
-#include "backends/linux/log/event_log.hpp"
 #include "engine/base/result.hpp"
 #include "model/scenario/scenario.hpp"
 

@@ -6,7 +6,7 @@
 
 #include <set>
 
-#include "backends/linux/transport/session_router.hpp"
+#include "backends/linux/daemon/transport/session_router.hpp"
 #include "engine/base/external_frameworks.hpp"
 #include "serving/world/pace.hpp"
 

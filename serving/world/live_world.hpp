@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/transport/session_router.hpp"
+#include "backends/linux/daemon/transport/session_router.hpp"
 #include "engine/base/result.hpp"
 #include "model/scenario/scenario.hpp"
 #include "serving/witness/witness.hpp"

@@ -35,7 +35,7 @@ endfunction()
 meseta_instrument(net backends/linux io/net/http_connection io/net/request_reader io/net/http_message io/net/media_types io/net/credentials
                   io/net/request_parser io/net/held_answers io/os/percent io/os/gzip)
 meseta_instrument(calls api json/reader json/usual_json codec/* scheduler_calls command container check)
-meseta_instrument(libprocess backends/linux libprocess/pid libprocess/message_head libprocess/address_claims libprocess/http_messenger
+meseta_instrument(libprocess backends/linux daemon/libprocess/pid daemon/libprocess/message_head daemon/libprocess/address_claims daemon/libprocess/http_messenger
                   io/net/request_parser)
 meseta_instrument(v0 api v0/*)
 meseta_instrument(base64 text base64)

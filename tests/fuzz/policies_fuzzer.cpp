@@ -2,7 +2,7 @@
 #include <tuple>
 
 #include "api/master/call.hpp"
-#include "backends/linux/endpoints/operators/settings_json.hpp"
+#include "backends/linux/daemon/endpoints/operators/settings_json.hpp"
 #include "engine/allocator/quota_check.hpp"
 #include "engine/authorizer/acls_json.hpp"
 #include "engine/authorizer/authorizer.hpp"

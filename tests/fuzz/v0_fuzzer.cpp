@@ -8,8 +8,8 @@
 #include "api/v0/authentication.hpp"
 #include "api/v0/executor.hpp"
 #include "api/v0/scheduler.hpp"
+#include "backends/linux/daemon/libprocess/http_messenger.hpp"
 #include "backends/linux/io/net/request_parser.hpp"
-#include "backends/linux/libprocess/http_messenger.hpp"
 #include "engine/base/check.hpp"
 #include "tests/fuzz/fuzzer.hpp"
 

@@ -96,7 +96,7 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
     "zookeeper": (["backends/linux/io/coordination"], "backends/linux/io/coordination/coordinator.hpp"),
     "kainjow": (["backends/linux/services"], "backends/linux/services/common/listing_text.hpp"),
-    "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
+    "spdlog": (["backends/linux/daemon/log"], "backends/linux/daemon/log/event_log.hpp"),
 }
 
 # System headers the engine may include: pure C++, nothing that asks the world or differs by library.

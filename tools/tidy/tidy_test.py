@@ -77,8 +77,8 @@ class TidyTest(unittest.TestCase):
             ("backends/sim/a.cpp", "api/codec.hpp"),
             ("backends/linux/a.cpp", "backends/linux/io/os/owner.hpp"),
             ("backends/linux/io/os/a.cpp", "backends/linux/io/reactor/reactor.hpp"),
-            ("backends/linux/containers/launcher/a.cpp", "backends/linux/transport/peer_codec.hpp"),
-            ("backends/linux/daemon/a.cpp", "cli/flags/flags.hpp"),
+            ("backends/linux/containers/launcher/a.cpp", "backends/linux/daemon/transport/peer_codec.hpp"),
+            ("backends/linux/daemon/process/a.cpp", "cli/flags/flags.hpp"),
             ("cli/a.cpp", "tests/agent.hpp"),
             ("planning/run/a.cpp", "cli/run/run.hpp"),
             ("cli/run/a.cpp", "cli/linux/daemons/serve.hpp"),
@@ -100,10 +100,10 @@ class TidyTest(unittest.TestCase):
         for header in ["<boost/asio/post.hpp>", "<boost/beast/http.hpp>", "<boost/beast.hpp>",
                        '"backends/linux/io/net/socket.hpp"', "<spdlog/logger.h>"]:
             with self.subTest(header):
-                self.assert_finds("backends/linux/daemon/a.cpp", f"#include {header}\n", "confined:")
+                self.assert_finds("backends/linux/daemon/process/a.cpp", f"#include {header}\n", "confined:")
         self.assert_clean({
             "backends/linux/io/net/a.cpp": "#include <boost/asio/post.hpp>\n#include <boost/beast/http.hpp>\n",
-            "backends/linux/log/a.cpp": "#include <spdlog/logger.h>\n",
+            "backends/linux/daemon/log/a.cpp": "#include <spdlog/logger.h>\n",
             "tests/backends/linux/io/net/a_test.cpp": "#include <boost/asio/post.hpp>\n",
         })
 

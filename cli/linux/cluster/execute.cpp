@@ -7,7 +7,7 @@
 
 #include "api/client_task.hpp"
 #include "api/unknown_fields.hpp"
-#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/daemon/process/daemon.hpp"
 #include "backends/linux/io/coordination/master_finder.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/owner.hpp"

@@ -3,7 +3,7 @@
 //     --resources 'mem:1024;disk:0'      1 GB of memory, no disk; cpus and ports are detected
 #pragma once
 
-#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/daemon/process/daemon.hpp"
 #include "cli/flags/flags.hpp"
 
 namespace meseta::cli {

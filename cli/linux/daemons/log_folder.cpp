@@ -1,6 +1,6 @@
 #include "cli/linux/daemons/log_folder.hpp"
 
-#include "backends/linux/log/log_file.hpp"
+#include "backends/linux/daemon/log/log_file.hpp"
 #include "text/output_file.hpp"
 
 namespace meseta::cli {

@@ -1,7 +1,7 @@
 // log_module_failures() is how the failures of a daemon's modules get into its log.
 #pragma once
 
-#include "backends/linux/log/event_log.hpp"
+#include "backends/linux/daemon/log/event_log.hpp"
 
 namespace meseta::cli {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "backends/linux/containers/launcher/agent_cleanup.hpp"
-#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/daemon/process/daemon.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/flags/json_flag.hpp"

@@ -1,7 +1,7 @@
 // add_gpus() finds the cards of an agent that isolates GPUs, and adds them to its resources.
 #pragma once
 
-#include "backends/linux/daemon/daemon_options.hpp"
+#include "backends/linux/daemon/process/daemon_options.hpp"
 
 namespace meseta::cli {
 

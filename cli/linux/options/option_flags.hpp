@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/daemon/process/daemon.hpp"
 #include "cli/flags/flags.hpp"
 
 namespace meseta::cli {

@@ -3,7 +3,7 @@
 // They have the names of Mesos.
 #pragma once
 
-#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/daemon/process/daemon.hpp"
 #include "cli/flags/flags.hpp"
 
 namespace meseta::cli {

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <system_error>
 
-#include "backends/linux/libprocess/pid.hpp"
+#include "backends/linux/daemon/libprocess/pid.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/linux/options/option_flags.hpp"
 

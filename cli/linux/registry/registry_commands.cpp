@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "backends/linux/endpoints/operators/settings_json.hpp"
+#include "backends/linux/daemon/endpoints/operators/settings_json.hpp"
 #include "backends/linux/io/store/backup_file.hpp"
 #include "backends/linux/io/store/held_framework.hpp"
 #include "backends/linux/services/master/entry_format.hpp"

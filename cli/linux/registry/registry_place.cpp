@@ -11,7 +11,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "backends/linux/election/leader_lock.hpp"
+#include "backends/linux/daemon/election/leader_lock.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/store/folder_registry.hpp"

@@ -5,8 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include "backends/linux/daemon/scenario/real_world.hpp"
 #include "backends/linux/io/os/temporary_folder.hpp"
-#include "backends/linux/scenario/real_world.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/run/run_scenario.hpp"
 #include "engine/base/try.hpp"

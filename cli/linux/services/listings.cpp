@@ -5,9 +5,9 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/secret.hpp"
-#include "backends/linux/log/event_log.hpp"
 #include "backends/linux/services/common/listing_writer.hpp"
 #include "backends/linux/services/common/stack_sources.hpp"
 #include "backends/linux/services/common/status_json.hpp"

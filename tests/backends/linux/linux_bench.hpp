@@ -12,8 +12,8 @@
 #include "api/client_task.hpp"
 #include "api/command.hpp"
 #include "backends/linux/containers/launcher/container_launcher.hpp"
+#include "backends/linux/daemon/transport/session_router.hpp"
 #include "backends/linux/io/store/batching_store.hpp"
-#include "backends/linux/transport/session_router.hpp"
 #include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
 

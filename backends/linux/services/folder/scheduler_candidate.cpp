@@ -4,7 +4,7 @@
 #include <thread>
 #include <utility>
 
-#include "backends/linux/election/leader_lock.hpp"
+#include "backends/linux/daemon/election/leader_lock.hpp"
 #include "backends/linux/io/net/master_probe.hpp"
 
 namespace meseta {

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "backends/linux/election/election.hpp"
+#include "backends/linux/daemon/election/election.hpp"
 #include "backends/linux/io/coordination/master_finder.hpp"
 
 namespace meseta {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "backends/linux/election/folder_election.hpp"
+#include "backends/linux/daemon/election/folder_election.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/services/common/real_host.hpp"
 #include "engine/base/try.hpp"

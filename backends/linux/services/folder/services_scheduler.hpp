@@ -11,14 +11,14 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/election/election.hpp"
+#include "backends/linux/daemon/election/election.hpp"
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/transport/security_watch.hpp"
 #include "backends/linux/io/coordination/master_finder.hpp"
-#include "backends/linux/log/event_log.hpp"
 #include "backends/linux/services/common/listing_writer.hpp"
 #include "backends/linux/services/common/remote_framework.hpp"
 #include "backends/linux/services/folder/scheduler_candidate.hpp"
 #include "backends/linux/services/folder/state_folder.hpp"
-#include "backends/linux/transport/security_watch.hpp"
 #include "services/policy.hpp"
 
 namespace meseta {

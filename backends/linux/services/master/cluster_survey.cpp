@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "api/codec/ids.hpp"
-#include "backends/linux/endpoints/namespace_mark.hpp"
+#include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/io/store/held_framework.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
 #include "services/offer_share.hpp"

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "backends/linux/endpoints/namespace_mark.hpp"
+#include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/services/common/real_host.hpp"
 #include "text/re2_matchers.hpp"
 

@@ -10,7 +10,7 @@
 #include <memory>
 #include <vector>
 
-#include "backends/linux/endpoints/scheduler_endpoint.hpp"
+#include "backends/linux/daemon/endpoints/scheduler_endpoint.hpp"
 #include "backends/linux/services/master/thread_messages.hpp"
 
 namespace meseta {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "api/codec/ids.hpp"
-#include "backends/linux/endpoints/namespace_mark.hpp"
+#include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/services/master/cluster_survey.hpp"
 #include "backends/linux/services/master/local_subscriptions.hpp"
 #include "backends/linux/services/master/scheduler_thread.hpp"

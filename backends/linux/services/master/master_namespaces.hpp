@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/endpoints/scheduler_endpoint.hpp"
+#include "backends/linux/daemon/endpoints/scheduler_endpoint.hpp"
 #include "backends/linux/io/store/registry_store.hpp"
 #include "backends/linux/services/master/cluster_services.hpp"
 #include "backends/linux/services/master/secrets_key.hpp"

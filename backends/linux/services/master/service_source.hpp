@@ -1,7 +1,7 @@
 // The source of services is how the metrics and the timeline of a master read its namespaces.
 #pragma once
 
-#include "backends/linux/metrics/service_metrics.hpp"
+#include "backends/linux/daemon/metrics/service_metrics.hpp"
 #include "backends/linux/services/master/cluster_services.hpp"
 #include "engine/master/master.hpp"
 

@@ -1,0 +1,43 @@
+#include "backends/linux/daemon/election/candidate_report.hpp"
+
+#include <algorithm>
+
+#include "text/json_writer.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta {
+
+std::string to_string(const CandidateReport& report) {
+  constexpr std::size_t kObstacleBytesMax = 500;
+  std::string text;
+  JsonWriter json(text);
+  json.open_object(JsonWriter::Shape::Flat);
+  json.key("address").text(report.address);
+  json.key("version").text(report.version);
+  json.key("leads").boolean(report.leads);
+  json.key("can_write").boolean(report.can_write);
+  json.key("certificate_ended").boolean(report.certificate_ended);
+  json.key("reached").number(report.reached);
+  json.key("obstacle").text(report.obstacle.substr(0, kObstacleBytesMax));
+  json.close();
+  if (text.ends_with('\n')) text.pop_back();
+  return text;
+}
+
+std::optional<CandidateReport> parse_candidate_report(const std::string& text) {
+  simdjson::dom::parser parser;
+  cli::Json json;
+  if (parser.parse(text).get(json) != simdjson::SUCCESS) return std::nullopt;
+  if (cli::text_in(json, "address").empty()) return std::nullopt;
+  const std::int64_t reached = cli::integer_in(json, "reached").value_or(0);
+  return CandidateReport{
+      .address = cli::text_in(json, "address"),
+      .version = cli::text_in(json, "version"),
+      .leads = cli::is_set(json, "leads"),
+      .can_write = cli::is_set(json, "can_write"),
+      .certificate_ended = cli::is_set(json, "certificate_ended"),
+      .reached = static_cast<std::uint32_t>(std::clamp<std::int64_t>(reached, 0, UINT32_MAX)),
+      .obstacle = cli::text_in(json, "obstacle")};
+}
+
+}  // namespace meseta

@@ -1,0 +1,297 @@
+#include "backends/linux/daemon/election/folder_election.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <fstream>
+
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kStandbyInterval = milliseconds(200);
+constexpr Duration kLeaderInterval = seconds(1);
+constexpr Duration kResignedPause = seconds(1);    // So that another master can take over.
+constexpr std::int64_t kRenewals = 5;              // Within the timeout.
+constexpr Duration kPreparationMin = seconds(30);  // Is allowed however short the timeout is.
+
+// Other text than an address may be half written, or come from another program.
+std::string read_leader(const std::string& folder) {
+  std::array<char, 512> line{};
+  std::ifstream(folder + "/leader").getline(line.data(), line.size());
+  return is_address(line.data()) ? line.data() : "";
+}
+
+// A full disk has no room for a new file, but for another first line of the old one.
+Result<void> write_leader(const std::string& folder, const std::string& address) {
+  const std::string path = folder + "/leader";
+  const std::string line = address + "\n";
+  const auto written = write_durably(path, line);
+  if (written) return {};
+  const Descriptor old(open(path.c_str(), O_WRONLY | O_SYNC | O_CLOEXEC | O_NOFOLLOW));
+  if (write(old.get(), line.data(), line.size()) == std::ssize(line)) return {};
+  return refuse(path + ": " + written.error().message);
+}
+
+}  // namespace
+
+struct FolderElection::Renewal {
+  Time begun;
+  bool replaced = false;
+  bool written = false;
+  std::string leader;
+};
+
+// The order matters: a leader writes its lease, and then looks for a later lock. This master makes
+// the later lock, and then reads the lease of the earlier one. So one of them sees the other.
+Result<FolderElection::Sight> FolderElection::look(const std::string& folder, std::uint32_t number,
+                                                   bool patient) {
+  const std::string path = leader_lock_path(folder, number);
+  Sight sight{.from = lease_clock(),
+              .number = number,
+              .lease = read_lease(path),
+              .leader = read_leader(folder)};
+  auto lock = try_lock(path, patient);
+  TRY(lock);
+  sight.lock = *std::move(lock);
+  if (number > 0) sight.earlier = read_lease(leader_lock_path(folder, number - 1));
+  if (sight.lock || (sight.lease && !sight.lease->leads)) sight.leader.clear();
+  sight.to = lease_clock();
+  return sight;
+}
+
+Result<std::unique_ptr<FolderElection>> FolderElection::enter(Reactor& reactor, EventLog& log,
+                                                              std::string folder, Options options) {
+  auto sight = look(folder, latest_leader_lock(folder), !options.standby);
+  TRY(sight);
+  if (!sight->lock && !options.standby) {
+    return refuse(
+        leader_lock_path(folder, sight->number) +
+        ": another process holds it; with --standby a master waits until that process ends");
+  }
+  std::unique_ptr<FolderElection> election(
+      new FolderElection(reactor, log, std::move(folder), options));
+  election->first_seen_ = sight->leader;
+  if (sight->lock) election->take(*std::move(sight));
+  return election;
+}
+
+Result<void> FolderElection::run(std::string address, Callbacks callbacks) {
+  address_ = std::move(address);
+  callbacks_ = std::move(callbacks);
+  if (lock_ && lease_clock() >= leads_from_) {
+    TRY(write_leader(folder_, address_));
+    callbacks_.prepare({.replaced = number_, .lock = lock_})();
+    return lead();
+  }
+  set_leader(first_seen_);
+  check_after(kStandbyInterval);
+  return {};
+}
+
+void FolderElection::report(const CandidateReport& own) {
+  if (options_.standby) roster_.report(own);
+}
+
+std::string FolderElection::obstacle() const {
+  if (!trouble_.empty()) return trouble_;
+  if (!latest_error_.empty()) return latest_error_;
+  if (preparation_ != Preparation::None) return "this master is loading the registry";
+  const bool waits = lock_ && lease_clock() < leads_from_;
+  return waits ? "the leader hangs, and this master waits for the end of its lease" : "";
+}
+
+void FolderElection::resign() {
+  if (!std::exchange(leads_, false)) return;
+  callbacks_.deposed();
+  release();
+}
+
+// Another master can lead from now on. Without standby there is none, and this one leads again.
+void FolderElection::release() {
+  if (preparation_ == Preparation::Done) {
+    preparation_ = Preparation::None;
+    callbacks_.deposed();
+  }
+  ends_at_.reset();
+  if (options_.standby) lock_ = nullptr;
+  check_after(kResignedPause);
+}
+
+// Replaces a check that is already planned.
+void FolderElection::check_after(Duration span) {
+  reactor_.after(span, [this, check = ++checks_] {
+    if (check == checks_) this->check();
+  });
+}
+
+// In the background, since a remote file system can be slow.
+void FolderElection::check() {
+  if (!lock_) return look_again(std::nullopt);
+  if (preparation_ == Preparation::Done) return try_to_lead();
+  if (!leads_ && preparation_ == Preparation::None && lease_clock() >= leads_from_)
+    return prepare();
+  // Without renewals another master replaces this one.
+  if (preparation_ == Preparation::Running && lease_clock() > prepared_by_) return;
+  renew();
+}
+
+// The lease is renewed meanwhile, and only one thread at a time may write it.
+void FolderElection::prepare() {
+  preparation_ = Preparation::Running;
+  prepared_by_ = lease_clock() + std::max(options_.timeout, kPreparationMin);
+  if (lease_) lease_->leads = true;  // The earlier lease has ended, so no successor waits for it.
+  const auto announced = std::make_shared<Result<void>>();
+  auto work = [announced, folder = folder_, address = address_,
+               load = callbacks_.prepare({.replaced = number_, .lock = lock_})] {
+    *announced = write_leader(folder, address);
+    if (*announced) load();
+  };
+  check_after(std::min(kLeaderInterval, options_.timeout / kRenewals));
+  reactor_.run_in_background(Reactor::BackgroundQueue::Store, std::move(work),
+                             [this, announced, lock = lock_] {
+                               announced_ = *announced;
+                               preparation_ = lock == lock_ ? Preparation::Done : Preparation::None;
+                               if (lock != lock_) return callbacks_.deposed();
+                               if (!renewing_) check_after({});
+                             });
+}
+
+void FolderElection::look_again(std::optional<std::uint32_t> number) {
+  auto sight = std::make_shared<Sight>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [sight, folder = folder_, number] {
+        const std::uint32_t wanted = number ? *number : latest_leader_lock(folder);
+        auto found = look(folder, wanted, false);
+        *sight = found ? *std::move(found) : Sight{.trouble = found.error().message};
+      },
+      [this, sight, check = checks_] {
+        if (check == checks_) seen(std::move(*sight));
+      });
+}
+
+void FolderElection::seen(Sight sight) {
+  trouble_ = sight.trouble;
+  const bool vacant = sight.lock || hangs(sight);
+  set_leader(vacant ? "" : sight.leader);
+  if (!vacant || preparation_ != Preparation::None || callbacks_.defers()) {
+    return check_after(kStandbyInterval);
+  }
+  if (sight.lock) {
+    take(std::move(sight));
+    return check();
+  }
+  log_.write(LogLevel::Warning, "leader_hangs", {{"leader", sight.leader}});
+  look_again(sight.number + 1);
+}
+
+// Compares with what was seen before. Only what was read after a change counts, as this process may
+// have hung itself.
+bool FolderElection::hangs(const Sight& sight) {
+  if (sight.lease != lease_ || sight.number != number_) {
+    lease_ = sight.lease;
+    number_ = sight.number;
+    changed_at_ = sight.to;
+  }
+  return lease_ && sight.from - changed_at_ > patience(lease_->timeout);
+}
+
+void FolderElection::take(Sight sight) {
+  lock_ = std::move(sight.lock);
+  number_ = sight.number;
+  const bool free = number_ == 0 || (sight.lease && sight.lease->leads);
+  leads_from_ = lease_clock();
+  if (!free) {
+    leads_from_ = leads_from_ + patience(sight.earlier ? sight.earlier->timeout : options_.timeout);
+  }
+  lease_ =
+      Lease{.timeout = options_.timeout, .renewals = sight.lease ? sight.lease->renewals + 1 : 1};
+}
+
+void FolderElection::renew() {
+  if (lease_) ++lease_->renewals;
+  renewing_ = true;
+  auto renewal = std::make_shared<Renewal>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [renewal, folder = folder_, number = number_, lock = lock_, lease = lease_] {
+        renewal->begun = lease_clock();
+        renewal->written = !lease || write_lease(lock, lease);
+        renewal->replaced = latest_leader_lock(folder) > number;
+        renewal->leader = read_leader(folder);
+      },
+      [this, renewal, check = checks_] {
+        renewing_ = false;
+        if (check == checks_) renewed(*renewal);
+      });
+}
+
+void FolderElection::renewed(const Renewal& renewal) {
+  // A remote file system can lose locks.
+  const bool other_leads = leads_ && !renewal.leader.empty() && renewal.leader != address_;
+  if (renewal.replaced || other_leads || !holds()) return leads_ ? resign() : release();
+  if (ends_at_ && renewal.written) ends_at_ = renewal.begun + options_.timeout;
+  if (preparation_ == Preparation::Done) return try_to_lead();
+  check_after(std::min(kLeaderInterval, options_.timeout / kRenewals));
+}
+
+void FolderElection::set_leader(const std::string& leader) {
+  // With its own address here, the new holder of the lock has not written its address yet.
+  const std::string other = leader == address_ ? "" : leader;
+  if (other == leader_) return;
+  leader_ = other;
+  if (!other.empty()) log_.write(LogLevel::Info, "standing_by", {{"leader", other}});
+  callbacks_.leader_is(other);
+}
+
+Result<void> FolderElection::lead() {
+  TRY(announced_);
+  preparation_ = Preparation::None;
+  const Result<Tenure> led = callbacks_.elected();
+  TRY(led);
+  if (auto begun = begin_lease(*led); !begun) {
+    callbacks_.deposed();
+    return begun;
+  }
+  leads_ = true;
+  latest_error_.clear();
+  if (options_.standby) check_after(std::min(kLeaderInterval, options_.timeout / kRenewals));
+  return {};
+}
+
+// An error if another master has replaced this one before it could begin.
+Result<void> FolderElection::begin_lease(Tenure tenure) {
+  const bool leased = options_.standby && tenure == Tenure::Lease;
+  const Time now = lease_clock();
+  if (leased) {
+    lease_->leads = true;
+    ++lease_->renewals;
+    ends_at_ = now + options_.timeout;
+  } else {
+    lease_.reset();
+  }
+  if (!write_lease(lock_, lease_)) {
+    return refuse(leader_lock_path(folder_, number_) + ": cannot be written");
+  }
+  if (latest_leader_lock(folder_) > number_) return refuse("another master has taken over");
+  return {};
+}
+
+void FolderElection::try_to_lead() {
+  const auto led = lead();
+  if (led) return;
+  const std::string& why = led.error().message;
+  if (why != latest_error_) log_.write(LogLevel::Error, "cannot_lead", {{"why", why}});
+  latest_error_ = why;
+  release();
+}
+
+}  // namespace meseta

@@ -1,0 +1,33 @@
+#include "backends/linux/daemon/election/leader_probe.hpp"
+
+#include <cerrno>
+#include <cstring>
+
+#include "backends/linux/io/net/async_request.hpp"
+
+namespace meseta {
+
+void LeaderProbe::follow(const std::string& address) {
+  if (std::exchange(address_, address) == address) return;
+  ++followed_;
+  answered_ = ended_ = false;
+  if (!address.empty()) ask();
+}
+
+void LeaderProbe::ask() {
+  const AsyncGet request{.address = address_,
+                         .target = "/healthz",
+                         .caller = caller_,
+                         .body_bytes_max = 4'096,
+                         .timeout = seconds(2)};
+  async_get(reactor_, request, [this, followed = followed_](const Result<HttpResponse>& answer) {
+    if (followed != followed_) return;
+    answered_ = answered_ || answer;
+    ended_ = answered_ && !answer && answer.error().message.ends_with(std::strerror(ECONNREFUSED));
+    reactor_.after(milliseconds(500), [this, followed] {
+      if (followed == followed_) ask();
+    });
+  });
+}
+
+}  // namespace meseta

@@ -1,0 +1,132 @@
+#include "backends/linux/daemon/election/master_candidate.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/linux/daemon/election/leader_lock.hpp"
+#include "backends/linux/daemon/election/masters_page.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kReviewInterval = milliseconds(100);
+constexpr Duration kKnockLifeMin = milliseconds(1'500);  // Agents knock each second.
+constexpr Duration kKnockLifeMax = seconds(6);
+constexpr std::int64_t kDeferredTimeoutsMax = 4;
+
+MasterFitness fitness_in(const CandidateReport& report) {
+  return {.can_write = report.can_write,
+          .certificate_ended = report.certificate_ended,
+          .agents = report.reached};
+}
+
+}  // namespace
+
+MasterCandidate::MasterCandidate(Reactor& reactor, EventLog& log, const Master& master,
+                                 Election& election, Options options)
+    : reactor_(reactor),
+      log_(log),
+      master_(master),
+      election_(election),
+      options_(std::move(options)),
+      writes_(std::make_shared<WriteWatch>(options_.timeout)) {
+  if (alone()) return;
+  // In a folder the first master leads before the reactor runs. A standby would take an earlier
+  // report of it for a resignation.
+  if (options_.remote_store) {
+    review();
+  } else {
+    reactor_.after({}, [this] { review(); });
+  }
+}
+
+void MasterCandidate::knock(const std::string& process) {
+  if (!alone()) knocks_.add(process, lease_clock());
+}
+
+CandidateReport MasterCandidate::own() const {
+  const bool leads = master_.leading();
+  const std::string trouble = writes_->trouble();
+  return {
+      .address = options_.address,
+      .version = MESETA_VERSION,
+      .leads = leads,
+      .can_write = trouble.empty(),
+      .certificate_ended = options_.tls && options_.tls->has_ended(),
+      .reached = leads ? 0 : agents_asking_,
+      .obstacle = leads || !other_.empty() || !trouble.empty() ? trouble : election_.obstacle()};
+}
+
+void MasterCandidate::review() {
+  reactor_.after(kReviewInterval, [this] { review(); });
+  if (!election_.holds()) election_.resign();
+  agents_asking_ = knocks_.count_since(
+      lease_clock() - std::clamp(options_.timeout / 2, kKnockLifeMin, kKnockLifeMax));
+  const CandidateReport report = own();
+  election_.report(report);
+  if (!leader().empty()) defers_since_.reset();
+  if (report.leads) consider_handover(report);
+}
+
+std::vector<MasterFitness> MasterCandidate::standbys() const {
+  std::vector<MasterFitness> found;
+  for (const CandidateReport& report : election_.others()) {
+    if (report.current && !report.leads) found.push_back(fitness_in(report));
+  }
+  return found;
+}
+
+void MasterCandidate::consider_handover(const CandidateReport& own) {
+  const Time now = lease_clock();
+  if (std::exchange(epoch_, master_.epoch()) != master_.epoch()) handover_.elected(now);
+  MasterFitness fitness = fitness_in(own);
+  fitness.agents = master_.agents_reached();
+  auto reason = handover_.decide(fitness, master_.agents_known(), standbys(), now);
+  // After a failed write, a remote store takes no other until the next election. So the master
+  // resigns even if it has no standby.
+  if (options_.remote_store && writes_->has_failed()) reason = Handover::Reason::CannotWrite;
+  if (!reason) {
+    no_reason_at_ = now;
+    return;
+  }
+  // The other standbys must have read of the valid certificate, too.
+  if (reason == Handover::Reason::CertificateEnded && now - no_reason_at_ < seconds(1)) return;
+  const std::string why =
+      std::string(describe(*reason)) + (own.can_write ? "" : ": " + own.obstacle);
+  log_.write(LogLevel::Warning, "handing_over", {{"why", why}});
+  election_.resign();
+}
+
+// Not for ever, as the other one may never get to lead.
+bool MasterCandidate::defers() {
+  if (!Handover::defers(fitness_in(own()), standbys())) return false;
+  if (!defers_since_) defers_since_ = lease_clock();
+  return lease_clock() - *defers_since_ < options_.timeout * kDeferredTimeoutsMax;
+}
+
+std::string MasterCandidate::leader() const {
+  if (master_.leading()) return options_.address;
+  for (const CandidateReport& report : election_.others()) {
+    if (report.address == other_ && report.current && !report.leads) return "";
+  }
+  return other_;
+}
+
+std::string MasterCandidate::why_no_leader() const {
+  if (!leader().empty()) return "";
+  if (std::string own = election_.obstacle(); !own.empty() && other_.empty()) return own;
+  for (const CandidateReport& report : election_.others()) {
+    if (report.current && !report.obstacle.empty()) return report.address + ": " + report.obstacle;
+  }
+  const std::string trouble = writes_->trouble();
+  return trouble.empty() ? "the masters are electing one" : trouble;
+}
+
+HttpResponse MasterCandidate::page() const {
+  std::vector<CandidateReport> masters = election_.others();
+  masters.push_back(own());
+  return masters_page(std::move(masters), leader(), why_no_leader());
+}
+
+}  // namespace meseta

@@ -1,0 +1,168 @@
+#include "backends/linux/daemon/election/seat_keeper.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "backends/linux/daemon/election/leader_lock.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::int64_t kRoundsInTimeout = 10;
+constexpr Duration kRoundIntervalMax = seconds(1);
+constexpr Duration kPauseAfterError = milliseconds(100);
+constexpr Duration kPauseWithoutSeat = seconds(1);  // So that no master is elected in a busy loop.
+
+constexpr const char* kMastersOfMesos =
+    "masters of Mesos use this path, and have a registry of their own; stop them, or use another "
+    "path";
+
+bool has_seat(const std::vector<Coordinator::Seat>& seats, const std::string& token) {
+  return std::any_of(seats.begin(), seats.end(),
+                     [&](const Coordinator::Seat& seat) { return seat.token == token; });
+}
+
+}  // namespace
+
+void SeatKeeper::Desk::ring() {
+  rung = true;
+  bell.notify_all();
+}
+
+Result<std::unique_ptr<SeatKeeper>> SeatKeeper::of(const StoreAccess& access) {
+  std::unique_ptr<SeatKeeper> keeper(new SeatKeeper(access.session_timeout));
+  auto store = Coordinator::of(access, [desk = keeper->desk_] {
+    const std::lock_guard lock(desk->mutex);
+    desk->ring();
+  });
+  TRY(store);
+  keeper->store_ = *std::move(store);
+  return keeper;
+}
+
+Result<void> SeatKeeper::start(std::string info, Objection objection,
+                               std::function<void()> has_seen) {
+  info_ = std::move(info);
+  objection_ = std::move(objection);
+  const Sight first = round();
+  if (first.barred) return refuse(first.trouble);
+  thread_ = std::thread([this, first, has_seen = std::move(has_seen)] { keep(first, has_seen); });
+  return {};
+}
+
+std::optional<SeatKeeper::Sight> SeatKeeper::take() {
+  const std::lock_guard lock(desk_->mutex);
+  return std::exchange(desk_->untaken, std::nullopt);
+}
+
+void SeatKeeper::set_report(std::string report) {
+  const std::lock_guard lock(desk_->mutex);
+  if (desk_->report == report) return;
+  desk_->report = std::move(report);
+  desk_->ring();
+}
+
+void SeatKeeper::give_up(const std::string& token) {
+  const std::lock_guard lock(desk_->mutex);
+  desk_->given_up = token;
+  desk_->ring();
+}
+
+void SeatKeeper::stop() {
+  if (!thread_.joinable()) return;
+  std::unique_lock lock(desk_->mutex);
+  desk_->stopping = true;
+  desk_->ring();
+  lock.unlock();
+  thread_.join();
+}
+
+void SeatKeeper::keep(Sight sight, const std::function<void()>& has_seen) {
+  for (;; sight = round()) {
+    const bool urgent = !sight.seats && !token_.empty();
+    const Duration pause =
+        urgent ? kPauseAfterError : std::min(timeout_ / kRoundsInTimeout, kRoundIntervalMax);
+    std::unique_lock lock(desk_->mutex);
+    if (!std::exchange(desk_->untaken, sight)) {
+      desk_->untaken_since = lease_clock();
+      has_seen();
+    }
+    // A new session is a hint too, so after an error hints would cause a busy loop.
+    desk_->bell.wait_for(lock, std::chrono::nanoseconds(pause.ns),
+                         [&] { return desk_->stopping || (desk_->rung && sight.seats); });
+    desk_->rung = false;
+    if (desk_->stopping) break;
+  }
+  get_up();
+}
+
+SeatKeeper::Sight SeatKeeper::round() {
+  const Time now = lease_clock();
+  const Duration lease = timeout_ - timeout_ / kRoundsInTimeout;
+  std::unique_lock lock(desk_->mutex);
+  const std::string report = desk_->report;
+  const bool hangs = desk_->untaken && now - desk_->untaken_since > lease;
+  const bool given_up = !token_.empty() && desk_->given_up == token_;
+  lock.unlock();
+  if (hangs || given_up) pause_ends_at_ = now + kPauseWithoutSeat;
+  if (hangs || given_up || now - confirmed_at_ > timeout_) get_up();
+
+  Sight sight;
+  if (auto looked = look(sight, report); !looked) sight.trouble = looked.error().message;
+  if (sight.barred) get_up();
+  sight.token = token_;
+  sight.valid_until = confirmed_at_ + timeout_ - timeout_ / kRoundsInTimeout;
+  return sight;
+}
+
+// A renewal counts only with the read after it: a server of etcd that is cut off can still renew.
+Result<void> SeatKeeper::look(Sight& sight, const std::string& report) {
+  const auto head = store_->head();
+  TRY(head);
+  if (auto admitted = objection_(*head); !admitted) {
+    sight.barred = true;
+    return admitted;
+  }
+  if (token_.empty() && lease_clock() >= pause_ends_at_) {
+    TRY(sit_down(sight));
+  }
+  const Time begun = lease_clock();
+  if (!token_.empty()) {
+    const auto renewed = store_->renew(report);
+    TRY(renewed);
+    if (!*renewed) get_up();
+  }
+  auto seats = store_->seats();
+  TRY(seats);
+  if (!has_seat(*seats, token_)) get_up();
+  confirmed_at_ = begun;
+  // To leave now would make one of them the leader.
+  if (has_seat(*seats, "")) sight.trouble = kMastersOfMesos;
+  sight.seats = *std::move(seats);
+  return {};
+}
+
+Result<void> SeatKeeper::sit_down(Sight& sight) {
+  const auto seats = store_->seats();
+  TRY(seats);
+  sight.barred = has_seat(*seats, "");
+  if (sight.barred) return refuse(kMastersOfMesos);
+  token_ = new_secret();
+  const Time begun = lease_clock();
+  const auto granted = store_->stand(token_, info_);
+  if (!granted) get_up();
+  TRY(granted);
+  timeout_ = *granted;
+  confirmed_at_ = begun;
+  return {};
+}
+
+void SeatKeeper::get_up() {
+  if (!std::exchange(token_, "").empty()) store_->leave();
+}
+
+}  // namespace meseta

@@ -1,0 +1,132 @@
+#include "backends/linux/daemon/election/store_election.hpp"
+
+#include "api/master_info.hpp"
+#include "backends/linux/daemon/election/leader_lock.hpp"
+#include "backends/linux/io/net/address.hpp"
+
+namespace meseta {
+
+Result<void> StoreElection::run(std::string address, Callbacks callbacks) {
+  address_ = std::move(address);
+  callbacks_ = std::move(callbacks);
+  const auto started = keeper_.start(options_.info, options_.objection,
+                                     [this] { reactor_.post([this] { take_sight(); }); });
+  if (!started) return refuse(options_.place + ": " + started.error().message);
+  watch_lease();
+  return {};
+}
+
+// The keeper says nothing while it waits for the store.
+void StoreElection::watch_lease() {
+  reactor_.after(milliseconds(100), [this] {
+    take_sight();
+    watch_lease();
+  });
+}
+
+void StoreElection::take_sight() {
+  if (auto sight = keeper_.take()) {
+    token_ = sight->token;
+    if (sight->seats) {
+      seats_ = *std::move(sight->seats);
+      valid_until_ = sight->valid_until;
+      read_reports();
+    }
+    set_trouble(sight->trouble);
+  }
+  if (!seats_.empty() && lease_clock() >= valid_until_) {
+    seats_.clear();
+    first_.clear();
+    for (CandidateReport& other : others_) other.current = false;
+    if (trouble_.empty()) set_trouble("no answer within the session timeout");
+  }
+  act();
+}
+
+// Of two seats with one address, the earlier is that of a process that has ended.
+void StoreElection::read_reports() {
+  const bool known = !seats_.empty() && !seats_.front().token.empty();
+  first_ = known ? api::address_in_master_info(seats_.front().info) : "";
+  others_.clear();
+  for (const Coordinator::Seat& seat : seats_) {
+    auto report = parse_candidate_report(seat.report);
+    if (!report || report->address == address_) continue;
+    report->leads = report->leads && &seat == &seats_.front();
+    std::erase_if(others_, [&](const auto& other) { return other.address == report->address; });
+    others_.push_back(*std::move(report));
+  }
+}
+
+bool StoreElection::is_first() const {
+  return !token_.empty() && !seats_.empty() && seats_.front().token == token_ &&
+         lease_clock() < valid_until_;
+}
+
+bool StoreElection::holds() const {
+  return role_ != Role::Leader || (is_first() && token_ == used_token_);
+}
+
+void StoreElection::act() {
+  if (!holds()) resign();
+  // A seat with its own address can also be that of its process before.
+  const std::string other = first_ == address_ || !is_address(first_) ? "" : first_;
+  probe_.follow(other);
+  set_leader(probe_.has_ended() ? "" : other);
+  if (role_ != Role::Standby || !is_first() || token_ == used_token_) return;
+  used_token_ = token_;
+  if (callbacks_.defers()) return keeper_.give_up(token_);
+  prepare();
+}
+
+void StoreElection::prepare() {
+  role_ = Role::Preparing;
+  reactor_.run_in_background(Reactor::BackgroundQueue::Store, callbacks_.prepare({.seat = token_}),
+                             [this] { prepared(); });
+}
+
+void StoreElection::prepared() {
+  role_ = Role::Leader;
+  if (!holds()) return resign();
+  const auto led = callbacks_.elected();
+  if (led) return latest_error_.clear();
+  const std::string& why = led.error().message;
+  if (std::exchange(latest_error_, why) != why) {
+    log_.write(LogLevel::Error, "cannot_lead", {{"why", why}});
+  }
+  resign();
+}
+
+void StoreElection::resign() {
+  if (role_ != Role::Leader) return;
+  role_ = Role::Standby;
+  callbacks_.deposed();
+  keeper_.give_up(used_token_);
+}
+
+void StoreElection::set_leader(const std::string& other) {
+  if (std::exchange(leader_, other) == other) return;
+  if (!other.empty()) log_.write(LogLevel::Info, "standing_by", {{"leader", other}});
+  callbacks_.leader_is(other);
+}
+
+// Errors name one server after the other, so only the first is logged.
+void StoreElection::set_trouble(const std::string& trouble) {
+  if (std::exchange(trouble_, trouble).empty() == trouble.empty()) return;
+  if (trouble.empty()) {
+    return log_.write(LogLevel::Info, "store_available", {{"store", options_.place}});
+  }
+  log_.write(LogLevel::Error, "store_unavailable", {{"store", options_.place}, {"why", trouble}});
+}
+
+std::string StoreElection::obstacle() const {
+  if (!trouble_.empty()) return options_.place + ": " + trouble_;
+  const bool was_own = first_ == address_ && !seats_.empty() && seats_.front().token != token_ &&
+                       seats_.front().token != used_token_;
+  if (probe_.has_ended() || was_own) {
+    return "the master at " + first_ + " has ended, and its session has not timed out yet";
+  }
+  if (!latest_error_.empty()) return latest_error_;
+  return role_ == Role::Preparing ? "this master is loading the registry" : "";
+}
+
+}  // namespace meseta

@@ -1,0 +1,92 @@
+#include "backends/linux/daemon/election/write_watch.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <utility>
+
+#include "backends/linux/daemon/election/leader_lock.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::int64_t kDoubtGrowth = 4;
+constexpr std::int64_t kDoubtTimeoutsMax = 64;
+
+class WatchedRegistry final : public RecordSink {
+ public:
+  WatchedRegistry(std::shared_ptr<RecordSink> registry, std::shared_ptr<WriteWatch> writes)
+      : registry_(std::move(registry)), writes_(std::move(writes)) {}
+
+  Result<void> append(std::span<const std::string> records, Epoch epoch) override {
+    return writes_->watch([&]() -> Result<void> {
+      if (abandoned_) return refuse("this master no longer leads");
+      return registry_->append(records, epoch);
+    });
+  }
+  // A write either sees this, or has taken the lock before.
+  bool abandon() override {
+    abandoned_ = true;
+    static_cast<void>(registry_->abandon());
+    return true;
+  }
+  [[nodiscard]] std::uint32_t encoding() const override { return registry_->encoding(); }
+  [[nodiscard]] const std::string& path() const override { return registry_->path(); }
+
+ private:
+  std::shared_ptr<RecordSink> registry_;
+  std::shared_ptr<WriteWatch> writes_;
+  std::atomic<bool> abandoned_ = false;
+};
+
+}  // namespace
+
+std::shared_ptr<RecordSink> WriteWatch::claimed(std::shared_ptr<RecordSink> registry,
+                                                std::weak_ptr<const void> lock) {
+  const std::lock_guard guard(mutex_);
+  lock_ = std::move(lock);
+  ++claims_;
+  begun_.clear();
+  doubted_until_ = {};
+  return std::make_shared<WatchedRegistry>(std::move(registry), shared_from_this());
+}
+
+Result<void> WriteWatch::watch(const std::function<Result<void>()>& write) {
+  std::unique_lock guard(mutex_);
+  const std::shared_ptr<const void> kept = lock_.lock();
+  const std::uint64_t claim = claims_;
+  const auto begun = begun_.insert(lease_clock());
+  guard.unlock();
+  Result<void> written = write();
+  guard.lock();
+  if (claim != claims_) return written;
+  begun_.erase(begun);
+  if (written) doubt_ = timeout_;
+  guard.unlock();
+  if (!written) failed(written.error().message);
+  return written;
+}
+
+// A failure during a doubt does not make the next one longer, as a master that has no rival tries
+// again each second.
+void WriteWatch::failed(const std::string& why) {
+  const std::lock_guard guard(mutex_);
+  failure_ = why;
+  if (lease_clock() < doubted_until_) return;
+  doubted_until_ = lease_clock() + doubt_;
+  doubt_ = std::min(doubt_ * kDoubtGrowth, timeout_ * kDoubtTimeoutsMax);
+}
+
+bool WriteWatch::has_failed() const {
+  const std::lock_guard guard(mutex_);
+  return lease_clock() < doubted_until_;
+}
+
+std::string WriteWatch::trouble() const {
+  const std::lock_guard guard(mutex_);
+  const Time now = lease_clock();
+  if (!begun_.empty() && now - *begun_.begin() > timeout_) return "a write hangs";
+  return now < doubted_until_ ? failure_ : "";
+}
+
+}  // namespace meseta

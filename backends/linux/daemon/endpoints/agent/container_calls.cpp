@@ -1,0 +1,174 @@
+#include "backends/linux/daemon/endpoints/agent/container_calls.hpp"
+
+#include "backends/linux/daemon/endpoints/agent/input_feed.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+
+namespace meseta {
+
+namespace {
+
+using ContainerCallType = api::AgentCall::Type;
+
+constexpr std::size_t kWaitersMax = 64;  // Of one container.
+
+HttpResponse about_container(unsigned status, const api::ContainerPath& path,
+                             const std::string& what) {
+  return refused(status, "The container " + api::path_text(path) + " " + what);
+}
+
+tl::expected<StreamFormat, HttpResponse> answer_format(const api::AgentCall& call,
+                                                       const HttpRequest& request) {
+  if (call.type == ContainerCallType::LaunchSession ||
+      call.type == ContainerCallType::AttachOutput) {
+    return stream_format(request);
+  }
+  return call_encodings(request).map([](CallEncodings both) {
+    return StreamFormat{both.answer, {}};
+  });
+}
+
+void answer_at_end(NamedContainer& container, bool older_form, api::Encoding encoding,
+                   const std::shared_ptr<HttpExchange>& exchange) {
+  const auto tell = [=](const TaskEnded& end) {
+    exchange->answer(encoded_response(api::wait_response(end, older_form, encoding), encoding));
+  };
+  if (container.end) return tell(*container.end);
+  std::erase_if(container.waiters, [](const auto& waiter) { return waiter.has_left(); });
+  if (container.waiters.size() == kWaitersMax) {
+    return exchange->answer(
+        about_container(503, container.path, "has too many clients that wait for it"));
+  }
+  container.waiters.push_back(
+      {.has_left = [exchange] { return exchange->disconnected(); }, .tell = tell});
+}
+
+}  // namespace
+
+void ContainerCalls::handle(const api::AgentCall& call, NodeId agent, const HttpRequest& request,
+                            const Exchange& exchange) {
+  const auto caller = access_.authenticate(request);
+  if (!caller) return exchange->answer(caller.error());
+  if (!call.unsupported.empty()) return exchange->answer(refused(501, call.unsupported));
+  if (call.type == ContainerCallType::AttachInput) {
+    return exchange->answer(refused(
+        415, "ATTACH_CONTAINER_INPUT is a stream: expected Content-Type: application/recordio"));
+  }
+  const auto format = answer_format(call, request);
+  if (!format) return exchange->answer(format.error());
+  const Found found = call.launch ? launch(*caller, call, agent) : find(*caller, call);
+  if (!found) {
+    const bool removed = call.type == ContainerCallType::Remove && found.error().status == 404;
+    return exchange->answer(removed ? HttpResponse() : found.error());
+  }
+  const Container& container = *found;
+  if (call.launch) {
+    container->launched = [this, weak = std::weak_ptr(container), format, exchange] {
+      answer_launch(weak.lock(), *format, exchange);
+    };
+  } else if (call.type == ContainerCallType::Wait) {
+    answer_at_end(*container, call.older_form, format->encoding, exchange);
+  } else if (call.type == ContainerCallType::AttachOutput) {
+    feed_of(container)->add(*exchange, *format);
+  } else if (container->kind == NamedContainer::Kind::Task) {
+    exchange->answer(
+        about_container(409, call.container, "belongs to a task; end it with `meseta kill`"));
+  } else if (call.type == ContainerCallType::Kill) {
+    exchange->answer(kill(container, call.signal));
+  } else if (!container->end) {
+    exchange->answer(
+        about_container(409, call.container, "still runs; kill it and wait for it first"));
+  } else {
+    containers_.remove(container, [exchange] { exchange->answer({}); });
+  }
+}
+
+void ContainerCalls::attach_input(const HttpRequest& head, const Exchange& exchange) {
+  const auto caller = access_.authenticate(head);
+  if (!caller) return exchange->answer(caller.error());
+  const auto encoding = encoding_of(head, "Message-Content-Type");
+  if (!encoding) return exchange->answer(encoding.error());
+  const auto find_it = [this, caller](const api::AgentCall& call) { return find(*caller, call); };
+  std::make_shared<InputFeed>(exchange, *encoding, find_it)->go_on();
+}
+
+ContainerCalls::Found ContainerCalls::find(const Subject& caller, const api::AgentCall& call) {
+  api::ContainerPath path = call.container;
+  if (call.launch) path.pop_back();
+  Container container = containers_.find(path);
+  if (!container) return tl::unexpected(about_container(404, path, "is unknown"));
+  // An executor could use a container that an operator has started in its own as another user.
+  if (!caller.claims.empty() && container->other_user) {
+    return tl::unexpected(about_container(403, path, "runs as a user that an operator has chosen"));
+  }
+  if (auto denied = access_.denial(caller, call, container->user))
+    return tl::unexpected(*std::move(denied));
+  const bool can_wait = call.type == ContainerCallType::Wait ||
+                        (call.type == ContainerCallType::Kill && call.signal == SIGKILL);
+  if (container->init == 0 && !container->end && !can_wait) {
+    return tl::unexpected(about_container(409, path, "is still being launched"));
+  }
+  if (container->end && (call.launch || call.type == ContainerCallType::Kill)) {
+    return tl::unexpected(about_container(404, path, "has ended"));
+  }
+  return container;
+}
+
+ContainerCalls::Found ContainerCalls::launch(const Subject& caller, api::AgentCall call,
+                                             NodeId agent) {
+  Found parent = nullptr;
+  if (call.container.size() > 1) {
+    parent = find(caller, call);
+    if (!parent) return parent;
+  } else if (auto denied = access_.denial(caller, call, containers_.user_of(*call.launch))) {
+    return tl::unexpected(*std::move(denied));
+  }
+  if (const Container same = containers_.find(call.container); same && !same->end) {
+    return tl::unexpected(about_container(call.type == ContainerCallType::Launch ? 202 : 409,
+                                          call.container, "runs already"));
+  }
+  if (containers_.running().size() >= NamedContainers::kRunningMax) {
+    return tl::unexpected(refused(503, "Too many nested and standalone containers; at most " +
+                                           std::to_string(NamedContainers::kRunningMax) +
+                                           " can run"));
+  }
+  if (!caller.claims.empty()) {  // It stays the user of its image, even if it is root by name.
+    TaskInfo as_parent = *call.launch;
+    as_parent.user = {};
+    call.launch = make_ref(std::move(as_parent));
+  }
+  Container container = *parent ? containers_.launch_nested(**parent, call)
+                                : containers_.launch_standalone(agent, call);
+  log_.write(LogLevel::Info, "container_requested",
+             {{"container", api::path_text(call.container)},
+              {"user", container->user},
+              {"principal", caller.principal.value_or(Text()).str()}});
+  return container;
+}
+
+void ContainerCalls::answer_launch(const Container& container, const StreamFormat& format,
+                                   const Exchange& exchange) {
+  if (container->end) {
+    return exchange->answer(about_container(
+        400, container->path, "could not be launched: " + container->end->message.str()));
+  }
+  if (!container->session) return exchange->answer({});
+  feed_of(container)->add(*exchange, format, [this, container] { containers_.kill(container); });
+}
+
+HttpResponse ContainerCalls::kill(const Container& container, int signal) {
+  if (signal == SIGKILL) {
+    containers_.kill(container);
+    return {};
+  }
+  const auto sent = container->send_signal(signal);
+  return sent ? HttpResponse() : refused(501, sent.error().message);
+}
+
+std::shared_ptr<OutputFeed> ContainerCalls::feed_of(const Container& container) {
+  std::erase_if(feeds_, [](const auto& entry) { return entry.second.expired(); });
+  std::shared_ptr<OutputFeed> feed = feeds_[container].lock();
+  if (!feed) feeds_[container] = feed = std::make_shared<OutputFeed>(reactor_, container);
+  return feed;
+}
+
+}  // namespace meseta

@@ -1,0 +1,161 @@
+#include "backends/linux/daemon/endpoints/operators/event_streams.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/status_executor.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kEventsPerStep = 64;
+
+// Empty if the client may not see it.
+std::string event_for(const MasterReader& reader, const MasterNews& news, api::Encoding encoding) {
+  const StatusUpdate& status = news.status;
+  const FrameworkRecord owner{.id = status.framework, .info = news.framework};
+  if (!news.agent && !reader.view().sees(owner)) return {};
+  if (news.task && !reader.view().sees(owner, *news.task)) return {};
+  switch (news.kind) {
+    case MasterNews::Kind::TaskAdded:
+      return api::task_added(MasterReader::task(owner, *news.task, status.state), encoding);
+    case MasterNews::Kind::TaskUpdated:
+      return api::task_updated(known_as(owner.id, owner.info),
+                               api::with_executor(status, *news.task), encoding);
+    case MasterNews::Kind::AgentAdded:
+      return api::agent_added(reader.agent(status.agent, news.agent), encoding);
+    case MasterNews::Kind::AgentRemoved:
+      return api::agent_removed(status.agent, encoding);
+    case MasterNews::Kind::FrameworkAdded:
+      return api::framework_added(reader.framework(owner, news.connected), encoding);
+    case MasterNews::Kind::FrameworkUpdated:
+      return api::framework_updated(reader.framework(owner, news.connected), encoding);
+    case MasterNews::Kind::FrameworkRemoved:
+      break;
+  }
+  return api::framework_removed(reader.framework(owner, false), encoding);
+}
+
+}  // namespace
+
+struct EventStreams::Subscriber {
+  Subject client;
+  api::Encoding encoding = api::Encoding::Json;
+  Epoch epoch;                      // At the instant of its state, as is
+  std::uint64_t acls = 0;           // the version of the ACLs.
+  std::uint64_t next = UINT64_MAX;  // The number of its next news, from that instant on.
+  UnreadAnswer state;
+  std::shared_ptr<HttpStream> stream;
+  bool heartbeat_due = true;       // Some clients process a record only when the next one arrives.
+  std::optional<Time> busy_since;  // Set while something is being written or sent.
+};
+
+EventStreams::EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
+                           StateAnswers& answers)
+    : reactor_(reactor), master_(master), sources_(sources), answers_(answers) {
+  reactor_.after_turns([this] {
+    if (!all_.empty()) collect_news();
+  });
+  send_heartbeats();
+}
+
+void EventStreams::subscribe(StateAnswers::Request request) {
+  collect_news();
+  if (all_.size() >= kSubscribersMax) {
+    return request.exchange->answer(
+        try_again("Too many subscribers: at most " + std::to_string(kSubscribersMax)));
+  }
+  const auto subscriber = std::make_shared<Subscriber>(
+      Subscriber{.client = request.client, .encoding = request.encoding});
+  all_.push_back(subscriber);
+  request.begun = [this, subscriber] {
+    collect_news();
+    subscriber->epoch = master_.epoch();
+    subscriber->acls = master_.authorizer().version();
+    subscriber->next = news_end();
+  };
+  request.written = [this, subscriber, exchange = request.exchange](UnreadAnswer state) {
+    subscriber->state = std::move(state);
+    open(subscriber, *exchange);
+  };
+  answers_.add(std::move(request));
+}
+
+void EventStreams::open(const Shared& subscriber, HttpExchange& exchange) {
+  subscriber->stream = exchange.stream(encoded_response({}, subscriber->encoding));
+  subscriber->stream->on_closed(
+      [this, weak = std::weak_ptr(subscriber)] { std::erase(open_, weak.lock()); });
+  open_.push_back(subscriber);
+  wake(subscriber);
+}
+
+void EventStreams::collect_news() {
+  std::erase_if(all_, [](const auto& subscriber) { return subscriber.expired(); });
+  sources_.chronicle.keep_news(!all_.empty());
+  for (MasterNews& one : sources_.chronicle.take_news()) news_.push_back(std::move(one));
+  std::uint64_t needed = news_end();
+  for (const auto& subscriber : all_) needed = std::min(needed, subscriber.lock()->next);
+  for (; news_begin_ < needed || news_.size() > kBehindMax; ++news_begin_) news_.pop_front();
+  for (const Shared& subscriber : open_) wake(subscriber);
+}
+
+void EventStreams::send_heartbeats() {
+  for (const Shared& subscriber : open_) {
+    const Time now = reactor_.clock().now();
+    if (now - subscriber->busy_since.value_or(now) > sources_.stalled_max)
+      subscriber->stream->cut();
+    if (sources_.info.paused()) continue;
+    subscriber->heartbeat_due = true;
+    wake(subscriber);
+  }
+  reactor_.after(sources_.heartbeat_interval, [this] { send_heartbeats(); });
+}
+
+// With other ACLs the client would get events of objects that its state lacks, and miss others.
+bool EventStreams::can_continue(const Subscriber& subscriber) const {
+  return master_.leading() && master_.epoch() == subscriber.epoch &&
+         master_.authorizer().version() == subscriber.acls && subscriber.next >= news_begin_;
+}
+
+void EventStreams::wake(const Shared& subscriber) {
+  if (!can_continue(*subscriber)) return subscriber->stream->close();
+  const bool due = subscriber->heartbeat_due || subscriber->next < news_end();
+  if (!due || subscriber->busy_since) return;
+  subscriber->busy_since = reactor_.clock().now();
+  reactor_.between_turns([this, subscriber] { write(subscriber); });
+}
+
+void EventStreams::write(const Shared& subscriber) {
+  HttpStream& stream = *subscriber->stream;
+  if (!can_continue(*subscriber)) return stream.close();
+  if (subscriber->state->empty()) {
+    write_news(*subscriber);
+  } else {
+    stream.write(std::move(subscriber->state->front()));
+    subscriber->state->pop_front();
+  }
+  stream.when_sent([this, weak = std::weak_ptr(subscriber)] {
+    const Shared alive = weak.lock();
+    if (!alive) return;
+    alive->busy_since.reset();
+    wake(alive);
+  });
+}
+
+void EventStreams::write_news(Subscriber& subscriber) {
+  if (std::exchange(subscriber.heartbeat_due, false)) {
+    subscriber.stream->write(api::operator_heartbeat(subscriber.encoding));
+  }
+  const MasterReader reader = sources_.read_as(subscriber.client);
+  const std::uint64_t end = std::min(news_end(), subscriber.next + kEventsPerStep);
+  for (std::size_t bytes = 0; subscriber.next < end && bytes < api::LongMessage::kPieceSize;) {
+    std::string event =
+        event_for(reader, news_[subscriber.next++ - news_begin_], subscriber.encoding);
+    bytes += event.size();
+    subscriber.stream->write(std::move(event));
+  }
+}
+
+}  // namespace meseta

@@ -1,0 +1,60 @@
+// OperatorEndpoint is the HTTP API for operators of the master.
+//
+//     POST /api/v1                                the operator API of Mesos
+//     /quota  /weights  /reserve  /teardown ...   its older endpoints
+//     /acls  /rate-limits  /whitelist             see master_settings.hpp
+//     GET /why                                    see why_page.hpp
+//     POST /tasks/kill?framework_id=F&task_id=T   200: the agent will kill the task
+//
+// It finds the call and authenticates the client. The other files of this folder answer.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string_view>
+
+#include "backends/linux/daemon/endpoints/daemon_calls.hpp"
+#include "backends/linux/daemon/endpoints/operators/event_streams.hpp"
+#include "backends/linux/daemon/endpoints/operators/master_settings.hpp"
+
+namespace meseta {
+
+struct OperatorRoute;
+
+class OperatorEndpoint {
+ public:
+  static constexpr std::size_t kBodyMax = 1U << 20U;  // Bytes.
+
+  // All references must outlive the endpoint.
+  struct Parts {
+    Reactor& reactor;
+    Master& master;
+    OperatorSession& session;
+    MasterSettings& settings;
+    DaemonCalls& daemon_calls;
+    Login killers;  // For /tasks/kill.
+    bool can_authenticate = false;
+  };
+  OperatorEndpoint(const Parts& parts, MasterSources sources);
+
+  [[nodiscard]] std::size_t subscribers() const { return streams_.subscribers(); }
+
+  // Whether the request is for this endpoint, and its client may send up to kBodyMax.
+  [[nodiscard]] bool takes_long_body(std::string_view path, const HttpRequest& head) const;
+  // False if the path is not one of this endpoint.
+  [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
+                            const std::shared_ptr<HttpExchange>& exchange);
+
+ private:
+  void call(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
+  [[nodiscard]] HttpResponse get(const OperatorRoute& route, const HttpRequest& request) const;
+  void change(const OperatorRoute& route, std::string_view path, const HttpRequest& request,
+              const OperatorSession::Answer& answer);
+
+  Parts parts_;
+  MasterSources sources_;
+  StateAnswers answers_;
+  EventStreams streams_;
+};
+
+}  // namespace meseta

@@ -1,0 +1,141 @@
+#include "backends/linux/daemon/endpoints/operators/operator_session.hpp"
+
+#include <utility>
+
+namespace meseta {
+
+namespace {
+
+template <class Message>
+bool is_change(const api::MasterChange& change) {
+  return std::holds_alternative<Message>(change.message);
+}
+
+// The error for an id that the master does not know, or empty. The master's own would not have the
+// text that the client wrote.
+template <class Message>
+std::string unknown_subject(const Master& master, Message& message, const std::string& id) {
+  if constexpr (requires { message.agent; }) {
+    if (master.agents().find(message.agent) != kNoSlot || master.registry().gone(message.agent))
+      return {};
+    message.agent = {};  // The registry would take the id of another cluster for one of its own.
+    return "agent: '" + id + "' is unknown";
+  } else if constexpr (std::is_same_v<Message, TeardownFramework>) {
+    if (master.frameworks().find(message.framework) == kNoSlot)
+      return "framework: '" + id + "' is unknown";
+  }
+  return {};
+}
+
+// SET_QUOTA does not replace a quota, and REMOVE_QUOTA needs one. Their clients know no priorities,
+// so these do not count as a quota, and they stay.
+Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
+                               const Subject& client) {
+  if (!change.has_quota) return {};
+  QuotaConfig& config = std::get<UpdateQuotas>(change.message).configs.front();
+  const Text& role = config.role;
+  // The master denies such a call, which reveals nothing.
+  if (!master.authorizer().permits(client, Action::UpdateQuotas, {.value = role})) return {};
+  const Quota* const former = master.allocator()->quotas().find(role);
+  if (former != nullptr) {
+    config.priority = former->priority;
+    config.priority_max = former->priority_max;
+  }
+  const bool has_quota = former != nullptr && former->has_amounts();
+  if (has_quota == *change.has_quota) return {};
+  return refuse("role: '" + role.str() +
+                (has_quota ? "' has a quota already; remove it first, or use UPDATE_QUOTA"
+                           : "' has no quota"));
+}
+
+Result<void> check_storable(const api::MasterChange& change, std::uint32_t encoding) {
+  const auto* const quotas = std::get_if<UpdateQuotas>(&change.message);
+  if (quotas == nullptr || encoding >= kPrioritiesEncoding) return {};
+  for (const QuotaConfig& config : quotas->configs) {
+    if (!config.lend && !config.priority && !config.priority_max) continue;
+    const char* const priority = config.priority ? "priority" : "priority_max";
+    return refuse("quota of role '" + config.role.str() + "', " +
+                  (config.lend ? "lend" : priority) +
+                  ": the registry has the format of an earlier release, which cannot hold it; "
+                  "restart the masters with --upgrade-registry");
+  }
+  return {};
+}
+
+// A reply has only a text, so that tells a valid call for which resources are lacking.
+unsigned refusal_status(const api::MasterChange& change, std::string_view error) {
+  if (is_change<KillFrameworkTask>(change) || is_change<MarkAgentGone>(change)) return 404;
+  if (is_change<OperateOnAgent>(change) && !error.starts_with("operation.")) return 409;
+  const bool too_high = error.find("exceeds the capacity") != std::string_view::npos;
+  return change.has_quota && too_high ? 409 : 400;
+}
+
+}  // namespace
+
+OperatorSession::OperatorSession(Reactor& reactor, SessionRouter& router, EventLog& log,
+                                 const Master& master, NodeId node)
+    : reactor_(reactor), router_(router), log_(log), master_(master), node_(node) {
+  // A master that is deposed ignores the calls that were on their way to it.
+  reactor_.after_turns([this] {
+    if (!master_.leading()) give_up();
+  });
+}
+
+void OperatorSession::submit(api::MasterChange change, const Subject& client, Answer answer) {
+  if (const auto valid = meet_former_quota(master_, change, client); !valid) {
+    return answer(refused(400, valid.error().message));
+  }
+  if (const auto valid = check_storable(change, registry_encoding_); !valid) {
+    return answer(refused(409, valid.error().message));
+  }
+  if (!session_.valid()) session_ = router_.accept(*this, node_);
+  Waiting& waiting = waiting_[++calls_] = {std::move(change), client, {}, std::move(answer)};
+  std::visit(
+      [&](auto message) {
+        message.call = calls_;
+        message.principal = client.principal.value_or(Text());
+        waiting.unknown = unknown_subject(master_, message, waiting.change.id);
+        router_.deliver(session_, reactor_.loop().dispatcher().bodies().make(std::move(message)));
+      },
+      waiting.change.message);
+  reactor_.turn();
+}
+
+void OperatorSession::log_change(std::string_view call, const Subject& client,
+                                 const std::string& id) {
+  log_.write(LogLevel::Info, "operator_changed",
+             {{"call", std::string(call)},
+              {"principal", client.principal.value_or(Text()).str()},
+              {"id", id}});
+}
+
+void OperatorSession::send(const Body& message) {
+  if (!message.is<OperatorReply>()) return;
+  const auto& reply = message.as<OperatorReply>();
+  const auto its = waiting_.extract(reply.call);
+  if (!its) return;
+  const auto& [change, client, unknown, answer] = its.mapped();
+  if (reply.error.empty()) {
+    log_change(
+        std::visit([]<class Message>(const Message&) { return Message::kName; }, change.message),
+        client, change.id);
+    return answer({.status = is_change<OperateOnAgent>(change) ? 202U : 200U});
+  }
+  if (reply.denied) return answer(refused(403, reply.error.str()));
+  if (!unknown.empty())
+    return answer(refused(is_change<MarkAgentGone>(change) ? 404 : 400, unknown));
+  answer(refused(refusal_status(change, reply.error.view()), reply.error.str()));
+}
+
+void OperatorSession::closed() {
+  session_ = {};
+  give_up();
+}
+
+void OperatorSession::give_up() {
+  for (const auto& [call, waiting] : std::exchange(waiting_, {})) {
+    waiting.answer(refused(503, "This master is no longer the leader"));
+  }
+}
+
+}  // namespace meseta

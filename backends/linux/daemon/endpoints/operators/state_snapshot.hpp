@@ -1,0 +1,56 @@
+// StateSnapshot is the answer to a StateQuery while it is being written.
+//
+// Its constructor notes which objects exist, and the state of each task. That takes one reference
+// for each. The text is written later, in steps between the engine's events. So the lists are those
+// of one instant, and the events of a subscriber continue exactly there. Only details, such as the
+// offers of a framework and the resources in use on an agent, are those at the time of writing.
+#pragma once
+
+#include <deque>
+#include <string>
+
+#include "backends/linux/daemon/endpoints/operators/master_sources.hpp"
+#include "backends/linux/daemon/pages/steps.hpp"
+
+namespace meseta {
+
+class StateSnapshot {
+ public:
+  StateSnapshot(const MasterSources& sources, const Subject& client, api::StateQuery query,
+                api::Encoding encoding);
+  StateSnapshot(const StateSnapshot&) = delete;
+  StateSnapshot& operator=(const StateSnapshot&) = delete;
+
+  // They may run only while the master leads in the same epoch. After them the text is complete.
+  [[nodiscard]] Steps& steps() { return steps_; }
+  [[nodiscard]] api::LongMessage& text() { return text_; }
+
+ private:
+  struct Task {
+    const FrameworkRecord* owner;  // In `owners_`.
+    Ref<TaskInfo> info;
+    TaskState state;
+    SharedRemovedTask removed;  // Null unless it was removed with its agent.
+  };
+
+  template <class Entry, class Write>
+  void add_list(const char* field, std::deque<Entry> entries, Write write);
+  const FrameworkRecord* remember(const FrameworkRecord& framework);
+  void note_tasks();
+  void note_executors();
+  void note_frameworks();
+  void note_agents();
+  void note_operations();
+  void write_task(const Task& task);
+  void write_offers(const FrameworkRecord& framework);
+  void write_operation(const OperationRecord& record);
+
+  const Master& master_;
+  const Chronicle& chronicle_;
+  MasterReader reader_;
+  api::LongMessage text_;
+  std::deque<FrameworkRecord> owners_;  // Copies with only id, info and session.
+  Steps steps_;
+};
+
+}  // namespace meseta

@@ -1,0 +1,273 @@
+#include "backends/linux/daemon/endpoints/operators/why_page.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <tuple>
+
+#include "backends/linux/daemon/endpoints/operators/obstacle_words.hpp"
+#include "backends/linux/daemon/endpoints/operators/preemption_answer.hpp"
+#include "engine/resources/role.hpp"
+#include "text/json_writer.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kDiagnosedMax = 16;  // Frameworks of a role. Each costs a look at all agents.
+
+class WhyPage {
+ public:
+  WhyPage(const MasterSources& sources, const Subject& client, Time now)
+      : master_(sources.master), chronicle_(sources.chronicle), view_(master_, client), now_(now) {}
+
+  HttpResponse answer(const HttpRequest& request) {
+    const std::string role = request.parameter("role");
+    const std::string id = request.parameter("framework_id");
+    const std::string task = request.parameter("task_id");
+    if (role.empty() && id.empty() && task.empty()) {
+      return refused(400, "Expected one of the parameters role, framework_id and task_id");
+    }
+    if (!role.empty()) {
+      if (auto valid = validate_role(role); !valid)
+        return refused(400, "role: " + valid.error().message);
+      if (!view_.sees_role(Text(role))) return refused(404, "Unknown role: " + role);
+    }
+    const std::vector<const FrameworkRecord*> frameworks = visible_frameworks(id);
+    if (!id.empty() && frameworks.empty()) return refused(404, "Unknown framework: " + id);
+    if (task.empty()) {
+      return page(id.empty() ? of_role(frameworks, role) : of_framework(*frameworks.front(), role));
+    }
+    for (const auto search :
+         {&WhyPage::of_present_task, &WhyPage::of_unreachable_task, &WhyPage::of_completed_task}) {
+      for (const FrameworkRecord* const framework : frameworks) {
+        if (const auto found = (this->*search)(*framework, Text(task))) {
+          owner_ = framework;
+          const Explanation why = rank_ ? with_rank(*found, *rank_, now_) : *found;
+          return page({why.reason, "task '" + task + "' " + why.text});
+        }
+      }
+    }
+    if (find_shape(frameworks, Text(task), role)) {
+      const Explanation why = of_client(*closest_);
+      return page({why.reason, "task '" + task + "' is not launched yet, and " + why.text});
+    }
+    if (id.empty()) {
+      return refused(404, "Unknown task: " + task +
+                              "; it is not launched yet (ask about its framework), or the master "
+                              "has forgotten it");
+    }
+    const Explanation why = of_framework(*frameworks.front(), role);
+    return page({why.reason, "task '" + task + "' is not known to the master, and " + why.text});
+  }
+
+ private:
+  // Those that have completed come last, the newest first. `id`: empty for all.
+  [[nodiscard]] std::vector<const FrameworkRecord*> visible_frameworks(
+      const std::string& id) const {
+    std::vector<const FrameworkRecord*> all;
+    const auto add = [&](const FrameworkRecord& one) {
+      if (view_.sees(one) && (id.empty() || known_as(one.id, one.info) == id)) all.push_back(&one);
+    };
+    for (const Slot slot : master_.frameworks().ordered()) add(master_.frameworks()[slot]);
+    const auto& ended = chronicle_.completed_frameworks();
+    for (std::size_t back = 1; back <= ended.size(); ++back)
+      add(ended.nth(ended.added() - back)->framework);
+    return all;
+  }
+
+  static Explanation ended_as(TaskState state) {
+    return {"ended", "has ended in the state " + std::string(to_string(state))};
+  }
+
+  [[nodiscard]] std::optional<Explanation> of_present_task(const FrameworkRecord& owner,
+                                                           const Text& name) {
+    const Slot framework = master_.frameworks().find(owner.id);
+    const Slot slot = framework == kNoSlot ? kNoSlot : master_.task_table().find(framework, name);
+    if (slot == kNoSlot || !view_.sees(owner, *master_.task_table()[slot].info))
+      return std::nullopt;
+    const TaskRecord& task = master_.task_table()[slot];
+    rank_.emplace(master_, chronicle_, owner, *task.info, task.state);
+    if (is_terminal(task.state)) return ended_as(task.state);
+    const AgentRecord& agent = master_.agents()[task.agent];
+    const std::string place = "has its resources on agent '" + agent.info->hostname.str() + "'";
+    if (!agent.session.valid()) return {{"agent_disconnected", place + ", which is disconnected"}};
+    if (task.kill_wanted || task.state == TaskState::Killing)
+      return {{"killing", place + " and is being killed"}};
+    if (task.state == TaskState::Running) return {{"running", place + " and is running"}};
+    return {{"starting", place + " and waits for its files, its container or its executor"}};
+  }
+
+  [[nodiscard]] std::optional<Explanation> of_unreachable_task(const FrameworkRecord& owner,
+                                                               const Text& name) {
+    const SharedRemovedTask task = chronicle_.removed().unreachable(owner.id, name);
+    if (!task || !view_.sees(owner, *task->info)) return std::nullopt;
+    rank_.emplace(master_, chronicle_, owner, *task->info, task->state());
+    if (is_terminal(task->state())) return ended_as(task->state());
+    const Slot agent = master_.agents().find(task->agent);
+    const std::string host =
+        agent == kNoSlot ? to_string(task->agent) : master_.agents()[agent].info->hostname.str();
+    return {{"agent_unreachable", "was on agent '" + host + "', which is marked unreachable"}};
+  }
+
+  [[nodiscard]] std::optional<Explanation> of_completed_task(const FrameworkRecord& owner,
+                                                             const Text& name) {
+    const CompletedTasks completed = chronicle_.completed_tasks(owner);
+    for (std::size_t back = 1; back <= completed.size(); ++back) {
+      const CompletedTasks::Entry one = completed.nth(completed.added() - back);
+      if (one.info->name != name || !view_.sees(owner, *one.info)) continue;
+      rank_.emplace(master_, chronicle_, owner, *one.info, one.state);
+      return ended_as(one.state);
+    }
+    return std::nullopt;
+  }
+
+  // `shape`: empty for any.
+  [[nodiscard]] bool waits_for(FrameworkId framework, const Text& role, const Text& shape) const {
+    return std::ranges::any_of(
+        master_.outlook(framework, role, now_), [&](const ShapeOutlook& one) {
+          return one.held + one.waiting > 0 && (shape.empty() || one.shape->name == shape);
+        });
+  }
+
+  // Before its launch a task or a service is known only as a shape of a demand.
+  bool find_shape(const std::vector<const FrameworkRecord*>& frameworks, const Text& name,
+                  const std::string& role) {
+    for (const FrameworkRecord* const framework : frameworks) {
+      for (const Text& own : framework->info->roles) {
+        if ((!role.empty() && own.view() != role) || !waits_for(framework->id, own, name)) continue;
+        shape_ = name;
+        diagnose(*framework, own);
+        return closest_.has_value();
+      }
+    }
+    return false;
+  }
+
+  Explanation of_role(const std::vector<const FrameworkRecord*>& frameworks,
+                      const std::string& role) {
+    std::size_t diagnosed = 0;
+    for (const FrameworkRecord* const framework : frameworks) {
+      for (const Text& own : framework->info->roles) {
+        if (own.view() != role && !is_ancestor(role, own.view())) continue;
+        if (diagnosed < kDiagnosedMax && diagnose(*framework, own)) ++diagnosed;
+      }
+    }
+    if (closest_) return of_client(*closest_);
+    return {"no_framework",
+            "role '" + role + "' receives no offers because no framework is subscribed to it"};
+  }
+
+  Explanation of_framework(const FrameworkRecord& framework, const std::string& role) {
+    diagnose(framework, role.empty() ? std::nullopt : std::optional(Text(role)));
+    if (closest_) return of_client(*closest_);
+    owner_ = &framework;
+    const std::string begin =
+        "framework '" + framework.info->name.str() + "' receives no offers because it ";
+    if (framework.info->roles.empty()) return {"no_role", begin + "has no role"};
+    return {"removed", begin + "has been removed"};
+  }
+
+  [[nodiscard]] std::size_t offers_of(const FrameworkRecord& framework, const Text& role) const {
+    const OfferTable& table = master_.offer_table();
+    std::size_t count = 0;
+    for_each<&OfferRecord::of_framework>(table, framework.offers, [&](OfferTable::Number offer) {
+      if (framework.roles[table[offer].role] == role) ++count;
+    });
+    return count;
+  }
+
+  // Keeps the client that comes closest to an offer. False if no agent had to be looked at.
+  bool diagnose(const FrameworkRecord& framework, const std::optional<Text>& role) {
+    const auto found =
+        master_.allocator()->diagnose({.framework = framework.id, .role = role}, now_);
+    if (!found) return false;  // The framework has been removed.
+    for (const ClientDiagnosis& client : found->clients) {
+      const std::size_t offers = offers_of(framework, client.role);
+      const bool waits =
+          master_.options().preemption.enabled && waits_for(framework.id, client.role, {});
+      if (closest_ && std::tuple(waits, offers, main_obstacle(client)) <=
+                          std::tuple(waits_, offers_, main_obstacle(*closest_)))
+        continue;
+      waits_ = waits;
+      closest_ = client;
+      offers_ = offers;
+      owner_ = &framework;
+    }
+    return !found->clients.empty() && found->clients.front().own.empty();
+  }
+
+  [[nodiscard]] Explanation of_client(const ClientDiagnosis& client) {
+    preemption_.emplace(master_, view_, client, shape_, now_);
+    const Explanation why = of_offers(client, preemption_->makes_room());
+    return {why.reason, why.text + preemption_->text()};
+  }
+
+  [[nodiscard]] Explanation of_offers(ClientDiagnosis client, bool makes_room) const {
+    const std::string name =
+        "framework '" + owner_->info->name.str() + "' in role '" + client.role.str() + "' ";
+    if (owner_->deactivated && owner_->session.valid()) {
+      return {
+          "deactivated",
+          name + "receives no offers because its v0 driver has aborted, or is registering again"};
+    }
+    if (offers_ > 0) {
+      return {"offers_unanswered", name + "holds " + std::to_string(offers_) +
+                                       (offers_ == 1 ? " offer" : " offers") +
+                                       " that it has neither accepted nor declined"};
+    }
+    if (makes_room) return {"preempting", name + "waits for room that is being made"};
+    if (!client.reasons.empty()) {
+      std::erase_if(client.reasons.back().classes.front().obstacle.bounds,
+                    [&](const RoleAmount& bound) { return view_.quota(bound.role) == nullptr; });
+    }
+    const Explanation why = explain_obstacle(client, now_);
+    return {why.reason, name + why.text};
+  }
+
+  [[nodiscard]] HttpResponse page(Explanation why) const {
+    why.text.front() = static_cast<char>(why.text.front() - 'a' + 'A');
+    std::string body;
+    JsonWriter json(body);
+    json.open_object();
+    json.key("sentence").text(why.text + ".");
+    json.key("reason").text(why.reason);
+    if (owner_ != nullptr) json.key("framework_id").text(known_as(owner_->id, owner_->info));
+    if (closest_) {
+      json.key("role").text(closest_->role.view());
+      json.key("obstacles").open_array();
+      for (const ObstacleSummary& reason : closest_->reasons) {
+        json.open_object(JsonWriter::Shape::Flat);
+        json.key("obstacle").text(to_string(reason.kind));
+        json.key("agents").number(reason.agents);
+        json.key("example").text(to_string(reason.classes.front().example));
+        json.close();
+      }
+      json.close();
+    }
+    if (rank_) rank_->write(json);
+    if (preemption_) preemption_->write(json);
+    json.close();
+    return json_response(std::move(body));
+  }
+
+  const Master& master_;
+  const Chronicle& chronicle_;
+  View view_;
+  Time now_;
+  const FrameworkRecord* owner_ = nullptr;  // The framework that the answer is about, if any.
+  std::optional<ClientDiagnosis> closest_;
+  std::size_t offers_ = 0;  // The unanswered offers of that client.
+  bool waits_ = false;      // It has a demand that preemption could help.
+  Text shape_;              // The one that the question names, if any.
+  std::optional<TaskRank> rank_;
+  std::optional<PreemptionAnswer> preemption_;
+};
+
+}  // namespace
+
+HttpResponse why_page(const MasterSources& sources, const HttpRequest& request,
+                      const Subject& client, Time now) {
+  return WhyPage(sources, client, now).answer(request);
+}
+
+}  // namespace meseta

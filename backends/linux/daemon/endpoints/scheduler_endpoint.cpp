@@ -1,0 +1,276 @@
+#include "backends/linux/daemon/endpoints/scheduler_endpoint.hpp"
+
+#include <optional>
+#include <utility>
+#include <variant>
+
+#include "api/preemption_notice.hpp"
+#include "api/record_io.hpp"
+#include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "engine/resources/role.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr const char* kOtherStream =
+    "The Mesos-Stream-Id does not match the framework's current stream";
+
+// The master has not yet authorized the framework, which must learn nothing of others' roles.
+void add_preemption_notice(const Master& master, const FrameworkInfo& info, HttpHeaders& headers) {
+  if (!master.options().preemption.enabled) return;
+  headers.emplace_back(api::PreemptionNotice::kEnabledHeader, "true");
+  if (info.roles.size() != 1 || master.allocator() == nullptr) return;
+  const Text& role = info.roles.front();
+  if (!validate_role(role.view())) return;
+  Subject subject;
+  if (!info.principal.empty()) subject.principal = info.principal;
+  if (!master.authorizer().permits(subject, Action::RegisterFrameworks, {.value = role})) return;
+  headers.emplace_back(api::PreemptionNotice::kPriorityMaxHeader,
+                       std::to_string(master.allocator()->quotas().priorities(role).highest));
+}
+
+HttpResponse response_to(const SchedulerGate::Objection& objection) {
+  return refused(objection.forbidden ? 403 : 400, objection.message);
+}
+
+}  // namespace
+
+// The stream of a framework, and its session.
+class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
+ public:
+  Subscription(SchedulerEndpoint& endpoint, std::string id, std::shared_ptr<HttpStream> stream,
+               api::EventFormat format, Ref<FrameworkInfo> info)
+      : Session(endpoint.gate_, std::move(info), format),
+        endpoint_(endpoint),
+        id_(std::move(id)),
+        stream_(std::move(stream)) {
+    if (tap() != nullptr) tap()->opened(*this, false);
+  }
+  ~Subscription() override {
+    const auto latest = endpoint_.latest_.find(framework());
+    if (latest != endpoint_.latest_.end() && latest->second == this) {
+      endpoint_.latest_.erase(latest);
+    }
+  }
+  Subscription(const Subscription&) = delete;
+  Subscription& operator=(const Subscription&) = delete;
+
+  // UPDATE_FRAMEWORK: the exchange is answered after the master's reply.
+  void update(Ref<FrameworkInfo> info, api::EventFormat format,
+              std::shared_ptr<HttpExchange> exchange) {
+    update_ = {std::move(info), format, std::move(exchange)};
+  }
+  [[nodiscard]] bool updating() const { return update_.has_value(); }
+
+  void closed() override { stream_->close(); }
+  void cut() override {
+    stream_->when_sent([weak = std::weak_ptr(stream_)] {
+      if (const auto stream = weak.lock()) stream->cut();
+    });
+  }
+
+  void send_heartbeat() {
+    if (tap() != nullptr && !tap()->sends_heartbeats(session())) return;
+    if (framework().valid()) write_record(api::write_heartbeat(subscriber().format.encoding));
+  }
+
+  [[nodiscard]] const std::string& id() const { return id_; }  // Of the stream.
+
+ private:
+  struct Update {
+    Ref<FrameworkInfo> info;
+    api::EventFormat format;
+    std::shared_ptr<HttpExchange> exchange;
+  };
+
+  void write(const Body& message) override {
+    const bool subscribed = message.is<Subscribed>();
+    if (subscribed && update_) return updated();
+    if (subscribed) endpoint_.latest_[framework()] = this;
+    const std::vector<std::string> events = api::write_scheduler_events(message, subscriber());
+    for (std::uint32_t left = events.empty() ? 0 : copies(message); left > 0; --left) {
+      for (const std::string& event : events) write_record(event);
+    }
+    // Some clients process a record only when the next one arrives.
+    if (subscribed) send_heartbeat();
+  }
+  [[nodiscard]] bool parses_killing() const override { return true; }
+
+  void write_record(const std::string& record) { stream_->write(api::with_size_line(record)); }
+
+  void updated() {
+    const Update update = *std::exchange(update_, std::nullopt);
+    set_info(update.info, update.format);
+    update.exchange->answer({});
+  }
+
+  SchedulerEndpoint& endpoint_;
+  std::string id_;
+  std::shared_ptr<HttpStream> stream_;
+  std::optional<Update> update_;  // Until the master has replied.
+};
+
+SchedulerEndpoint::SchedulerEndpoint(SchedulerGate& gate, Login login)
+    : gate_(gate), master_(gate.options().master), login_(std::move(login)) {
+  send_heartbeats();
+}
+
+SchedulerEndpoint::~SchedulerEndpoint() = default;
+
+void SchedulerEndpoint::send_heartbeats() {
+  for (const auto& [id, subscription] : subscriptions_) {
+    if (master_.leading()) {
+      subscription->send_heartbeat();
+    } else {  // It subscribed while the master was being deposed, and would get no answer.
+      subscription->closed();
+    }
+  }
+  gate_.options().reactor.after(gate_.options().heartbeat_interval, [this] { send_heartbeats(); });
+}
+
+SchedulerEndpoint::Subscription* SchedulerEndpoint::find(FrameworkId framework) const {
+  const auto caller = latest_.find(framework);
+  return caller == latest_.end() ? nullptr : caller->second;
+}
+
+std::optional<HttpResponse> SchedulerEndpoint::refusal(const HttpRequest& head) const {
+  const Login::Identity identity = login_.authenticate(head);
+  return identity ? std::nullopt : std::optional(identity.error());
+}
+
+void SchedulerEndpoint::handle(const HttpRequest& request,
+                               const std::shared_ptr<HttpExchange>& exchange) {
+  HttpResponse response = respond(request, exchange, std::nullopt);
+  if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr && response.status > 202) {
+    tap->note_refused(request, response);
+  }
+  if (response.status != 200) exchange->answer(std::move(response));
+}
+
+void SchedulerEndpoint::handle_namespace(const HttpRequest& request,
+                                         const std::shared_ptr<HttpExchange>& exchange,
+                                         Duration drain_delay) {
+  HttpResponse response = respond(request, exchange, drain_delay);
+  if (response.status != 200) exchange->answer(std::move(response));
+}
+
+bool SchedulerEndpoint::tear_down(FrameworkId framework) {
+  const FrameworkRecord* const record = gate_.find(framework);
+  if (record == nullptr) return true;
+  if (record->state != FrameworkState::Disconnected) return false;
+  gate_.tear_down(*record);
+  return true;
+}
+
+HttpResponse SchedulerEndpoint::check_origin(Subscribe& call,
+                                             std::optional<Duration> drain_delay) const {
+  if (drain_delay) {
+    FrameworkInfo info = *call.info;
+    info.drain_delay = *drain_delay;
+    call.info = make_ref(std::move(info));
+    return {};
+  }
+  const auto objection = gate_.check_origin(call);
+  return objection ? response_to(*objection) : HttpResponse();
+}
+
+// Status 200: the exchange has become a stream or is answered later, so this answer is not sent.
+HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
+                                        const std::shared_ptr<HttpExchange>& exchange,
+                                        std::optional<Duration> drain_delay) {
+  if (request.method != "POST") return wrong_method(request, "POST");
+  const Login::Identity identity = drain_delay ? Login::Identity() : login_.authenticate(request);
+  if (!identity) return identity.error();
+  const std::optional<std::string>& principal = *identity;
+  const auto encoding = encoding_of(request);
+  if (!encoding) return encoding.error();
+  auto call = api::read_scheduler_call(request.body, *encoding, [this](FrameworkId framework) {
+    const Subscription* const caller = find(framework);
+    return caller == nullptr ? api::TaskDefaults() : caller->task_defaults();
+  });
+  if (!call) return refused(400, call.error().message);
+  const std::string_view stream_id = request.header("Mesos-Stream-Id");
+  auto* const subscription = std::get_if<Subscribe>(&call->content);
+  if (subscription != nullptr && !SchedulerGate::set_principal(*subscription, principal)) {
+    return refused(400, "framework_info.principal: differs from the authenticated principal '" +
+                            *principal + "'");
+  }
+  if (subscription != nullptr) {
+    if (HttpResponse origin = check_origin(*subscription, drain_delay); origin.status != 200)
+      return origin;
+  }
+  if (subscription == nullptr || call->is_update) {
+    const auto caller = caller_of(call->framework, stream_id, principal);
+    if (!caller) return caller.error();
+    if (call->is_update) return update(*std::move(call), **caller, exchange);
+    const auto sent = (*caller)->forward(*std::move(call));
+    if (!sent) return refused(400, sent.error().message);
+    // Without an answer, the connection closes when the exchange is destroyed.
+    return *sent == CallFate::Unanswered ? HttpResponse() : HttpResponse{.status = 202};
+  }
+  const auto answer = accepted(request.header_list("Accept"));
+  if (!answer)
+    return refused(406,
+                   "The Accept header allows neither application/json nor application/x-protobuf");
+  if (!stream_id.empty()) return refused(400, "SUBSCRIBE must not have the header Mesos-Stream-Id");
+  // The request can be old, and another process of the framework may have subscribed since then.
+  if (exchange->disconnected()) return refused(400, "The client has disconnected");
+  if (const SchedulerTap* const tap = gate_.options().tap; tap != nullptr && !tap->reachable()) {
+    return refused(503, "A simulated fault keeps frameworks from the master; try again");
+  }
+  call->format.encoding = *answer;
+  subscribe(*std::move(call), exchange);
+  return {};
+}
+
+void SchedulerEndpoint::subscribe(api::SchedulerCall call,
+                                  const std::shared_ptr<HttpExchange>& exchange) {
+  auto& subscribe = std::get<Subscribe>(call.content);
+  const std::string id = new_secret();
+  HttpHeaders headers{{"Content-Type", std::string(media_type(call.format.encoding))},
+                      {"Mesos-Stream-Id", id}};
+  add_preemption_notice(master_, *subscribe.info, headers);
+  const std::shared_ptr<HttpStream> stream = exchange->stream({.headers = std::move(headers)});
+  Subscription& subscription = *(subscriptions_[id] = std::make_unique<Subscription>(
+                                     *this, id, stream, call.format, subscribe.info));
+  stream->on_closed([this, id] {
+    if (const auto ended = subscriptions_.extract(id)) ended.mapped()->end();
+  });
+  subscription.submit(std::move(subscribe));
+}
+
+tl::expected<SchedulerEndpoint::Subscription*, HttpResponse> SchedulerEndpoint::caller_of(
+    FrameworkId framework, std::string_view stream_id,
+    const std::optional<std::string>& principal) const {
+  const auto refusal = [](unsigned status, const char* why) {
+    return tl::unexpected(refused(status, why));
+  };
+  Subscription* const caller = framework.valid() ? find(framework) : nullptr;
+  if (caller == nullptr) {
+    if (gate_.has_scheduler(framework)) return refusal(400, kOtherStream);  // That one speaks v0.
+    const bool known = framework.valid() && master_.registry().framework(framework);
+    return known ? refusal(403, "The framework is not subscribed")
+                 : refusal(400, "Unknown framework");
+  }
+  if (principal && caller->info().principal.view() != *principal) {
+    return refusal(400, "The framework belongs to another principal");
+  }
+  if (stream_id.empty()) return refusal(400, "The header Mesos-Stream-Id is missing");
+  if (stream_id != caller->id()) return refusal(400, kOtherStream);
+  return caller;
+}
+
+HttpResponse SchedulerEndpoint::update(api::SchedulerCall call, Subscription& caller,
+                                       const std::shared_ptr<HttpExchange>& exchange) {
+  if (caller.updating()) return refused(503, "Another update of the framework is in progress");
+  auto& subscribe = std::get<Subscribe>(call.content);
+  if (const auto objection = gate_.check_update(subscribe)) return response_to(*objection);
+  caller.update(subscribe.info, call.format, exchange);
+  caller.deliver(std::move(subscribe));
+  return {};
+}
+
+}  // namespace meseta

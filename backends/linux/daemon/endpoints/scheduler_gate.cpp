@@ -1,0 +1,222 @@
+#include "backends/linux/daemon/endpoints/scheduler_gate.hpp"
+
+#include <variant>
+
+#include "api/fields/older_agents.hpp"
+#include "api/status_executor.hpp"
+#include "backends/linux/containers/hooks/task_hooks.hpp"
+#include "backends/linux/daemon/endpoints/namespace_mark.hpp"
+#include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
+#include "backends/linux/daemon/log/refused_operations.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "engine/master/demands.hpp"
+#include "engine/master/validation.hpp"
+
+namespace meseta {
+
+SchedulerGate::SchedulerGate(Options options)
+    : options_(std::move(options)), describe_([this](FrameworkId framework, AgentId agent) {
+        return describe(framework, agent);
+      }) {}
+
+const FrameworkRecord* SchedulerGate::find(FrameworkId framework) const {
+  const FrameworkTable& all = options_.master.frameworks();
+  const Slot slot = framework.valid() ? all.find(framework) : kNoSlot;
+  return slot == kNoSlot ? nullptr : &all[slot];
+}
+
+bool SchedulerGate::has_scheduler(FrameworkId framework) const {
+  const FrameworkRecord* const record = find(framework);
+  return record != nullptr && record->served() && sessions_.contains(record->session);
+}
+
+api::OfferedAgent SchedulerGate::describe(FrameworkId framework, AgentId agent) const {
+  api::OfferedAgent all;
+  if (options_.agent_number) all.number = options_.agent_number(agent);
+  const Slot owner = options_.master.frameworks().find(framework);
+  const Slot host = options_.master.agents().find(agent);
+  if (owner == kNoSlot || host == kNoSlot) return all;
+  const ExecutorTable& executors = options_.master.executor_table();
+  for_each<&ExecutorRecord::of_agent>(executors, options_.master.agents()[host].executors,
+                                      [&](Slot slot) {
+                                        const ExecutorRecord& executor = executors[slot];
+                                        if (executor.framework == owner && executor.info)
+                                          all.executors.push_back(executor.info->name);
+                                      });
+  return all;
+}
+
+Ref<TaskInfo> SchedulerGate::find_task(FrameworkId framework, const Text& name) const {
+  const Slot owner = options_.master.frameworks().find(framework);
+  const Slot task = owner == kNoSlot ? kNoSlot : options_.master.task_table().find(owner, name);
+  return task == kNoSlot ? nullptr : options_.master.task_table()[task].info;
+}
+
+bool SchedulerGate::set_principal(Subscribe& call, const std::optional<std::string>& principal) {
+  FrameworkInfo info = *call.info;
+  // Its tasks would run as the user of the agents, so the ACLs are checked for that user.
+  if (info.user.empty()) info.user = Text(own_user());
+  if (principal && info.principal.empty()) info.principal = Text(*principal);
+  if (principal && info.principal.view() != *principal) return false;
+  call.info = make_ref(std::move(info));
+  return true;
+}
+
+std::optional<SchedulerGate::Objection> SchedulerGate::check_origin(const Subscribe& call) const {
+  const FrameworkRecord* const known = find(call.framework);
+  if (known != nullptr && is_namespace(known->next)) {
+    return Objection{
+        .message =
+            "The framework is a namespace, which only the master runs; see `meseta ps --master`",
+        .forbidden = true};
+  }
+  if (!is_namespace(call.info)) return std::nullopt;
+  return Objection{
+      "framework_info.failover_timeout: this value marks namespaces; expected any other"};
+}
+
+std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscribe& update) const {
+  const Ref<FrameworkInfo> known = options_.master.registry().framework(update.framework);
+  const FrameworkInfo& info = *update.info;
+  if (!known) return Objection{"Unknown framework"};
+  if (info.principal != known->principal || info.user != known->user ||
+      info.checkpoint != known->checkpoint) {
+    return Objection{"The principal, user and checkpoint of a framework cannot be changed"};
+  }
+  if (auto valid = master::validate_subscription(update, options_.master.options()); !valid) {
+    return Objection{valid.error().message};
+  }
+  Subject subject;
+  if (!info.principal.empty()) subject.principal = info.principal;
+  const Approver approver =
+      options_.master.authorizer().approver(subject, Action::RegisterFrameworks);
+  for (const Text& role : info.roles) {
+    if (approver.permits({.value = role, .container = {}})) continue;
+    return Objection{.message = "Not authorized to use role '" + role.str() + "'",
+                     .forbidden = true};
+  }
+  return std::nullopt;
+}
+
+void SchedulerGate::tear_down(const FrameworkRecord& framework) const {
+  struct Unheard final : RemoteSession {
+    void send(const Body& /*message*/) override {}
+    void closed() override {}
+  };
+  Unheard unheard;
+  const SessionId session = options_.router.accept(unheard, options_.node);
+  deliver(session, Subscribe{framework.id, framework.info, framework.info->roles});
+  deliver(session, Teardown{});
+  options_.router.end_session(session);
+}
+
+SchedulerGate::Session::Session(SchedulerGate& gate, Ref<FrameworkInfo> info,
+                                api::EventFormat format)
+    : gate_(gate),
+      session_(gate.options_.router.accept(*this, gate.options_.node)),
+      info_(std::move(info)),
+      subscriber_{.framework = {},
+                  .info = info_,
+                  .format = format,
+                  .master = &gate.options_.address,
+                  .describe = &gate.describe_,
+                  .heartbeat_interval = gate.options_.heartbeat_interval,
+                  .foreign_agents = &foreign_agents_} {
+  gate.sessions_.insert(session_);
+}
+
+SchedulerGate::Session::~Session() {
+  gate_.sessions_.erase(session_);
+  if (tap() != nullptr) tap()->ended(session_);
+}
+
+CallFate SchedulerGate::Session::submit_body(Body call) {
+  const CallFate fate = tap() == nullptr ? CallFate::Arrives : tap()->called(*this, call);
+  if (fate != CallFate::Lost) gate_.options_.router.deliver(session_, std::move(call));
+  gate_.options_.reactor.turn();
+  return fate;
+}
+
+std::uint32_t SchedulerGate::Session::copies(const Body& event) {
+  return tap() == nullptr ? 1 : tap()->tells(*this, event);
+}
+
+void SchedulerGate::Session::end() {
+  gate_.options_.router.end_session(session_);
+  gate_.options_.reactor.turn();
+}
+
+api::TaskDefaults SchedulerGate::Session::task_defaults() const {
+  return {.user = info_->user, .role = info_->roles.size() == 1 ? info_->roles.front() : Text()};
+}
+
+void SchedulerGate::Session::set_info(Ref<FrameworkInfo> info, api::EventFormat format) {
+  info_ = std::move(info);
+  format.encoding = subscriber_.format.encoding;
+  subscriber_.format = format;
+}
+
+Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
+  const Options& with = gate_.options_;
+  if (auto* const request = std::get_if<RequestOffers>(&call.content)) {
+    if (request->demand.role.empty() && info_->roles.size() == 1)
+      request->demand.role = info_->roles[0];
+    const auto valid = master::validate_request(request->demand, *info_, with.master.options());
+    if (!valid) return refuse("request.demand." + valid.error().message);
+  }
+  if (auto* const accept = std::get_if<Accept>(&call.content)) {
+    if (with.hook != nullptr) decorate_tasks(*with.hook, call.framework, info_, *accept);
+    if (with.agents.has_older()) {
+      api::fields::refuse_for_older_agents([&with](AgentId id) { return with.agents.is_older(id); },
+                                           accept->operations);
+    }
+  }
+  for (const std::string& agent : call.foreign_agents) foreign_agents_.add(agent);
+  // A placeholder for the agent must not keep a task alive.
+  if (auto* const kill = std::get_if<Kill>(&call.content);
+      kill != nullptr && !call.foreign_agents.empty() &&
+      gate_.find_task(call.framework, kill->task)) {
+    kill->agent = {};
+  }
+  RefusedOperations unanswered(with.log, with.master);
+  for (OperationStatus& status : call.refused) {
+    status.framework = call.framework;
+    if (status.operation.empty()) {
+      unanswered.log(status);
+    } else {
+      send(gate_.body(OperationUpdateForward{std::move(status)}));
+    }
+  }
+  return std::visit(
+      [&]<class Content>(Content& content) {
+        if constexpr (std::is_same_v<Content, api::NoEffect>) {
+          return CallFate::Arrives;
+        } else {
+          return submit(std::move(content));
+        }
+      },
+      call.content);
+}
+
+void SchedulerGate::Session::send(const Body& message) {
+  if (message.is<UpdateForward>()) return send_update(message.as<UpdateForward>().status);
+  if (message.is<Subscribed>() && !framework().valid()) {
+    subscriber_.framework = message.as<Subscribed>().framework;
+  }
+  write(message);
+}
+
+void SchedulerGate::Session::send_update(StatusUpdate status) {
+  const bool its_own = status.details && status.details->said.valid();
+  if (status.state == TaskState::Killing && !subscriber_.format.killing &&
+      !(its_own && parses_killing())) {
+    if (status.uuid.valid()) return deliver(Ack{status.agent, status.task, status.uuid});
+    status.state = TaskState::Running;  // The answer to RECONCILE.
+  }
+  if (const Ref<TaskInfo> task = gate_.find_task(framework(), status.task)) {
+    status = api::with_executor(std::move(status), *task);
+  }
+  write(gate_.body(UpdateForward{std::move(status)}));
+}
+
+}  // namespace meseta

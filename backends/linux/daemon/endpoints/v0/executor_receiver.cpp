@@ -1,0 +1,249 @@
+#include "backends/linux/daemon/endpoints/v0/executor_receiver.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/codec/ids.hpp"
+#include "backends/linux/daemon/endpoints/v0/executor_pid_file.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kTendInterval = milliseconds(250);
+constexpr Duration kDeferredEndInterval = milliseconds(10);
+
+bool container_has(const api::ContainerFacts& container, std::uint32_t ip) {
+  const auto is_it = [&](const std::string& text) { return parse_ipv4(text) == ip; };
+  const auto has_it = [&](const api::NetworkStatus& network) {
+    return std::any_of(network.addresses.begin(), network.addresses.end(), is_it);
+  };
+  return is_it(container.ip) ||
+         std::any_of(container.networks.begin(), container.networks.end(), has_it);
+}
+
+TaskId executor_process(const api::v0::ExecutorIds& ids) {
+  return {api::framework_id(ids.framework), process_name(Text(ids.executor))};
+}
+
+// After a restart of the agent, each executor is in the phase Starting again.
+bool has_registered(const CustomExecutor& executor) {
+  const auto reported = [](const CustomExecutor::Task& task) { return task.given && !task.silent; };
+  return executor.phase != CustomExecutor::Phase::Starting ||
+         std::any_of(executor.tasks.begin(), executor.tasks.end(), reported);
+}
+
+}  // namespace
+
+ExecutorReceiver::ExecutorReceiver(const RemoteExecutor::Host& host, const Agent& agent,
+                                   Messenger& messenger, EventLog& log, Options options)
+    : host_(host), agent_(agent), messenger_(messenger), log_(log), options_(std::move(options)) {
+  messenger_.receive_at(options_.pid.id, [this](const auto& incoming) { receive(incoming); });
+  const auto ended = [this](NodeId node, const TaskEnded& end) {
+    return node == host_.agent && defer(end);
+  };
+  host_.launcher.listen({.started = nullptr, .ended = ended});
+  tend_later();
+}
+
+void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
+  recover();
+  const auto link = links_.find(incoming.from);
+  const api::v0::ExecutorIds sender = link == links_.end()
+                                          ? api::v0::ExecutorIds{.agent = to_string(agent_.id())}
+                                          : link->second->identity().ids;
+  auto message = api::v0::read_from_executor(incoming.name, incoming.body, sender);
+  if (!message) return messenger_.drop(incoming, message.error().message);
+  const api::v0::ExecutorIds& ids = message->ids;
+  if (options_.tokens_required) {
+    return turn_away(incoming,
+                     "--authenticate-http-executors requires a token, and the v0 protocol has "
+                     "none; use the libmesos of Meseta, or the v1 API");
+  }
+  if (message->kind == api::v0::FromExecutor::Kind::Register)
+    return enroll(incoming, *std::move(message));
+  if (link == links_.end() || ids.framework != sender.framework || ids.executor != sender.executor)
+    return turn_away(incoming, "this executor has not registered with this pid");
+  // A container that has ended has no address any more.
+  if (!link->second->has_connection_of(incoming)) {
+    if (const auto near = check_origin(incoming, sender); !near)
+      return messenger_.drop(incoming, near.error().message);
+  }
+  link->second->receive(incoming, *std::move(message));
+}
+
+void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::FromExecutor message) {
+  const auto executor = awaited(message.ids);
+  if (!executor) return turn_away(incoming, executor.error().message);
+  if (const auto near = check_origin(incoming, message.ids); !near) {
+    if (early_.size() >= kEarlyMax ||
+        host_.launcher.find_started(host_.agent, executor_process(message.ids)))
+      return turn_away(incoming, near.error().message);
+    Early early{incoming, std::move(message)};
+    early.incoming.name = "mesos.internal.RegisterExecutorMessage";
+    early.incoming.body = {};
+    early_.insert_or_assign(incoming.from, std::move(early));
+    return tend_later();
+  }
+  ExecutorLink& link = add(**executor, incoming.from, incoming.to);
+  if ((*executor)->checkpoint) {
+    if (const auto stored = store_executor_pid(folder_of(**executor), incoming.from); !stored) {
+      log_.write(LogLevel::Warning, "v0_executor_not_stored",
+                 {{"framework", message.ids.framework},
+                  {"executor", message.ids.executor},
+                  {"why", stored.error().message}});
+    }
+  }
+  link.receive(incoming, std::move(message));
+}
+
+void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming, const std::string& why) {
+  messenger_.drop(incoming, why);
+  // With --v0-networks another machine can claim the pid of an executor, which must not end for it.
+  const bool claimed = !incoming.local && incoming.peer_ip != incoming.from.ip;
+  if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_stranger());
+}
+
+const CustomExecutor* ExecutorReceiver::find(const api::v0::ExecutorIds& ids) const {
+  const FrameworkId framework = api::framework_id(ids.framework);
+  const Text name(ids.executor);
+  const auto& all = agent_.custom_executors().all();
+  const auto executor = std::find_if(all.begin(), all.end(), [&](const CustomExecutor& one) {
+    return one.framework == framework && one.info->name == name;
+  });
+  return executor == all.end() ? nullptr : &*executor;
+}
+
+Result<const CustomExecutor*> ExecutorReceiver::awaited(const api::v0::ExecutorIds& ids) const {
+  const std::string container = host_.launcher.container_of(
+      host_.agent, api::framework_id(ids.framework), Text(ids.executor));
+  const CustomExecutor* const executor = find(ids);
+  if (container.empty() || executor == nullptr)
+    return refuse("this agent runs no executor with these ids");
+  if (executor->phase == CustomExecutor::Phase::Ending) return refuse("the executor has to end");
+  // The agent may not have handled the first registration yet.
+  const bool linked = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
+    return one.second->identity().container == container;
+  });
+  if (linked || has_registered(*executor)) return refuse("the executor has registered already");
+  return executor;
+}
+
+Result<void> ExecutorReceiver::check_origin(const Messenger::Incoming& incoming,
+                                            const api::v0::ExecutorIds& ids) const {
+  if (incoming.local) return {};
+  const auto container = host_.launcher.find_container(host_.agent, executor_process(ids), "");
+  if (container && container_has(*container, incoming.peer_ip)) return {};
+  return refuse("it comes neither from the agent's machine nor from the executor's container");
+}
+
+// An executor that had this pid before has ended, or at least left its port.
+ExecutorLink& ExecutorReceiver::add(const CustomExecutor& executor, const Pid& pid,
+                                    const Pid& own) {
+  std::unique_ptr<ExecutorLink>& link = links_[pid];
+  if (link) give_up(*link, "another executor has its pid now");
+  const Text& name = executor.info->name;
+  link = std::make_unique<ExecutorLink>(
+      host_, messenger_, log_,
+      ExecutorLink::Identity{
+          .ids = {to_string(agent_.id()), known_as(executor.framework, executor.owner), name.str()},
+          .framework = executor.framework,
+          .container = host_.launcher.container_of(host_.agent, executor.framework, name),
+          .pid = pid,
+          .agent = own});
+  tend_later();
+  return *link;
+}
+
+TaskFolder ExecutorReceiver::folder_of(const CustomExecutor& executor) const {
+  return {options_.work, executor.framework, process_name(executor.info->name)};
+}
+
+// The agent has an id when it has read its records.
+void ExecutorReceiver::recover() {
+  if (recovered_ || !agent_.id().valid()) return;
+  recovered_ = true;
+  for (const CustomExecutor& executor : agent_.custom_executors().all()) {
+    const auto pid = executor.recovered ? stored_executor_pid(folder_of(executor)) : std::nullopt;
+    if (!pid) continue;
+    if (*pid) {
+      add(executor, **pid, options_.pid);
+      continue;
+    }
+    log_.write(LogLevel::Warning, "v0_executor_lost",
+               {{"framework", known_as(executor.framework, executor.owner)},
+                {"executor", executor.info->name.str()},
+                {"why", pid->error().message}});
+  }
+}
+
+// A driver does not wait for acknowledgements, so its exit can overtake its last updates.
+bool ExecutorReceiver::defer(const TaskEnded& ended) {
+  const bool unread = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
+    const ExecutorLink::Identity& its = one.second->identity();
+    return its.framework == ended.framework && process_name(Text(its.ids.executor)) == ended.task &&
+           one.second->drain();
+  });
+  if (!unread) return false;
+  host_.reactor.after(kDeferredEndInterval, [this, ended] {
+    if (defer(ended)) return;
+    host_.reactor.loop().post(host_.agent, TaskEnded(ended), host_.reactor.clock().now());
+    host_.reactor.turn();
+  });
+  return true;
+}
+
+void ExecutorReceiver::tend_later() {
+  if (!std::exchange(tending_, true)) host_.reactor.after(kTendInterval, [this] { tend(); });
+}
+
+// The end of a container need not break its link: its network can go first.
+void ExecutorReceiver::tend() {
+  tending_ = false;
+  recover();
+  for (auto& [pid, early] : std::exchange(early_, {}))
+    enroll(early.incoming, std::move(early.message));
+  for (auto next = links_.begin(); next != links_.end();) {
+    ExecutorLink& link = *next->second;
+    const bool needed = is_needed(link);
+    if (needed ? !is_overdue(link) : link.drain()) {
+      if (needed) link.remind();
+      ++next;
+    } else {
+      give_up(link, "it has not reregistered within --executor-reregistration-timeout");
+      next = links_.erase(next);
+    }
+  }
+  if (!recovered_ || !links_.empty()) tend_later();
+}
+
+bool ExecutorReceiver::is_needed(const ExecutorLink& link) const {
+  const ExecutorLink::Identity& its = link.identity();
+  return !link.replaced() && !its.container.empty() &&
+         host_.launcher.container_of(host_.agent, its.framework, Text(its.ids.executor)) ==
+             its.container;
+}
+
+// An executor that has no tasks, or is in its grace period, may stop its driver and clean up.
+bool ExecutorReceiver::is_overdue(const ExecutorLink& link) const {
+  const Time now = host_.reactor.clock().now();
+  if (now - link.broken_at().value_or(now) <= options_.reconnect_timeout) return false;
+  const CustomExecutor* const executor = find(link.identity().ids);
+  return executor != nullptr && !executor->tasks.empty() &&
+         executor->phase != CustomExecutor::Phase::Ending;
+}
+
+// The tasks of an executor that cannot be reached could never be killed.
+void ExecutorReceiver::give_up(ExecutorLink& link, const std::string& why) {
+  link.end_session();
+  if (!is_needed(link)) return;
+  const api::v0::ExecutorIds& ids = link.identity().ids;
+  log_.write(LogLevel::Warning, "v0_executor_lost",
+             {{"framework", ids.framework},
+              {"executor", ids.executor},
+              {"why", link.identity().pid.str() + ": " + why}});
+  const TaskId process = executor_process(ids);
+  host_.launcher.kill(host_.agent, process.framework, process.name, {});
+}
+
+}  // namespace meseta

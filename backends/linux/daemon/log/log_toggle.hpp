@@ -1,0 +1,44 @@
+// LogToggle is the page that changes the log level of a running daemon for a limited time.
+//
+//     /logging/toggle?level=debug&duration=10mins     after that the configured level is back
+//     /logging/toggle                                 answers the present level
+//
+// Only writers can change the level, see Security.
+#pragma once
+
+#include <cstdint>
+#include <utility>
+
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/io/net/http_message.hpp"
+#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+
+namespace meseta {
+
+class LogToggle {
+ public:
+  static constexpr Duration kSpanMax = days(365);
+
+  // The present level of the log is the configured one.
+  LogToggle(Reactor& reactor, EventLog& log, Login writers)
+      : reactor_(reactor), log_(log), writers_(std::move(writers)), configured_(log.level()) {}
+
+  [[nodiscard]] HttpResponse handle(const HttpRequest& request);
+
+  // The level as a number, as in Mesos: 0 is the configured level, and any other is `debug`.
+  [[nodiscard]] std::uint32_t verbosity() const { return verbosity_; }
+  void set_verbosity(std::uint32_t verbosity, Duration span);
+
+ private:
+  void set_level(LogLevel level, Duration span);
+
+  Reactor& reactor_;
+  EventLog& log_;
+  Login writers_;
+  LogLevel configured_;
+  std::uint32_t verbosity_ = 0;
+  std::uint64_t changes_ = 0;
+};
+
+}  // namespace meseta

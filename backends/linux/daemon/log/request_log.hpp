@@ -1,0 +1,19 @@
+// The request log has the HTTP requests of a daemon: refused ones at the level `info`, others at
+// the level `debug`.
+#pragma once
+
+#include <memory>
+
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
+
+namespace meseta {
+
+// The same exchange, but its answer is logged.
+[[nodiscard]] std::shared_ptr<HttpExchange> logged(EventLog& log, const HttpRequest& request,
+                                                   std::shared_ptr<HttpExchange> exchange);
+
+// Logs a request that is refused before it gets an exchange.
+void log_refusal(EventLog& log, const HttpRequest& request, const HttpResponse& response);
+
+}  // namespace meseta

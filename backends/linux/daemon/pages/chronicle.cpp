@@ -1,0 +1,293 @@
+#include "backends/linux/daemon/pages/chronicle.hpp"
+
+#include <algorithm>
+#include <variant>
+
+#include "api/page_fields.hpp"
+
+namespace meseta {
+
+namespace {
+
+template <class Id>
+void note_registration(std::map<Id, Chronicle::Registration>& all, Id id, Time now) {
+  all.try_emplace(id, Chronicle::Registration{now, now}).first->second.latest = now;
+}
+
+template <class Id>
+const Chronicle::Registration* registration_of(const std::map<Id, Chronicle::Registration>& all,
+                                               Id id) {
+  const auto found = all.find(id);
+  return found == all.end() ? nullptr : &found->second;
+}
+
+Chronicle::StateChange change_of(TaskState state, Time at, const Ref<StatusDetails>& details) {
+  if (!details) return {state, at, std::nullopt, {}};
+  return {state, at, details->healthy, details->known};
+}
+
+// The latest launch of a task with this name. 0: there is none now.
+std::uint32_t launch_in(const Master& master, const TaskId& task) {
+  const Slot framework = master.frameworks().find(task.framework);
+  if (framework == kNoSlot) return 0;
+  const Slot slot = master.task_table().find(framework, task.name);
+  return slot == kNoSlot ? 0 : master.task_table()[slot].generation;
+}
+
+}  // namespace
+
+const Chronicle::Registration* Chronicle::agent(AgentId id) const {
+  return registration_of(agents_, id);
+}
+
+const Chronicle::Registration* Chronicle::framework(FrameworkId id) const {
+  return registration_of(frameworks_, id);
+}
+
+std::span<const Chronicle::StateChange> Chronicle::changes(FrameworkId framework,
+                                                           const Text& task) const {
+  const Known* const found = tasks_.find({framework, task});
+  return found == nullptr ? std::span<const StateChange>() : found->changes;
+}
+
+std::uint32_t Chronicle::launch_of(FrameworkId framework, const Text& task) const {
+  const Known* const found = tasks_.find({framework, task});
+  return found == nullptr ? 0 : found->launch;
+}
+
+const Time* Chronicle::reached_at(FrameworkId framework, const Text& task, TaskState state) const {
+  const std::span<const StateChange> all = changes(framework, task);
+  const auto at = std::find_if(all.begin(), all.end(),
+                               [&](const StateChange& one) { return one.state == state; });
+  return at == all.end() ? nullptr : &at->at;
+}
+
+TaskHistory Chronicle::history(FrameworkId framework, const Text& task, TaskState end) const {
+  TaskHistory history;
+  const std::span<const StateChange> all = changes(framework, task);
+  // A later task may have had the same name.
+  if (!all.empty() && all.back().state == end) {
+    for (const StateChange& one : all) history.add(one.state);
+  } else {
+    history.add(end);
+  }
+  return history;
+}
+
+Ref<PreemptionCause> Chronicle::preemption(FrameworkId framework, const Text& task,
+                                           TaskState state) const {
+  if (!master_.options().preemption.enabled) return nullptr;
+  const Known* const found = tasks_.find({framework, task});
+  if (found == nullptr || !found->preemption) return nullptr;
+  const bool gone = state == TaskState::Gone || state == TaskState::Lost;
+  return gone || !is_terminal(state) ? found->preemption : nullptr;
+}
+
+// No status update has the cause before the victim ends, so the news get one of their own.
+void Chronicle::note_victim(const KillTask& kill, Time now) {
+  if (!kill.preemption) return;
+  const Slot owner = master_.frameworks().find(kill.framework);
+  const Slot slot = owner == kNoSlot ? kNoSlot : master_.task_table().find(owner, kill.task);
+  if (slot == kNoSlot) return;
+  const TaskRecord& task = master_.task_table()[slot];
+  const TaskId id{kill.framework, kill.task};
+  if (tasks_.find(id) == nullptr) note_state(id, change_of(task.state, {}, {}));
+  Known& known = tasks_[id];
+  if (std::exchange(known.preemption, kill.preemption) || !keeps_news_) return;
+  StatusDetails details;
+  details.healthy = known.changes.back().healthy;
+  details.known = known.changes.back().known;
+  news_.push_back({.kind = MasterNews::Kind::TaskUpdated,
+                   .framework = master_.frameworks()[owner].info,
+                   .task = task.info,
+                   .status = {.framework = kill.framework,
+                              .agent = task.info->agent,
+                              .task = kill.task,
+                              .timestamp = now,
+                              .state = task.state,
+                              .latest_state = task.state,
+                              .reason = StatusReason::ContainerPreempted,
+                              .message = kill.preemption->message(),
+                              .details = make_ref(std::move(details))}});
+}
+
+void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
+  if (what.event.kind() == kind_of<Elected>) {
+    elected_ = what.now;
+    // Another master may have led meanwhile.
+    removed_ = {};
+    unacknowledged_.clear();
+    deleted_.clear();
+  }
+  read_news(what, wants);
+  if (what.event.kind() == kind_of<Update>) {
+    const StatusUpdate& status = what.event.as<Update>().status;
+    note_update(status, status.timestamp);
+    if (unacknowledged_.contains(status.agent)) note_unacknowledged(status.agent);
+  }
+  if (what.event.kind() == kind_of<RegisterAgent>) {
+    note_reported(what.event.as<RegisterAgent>());
+  }
+  for (const Want& want : wants) {
+    if (want.verb == Want::Verb::Send) note_sent(want.body, what.now);
+    if (want.verb == Want::Verb::Persist) note_record(want, what.now);
+  }
+  count_removed();
+  next_.handled(what, wants);
+}
+
+void Chronicle::note_record(const Want& want, Time now) {
+  const auto note_deleted = [this](AgentId agent) {
+    agents_.erase(agent);
+    note_unacknowledged(agent);
+    if (source_ != nullptr) deleted_.push_back(agent);
+  };
+  if (const auto* const removed = std::get_if<FrameworkRemoved>(&*want.record)) {
+    note_completed(removed->framework, now);
+  } else if (const auto* const unreachable = std::get_if<AgentUnreachable>(&*want.record)) {
+    note_unacknowledged(unreachable->agent);
+  } else if (const auto* const gone = std::get_if<AgentGone>(&*want.record)) {
+    note_deleted(gone->agent);
+  } else if (const auto* const forgotten = std::get_if<AgentForgotten>(&*want.record)) {
+    note_deleted(forgotten->agent);
+  } else if (const auto* const drain = std::get_if<AgentDraining>(&*want.record)) {
+    if (agents_.contains(drain->agent)) agents_[drain->agent].draining = now;
+  }
+}
+
+void Chronicle::note_sent(const Body& message, Time now) {
+  switch (message.kind()) {
+    case kind_of<AgentRegistered>:
+      return note_registration(agents_, message.as<AgentRegistered>().agent, now);
+    case kind_of<Subscribed>:
+      return note_registration(frameworks_, message.as<Subscribed>().framework, now);
+    case kind_of<KillTask>:
+      return note_victim(message.as<KillTask>(), now);
+    case kind_of<AckForward>:
+      // The master may have completed a task of an agent that is being marked gone.
+      for (const AgentId agent : deleted_) note_unacknowledged(agent);
+      return;
+    case kind_of<RunTask>: {
+      const auto& run = message.as<RunTask>();
+      note_state({run.framework, run.task->name}, change_of(TaskState::Staging, now, {}));
+      return;
+    }
+    case kind_of<RunTaskGroup>: {
+      const auto& run = message.as<RunTaskGroup>();
+      for (const Ref<TaskInfo>& task : run.tasks) {
+        note_state({run.framework, task->name}, change_of(TaskState::Staging, now, {}));
+      }
+      return;
+    }
+    case kind_of<UpdateForward>: {
+      const StatusUpdate& status = message.as<UpdateForward>().status;
+      // The time of this answer is not that of the state.
+      if (status.reason == StatusReason::Reconciliation && !is_terminal(status.state)) return;
+      if (reached_at(status.framework, status.task, status.state) != nullptr) return;
+      return note_update(status, now);
+    }
+    default:
+      return;
+  }
+}
+
+// After a failover only the agents know since when tasks run. After its upgrade an agent can know
+// more about their containers.
+void Chronicle::note_reported(const RegisterAgent& message) {
+  for (const RegisterAgent::Running& task : message.tasks) {
+    if (!task.task || is_terminal(task.state)) continue;
+    if (master_.frameworks().find(task.framework) == kNoSlot) continue;
+    const Time* const reached = reached_at(task.framework, task.task->name, task.state);
+    if (reached == nullptr && task.since == Time{}) continue;
+    if (reached != nullptr) {
+      const StateChange& last = changes(task.framework, task.task->name).back();
+      if (last.state != task.state || !last.known.empty() || !task.details) continue;
+    }
+    note_state({task.framework, task.task->name},
+               change_of(task.state, reached == nullptr ? task.since : *reached, task.details));
+  }
+  for (const PreemptedTask& victim : message.preempted) {
+    Known* const known = victim.ended ? nullptr : tasks_.find({victim.framework, victim.task});
+    if (known != nullptr) known->preemption = victim.cause;
+  }
+}
+
+void Chronicle::note_update(const StatusUpdate& status, Time at) {
+  // A victim ends once, though an older agent calls it killed, and an older framework lost.
+  const bool renamed =
+      status.state == TaskState::Killed
+          ? status.source != StatusSource::Master
+          : status.state == TaskState::Lost && status.reason == StatusReason::ContainerPreempted;
+  if (renamed && preemption(status.framework, status.task, TaskState::Gone)) {
+    StatusUpdate gone = status;
+    gone.state = TaskState::Gone;
+    gone.reason = StatusReason::ContainerPreempted;
+    return note_update(gone, at);
+  }
+  StateChange change = change_of(status.state, at, status.details);
+  const bool failed = status.state == TaskState::Failed || status.state == TaskState::Error ||
+                      (status.state == TaskState::Killed && !change.healthy.value_or(true));
+  if (failed) change.known = api::with_message(change.known, status.message);
+  const bool ended = note_state({status.framework, status.task}, change);
+  // A framework that asks for an unknown task can be told that it is lost.
+  const bool answer =
+      status.source == StatusSource::Master && status.reason == StatusReason::Reconciliation;
+  if (ended && !answer) ended_(status);
+}
+
+bool Chronicle::note_state(const TaskId& task, const StateChange& change) {
+  const TaskState state = change.state;
+  Known& its = tasks_[task];
+  std::vector<StateChange>& states = its.changes;
+  if (state == TaskState::Staging) its = {};  // An earlier task may have had the same name.
+  if (states.empty() || its.launch == 0) its.launch = launch_in(master_, task);
+  const auto before = std::find_if(states.begin(), states.end(),
+                                   [&](const StateChange& one) { return one.state == state; });
+  if (before != states.end()) {
+    *before = change;
+    return false;
+  }
+  constexpr std::size_t kUsualStates = 3;
+  states.reserve(kUsualStates);
+  states.push_back(change);
+  if (is_terminal(state)) forget_later(task);
+  return is_terminal(state);
+}
+
+void Chronicle::forget_later(const TaskId& task) {
+  ended_tasks_.push_back(task);
+  if (ended_tasks_.size() <= kEndedTasksMax) return;
+  const TaskId oldest = ended_tasks_.front();
+  ended_tasks_.pop_front();
+  const Known* const its = tasks_.find(oldest);
+  if (its != nullptr && is_terminal(its->changes.back().state)) tasks_.erase(oldest);
+}
+
+// Its tasks are killed with it. Their last updates go to no framework.
+void Chronicle::note_completed(FrameworkId id, Time now) {
+  const Slot slot = master_.frameworks().find(id);
+  if (slot == kNoSlot || !master_.frameworks()[slot].info) return;
+  const FrameworkRecord& framework = master_.frameworks()[slot];
+  const std::size_t tasks_max = master_.options().completed_tasks_per_framework_max;
+  CompletedFramework completed{
+      {.id = id, .info = framework.info, .completed = framework.completed}, {now, now}, now, {}};
+  master_.task_table().for_each(framework.tasks, [&](Slot task_slot) {
+    const TaskRecord& task = master_.task_table()[task_slot];
+    const TaskState state = is_terminal(task.state) ? task.state : TaskState::Killed;
+    completed.framework.completed.add({id, task.info, state}, tasks_max);
+    note_update(
+        {.framework = id,
+         .task = task.name,
+         .state = state,
+         .reason = is_terminal(task.state) ? StatusReason::None : StatusReason::FrameworkRemoved},
+        now);
+  });
+  add_removed_tasks(completed);
+  if (const Registration* const found = registration_of(frameworks_, id)) {
+    completed.registration = *found;
+  }
+  frameworks_.erase(id);
+  completed_frameworks_.add(std::move(completed), master_.options().completed_frameworks_max);
+}
+
+}  // namespace meseta

@@ -1,0 +1,191 @@
+// The part of the Chronicle that follows the master's news, for the tasks of removed agents.
+#include <algorithm>
+#include <utility>
+
+#include "backends/linux/daemon/pages/chronicle.hpp"
+
+namespace meseta {
+
+namespace {
+
+bool is_removal_with_agent(const MasterNews& news) {
+  const StatusUpdate& status = news.status;
+  return news.kind == MasterNews::Kind::TaskUpdated && status.source == StatusSource::Master &&
+         (status.reason == StatusReason::AgentRemoved ||
+          status.reason == StatusReason::AgentRemovedByOperator);
+}
+
+// A task that has ended keeps its state.
+RemovedTask changed_to(RemovedTask task, TaskState state, Time now) {
+  if (!is_terminal(task.state())) task.changes.push_back({state, now, std::nullopt, {}});
+  return task;
+}
+
+}  // namespace
+
+CompletedTasks Chronicle::completed_tasks(const FrameworkRecord& framework) const {
+  const std::size_t max = master_.options().completed_tasks_per_framework_max;
+  const Slot slot = master_.frameworks().find(framework.id);
+  if (slot == kNoSlot || &master_.frameworks()[slot] != &framework) {
+    const Recent<CompletedFramework>& all = completed_frameworks_;
+    for (std::uint64_t n = all.added(); n-- > all.added() - all.size();) {
+      if (&all.nth(n)->framework == &framework)
+        return {framework.completed, all.nth(n)->removed, max};
+    }
+  }
+  return {framework.completed, removed_.of(framework.id).ended, max};
+}
+
+void Chronicle::read_news(const Handled& what, std::span<const Want> wants) {
+  if (source_ == nullptr) return;
+  source_->keep_news(true);  // Each election turns it off.
+  std::vector<AgentId> added;
+  const Time now = what.now;
+  std::vector<MasterNews> all = source_->take_news();
+  if (news_reader_) news_reader_(what, wants, all);
+  for (MasterNews& news : all) {
+    const StatusUpdate& status = news.status;
+    if (news.kind == MasterNews::Kind::AgentAdded) {
+      added.push_back(status.agent);
+    } else if (news.kind == MasterNews::Kind::AgentRemoved) {
+      note_agent_removed(status.agent);
+    } else if (news.kind == MasterNews::Kind::FrameworkRemoved) {
+      note_framework_removed(news, now);
+    } else if (news.kind == MasterNews::Kind::TaskAdded) {
+      removed_.erase_unreachable(status.framework, status.task);
+    } else if (is_removal_with_agent(news)) {
+      note_task_removed(news);
+    }
+    if (keeps_news_) news_.push_back(std::move(news));
+  }
+  // These agents have reported their tasks by now. The states are those that reconciliation gives.
+  for (const AgentId agent : added) {
+    end_unreachable(agent, TaskState::Gone, StatusReason::AgentReregistered, now);
+  }
+  for (; !deleted_.empty() && master_.agents().find(deleted_.front()) == kNoSlot;
+       deleted_.pop_front()) {
+    const AgentId agent = deleted_.front();
+    unacknowledged_.erase(agent);
+    if (master_.registry().gone(agent)) {
+      end_unreachable(agent, TaskState::GoneByOperator, StatusReason::AgentRemovedByOperator, now);
+    } else {
+      end_unreachable(agent, TaskState::Unknown, StatusReason::AgentRemoved, now);
+    }
+  }
+}
+
+RemovedTask Chronicle::removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const {
+  RemovedTask task{last.framework, last.agent, info, launch_of(last.framework, last.task), {}};
+  StateChange end{last.state, last.timestamp, std::nullopt, {}};
+  for (const StateChange& change : changes(last.framework, last.task)) {
+    if (change.state == last.state && last.timestamp == Time{}) end = change;
+    // The others are from an earlier time at which the agent was unreachable.
+    if (!is_terminal(change.state) && change.state != TaskState::Unreachable)
+      task.changes.push_back(change);
+  }
+  task.changes.push_back(std::move(end));
+  return task;
+}
+
+void Chronicle::note_task_removed(const MasterNews& news) {
+  RemovedTask task = removed_task(news.status, news.task);
+  if (!is_terminal(task.state())) return removed_.add_unreachable(std::move(task));
+  add_ended(std::move(task));
+  uncounted_.push_back(news.status);
+}
+
+void Chronicle::add_ended(RemovedTask task) {
+  const Slot slot = master_.frameworks().find(task.framework);
+  if (slot == kNoSlot) return;
+  removed_.add_ended(std::move(task), master_.frameworks()[slot].completed,
+                     master_.options().completed_tasks_per_framework_max);
+}
+
+// No news tell of these tasks when they are removed, as their state stays the same.
+void Chronicle::note_unacknowledged(AgentId agent) {
+  const Slot slot = master_.agents().find(agent);
+  if (source_ == nullptr || slot == kNoSlot) return;
+  std::vector<RemovedTask>& tasks = unacknowledged_[agent];
+  tasks.clear();
+  master_.task_table().for_each(master_.agents()[slot].tasks, [&](Slot task_slot) {
+    const TaskRecord& task = master_.task_table()[task_slot];
+    if (!is_terminal(task.state)) return;
+    const FrameworkId owner = master_.frameworks()[task.framework].id;
+    tasks.push_back(removed_task(
+        {.framework = owner, .agent = agent, .task = task.name, .state = task.state}, task.info));
+  });
+}
+
+void Chronicle::note_agent_removed(AgentId agent) {
+  auto noted = unacknowledged_.extract(agent);
+  if (noted.empty()) return;
+  const Registry::Agent* const known = master_.registry().agent(agent);
+  for (RemovedTask& task : noted.mapped()) {
+    if (master_.frameworks().find(task.framework) == kNoSlot) continue;
+    // An agent that reregisters reports the task again, and it must not be completed twice.
+    if (known != nullptr && !known->shut_down) {
+      removed_.add_unreachable(std::move(task));
+    } else {
+      add_ended(std::move(task));
+    }
+  }
+}
+
+void Chronicle::note_framework_removed(const MasterNews& news, Time now) {
+  for (const auto& [key, task] : removed_.of(news.status.framework).unreachable) {
+    announce(*task, news.framework, TaskState::Killed, StatusReason::FrameworkRemoved, now);
+  }
+  removed_.erase(news.status.framework);
+}
+
+// The tasks are forgotten if the state is not terminal.
+void Chronicle::end_unreachable(AgentId agent, TaskState state, StatusReason reason, Time now) {
+  for (const SharedRemovedTask& task : removed_.take_unreachable(agent)) {
+    const Slot owner = master_.frameworks().find(task->framework);
+    if (owner == kNoSlot) continue;
+    announce(*task, master_.frameworks()[owner].info, state, reason, now);
+    RemovedTask changed = changed_to(*task, state, now);
+    if (is_terminal(changed.state())) add_ended(std::move(changed));
+  }
+}
+
+void Chronicle::announce(const RemovedTask& task, const Ref<FrameworkInfo>& owner, TaskState state,
+                         StatusReason reason, Time now) {
+  if (is_terminal(task.state())) return;
+  const StatusUpdate status{.framework = task.framework,
+                            .agent = task.agent,
+                            .task = task.info->name,
+                            .timestamp = now,
+                            .state = state,
+                            .latest_state = state,
+                            .reason = reason};
+  if (is_terminal(state)) uncounted_.push_back(status);
+  if (!keeps_news_) return;
+  news_.push_back({.kind = MasterNews::Kind::TaskUpdated,
+                   .framework = owner,
+                   .task = task.info,
+                   .status = status});
+}
+
+// A task counts once. If its framework was told that it is lost, it has counted as that.
+void Chronicle::count_removed() {
+  for (const StatusUpdate& status : std::exchange(uncounted_, {})) {
+    const std::span<const StateChange> all = changes(status.framework, status.task);
+    const auto ends = [](const StateChange& one) { return is_terminal(one.state); };
+    if (std::none_of(all.begin(), all.end(), ends)) note_update(status, status.timestamp);
+  }
+}
+
+// The unreachable tasks are killed with the framework, like its others.
+void Chronicle::add_removed_tasks(CompletedFramework& completed) const {
+  const RemovedTasks::OfFramework& its = removed_.of(completed.framework.id);
+  completed.removed = its.ended;
+  for (const auto& [key, task] : its.unreachable) {
+    completed.removed.add(
+        {completed.framework.completed.added() + completed.removed.added(),
+         std::make_shared<const RemovedTask>(changed_to(*task, TaskState::Killed, completed.at))},
+        master_.options().completed_tasks_per_framework_max);
+  }
+}
+
+}  // namespace meseta

@@ -1,0 +1,136 @@
+#include <memory>
+
+#include "backends/linux/daemon/pages/walks.hpp"
+
+namespace meseta {
+
+namespace {
+
+void write_info(const api::FrameworkDescription& framework, JsonWriter& json) {
+  write_framework_summary(framework, json);
+  json.key("user").text(framework.info->user.view());
+  write_framework_settings(*framework.info, json);
+  json.key("offer_constraints").raw(api::constraints_json(framework.info->constraints));
+  write_registration(framework.times, json);
+  write_time("unregistered_time", framework.times.end, json);
+}
+
+void write_completed_tasks(const Page& page, FrameworkId framework) {
+  begin_list(page, "completed_tasks");
+  walk_completed(page, framework, [&page](const ShownTask& task) { write_task(page, task); });
+  end(page);
+}
+
+// Unreachable tasks come last, also if they become reachable meanwhile.
+void write_live_tasks(const Page& page, FrameworkId framework) {
+  const auto unreachable = std::make_shared<std::vector<Roster::Entry>>();
+  begin_list(page, "tasks");
+  walk_tasks(page, framework, [&page, unreachable](const ShownTask& task) {
+    if (task.state == TaskState::Unreachable) return unreachable->push_back(task.place);
+    write_task(page, task);
+  });
+  end(page);
+  begin_list(page, "unreachable_tasks");
+  page.steps.once([&page, unreachable] {
+    const VisitTask write = [&page](const ShownTask& task) { write_task(page, task); };
+    walk_tasks(page, std::move(*unreachable), write, Order::OldestFirst);
+  });
+  walk_unreachable(page, framework, [&page](const ShownTask& task) { write_task(page, task); });
+  end(page);
+}
+
+// Offers that the framework has not answered.
+void write_offers(const Page& page, FrameworkId framework) {
+  begin_list(page, "offers");
+  walk_offers(page, framework, [&page](OfferId id, const OfferRecord& offer) {
+    const FrameworkRecord& owner = page.master.frameworks()[offer.framework];
+    JsonWriter& json = page.json;
+    json.open_object();
+    json.key("id").text(to_string(id));
+    json.key("framework_id").text(known_as(owner.id, owner.info));
+    json.key("allocation_info").open_object(JsonWriter::Shape::Flat);
+    json.key("role").text(owner.roles[offer.role].view());
+    json.close();
+    json.key("slave_id").text(to_string(page.master.agents()[offer.agent].id));
+    json.key("resources");
+    write_resources(page.view.visible(offer.resources), json);
+    json.close();
+  });
+  end(page);
+}
+
+void write_executors(const Page& page, FrameworkId framework) {
+  begin_list(page, "executors");
+  walk_executors(page, framework, [&page, framework](const ExecutorRecord& executor) {
+    JsonWriter& json = page.json;
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("executor_id").text(executor.info->name.view());
+    write_fields(api::executor_fields(*executor.info), json);
+    json.key("role").text(page.master.frameworks()[executor.framework].roles[executor.role].view());
+    json.key("framework_id").text(name_of(page, framework));
+    json.key("slave_id").text(to_string(page.master.agents()[executor.agent].id));
+    json.key("resources");
+    write_resources(executor.info->resources, json);
+    json.close();
+  });
+  end(page);
+}
+
+void write_framework(const Page& page, const FrameworkRecord& framework) {
+  page.json.open_object();
+  write_info(page.state.framework(framework, framework.session.valid()), page.json);
+  // A task that ends meanwhile is shown in the list of completed tasks.
+  write_live_tasks(page, framework.id);
+  write_completed_tasks(page, framework.id);
+  write_offers(page, framework.id);
+  write_executors(page, framework.id);
+  end(page);
+}
+
+}  // namespace
+
+void write_registration(const api::RegistrationTimes& times, JsonWriter& json) {
+  write_time("registered_time", times.first, json);
+  if (times.latest > times.first) write_time("reregistered_time", times.latest, json);
+}
+
+void write_framework_summary(const api::FrameworkDescription& framework, JsonWriter& json) {
+  Quantities used;
+  for (const auto& [role, allocated] : framework.allocated) used += allocated;
+  json.key("id").text(framework.id);
+  json.key("name").text(framework.info->name.view());
+  write_fields(api::framework_fields(*framework.info), json);
+  json.key("active").boolean(framework.served && !framework.deactivated);
+  json.key("connected").boolean(framework.connected);
+  json.key("recovered").boolean(framework.recovered);
+  write_resources(used + framework.offered, json.key("resources"));
+  write_resources(used, json.key("used_resources"));
+  write_resources(framework.offered, json.key("offered_resources"));
+}
+
+void write_frameworks(const Page& page) {
+  begin_list(page, "frameworks");
+  walk_frameworks(page, [&page](const FrameworkRecord& framework) {
+    if (page.wants("framework_id", known_as(framework.id, framework.info)))
+      write_framework(page, framework);
+  });
+  end(page);
+}
+
+void write_completed_frameworks(const Page& page) {
+  begin_list(page, "completed_frameworks");
+  walk_completed_frameworks(page, [&page](const Chronicle::CompletedFramework& ended) {
+    const api::FrameworkDescription shown = MasterReader::framework(ended);
+    if (!page.wants("framework_id", shown.id)) return;
+    page.json.open_object();
+    write_info(shown, page.json);
+    for (const char* const list : {"tasks", "unreachable_tasks", "offers", "executors"}) {
+      page.json.key(list).raw("[]");
+    }
+    write_completed_tasks(page, ended.framework.id);
+    end(page);
+  });
+  end(page);
+}
+
+}  // namespace meseta

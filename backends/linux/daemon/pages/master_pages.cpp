@@ -1,0 +1,201 @@
+#include "backends/linux/daemon/pages/master_pages.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "api/version.hpp"
+#include "backends/linux/daemon/pages/cluster_timeline.hpp"
+#include "backends/linux/daemon/pages/metrics_page.hpp"
+#include "backends/linux/daemon/pages/walks.hpp"
+#include "backends/linux/io/net/redirect.hpp"
+#include "backends/linux/io/os/percent.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::array<std::string_view, 6> kPages{"/state", "/slaves", "/frameworks",
+                                                 "/tasks", "/roles",  "/state-summary"};
+
+// All that these pages depend on. Browsers add others, which differ in each request.
+constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",
+                                     "limit",    "offset",       "order"};
+
+// As in the event SUBSCRIBED.
+void write_capabilities(JsonWriter& json) {
+  json.key("capabilities").open_array(JsonWriter::Shape::Flat);
+  json.text("AGENT_UPDATE");
+  json.close();
+}
+
+void write_empty_list(const char* key, const Page& page) {
+  begin_list(page, key);
+  end(page);
+}
+
+}  // namespace
+
+std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRequest& request,
+                                             const Subject& reader) {
+  shared_.drop_old_parts();
+  if (const auto format = metric_format_of(path)) {
+    const MasterStatus status = info_.master_status();
+    auto statuses = format == MetricFormat::Prometheus ? source_.all() : ServiceSource::Statuses();
+    std::erase_if(statuses, [&](const auto& one) { return !source_.shows(one.first, reader); });
+    return metrics_page({.master = master_,
+                         .counters = counters_,
+                         .uptime = loop_clock_.now() - since_,
+                         .registry_read = status.registry_read,
+                         .registry_bytes = status.registry_bytes,
+                         .subscribers = status.subscribers,
+                         .pages_shared = shared_.joined(),
+                         .tasks_unreachable = chronicle_.removed().in_state_unreachable(),
+                         .knows_leader = status.knows_leader,
+                         .reaches_store = status.reaches_store,
+                         .v0_authentications = status.v0_authentications,
+                         .security = info_.security_metrics,
+                         .statuses = std::move(statuses)},
+                        chronicle_.removed(), *format, reader, clock_);
+  }
+  if (path == "/readyz" || path == "/leaderz") {
+    const MasterStatus status = info_.master_status();
+    if (!status.knows_leader) return readiness(false, no_leader_text(status.why_no_leader));
+    return readiness(path == "/readyz" || master_.leading(), "This master is not the leader");
+  }
+  if (path == "/redirect") {
+    if (!master_.leading()) return refused(503, "This master is not the leader");
+    const std::string place = "//" + info_.hostname + ":" + std::to_string(info_.port);
+    return HttpResponse{.status = 307, .headers = {{"Location", place}}};
+  }
+  if (path == "/timeline" && timeline_) {
+    if (!master_.leading()) return refused(503, "This master is not the leader");
+    return timeline_->page(request, reader, clock_.now());
+  }
+  if (std::find(kPages.begin(), kPages.end(), path) == kPages.end()) return std::nullopt;
+  if (!master_.leading()) return refused(503, "This master is not the leader");
+  const bool large = master_.tasks() + master_.registry().agents().size() >= kSharedFrom;
+  return large ? shared_page(path, request, reader) : own_page(path, request, reader);
+}
+
+void MasterPages::follow(Reactor& reactor, ServiceSource source) {
+  source_ = std::move(source);
+  timeline_ = std::make_shared<ClusterTimeline>(master_, chronicle_.removed(), source_);
+  timeline_->keep(reactor);
+}
+
+bool MasterPages::make_room() {
+  std::erase_if(writers_, [](const auto& writer) { return writer.expired(); });
+  if (writers_.size() < kPagesMax) return true;
+  const auto slowest = std::min_element(
+      writers_.begin(), writers_.end(),
+      [](const auto& a, const auto& b) { return a.lock()->read < b.lock()->read; });
+  if (clock_.now() - slowest->lock()->read < kStalledFrom) return false;
+  slowest->lock()->writer = nullptr;
+  writers_.erase(slowest);
+  return true;
+}
+
+HttpResponse MasterPages::own_page(std::string_view path, const HttpRequest& request,
+                                   const Subject& reader) {
+  if (!make_room())
+    return refused(503, "Too many pages are being written: at most " + std::to_string(kPagesMax) +
+                            " at the same time");
+  const auto writer =
+      std::make_shared<PageWriter>(master_, chronicle_, clock_, info_, request, reader);
+  const auto open = std::make_shared<OpenPage>(OpenPage{writer, clock_.now()});
+  writers_.push_back(open);
+  add_steps(path, writer->page());
+  HttpResponse response = json_response({});
+  response.rest = [open, &clock = clock_](std::string& text) {
+    open->read = clock.now();
+    return open->writer ? open->writer->write(text) : HttpPart::Broken;
+  };
+  return response;
+}
+
+HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& request,
+                                      const Subject& reader) {
+  std::string key(path);
+  for (const char* const name : kPageParameters)
+    key += "&" + percent_encoded(request.parameter(name));
+  if (request.header_list("Cache-Control").find("no-cache") == std::string_view::npos) {
+    if (auto joined = shared_.join(key, reader)) return *std::move(joined);
+  }
+  HttpResponse response = own_page(path, request, reader);
+  if (!response.rest) return response;
+  // With other ACLs the first reader may see more than those that have joined it.
+  const auto current = [this, epoch = master_.epoch(), acls = master_.authorizer().version()] {
+    return master_.epoch() == epoch && master_.authorizer().version() == acls;
+  };
+  response.rest = [current, rest = std::move(response.rest)](std::string& text) {
+    return current() ? rest(text) : HttpPart::Broken;
+  };
+  const auto fits = [this, current, first = reader](const Subject& other) {
+    const Authorizer& acls = master_.authorizer();
+    return current() && View(master_, first).same_as(View(master_, other)) &&
+           acls.permits(first, Action::ViewFlags, {}) == acls.permits(other, Action::ViewFlags, {});
+  };
+  return shared_.share(std::move(key), fits, std::move(response));
+}
+
+void MasterPages::add_steps(std::string_view path, const Page& page) const {
+  const bool all = path == "/state";
+  if (all) page.steps.once([this, &page] { write_master(page); });
+  if (all || path == "/slaves") {
+    write_recovered_slaves(page);  // An agent that reregisters meanwhile is in the next list.
+    write_slaves(page, !all);
+  }
+  if (path == "/slaves") write_unreachable_slaves(page);
+  if (all || path == "/frameworks") {
+    write_frameworks(page);
+    write_completed_frameworks(page);  // A framework that completes meanwhile is in this list.
+    write_empty_list("unregistered_frameworks", page);
+  }
+  if (all) write_empty_list("orphan_tasks", page);
+  if (path == "/tasks") write_tasks(page);
+  if (path == "/roles") write_roles(page);
+  if (path == "/state-summary") {
+    page.json.key("hostname").text(info_.hostname);
+    if (!info_.cluster.empty()) page.json.key("cluster").text(info_.cluster);
+    write_summary(page);
+  }
+}
+
+void MasterPages::write_master(const Page& page) const {
+  JsonWriter& json = page.json;
+  write_version(json);
+  json.key("id").text(info_.id);
+  json.key("hostname").text(info_.hostname);
+  if (!info_.cluster.empty()) json.key("cluster").text(info_.cluster);
+  write_time("start_time", since_, json);
+  write_time("elected_time", chronicle_.elected(), json);
+  write_leader(json);
+  write_capabilities(json);
+  write_domain(info_.domain, json);
+  const PeerCounts agents = count_agents(master_);
+  json.key("activated_slaves").number(agents.active);
+  json.key("deactivated_slaves").number(agents.inactive());
+  json.key("unreachable_slaves").number(master_.registry().unreachable().size());
+  if (!master_.authorizer().permits(page.reader, Action::ViewFlags, {})) return;
+  if (info_.flags.contains("log_dir")) json.key("log_dir").text(info_.flags.at("log_dir"));
+  json.key("flags").open_object();
+  for (const auto& [name, value] : info_.flags) json.key(name).text(value);
+  json.close();
+}
+
+void MasterPages::write_leader(JsonWriter& json) const {
+  const std::string pid = info_.process + "@" + info_.ip + ":" + std::to_string(info_.port);
+  json.key("pid").text(pid);
+  json.key("leader").text(pid);
+  json.key("leader_info").open_object(JsonWriter::Shape::Flat);
+  json.key("id").text(info_.id);
+  json.key("pid").text(pid);
+  json.key("hostname").text(info_.hostname);
+  json.key("port").number(info_.port);
+  json.key("version").text(api::kMesosVersion);
+  write_capabilities(json);
+  write_domain(info_.domain, json);
+  json.close();
+}
+
+}  // namespace meseta

@@ -1,0 +1,103 @@
+// MasterPages are the pages of a master, as JSON.
+//
+//     /state              the master, its agents and its frameworks
+//     /slaves             agents                                      ?slave_id=
+//     /frameworks         with their present and completed tasks      ?framework_id=
+//     /tasks              the newest first  ?framework_id=&task_id=&limit=100&offset=0&order=asc
+//     /roles              with their weights, quotas and frameworks
+//     /state-summary      agents and frameworks, with the number of tasks in each state
+//     /metrics/snapshot   counters and gauges, with the names of Mesos
+//     /metrics            the same for Prometheus
+//     /timeline           totals over the last hour                   ?since=
+//     /readyz             whether it is the leader or knows the leader
+//     /leaderz            whether it is the leader
+//     /redirect           redirects to the leading master
+//
+// Pages and fields have the names that the tools of Mesos read. Objects that the reader may not see
+// are left out.
+//
+// They are written in parts, as fast as the client reads, while the engine runs; see
+// page_writer.hpp. At most kPagesMax of the first six can be written at the same time. In a large
+// cluster readers with the same permissions share them; see shared_answers.hpp.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/daemon/metrics/master_counters.hpp"
+#include "backends/linux/daemon/metrics/service_metrics.hpp"
+#include "backends/linux/daemon/pages/chronicle.hpp"
+#include "backends/linux/daemon/pages/daemon_info.hpp"
+#include "backends/linux/daemon/pages/page_writer.hpp"
+#include "backends/linux/daemon/pages/shared_answers.hpp"
+#include "backends/linux/io/net/http_message.hpp"
+
+namespace meseta {
+
+class ClusterTimeline;
+class Reactor;
+
+class MasterPages {
+ public:
+  static constexpr std::size_t kPagesMax = 64;
+  static constexpr Duration kStalledFrom = seconds(1);
+  // Agents and tasks. With fewer a page is cheap, so each reader gets the very latest state.
+  static constexpr std::size_t kSharedFrom = 1'000;
+
+  // chronicle() must observe the master. It passes all that it observes on to `next`.
+  MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next)
+      : MasterPages(master, clock, std::move(info), next, clock) {}
+  // Pages are written by `clock`, and show the time of `loop_clock`.
+  MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next,
+              const Clock& loop_clock)
+      : master_(master),
+        clock_(clock),
+        loop_clock_(loop_clock),
+        since_(loop_clock.now()),
+        info_(std::move(info)),
+        counters_(master, loop_clock, next),
+        chronicle_(master, counters_,
+                   [this](const StatusUpdate& end) { counters_.task_ended(end); }) {}
+
+  // None if the page is unknown.
+  [[nodiscard]] std::optional<HttpResponse> get(std::string_view path, const HttpRequest& request,
+                                                const Subject& reader);
+
+  [[nodiscard]] Chronicle& chronicle() { return chronicle_; }
+  // Begins the timeline, and adds the services to it and to the metrics.
+  void follow(Reactor& reactor, ServiceSource source);
+
+ private:
+  struct OpenPage {
+    std::shared_ptr<PageWriter> writer;  // Null: another page has taken its place.
+    Time read;                           // When its reader last asked for a part.
+  };
+
+  // Whether one more page can be written, perhaps in place of one whose reader has stalled.
+  [[nodiscard]] bool make_room();
+  [[nodiscard]] HttpResponse own_page(std::string_view path, const HttpRequest& request,
+                                      const Subject& reader);
+  [[nodiscard]] HttpResponse shared_page(std::string_view path, const HttpRequest& request,
+                                         const Subject& reader);
+  void add_steps(std::string_view path, const Page& page) const;
+  void write_master(const Page& page) const;
+  void write_leader(JsonWriter& json) const;
+
+  const Master& master_;
+  const Clock& clock_;
+  const Clock& loop_clock_;
+  Time since_;
+  DaemonInfo info_;
+  MasterCounters counters_;
+  Chronicle chronicle_;
+  SharedAnswers shared_{clock_, {}};
+  std::vector<std::weak_ptr<OpenPage>> writers_;
+  ServiceSource source_;
+  std::shared_ptr<ClusterTimeline> timeline_;
+};
+
+}  // namespace meseta

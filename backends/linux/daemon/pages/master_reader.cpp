@@ -1,0 +1,180 @@
+#include "backends/linux/daemon/pages/master_reader.hpp"
+
+#include "engine/master/authorization.hpp"
+
+namespace meseta {
+
+namespace {
+
+api::RegistrationTimes times_of(const Chronicle::Registration* registration) {
+  if (registration == nullptr) return {};
+  return {.first = registration->first, .latest = registration->latest};
+}
+
+Resources used_on(const Master& master, const AgentRecord& agent) {
+  Resources used;
+  master.task_table().for_each(agent.tasks, [&](Slot slot) {
+    const TaskRecord& task = master.task_table()[slot];
+    if (!is_terminal(task.state)) used.add(*task.info->resources);
+  });
+  for_each<&ExecutorRecord::of_agent>(master.executor_table(), agent.executors, [&](Slot slot) {
+    used.add(master.executor_table()[slot].info->resources);
+  });
+  return used;
+}
+
+}  // namespace
+
+api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info) const {
+  api::AgentDescription to{
+      .id = id,
+      .info = info,
+      .pid =
+          info_.agent_pid(id, info->ip.str() + (info->port.empty() ? "" : ":") + info->port.str()),
+      .times = times_of(chronicle_.agent(id)),
+      .configured = view_.visible(info->resources)};
+  if (const Registry::Agent* const known = master_.registry().agent(id)) {
+    to.deactivated = known->deactivated;
+    to.drained = known->drained;
+    to.drain = known->drain;
+  }
+  if (const auto* const noted = chronicle_.agent(id)) to.draining_since = noted->draining;
+  to.total = to.configured;
+  const Slot slot = master_.agents().find(id);
+  if (slot == kNoSlot) return to;
+  const AgentRecord& record = master_.agents()[slot];
+  to.connected = record.session.valid();
+  to.active = to.connected && !to.deactivated;
+  if (!record.accounted) return to;
+  const Resources used = used_on(master_, record);
+  Resources rest = master_.allocator()->total(id);
+  to.total = view_.visible(rest);
+  to.allocated = view_.visible(used);
+  rest.subtract_saturating(master_.allocator()->free(id));
+  rest.subtract_saturating(used);
+  to.offered = view_.visible(rest);
+  return to;
+}
+
+api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
+                                                  bool connected) const {
+  api::FrameworkDescription to{.id = known_as(known.id, known.info),
+                               .info = known.info,
+                               .connected = connected,
+                               .times = times_of(chronicle_.framework(known.id))};
+  to.served = known.served();
+  to.recovered =
+      known.state == FrameworkState::Disconnected && chronicle_.framework(known.id) == nullptr;
+  const Slot slot = master_.frameworks().find(known.id);
+  if (slot == kNoSlot || !master_.frameworks()[slot].info) return to;
+  to.deactivated = master_.frameworks()[slot].deactivated;
+  for (const Text& role : master_.frameworks()[slot].roles) {
+    to.allocated.emplace_back(role, master_.allocator()->used(known.id, role));
+  }
+  to.offered = master_.allocator()->offered(known.id);
+  return to;
+}
+
+api::FrameworkDescription MasterReader::framework(const Chronicle::CompletedFramework& ended) {
+  return {.id = known_as(ended.framework.id, ended.framework.info),
+          .info = ended.framework.info,
+          .times = {ended.registration.first, ended.registration.latest, ended.at}};
+}
+
+api::TaskDescription MasterReader::task(const FrameworkRecord& owner, const TaskInfo& info,
+                                        TaskState state) {
+  return {.framework = known_as(owner.id, owner.info),
+          .info = info,
+          .state = state,
+          .role = info.role.empty() ? owner.default_role() : info.role,
+          .user = master::user_of(*owner.info, info)};
+}
+
+std::map<Text, std::int64_t> MasterReader::weights() const {
+  std::map<Text, std::int64_t> all = master_.registry().weights();
+  for (const auto& [role, milli] : master_.options().allocator.weights) all.emplace(role, milli);
+  std::erase_if(all, [&](const auto& one) { return !view_.sees_role(one.first); });
+  return all;
+}
+
+std::vector<QuotaConfig> MasterReader::quotas() const {
+  std::vector<QuotaConfig> all;
+  master_.allocator()->quotas().for_each([&](const Text& role, const Quota& quota) {
+    if (view_.quota(role) == nullptr) return;
+    QuotaConfig& to = all.emplace_back(QuotaConfig{.role = role,
+                                                   .lend = quota.lend,
+                                                   .priority = quota.priority,
+                                                   .priority_max = quota.priority_max});
+    quota.guarantee.for_each([&](const ResourceName& name, Quantity least) {
+      to.guarantees.push_back({name, least});
+    });
+    quota.limits.for_each([&](const ResourceName& name, Quantity most) {
+      to.limits.push_back({name, most});
+    });
+  });
+  return all;
+}
+
+MasterReader::Roles MasterReader::configured_roles() const {
+  Roles all;
+  for (const auto& [role, milli] : weights()) all[role] = {.weight_milli = milli, .listed = true};
+  for (const QuotaConfig& quota : quotas()) all[quota.role].listed = true;
+  return all;
+}
+
+// Its resources count also if the client may not see the framework.
+void MasterReader::add_to_roles(const FrameworkRecord& framework, Roles& roles) const {
+  if (!framework.info) return;
+  for (const Text& role : framework.roles) {
+    roles[role].allocated += master_.allocator()->used(framework.id, role);
+    roles[role].offered += master_.allocator()->offered(framework.id, role);
+  }
+  if (!view_.sees(framework)) return;
+  for (const Text& role : framework.info->roles) {
+    roles[role].frameworks.push_back(known_as(framework.id, framework.info));
+    roles[role].listed = true;
+  }
+}
+
+void MasterReader::add_to_roles(const AgentRecord& agent, Roles& roles) const {
+  if (!agent.accounted) return;
+  master_.allocator()->total(agent.id).reserved().for_each([&](const Resource& resource) {
+    roles[resource.reservations->back().role].reserved += Resources(resource).scalars();
+  });
+}
+
+MasterReader::Roles MasterReader::roles() const {
+  Roles all = configured_roles();
+  for (const Slot slot : master_.frameworks().ordered())
+    add_to_roles(master_.frameworks()[slot], all);
+  std::erase_if(all, [&](const auto& one) {
+    return !view_.sees_role(one.first) || (!one.second.listed && one.second.allocated.empty());
+  });
+  return all;
+}
+
+std::vector<api::DrainingMachine> MasterReader::draining_machines() const {
+  if (!master_.authorizer().permits(client_, Action::GetMaintenanceStatuses, {})) return {};
+  const MaintenancePlan& plan = master_.registry().maintenance();
+  std::vector<api::DrainingMachine> all;
+  MachineIndex index;
+  for (const Machine& machine : plan.scheduled()) {
+    if (plan.down().contains(machine)) continue;
+    index.add(machine, static_cast<std::uint32_t>(all.size()));
+    all.push_back({.machine = machine});
+  }
+  for (const auto& [agent, answers] : master_.maintenance_table().answers) {
+    const Registry::Agent* const known = master_.registry().agent(agent);
+    const auto place = known == nullptr ? std::nullopt : index.find(*known->info);
+    if (!place) continue;
+    for (const auto& [id, said] : answers) {
+      const Slot slot = master_.frameworks().find(id);
+      if (slot == kNoSlot || !view_.sees(master_.frameworks()[slot])) continue;
+      all[*place].answers.push_back(
+          {known_as(id, master_.frameworks()[slot].info), said.accepted, said.at});
+    }
+  }
+  return all;
+}
+
+}  // namespace meseta

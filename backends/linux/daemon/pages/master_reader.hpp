@@ -1,0 +1,56 @@
+// MasterReader describes a leading master's objects as one client may see them, for the pages and
+// the operator API. It is valid while the master leads, and keeps the ACLs from the time of its
+// creation.
+#pragma once
+
+#include "api/master/policy_responses.hpp"
+#include "api/master/state.hpp"
+#include "backends/linux/daemon/pages/chronicle.hpp"
+#include "backends/linux/daemon/pages/daemon_info.hpp"
+#include "engine/master/view.hpp"
+
+namespace meseta {
+
+class MasterReader {
+ public:
+  using Roles = std::map<Text, api::RoleDescription>;
+
+  MasterReader(const Master& master, const Chronicle& chronicle, const DaemonInfo& info,
+               const Subject& client)
+      : master_(master),
+        chronicle_(chronicle),
+        info_(info),
+        client_(client),
+        view_(master, client) {}
+
+  [[nodiscard]] const View& view() const { return view_; }
+
+  // These also work for objects that the master has removed.
+  [[nodiscard]] api::AgentDescription agent(AgentId id, const Ref<AgentInfo>& info) const;
+  [[nodiscard]] api::FrameworkDescription framework(const FrameworkRecord& known,
+                                                    bool connected) const;
+  [[nodiscard]] static api::FrameworkDescription framework(
+      const Chronicle::CompletedFramework& ended);
+  [[nodiscard]] static api::TaskDescription task(const FrameworkRecord& owner, const TaskInfo& info,
+                                                 TaskState state);
+
+  [[nodiscard]] std::map<Text, std::int64_t> weights() const;
+  [[nodiscard]] std::vector<QuotaConfig> quotas() const;
+  [[nodiscard]] std::vector<api::DrainingMachine> draining_machines() const;
+
+  // The visible roles with a weight, a quota, a framework or an allocation.
+  [[nodiscard]] Roles roles() const;
+  // The steps of that, for pages. They also add roles that are not visible, or not in use.
+  [[nodiscard]] Roles configured_roles() const;
+  void add_to_roles(const FrameworkRecord& framework, Roles& roles) const;
+  void add_to_roles(const AgentRecord& agent, Roles& roles) const;  // Only pages show reservations.
+
+ private:
+  const Master& master_;
+  const Chronicle& chronicle_;
+  const DaemonInfo& info_;
+  Subject client_;
+  View view_;
+};
+
+}  // namespace meseta

@@ -1,0 +1,109 @@
+#include "backends/linux/daemon/pages/metrics_page.hpp"
+
+#include <functional>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/daemon/metrics/framework_metrics.hpp"
+#include "backends/linux/daemon/metrics/preemption_metrics.hpp"
+#include "backends/linux/daemon/pages/steps.hpp"
+
+namespace meseta {
+
+namespace {
+
+class MetricsPageWriter {
+ public:
+  MetricsPageWriter(const MasterMetrics& metrics, const RemovedTasks& removed, MetricFormat format,
+                    const Subject& reader)
+      : master_(metrics.master),
+        counters_(metrics.counters.frameworks()),
+        removed_(removed),
+        statuses_(metrics.statuses),
+        out_(format) {
+    metrics.write(out_);
+    write_preemption_metrics(master_, out_);
+    out_.flush(text_);
+    if (master_.leading()) add_frameworks(view_.emplace(master_, reader));
+    add_services();
+    steps_.once([this] { out_.finish(text_); });
+  }
+
+  HttpPart write(const Clock& clock, std::string& text) {
+    return steps_.write_part(clock, text_, text);
+  }
+
+ private:
+  void add_frameworks(const View& view) {
+    for (const Slot slot : master_.frameworks().ordered())
+      frameworks_.push_back(master_.frameworks()[slot].id);
+    for (const FrameworkMetrics::Part part : FrameworkMetrics::kParts) {
+      for_each_framework([this, part, &view](const FrameworkRecord& framework) {
+        if (!view.sees(framework)) return;
+        std::invoke(part, FrameworkMetrics(master_, framework, counters_.of(framework.id),
+                                           removed_.of(framework.id).in_state_unreachable, out_));
+        out_.flush(text_);
+      });
+    }
+    for_each_framework(
+        [this](const FrameworkRecord& framework) { roles_.add(*master_.allocator(), framework); });
+    steps_.once([this, &view] {
+      if (!master_.leading()) return;
+      roles_.write(*master_.allocator(), view, out_);
+      write_loan_metrics(master_, view, out_);
+    });
+  }
+
+  void add_services() {
+    steps_.once([this] { out_.flush(text_); });
+    for (std::size_t metric = 0; metric < kServiceMetrics; ++metric) {
+      for (const auto& space : statuses_) {
+        steps_.add([this, metric, &space, next = space.second.begin()]() mutable {
+          if (next == space.second.end()) return false;
+          write_service_metric(metric, space.first.first, **next++, out_);
+          out_.flush(text_);
+          return true;
+        });
+      }
+    }
+  }
+
+  // Each in a step of its own, if it still exists.
+  void for_each_framework(std::function<void(const FrameworkRecord&)> visit) {
+    steps_.add([this, visit = std::move(visit), next = frameworks_.begin()]() mutable {
+      if (next == frameworks_.end() || !master_.leading()) return false;
+      const Slot slot = master_.frameworks().find(*next++);
+      if (slot != kNoSlot && master_.frameworks()[slot].info) visit(master_.frameworks()[slot]);
+      return true;
+    });
+  }
+
+  const Master& master_;
+  const FrameworkCounters& counters_;
+  const RemovedTasks& removed_;
+  ServiceSource::Statuses statuses_;
+  MetricWriter out_;
+  std::optional<View> view_;  // With the ACLs at the time of the request.
+  std::vector<FrameworkId> frameworks_;
+  RoleMetrics roles_;
+  Steps steps_;
+  std::string text_;
+};
+
+}  // namespace
+
+std::optional<MetricFormat> metric_format_of(std::string_view path) {
+  if (path == "/metrics/snapshot") return MetricFormat::Snapshot;
+  if (path == "/metrics") return MetricFormat::Prometheus;
+  return std::nullopt;
+}
+
+HttpResponse metrics_page(const MasterMetrics& metrics, const RemovedTasks& removed,
+                          MetricFormat format, const Subject& reader, const Clock& clock) {
+  const auto writer = std::make_shared<MetricsPageWriter>(metrics, removed, format, reader);
+  return {.headers = {{"Content-Type", media_type_of(format)}},
+          .rest = [writer, &clock](std::string& text) { return writer->write(clock, text); }};
+}
+
+}  // namespace meseta

@@ -1,0 +1,455 @@
+#include "backends/linux/daemon/pages/sandbox_files.hpp"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <charconv>
+#include <climits>
+#include <filesystem>
+#include <iterator>
+#include <memory>
+#include <optional>
+#include <set>
+#include <system_error>
+
+#include "api/codec/ids.hpp"
+#include "backends/linux/containers/common/framework_file.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/common/mounts.hpp"
+#include "backends/linux/containers/common/sandbox.hpp"
+#include "backends/linux/containers/common/sandbox_list.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/daemon/log/log_file.hpp"
+#include "backends/linux/io/os/access_list.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/file_name.hpp"
+#include "backends/linux/io/os/long_output.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+#include "text/json_writer.hpp"
+
+namespace meseta {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::int64_t kLengthMax = 64 << 10;  // Bytes of an answer.
+
+// A path to a sandbox, with the names that the folders have.
+struct Place {
+  std::string agent;  // Empty: any.
+  std::string framework;
+  std::string executor;
+  std::string run;
+  std::string file;  // Empty: the sandbox itself.
+};
+
+bool take(std::string_view& path, std::string_view word) {
+  if (!path.starts_with(word)) return false;
+  path.remove_prefix(word.size());
+  return true;
+}
+
+std::string take_name(std::string_view& path) {
+  const std::string_view name = path.substr(0, path.find('/'));
+  path.remove_prefix(std::min(path.size(), name.size() + 1));
+  return std::string(name);
+}
+
+// `frameworks/F/executors/T/runs/RUN/FILE`
+std::optional<Place> place_of(std::string_view path) {
+  Place place;
+  if (!take(path, "frameworks/")) return std::nullopt;
+  place.framework = take_name(path);
+  if (!take(path, "executors/")) return std::nullopt;
+  place.executor = take_name(path);
+  if (!take(path, "runs/")) return std::nullopt;
+  place.run = take_name(path);
+  place.file = path;
+  return place;
+}
+
+// A path with the names of clients, which the folders have encoded. Tasks that began with the
+// previous release are in the folder that it made. Empty if it is another kind of path.
+std::vector<Place> virtual_places(std::string_view path) {
+  if (!take(path, "/")) return {};
+  const std::optional<Place> named = place_of(path);
+  if (!named || named->run != "latest") return {};
+  std::vector<Place> places;
+  for (const std::string& id : {named->framework, api::earlier_framework_id(named->framework)}) {
+    places.push_back(*named);
+    places.back().framework = encoded_file_name(id);
+    places.back().executor = encoded_file_name(named->executor);
+  }
+  return places;
+}
+
+bool is_entry(const std::string& name) { return !name.empty() && name != "." && name != ".."; }
+
+std::optional<Place> place_below(const std::string& work, std::string_view path) {
+  if (!take(path, work + "/slaves/")) return std::nullopt;
+  const std::string agent = take_name(path);
+  std::optional<Place> place = place_of(path);
+  // `RUN.root` is not a sandbox: see own_file_system.hpp.
+  if (!place || !is_entry(agent) || !is_entry(place->framework) || !is_entry(place->executor) ||
+      place->run.empty() || place->run.find('.') != std::string::npos) {
+    return std::nullopt;
+  }
+  place->agent = agent;
+  return place;
+}
+
+std::vector<Place> places_in(const std::string& work, std::string_view path) {
+  std::vector<Place> places = virtual_places(path);
+  if (!places.empty()) return places;
+  if (const auto place = place_below(work, path)) places.push_back(*place);
+  return places;
+}
+
+struct Found {
+  Descriptor file{-1};       // Negative if it was not found.
+  std::set<unsigned> users;  // The owners of the sandbox.
+  struct stat about {};
+};
+
+// Opens only files below the folder, and follows no link.
+Descriptor open_beneath(int folder, const std::string& file, unsigned flags) {
+  open_how how{};
+  how.flags = flags | O_CLOEXEC;
+  how.resolve = RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS;
+  const char* const name = file.empty() ? "." : file.c_str();
+  return Descriptor(static_cast<int>(syscall(SYS_openat2, folder, name, &how, sizeof how)));
+}
+
+// Resolves `tasks/T/FILE` to `containers/C/FILE`, if the link `tasks/T` has exactly that form. T is
+// the name of the task, or its encoded form.
+std::string with_member(int sandbox, const std::string& file) {
+  std::string_view rest = file;
+  if (!take(rest, std::string(kMemberLinks) + "/")) return file;
+  const std::string task = take_name(rest);
+  for (const std::string& name : {task, encoded_file_name(task)}) {
+    std::array<char, NAME_MAX> link{};
+    const std::string path = std::string(kMemberLinks) + "/" + name;
+    const ssize_t size = readlinkat(sandbox, path.c_str(), link.data(), link.size());
+    std::string_view to(link.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
+    const std::string all = std::string(kMemberSandboxes) + "/";
+    if (take(to, "../" + all) && is_entry(std::string(to)) &&
+        to.find('/') == std::string_view::npos) {
+      return all + std::string(to) + "/" + std::string(rest);
+    }
+  }
+  return file;
+}
+
+// Whether it is the sandbox of a group's executor. The agent owns the folders in there. An access
+// list would prove nothing, since a task can give one to its own sandbox.
+bool has_members(int sandbox) {
+  constexpr std::array kFolders{".", kMemberSandboxes, kMemberLinks};
+  return std::all_of(kFolders.begin(), kFolders.end(), [&](const char* name) {
+    struct stat about {};
+    return fstatat(sandbox, name, &about, AT_SYMLINK_NOFOLLOW) == 0 && S_ISDIR(about.st_mode) &&
+           about.st_uid == geteuid();
+  });
+}
+
+// The owners of the sandbox with the file. The agent owns the sandbox of a group's executor, so
+// there the users of the tasks count. Empty if it is not a sandbox.
+std::set<unsigned> users_of(const fs::path& folder, int sandbox, const std::string& file) {
+  struct stat about {};
+  if (fstat(sandbox, &about) != 0) return {};
+  if (!has_members(sandbox)) return {about.st_uid};
+  std::string_view rest = file;
+  if (!take(rest, std::string(kMemberSandboxes) + "/") || rest.empty()) {
+    std::set<unsigned> users = users_with_traversal(folder);
+    // The file system may have no access lists.
+    return users.empty() ? std::set{about.st_uid} : users;
+  }
+  const std::string name = take_name(rest);
+  const Descriptor member =
+      open_beneath(sandbox, std::string(kMemberSandboxes) + "/" + name, O_PATH);
+  const bool there = name.find('.') == std::string::npos && fstat(member.get(), &about) == 0;
+  return there ? std::set{about.st_uid} : std::set<unsigned>();
+}
+
+// On the host, a persistent volume is an empty folder or a link in the sandbox. This is quicker to
+// see than the plan of the container is found.
+bool may_be_in_volume(int sandbox, const std::string& file) {
+  fs::path way;
+  bool empty = false;
+  for (const fs::path& name : fs::path(file)) {
+    const Descriptor next = open_beneath(sandbox, way /= name, O_PATH | O_DIRECTORY);
+    if (next.get() < 0) return empty || errno == ELOOP;
+    std::error_code error;
+    empty = fs::is_empty("/proc/self/fd/" + std::to_string(next.get()), error);
+  }
+  return empty;
+}
+
+// None: the path leads into no persistent volume of a container that runs.
+std::optional<Descriptor> open_in_volume(const std::string& work, const std::string& run,
+                                         const std::string& file) {
+  for (const TaskFolder& task : TaskFolder::leftovers(work, true)) {
+    const std::string sandbox = task.sandbox();
+    const std::string group = executor_sandbox(sandbox);
+    const InitFolder folder(task.path());
+    if (container_name(group.empty() ? sandbox : group) != run || folder.status()) continue;
+    const std::string above = group.empty() ? "" : sandbox.substr(group.size() + 1) + "/";
+    for (const PlannedVolume& volume : folder.plan().volumes) {
+      const std::string place = above + volume.target;
+      if (!volume.in_sandbox() || !path_holds(place, file)) continue;
+      const Descriptor whole(
+          open(volume.folder.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+      return open_beneath(whole.get(), "./" + volume.inner + file.substr(place.size()),
+                          O_RDONLY | O_NONBLOCK);
+    }
+  }
+  return std::nullopt;
+}
+
+Found open_sandbox(const std::string& work, const fs::path& folder, const std::string& file) {
+  const Descriptor sandbox(open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW));
+  if (sandbox.get() < 0) return {};
+  // Normalized once, so that the owner is checked for the same file that is opened.
+  const std::string path = with_member(sandbox.get(), fs::path(file).lexically_normal().string());
+  std::set<unsigned> users = users_of(folder, sandbox.get(), path);
+  if (users.empty()) return {};
+  if (may_be_in_volume(sandbox.get(), path)) {
+    auto found = open_in_volume(work, folder.filename(), path);
+    if (found) return {*std::move(found), std::move(users), {}};
+  }
+  return {open_beneath(sandbox.get(), path, O_RDONLY | O_NONBLOCK), std::move(users), {}};
+}
+
+Found open_in(const std::string& work, const Place& place) {
+  std::error_code error;
+  for (const auto& agent : fs::directory_iterator(work + "/slaves", error)) {
+    if (!place.agent.empty() && agent.path().filename() != place.agent) continue;
+    const fs::path runs =
+        agent.path() / "frameworks" / place.framework / "executors" / place.executor / "runs";
+    fs::path run = place.run;
+    if (run == "latest") run = fs::read_symlink(runs / run, error);
+    if (error || run.has_parent_path()) continue;
+    Found found = open_sandbox(work, runs / run, place.file);
+    if (found.file.get() >= 0) return found;
+  }
+  return {};
+}
+
+std::vector<std::string> user_names(const std::set<unsigned>& users) {
+  std::vector<std::string> names;
+  std::transform(users.begin(), users.end(), std::back_inserter(names), user_name);
+  return names;
+}
+
+// A parameter that is a number of bytes, or -1. An error is the answer.
+tl::expected<std::int64_t, HttpResponse> bytes_in(const HttpRequest& request,
+                                                  const std::string& name, std::int64_t otherwise) {
+  const std::string text = request.parameter(name);
+  std::int64_t number = otherwise;
+  const char* const end = text.data() + text.size();
+  const auto [rest, error] = std::from_chars(text.data(), end, number);
+  if (text.empty() || (error == std::errc{} && rest == end && number >= -1)) return number;
+  return tl::unexpected(refused(400, name + ": '" + text + "': expected a number of bytes, or -1"));
+}
+
+tl::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
+                                           const std::string& path, const Approver& reader) {
+  if (!reader.permits({})) return tl::unexpected(refused(403, "Not authorized to read the log"));
+  if (!has_log_file()) {
+    return tl::unexpected(refused(404, "There is no log file; start the daemon with --log-dir"));
+  }
+  Found found;
+  if (std::find(logs.begin(), logs.end(), path) != logs.end()) {
+    found.file =
+        Descriptor(open(log_file_path().c_str(), O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC));
+  }
+  if (found.file.get() >= 0 && fstat(found.file.get(), &found.about) == 0 &&
+      S_ISREG(found.about.st_mode))
+    return found;
+  return tl::unexpected(refused(404, "Unknown file: " + path));
+}
+
+// The file or folder at `path`, if it is of that kind (S_IFREG, S_IFDIR). An error is the answer.
+tl::expected<Found, HttpResponse> find_file(const std::vector<std::string>& works,
+                                            const std::string& path, mode_t kind,
+                                            const Approver& reader) {
+  if (path.empty()) return tl::unexpected(refused(400, "Expected the parameter path"));
+  for (const std::string& work : works) {
+    for (const Place& place : places_in(work, path)) {
+      Found found = open_in(work, place);
+      if (found.file.get() < 0 || fstat(found.file.get(), &found.about) != 0 ||
+          (found.about.st_mode & S_IFMT) != kind) {
+        continue;
+      }
+      for (const std::string& user : user_names(found.users)) {
+        if (reader.permits({.value = Text(user), .container = {}})) continue;
+        return tl::unexpected(
+            refused(403, "Not authorized to access sandboxes of user '" + user + "'"));
+      }
+      return found;
+    }
+  }
+  return tl::unexpected(
+      refused(404, (kind == S_IFDIR ? "Unknown folder: " : "Unknown file: ") + path));
+}
+
+// `-rw-r--r--`
+std::string mode_text(mode_t mode) {
+  std::string text = S_ISDIR(mode) ? "d" : S_ISLNK(mode) ? "l" : "-";
+  for (int bit = 8; bit >= 0; --bit) {
+    text += (mode >> bit & 1) != 0 ? "xwr"[bit % 3] : '-';
+  }
+  return text;
+}
+
+void write_entry(const api::FileEntry& file, JsonWriter& json) {
+  json.open_object(JsonWriter::Shape::Flat);
+  json.key("path").text(file.path);
+  json.key("size").number(file.size);
+  json.key("nlink").number(file.links);
+  json.key("mode").text(mode_text(file.mode));
+  json.key("uid").text(file.user);
+  json.key("gid").text(file.group);
+  json.key("mtime").fixed(file.modified_seconds, 0);
+  json.close();
+}
+
+}  // namespace
+
+std::vector<std::string> SandboxFiles::logs() const {
+  std::vector<std::string> paths;
+  if (!has_log_file()) return paths;
+  if (has_master_) paths.emplace_back(kMasterLog);
+  if (!works_.empty()) paths.emplace_back(kAgentLog);
+  return paths;
+}
+
+HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& reader) const {
+  const std::string path = request.parameter("path");
+  const auto wanted = bytes_in(request, "offset", 0);
+  if (!wanted) return wanted.error();
+  const auto length = bytes_in(request, "length", -1);
+  if (!length) return length.error();
+  const auto read = part(path, {.offset = *wanted, .length = *length}, reader);
+  if (!read) return read.error();
+  return json_response(
+      json_object({{"data", json_quoted(read->data)}, {"offset", std::to_string(read->offset)}}));
+}
+
+tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::string& path,
+                                                                  Range range,
+                                                                  const Approver& reader) const {
+  const auto found =
+      is_log(path) ? find_log(logs(), path, reader) : find_file(works_, path, S_IFREG, reader);
+  TRY(found);
+  const int file = found->file.get();
+  const OutputStart start = output_start(file);
+  std::int64_t offset = range.offset;
+  std::string data;
+  if (offset < 0) {  // Asks for the end of the file.
+    offset = start.offset + lseek(file, 0, SEEK_END);
+  } else {
+    offset = std::max(offset, start.offset);
+    const bool limited = 0 <= range.length && range.length < kLengthMax;
+    data.resize(static_cast<std::size_t>(limited ? range.length : kLengthMax));
+    data.resize(static_cast<std::size_t>(
+        std::max<ssize_t>(0, pread(file, data.data(), data.size(), offset - start.offset))));
+    const std::int64_t end = start.offset + lseek(file, 0, SEEK_END);
+    if (start.moving || output_start(file) != start) {
+      data.clear();  // It may be from another offset. The client asks again.
+    } else if (data.empty()) {
+      offset = std::min(offset, end);  // So clients notice that the file was emptied.
+    }
+  }
+  return Part{std::move(data), offset, start.offset + lseek(file, 0, SEEK_END)};
+}
+
+HttpResponse SandboxFiles::browse(const HttpRequest& request, const Approver& reader) const {
+  const auto files = entries(request.parameter("path"), reader);
+  if (!files) return files.error();
+  std::string body;
+  JsonWriter json(body);
+  json.open_array();
+  for (const api::FileEntry& file : *files) write_entry(file, json);
+  json.close();
+  return json_response(std::move(body));
+}
+
+tl::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
+    std::string path, const Approver& reader) const {
+  auto found = find_file(works_, path, S_IFDIR, reader);
+  TRY(found);
+  while (path.ends_with('/')) path.pop_back();
+  path += '/';
+  const std::unique_ptr<DIR, int (*)(DIR*)> folder(fdopendir(found->file.release()), closedir);
+  std::vector<std::string> names;
+  while (const dirent* const entry = readdir(folder.get())) {
+    if (is_entry(entry->d_name) && names.size() < kEntriesMax) names.emplace_back(entry->d_name);
+  }
+  std::sort(names.begin(), names.end());
+  std::vector<api::FileEntry> files;
+  for (const std::string& name : names) {
+    struct stat about {};
+    if (fstatat(dirfd(folder.get()), name.c_str(), &about, AT_SYMLINK_NOFOLLOW) != 0) continue;
+    files.push_back({.path = path + name,
+                     .size = static_cast<std::uint64_t>(about.st_size),
+                     .links = about.st_nlink,
+                     .mode = about.st_mode,
+                     .user = user_name(about.st_uid),
+                     .group = std::to_string(about.st_gid),
+                     .modified_seconds = about.st_mtim.tv_sec});
+  }
+  return files;
+}
+
+HttpResponse SandboxFiles::download(const HttpRequest& request, const Approver& reader) const {
+  const std::string path = request.parameter("path");
+  const auto found =
+      is_log(path) ? find_log(logs(), path, reader) : find_file(works_, path, S_IFREG, reader);
+  if (!found) return found.error();
+  const auto size = static_cast<std::size_t>(found->about.st_size);
+  if (size > kDownloadMax)
+    return refused(413, "The file is too large to download: expected at most " +
+                            std::to_string(kDownloadMax) + " bytes; use /files/read");
+  std::string data(size, '\0');
+  data.resize(static_cast<std::size_t>(
+      std::max<ssize_t>(0, pread(found->file.get(), data.data(), data.size(), 0))));
+  const std::string name = percent_encoded(path.substr(path.rfind('/') + 1));
+  return {.headers = {{"Content-Type", "application/octet-stream"},
+                      {"Content-Encoding", "identity"},  // Compressing it would take too long.
+                      {"Content-Disposition", "attachment; filename*=UTF-8''" + name}},
+          .body = std::move(data)};
+}
+
+std::vector<SandboxFiles::Sandbox> SandboxFiles::list(std::size_t agent) const {
+  std::vector<Sandbox> all;
+  fs::path described;
+  std::shared_ptr<const std::string> owner;
+  for (const std::string& directory : recent_sandboxes(works_.at(agent), kEndedListedMax)) {
+    const fs::path executor = fs::path(directory).parent_path().parent_path();
+    const fs::path framework = executor.parent_path().parent_path();
+    if (std::exchange(described, framework) != framework) {
+      owner =
+          std::make_shared<const std::string>(read_file(framework / kFrameworkFile).value_or(""));
+    }
+    const Descriptor sandbox(open(directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
+    if (sandbox.get() < 0) continue;
+    all.push_back({percent_decoded(framework.filename().string()),
+                   percent_decoded(executor.filename().string()), directory,
+                   user_names(users_of(directory, sandbox.get(), "")), owner});
+  }
+  return all;
+}
+
+}  // namespace meseta

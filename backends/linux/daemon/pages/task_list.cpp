@@ -1,0 +1,209 @@
+// The page /tasks. The tasks of all frameworks are in the order of their launch, for which their
+// lists are merged. Those of tasks that have not ended are in order already, and are not copied.
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <limits>
+#include <memory>
+#include <queue>
+#include <tuple>
+
+#include "backends/linux/daemon/pages/walks.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::int64_t kTasksDefault = 100;  // On one page, without `limit` in the query.
+constexpr std::uint32_t kLaunchMax = std::numeric_limits<std::uint32_t>::max();
+
+// The parameter, or `otherwise` if it is not a number.
+std::int64_t number_in(const HttpRequest& request, std::string_view name, std::int64_t otherwise) {
+  const std::string text = request.parameter(name);
+  std::int64_t number = otherwise;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
+// Which tasks of the list are on the page.
+struct Window {
+  std::int64_t offset;  // Tasks to skip.
+  std::int64_t limit;   // Tasks to show after that; negative: all.
+
+  bool takes_next() {
+    if (offset > 0) return --offset, false;
+    if (limit > 0) return --limit, true;
+    return limit < 0;
+  }
+};
+
+class TaskList {
+ public:
+  TaskList(const Page& page, Order order)
+      : page_(page),
+        name_(page.request.parameter("task_id")),
+        order_(order),
+        window_{number_in(page.request, "offset", 0),
+                number_in(page.request, "limit", kTasksDefault)},
+        queue_(Later{order}) {}
+
+  void add(FrameworkId id) {
+    const FrameworkRecord* const framework = find_framework(page_, id);
+    if (framework == nullptr || window_.limit == 0) return;
+    if (!page_.wants("framework_id", known_as(id, framework->info))) return;
+    const CompletedTasks completed = page_.chronicle.completed_tasks(*framework);
+    add_running({.framework = id,
+                 .launch = order_ == Order::NewestFirst ? kLaunchMax : 0,
+                 .last = framework->tasks.entries().empty()
+                             ? 0
+                             : framework->tasks.entries().back().generation});
+    add_unreachable(id);
+    frameworks_.push_back({id, completed.added(), page_.chronicle.removed().next_key()});
+    page_.steps.add(
+        [this, id, next = completed.added() - completed.size(), end = completed.added()]() mutable {
+          if (next < end) add_completed(id, next++);
+          return next < end;
+        });
+  }
+
+  // False: the page is complete, except for the tasks of add_late().
+  bool write_next() {
+    if (queue_.empty() || window_.limit == 0) return false;
+    const Candidate next = queue_.top();
+    queue_.pop();
+    if (next.running) {
+      visit_task(page_, {next.slot, next.launch}, [this](const ShownTask& task) { show(task); });
+      if (name_.empty()) add_running(next);
+    } else if (next.unreachable) {
+      visit_unreachable(page_, next.framework, next.number,
+                        [this](const ShownTask& task) { show(task); });
+    } else {
+      visit_completed(page_, next.framework, next.number,
+                      [this](const ShownTask& task) { show(task); });
+    }
+    return true;
+  }
+
+  // Tasks that ended or became unreachable while the page was written. Some are on it already.
+  void add_late() {
+    if (window_.limit == 0) return;
+    walk(page_, std::move(frameworks_), order_, [this](const Listed& framework) {
+      const VisitTask visit = [this](const ShownTask& task) { show(task); };
+      walk_unreachable(page_, framework.id, visit, order_, framework.unreachable);
+      walk_completed(page_, framework.id, visit, order_, {.begin = framework.completed});
+    });
+  }
+
+ private:
+  struct Candidate {
+    FrameworkId framework;
+    std::uint32_t launch = 0;  // See Chronicle::launch_of().
+    bool running = true;       // The task has not ended. It has
+    Slot slot = 0;             // this slot, and
+    std::uint32_t last = 0;    // the launches of its framework's list end here.
+    std::uint64_t number = 0;  // Else: its number among the completed tasks of its framework,
+    bool unreachable = false;  // or, if this is set, its key in RemovedTasks.
+  };
+  // Of several tasks with the same name the launch of the latest one is known. It runs, or ended
+  // last.
+  struct Later {
+    Order order;
+    bool operator()(const Candidate& a, const Candidate& b) const {
+      const auto place = [](const Candidate& one) {
+        return std::tuple(one.launch, one.running, one.number);
+      };
+      return order == Order::NewestFirst ? place(a) < place(b) : place(b) < place(a);
+    }
+  };
+  struct Listed {
+    FrameworkId id;
+    std::uint64_t completed;    // How many tasks had ended when the framework was added.
+    std::uint64_t unreachable;  // RemovedTasks::next_key() at that time.
+  };
+
+  // Adds the task that the framework launched next to `from`, if it still has one.
+  void add_running(Candidate from) {
+    const Slot slot = page_.master.frameworks().find(from.framework);
+    if (slot == kNoSlot) return;
+    const TaskTable& table = page_.master.task_table();
+    if (!name_.empty()) {
+      from.slot = table.find(slot, name_);
+      if (from.slot == kNoSlot) return;
+      from.launch = table[from.slot].generation;
+      return queue_.push(from);
+    }
+    const std::vector<Roster::Entry>& all = page_.master.frameworks()[slot].tasks.entries();
+    const bool newest = order_ == Order::NewestFirst;
+    auto place = std::partition_point(all.begin(), all.end(), [&](Roster::Entry entry) {
+      return newest ? entry.generation < from.launch : entry.generation <= from.launch;
+    });
+    if (place == (newest ? all.begin() : all.end())) return;
+    if (newest) --place;
+    if (place->generation > from.last) return;
+    from.slot = place->slot;
+    from.launch = place->generation;
+    queue_.push(from);
+  }
+
+  void add_completed(FrameworkId id, std::uint64_t number) {
+    const FrameworkRecord* const framework = find_framework(page_, id);
+    if (framework == nullptr) return;
+    const CompletedTasks::Entry task = page_.chronicle.completed_tasks(*framework).nth(number);
+    if (!task.info || (!name_.empty() && task.info->name != name_)) return;
+    const std::uint32_t launch =
+        task.removed ? task.removed->launch : page_.chronicle.launch_of(id, task.info->name);
+    queue_.push({.framework = id, .launch = launch, .running = false, .number = number});
+  }
+
+  void add_unreachable(FrameworkId id) {
+    for (const auto& [key, task] : page_.chronicle.removed().of(id).unreachable) {
+      if (!name_.empty() && task->info->name != name_) continue;
+      queue_.push({.framework = id,
+                   .launch = task->launch,
+                   .running = false,
+                   .number = key,
+                   .unreachable = true});
+    }
+  }
+
+  void show(const ShownTask& task) {
+    if (!name_.empty() && task.info.name != name_) return;
+    if (window_.takes_next()) write_task(page_, task);
+  }
+
+  const Page& page_;
+  Text name_;  // Of the tasks to show; empty: all.
+  Order order_;
+  Window window_;
+  std::priority_queue<Candidate, std::vector<Candidate>, Later> queue_;
+  std::vector<Listed> frameworks_;
+};
+
+// From the oldest to the newest.
+std::vector<FrameworkId> frameworks_known(const Page& page) {
+  std::vector<FrameworkId> ids;
+  const Recent<Chronicle::CompletedFramework>& ended = page.chronicle.completed_frameworks();
+  for (std::uint64_t n = ended.added() - ended.size(); n < ended.added(); ++n) {
+    const FrameworkId id = ended.nth(n)->framework.id;
+    if (page.master.frameworks().find(id) == kNoSlot) ids.push_back(id);
+  }
+  for (const Slot slot : page.master.frameworks().ordered()) {
+    ids.push_back(page.master.frameworks()[slot].id);
+  }
+  return ids;
+}
+
+}  // namespace
+
+void write_tasks(const Page& page) {
+  const bool ascending = page.request.parameter("order") == "asc";
+  const Order order = ascending ? Order::OldestFirst : Order::NewestFirst;
+  const auto list = std::make_shared<TaskList>(page, order);
+  begin_list(page, "tasks");
+  walk(page, frameworks_known(page), Order::OldestFirst, [list](FrameworkId id) { list->add(id); });
+  page.steps.add([list] { return list->write_next(); });
+  page.steps.once([list] { list->add_late(); });
+  page.steps.once([&page, list] { page.json.close(); });  // The list is in use until now.
+}
+
+}  // namespace meseta

@@ -1,0 +1,95 @@
+#include <algorithm>
+#include <span>
+#include <vector>
+
+#include "api/page_fields.hpp"
+#include "backends/linux/daemon/pages/task_rank.hpp"
+#include "backends/linux/daemon/pages/walks.hpp"
+
+namespace meseta {
+
+namespace {
+
+// The past of a task, for a page.
+struct Past {
+  TaskHistory states;
+  std::vector<Chronicle::StateChange> reported;  // By the agent, of a task of an earlier master.
+  std::span<const Chronicle::StateChange> changes;
+};
+
+Past past_of(const Page& page, const ShownTask& task) {
+  const FrameworkId framework = task.framework.id;
+  const Text& name = task.info.name;
+  Past past{.states = {}, .reported = {}, .changes = page.chronicle.changes(framework, name)};
+  if (task.removed != nullptr) {
+    past.changes = task.removed->changes;
+    for (const Chronicle::StateChange& change : past.changes) past.states.add(change.state);
+    return past;
+  }
+  if (task.history != nullptr) {
+    past.states = *task.history;
+    return past;
+  }
+  past.states = page.chronicle.history(framework, name, task.state);
+  // A later task may have the same name.
+  if (!past.changes.empty() && past.changes.back().state == task.state) return past;
+  past.reported = api::changes_in(task.info.payload);
+  if (past.reported.empty()) return past;
+  past.states = {};
+  for (const Chronicle::StateChange& change : past.reported) past.states.add(change.state);
+  past.changes = past.reported;
+  return past;
+}
+
+}  // namespace
+
+void write_statuses(const std::vector<TaskState>& states, std::span<const api::StateChange> changes,
+                    JsonWriter& json) {
+  json.key("statuses").open_array();
+  Text known;
+  api::JsonFields fields;  // Of `known`, which is mostly the same in all states.
+  for (const TaskState state : states) {
+    json.open_object();
+    json.key("state").text(to_string(state));
+    auto found = std::find_if(changes.begin(), changes.end(),
+                              [&](const auto& one) { return one.state == state; });
+    if (found != changes.end()) {
+      if (found->at != Time{}) write_time("timestamp", found->at, json);
+      if (found->healthy) json.key("healthy").boolean(*found->healthy);
+      // Tools look for the container in the first status, which in Mesos is the next one.
+      if (state == TaskState::Staging && found + 1 != changes.end()) ++found;
+      if (std::exchange(known, found->known) != found->known) fields = api::status_fields(known);
+      write_fields(fields, json);
+    }
+    json.close();
+  }
+  json.close();
+}
+
+void write_task_fields(const std::string& framework, const TaskInfo& info, TaskState state,
+                       JsonWriter& json) {
+  json.key("id").text(info.name.view());
+  json.key("framework_id").text(framework);
+  json.key("executor_id").text(info.executor ? info.executor->name.view() : "");
+  json.key("slave_id").text(to_string(info.agent));
+  json.key("state").text(to_string(state));
+  write_fields(api::task_fields(info), json);
+  json.key("resources");
+  write_resources(*info.resources, json);
+}
+
+void write_task(const Page& page, const ShownTask& task) {
+  JsonWriter& json = page.json;
+  const api::TaskDescription shown = MasterReader::task(task.framework, task.info, task.state);
+  const Past past = past_of(page, task);
+  const std::vector<TaskState> states = past.states.list();
+  json.open_object(JsonWriter::Shape::Flat);
+  write_task_fields(shown.framework, task.info, states.back(), json);
+  write_statuses(states, past.changes, json);
+  json.key("role").text(task.role.view());
+  json.key("user").text(shown.user.view());
+  TaskRank(page.master, page.chronicle, task.framework, task.info, task.state).write(json);
+  json.close();
+}
+
+}  // namespace meseta

@@ -1,0 +1,17 @@
+// volumes_page() is the page `/volumes` of an agent.
+//
+//     {"volumes": [{"id": "data", "role": "eng", "path": "/var/...", "size_bytes": 1048576,
+//                   "used_bytes": 4096, "shared": false, "state": "ready"}]}
+#pragma once
+
+#include "backends/linux/containers/volumes/local_volumes.hpp"
+#include "backends/linux/daemon/pages/disk_page.hpp"
+#include "engine/authorizer/authorizer.hpp"
+
+namespace meseta {
+
+// It has the volumes of the roles that `roles` permits.
+[[nodiscard]] PendingPage volumes_page(const LocalVolumes& volumes, std::size_t agent,
+                                       Approver roles);
+
+}  // namespace meseta

@@ -1,0 +1,365 @@
+#include "backends/linux/daemon/process/daemon.hpp"
+
+#include <unistd.h>
+
+#include <boost/algorithm/string/join.hpp>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "backends/linux/containers/launcher/cgroup_delegation.hpp"
+#include "backends/linux/daemon/libprocess/http_messenger.hpp"
+#include "backends/linux/daemon/log/request_log.hpp"
+#include "backends/linux/daemon/process/daemon_address.hpp"
+#include "backends/linux/daemon/process/request_path.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/os/machine.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "backends/linux/services/master/services_endpoint.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+MasterOptions policy_of(const DaemonOptions& options) {
+  MasterOptions policy = options.policy;
+  policy.text_matchers = std::make_shared<Re2Matchers>(options.regexes);
+  if (options.standby) policy.handover_grace = options.leader_timeout;
+  if (!options.store.url.servers.empty()) policy.handover_grace = options.store.session_timeout;
+  return policy;
+}
+
+// Pages that need no authentication.
+bool is_open_page(std::string_view path) {
+  return path == "/health" || path == "/healthz" || path == "/readyz" || path == "/leaderz" ||
+         path == "/version";
+}
+
+// To change the cluster must not be easier than to launch a task.
+Login operator_login(const DaemonOptions& options) {
+  return {.realm = options.master.empty() ? "mesos-master-readwrite" : "mesos-agent-readwrite",
+          .required = options.security.writers || options.security.frameworks};
+}
+
+// Whether the ACLs of this process alone say which clients can launch tasks.
+bool decided_by_acls(const DaemonOptions& options) {
+  return options.master.empty() && !options.policy.authorization_policy;
+}
+
+// With port mapping the agent hands out its ephemeral ports itself, so they are not offered.
+void set_mapped_ports(DaemonOptions& options) {
+  if (options.isolation.find("network/port_mapping") == std::string::npos) return;
+  Resources offered;
+  Ranges ephemeral;
+  options.resources.for_each([&](const Resource& resource) {
+    if (resource.name == KnownName::EphemeralPorts) return ephemeral.add(resource.ranges);
+    offered.add(resource);
+  });
+  options.containers.port_mapping.ports = offered.ports().list();
+  options.containers.port_mapping.ephemeral_ports = ephemeral.list();
+  options.resources = offered;
+}
+
+void set_watched_ports(DaemonOptions& options) {
+  PortWatchOptions& watch = options.containers.port_watch;
+  if (!watch.agent_ports_only) return;
+  const Resources& given = options.resources;
+  watch.agent_ports = (given.empty() ? machine_resources(options.work, 1) : given).ports().list();
+}
+
+void set_cgroup_home(DaemonOptions& options) {
+  IsolationOptions& containers = options.containers;
+  if (geteuid() != 0 || (options.isolation.empty() && containers.containerizers.empty())) return;
+  if (auto home = find_cgroup_home(containers.cgroups_root)) {
+    containers.cgroup_home = *std::move(home);
+  } else {
+    EventLog(options.log_level)
+        .write(LogLevel::Warning, "cgroups_not_delegated", {{"why", home.error().message}});
+  }
+}
+
+}  // namespace
+
+Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
+    : options_(std::move(options)),
+      messenger_(std::make_unique<HttpMessenger>(reactor_, log_, options_.v0,
+                                                 options_.security.caller.tls)),
+      master_(policy_of(options_)),
+      agents_(services(), options_, containerizers,
+              [this](const ContainerEvent& event) { engine_observer_.container_step(event); }),
+      authenticator_(reactor_, options_.security.credentials, options_.security.credentials_file),
+      readers_{options_.master.empty() ? "mesos-master-readonly" : "mesos-agent-readonly",
+               options_.security.readers},
+      pages_(reactor_, log_,
+             {options_.master.empty() ? "mesos-master-readwrite" : "mesos-agent-readwrite",
+              options_.security.writers},
+             master_, agents_.agents(), agents_.launcher()),
+      daemon_calls_(reactor_, pages_, master_.authorizer(), {readers_, operator_login(options_)}),
+      agent_api_({reactor_, log_, agents_.launcher(), agents_.executors(), master_.authorizer(),
+                  daemon_calls_, pages_.info(), options_.security,
+                  decided_by_acls(options_) ? &master_.options().acls : nullptr}),
+      http_(
+          reactor_,
+          [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
+            if (const auto message = MessageHead::of(request)) {
+              return messenger_->handle(*message, request, exchange);
+            }
+            serve(request, logged(log_, request, exchange));
+          },
+          {.connections = connections_max(options_)},
+          [this](HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
+            authenticate(head, decided);
+          }) {
+  reactor_.loop().attach(agents_.transport(), store_, agents_.launcher());
+  store_.on_failure([this](const std::string& path, const std::string& why) {
+    log_.write(LogLevel::Error, "records_not_stored", {{"file", path}, {"why", why}});
+  });
+}
+
+Daemon::~Daemon() {
+  if (master_store_) master_store_->leave();
+}
+
+Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
+  raise_file_limit();  // Each task and each client needs some.
+  set_mapped_ports(options);
+  set_watched_ports(options);
+  set_cgroup_home(options);
+  auto containerizers = Containerizers::make(options.containerizers, options.isolation,
+                                             options.containers, options.docker);
+  TRY(containerizers);
+  TRY(Containerizers::check_programs(options.containerizers, options.init));
+  std::unique_ptr<Daemon> daemon(new Daemon(std::move(options), *containerizers));
+  TRY(daemon->begin());
+  return daemon;
+}
+
+DaemonServices Daemon::services() {
+  return {reactor_, router_, store_, log_, options_.v0.enabled ? messenger_.get() : nullptr};
+}
+
+Result<void> Daemon::begin() {
+  TRY(lock_folder());
+  TRY(listen());
+  TRY(add_master());
+  TRY(add_agents());
+  TRY(add_frameworks());
+  if (local_master_) return local_master_->run([this](Epoch epoch) { announce_leader(epoch); });
+  announce_leader(RemoteMaster::kEpoch);
+  return {};
+}
+
+// Makes sure that no other process uses the folder. A standby master waits for that later.
+Result<void> Daemon::lock_folder() {
+  std::error_code error;
+  std::filesystem::create_directories(options_.work, error);
+  if (error) return refuse(options_.work + ": " + error.message());
+  // Tasks start in other folders, where a relative path would not work.
+  options_.work = std::filesystem::absolute(options_.work, error).string();
+  if (options_.master.empty()) {
+    auto store = MasterStore::open(reactor_, log_, options_);
+    TRY(store);
+    master_store_ = *std::move(store);
+    return {};
+  }
+  auto lock = lock_work(options_.work);
+  TRY(lock);
+  lock_ = *std::move(lock);
+  return {};
+}
+
+Result<void> Daemon::listen() {
+  const auto port = http_.listen(options_.ip, options_.port, options_.security.caller.tls);
+  TRY(port);
+  options_.port = *port;
+  messenger_->set_address({.ip = parse_ipv4(options_.ip).value_or(0),
+                           .port = *port,
+                           .advertised_ip = parse_ipv4(options_.advertise_ip).value_or(0),
+                           .advertised_port = options_.advertise_port});
+  sites_ = sites_of(options_, *port, options_.master);
+  if (!options_.socket_file.empty()) {
+    TRY(http_.listen_at(options_.socket_file));
+  }
+  log_.write(LogLevel::Info, "started",
+             {{"ip", options_.ip}, {"port", std::to_string(*port)}, {"work_dir", options_.work}});
+  pages_.set_info({.id = new_secret(),
+                   .hostname = master_name(options_),
+                   .ip = advertised_ip(options_),
+                   .port = advertised_port(options_),
+                   .agent_hostname = agent_name(options_),
+                   .cluster = options_.cluster,
+                   .master = options_.master,
+                   .flags = options_.flags,
+                   .domain = options_.domain.str(),
+                   .agent_number = [this](AgentId id) { return agents_.number_of(id); },
+                   .master_status = [this] { return local_master_->status(); },
+                   .agent_status = [this] { return agents_.status(); },
+                   .task_changes =
+                       [this](NodeId agent, const TaskId& task) {
+                         return agents_.task_changes().of(agent, task);
+                       },
+                   .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
+                   .volumes = agents_.volumes(),
+                   .security_metrics =
+                       [this](MetricWriter& out) {
+                         security_watch_.write(out);
+                         messenger_->write_metrics(out);
+                       }});
+  return {};
+}
+
+Result<void> Daemon::add_master() {
+  Observer& observer = pages_.agent_observer(pending_updates_);
+  reactor_.loop().dispatcher().observe(&observer);
+  if (master_store_) {
+    reactor_.loop().dispatcher().observe(&pages_.add_master(observer));
+    local_master_ = std::make_unique<LocalMaster>(services(), options_, master_, *master_store_,
+                                                  pages_, daemon_calls_);
+    master_node_ = local_master_->node();
+    return {};
+  }
+  const bool by_store = is_store_url(options_.master);
+  auto addresses = by_store ? std::vector<std::string>() : parse_addresses(options_.master);
+  TRY(addresses);
+  remote_master_ =
+      std::make_unique<RemoteMaster>(reactor_, router_, log_, *std::move(addresses),
+                                     options_.security.caller, options_.master_silence_timeout);
+  master_node_ = remote_master_->node();
+  if (!by_store) return {};
+  return remote_master_->follow(options_.store, [this](const std::vector<std::string>& masters) {
+    DaemonInfo info = pages_.info();
+    info.master = boost::join(masters, ",");
+    sites_ = sites_of(options_, port(), info.master);
+    pages_.set_info(std::move(info));
+  });
+}
+
+Result<void> Daemon::add_agents() {
+  if (!options_.infos.empty()) options_.agents = static_cast<std::uint32_t>(options_.infos.size());
+  if (options_.resources.empty() && options_.infos.empty() && options_.agents > 0) {
+    options_.resources = machine_resources(options_.work, options_.agents);
+    if (options_.default_role != "*") {
+      options_.resources =
+          options_.resources.push_reservation({.role = Text(options_.default_role)});
+    }
+  }
+  std::vector<std::string> folders;
+  for (std::uint32_t i = 0; i < options_.agents; ++i) {
+    const auto folder = agents_.add(pages_.info());
+    TRY(folder);
+    pages_.add_agent(*folder, agents_.nodes().back());
+    agent_api_.add(agents_.nodes().back(), *agents_.agents().back(), *folder);
+    folders.push_back(*folder);
+  }
+  // Containers of an earlier process can have networks, whatever the isolators are now.
+  if (!options_.launcher && geteuid() == 0) {
+    networks_.start(std::move(folders), !options_.containers.cni.config_folder.empty());
+  }
+  return {};
+}
+
+// They store their ids, but nothing reads those: frameworks here are new in each process.
+Result<void> Daemon::add_frameworks() {
+  if (options_.frameworks.empty()) return {};
+  auto opened = RecordLog::open(options_.work + "/frameworks.db");
+  TRY(opened);
+  const std::shared_ptr<RecordLog> log = *std::move(opened);
+  for (Component* const framework : options_.frameworks) {
+    const auto index = static_cast<std::uint32_t>(framework_nodes_.size());
+    const NodeId node = framework_nodes_.emplace_back(reactor_.loop().add(*framework));
+    store_.join(node, log);
+    reactor_.loop().post(node, Boot{Boot::Role::Scheduler, index, 0, {}}, reactor_.clock().now());
+  }
+  return {};
+}
+
+void Daemon::announce_leader(Epoch epoch) {
+  const auto announce_to = [&](const std::vector<NodeId>& nodes) {
+    for (const NodeId node : nodes) {
+      reactor_.loop().post(node, LeaderIs{master_node_, epoch}, reactor_.clock().now());
+    }
+  };
+  announce_to(agents_.nodes());
+  announce_to(framework_nodes_);
+  reactor_.turn();
+}
+
+void Daemon::authenticate(HttpRequest& head,
+                          const std::function<void(HttpServer::Admission)>& decided) {
+  if (head.path.find('%') != std::string::npos) head.path = plain_path(head.path);
+  if (const auto refusal = sites_.refusal(head))
+    return admit(head, tl::unexpected(*refusal), decided);
+  if (const auto message = MessageHead::of(head)) return decided(messenger_->admit(*message, head));
+  head.from_known_page = sites_.knows_page(head);
+  authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
+    const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
+    // A probe of the daemon's health must not depend on the server that a module asks.
+    if (!unknown || is_open_page(route_of(head.path)) || agents_.executors().knows(head)) {
+      return admit(head, identity, decided);
+    }
+    module_authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& found) {
+      admit(head, found, decided);
+    });
+  });
+}
+
+void Daemon::admit(HttpRequest& head, const Authenticator::Identity& identity,
+                   const std::function<void(HttpServer::Admission)>& decided) {
+  HttpServer::Admission admission{.refusal = {}};
+  if (identity) {
+    head.principal = *identity;
+    admission = this->admission(head);
+  } else {
+    admission.refusal = identity.error();
+  }
+  if (admission.refusal) log_refusal(log_, head, *admission.refusal);
+  decided(admission);
+}
+
+HttpServer::Admission Daemon::admission(const HttpRequest& head) {
+  const std::string_view path = route_of(head.path);
+  const bool is_executor =
+      path == "/api/v1/executor" && (head.local || agents_.executors().knows(head));
+  if (is_executor) return {};
+  if (path == "/api/v1") {
+    if (auto of_agent = agent_api_.admission(head)) return *std::move(of_agent);
+  }
+  if (local_master_ && ServicesEndpoint::serves(path))
+    return local_master_->services_api().admission(path, head);
+  if (local_master_) return local_master_->endpoints().admission(path, head);
+  return {.refusal = {}, .body = kOtherBodyMax};
+}
+
+void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
+  if (local_master_ && local_master_->redirect(request, exchange)) return;
+  const std::string_view path = route_of(request.path);
+  if (path == "/api/v1/executor") return agents_.executors().handle(request, exchange);
+  if (path == "/api/v1" && agent_api_.handle(request, exchange)) return;
+  if (local_master_ && local_master_->handle(path, request, exchange)) return;
+  show(path, request, exchange);
+}
+
+void Daemon::show(std::string_view path, const HttpRequest& request,
+                  const std::shared_ptr<HttpExchange>& exchange) {
+  Subject subject;
+  if (!is_open_page(path)) {
+    const Login::Identity reader = readers_.authenticate(request);
+    if (!reader) return exchange->answer(reader.error());
+    if (*reader) subject.principal = Text(**reader);
+  }
+  pages_.show(request, subject, exchange);
+}
+
+void Daemon::run() {
+  reactor_.run();
+  log_.write(LogLevel::Info, "stopped", {});
+}
+
+void Daemon::stop() { reactor_.stop(); }
+
+void Daemon::stop_on_signal() {
+  reactor_.when_signaled([this] { stop(); });
+}
+
+}  // namespace meseta

@@ -1,0 +1,108 @@
+// Daemon is a process of the cluster: a master, agents, or both.
+//
+//     meseta local    a master and agents
+//     meseta master   a master; remote agents and frameworks connect to the same port
+//     meseta agent    an agent with a remote master
+//
+// Its state is in one folder. A daemon that is started there later recovers it, and the tasks of
+// frameworks with checkpointing go on.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string_view>
+#include <vector>
+
+#include "backends/linux/containers/hooks/lost_agent_hook.hpp"
+#include "backends/linux/daemon/endpoints/agent/agent_api.hpp"
+#include "backends/linux/daemon/endpoints/daemon_calls.hpp"
+#include "backends/linux/daemon/log/engine_observer.hpp"
+#include "backends/linux/daemon/pages/daemon_pages.hpp"
+#include "backends/linux/daemon/process/daemon_options.hpp"
+#include "backends/linux/daemon/process/local_agents.hpp"
+#include "backends/linux/daemon/process/local_master.hpp"
+#include "backends/linux/daemon/process/network_upkeep.hpp"
+#include "backends/linux/daemon/transport/pending_updates.hpp"
+#include "backends/linux/daemon/transport/remote_master.hpp"
+#include "backends/linux/daemon/transport/security_watch.hpp"
+#include "backends/linux/io/net/authenticator.hpp"
+#include "backends/linux/io/net/http_server.hpp"
+#include "backends/linux/io/net/module_authenticator.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
+
+namespace meseta {
+
+class HttpMessenger;
+
+class Daemon {
+ public:
+  using Options = DaemonOptions;
+
+  // An error if the folder, its contents or the address cannot be used.
+  [[nodiscard]] static Result<std::unique_ptr<Daemon>> start(Options options);
+  ~Daemon();
+  Daemon(const Daemon&) = delete;
+  Daemon& operator=(const Daemon&) = delete;
+
+  void run();             // Until stop().
+  void stop();            // Thread-safe.
+  void stop_on_signal();  // SIGINT or SIGTERM call stop().
+
+  [[nodiscard]] std::uint16_t port() const { return options_.port; }  // On which it listens.
+  [[nodiscard]] const Resources& resources() const { return options_.resources; }
+
+  // For other parts of this process.
+  [[nodiscard]] Reactor& reactor() { return reactor_; }
+  [[nodiscard]] const Master& master() const { return master_; }
+
+ private:
+  Daemon(Options options, const Containerizers::Factory& containerizers);
+
+  [[nodiscard]] DaemonServices services();
+  [[nodiscard]] Result<void> begin();
+  [[nodiscard]] Result<void> lock_folder();
+  [[nodiscard]] Result<void> listen();
+  [[nodiscard]] Result<void> add_master();
+  [[nodiscard]] Result<void> add_agents();
+  [[nodiscard]] Result<void> add_frameworks();
+  void announce_leader(Epoch epoch);
+  void authenticate(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided);
+  void admit(HttpRequest& head, const Authenticator::Identity& identity,
+             const std::function<void(HttpServer::Admission)>& decided);
+  // Whether to read the body of a request.
+  [[nodiscard]] HttpServer::Admission admission(const HttpRequest& head);
+  void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
+  void show(std::string_view path, const HttpRequest& request,
+            const std::shared_ptr<HttpExchange>& exchange);
+
+  Options options_;
+  // One of these two holds the lock of the folder, so they outlive all that writes there.
+  FileLock lock_;
+  std::unique_ptr<MasterStore> master_store_;  // If the master is local.
+  Reactor reactor_;
+  SessionRouter router_{reactor_.loop(), reactor_.clock()};
+  BatchingStore store_{reactor_};
+  EventLog log_{options_.log_level};
+  SecurityWatch security_watch_{reactor_, log_, options_.security, options_.store.tls};
+  std::unique_ptr<HttpMessenger> messenger_;  // Also if v0 is off, to tell senders so.
+  Master master_;                             // Not part of the loop if the master is remote.
+  EngineObserver engine_observer_{log_, master_};
+  LostAgentHook lost_agents_{options_.hook.get(), master_, engine_observer_};
+  PendingUpdates pending_updates_{reactor_, router_, master_, lost_agents_};
+  NetworkUpkeep networks_{reactor_, log_};
+  NodeId master_node_;  // Of the local or the remote master.
+  std::vector<NodeId> framework_nodes_;
+  std::unique_ptr<RemoteMaster> remote_master_;
+  std::unique_ptr<LocalMaster> local_master_;
+  LocalAgents agents_;
+  Authenticator authenticator_;
+  ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
+  Login readers_;
+  KnownSites sites_;
+  DaemonPages pages_;
+  DaemonCalls daemon_calls_;
+  AgentApi agent_api_;
+  HttpServer http_;
+};
+
+}  // namespace meseta

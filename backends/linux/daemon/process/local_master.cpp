@@ -1,0 +1,248 @@
+#include "backends/linux/daemon/process/local_master.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "api/payload_priorities.hpp"
+#include "backends/linux/daemon/election/master_candidate.hpp"
+#include "backends/linux/daemon/endpoints/v0/v0_schedulers.hpp"
+#include "backends/linux/daemon/usage/usage_recorder.hpp"
+#include "backends/linux/io/net/redirect.hpp"
+#include "backends/linux/io/store/cluster_identity.hpp"
+#include "backends/linux/services/master/master_namespaces.hpp"
+#include "backends/linux/services/master/service_source.hpp"
+#include "backends/linux/services/master/services_endpoint.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+MasterCandidate::Options candidate_options(const DaemonOptions& options,
+                                           const std::string& address) {
+  const bool remote = !options.store.url.servers.empty();
+  return {.address = address,
+          .alone = !remote && !options.standby,
+          .remote_store = remote,
+          .timeout = remote ? options.store.session_timeout : options.leader_timeout,
+          .tls = options.security.caller.tls};
+}
+
+// Masters that share a folder also share the key that a single one has made there.
+SecretsKey secrets_key_of(const DaemonOptions& options) {
+  const bool remote = !options.store.url.servers.empty();
+  const bool in_work = options.secrets_key.empty() && !remote;
+  return SecretsKey({.file = in_work ? options.work + "/secrets.key" : options.secrets_key,
+                     .creates = !remote && !options.standby});
+}
+
+// A standby must not keep the registry open.
+MasterNamespaces::Put watched_put(std::weak_ptr<RegistryStore> claimed,
+                                  std::shared_ptr<WriteWatch> writes) {
+  return [claimed = std::move(claimed),
+          writes = std::move(writes)](std::span<const EntryChange> changes) -> Result<void> {
+    const auto registry = claimed.lock();
+    if (!registry) return refuse("this master no longer leads");
+    return writes->watch([&] { return registry->put(changes); });
+  };
+}
+
+}  // namespace
+
+LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& options,
+                         Master& master, MasterStore& store, DaemonPages& pages,
+                         DaemonCalls& daemon_calls)
+    : services_(services),
+      options_(options),
+      master_(master),
+      store_(store),
+      election_(store.enter(api_address(pages.info()))),
+      address_(pages.info().hostname + ":" + std::to_string(pages.info().port)),
+      candidate_(std::make_unique<MasterCandidate>(
+          services.reactor, services.log, master, election_, candidate_options(options, address_))),
+      readers_(daemon_calls.logins().readers),
+      node_(services.reactor.loop().add(master)),
+      endpoints_({.reactor = services.reactor,
+                  .router = services.router,
+                  .log = services.log,
+                  .options = options,
+                  .master = master,
+                  .node = node_,
+                  .pages = pages,
+                  .daemon_calls = daemon_calls},
+                 {.folder = options.store.url.servers.empty() ? options.work : "",
+                  .acl_admins = options.security.acl_admins,
+                  .run_write = [writes = candidate_->writes()](const auto& write) {
+                    return writes->watch(write);
+                  }}) {
+  if (!options.usage_dir.empty()) {
+    usage_ = std::make_shared<UsageRecorder>(
+        services.reactor, services.log, master,
+        UsageRecorder::Options{options.usage_dir, options.usage_bytes_max,
+                               options.usage_queue_max});
+    pages.chronicle().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
+  }
+  add_namespaces();
+  if (services.messenger != nullptr) add_v0_schedulers();
+  pages.follow_services(service_source_of(*namespaces_, master));
+  services_.store.on_step_down([this](NodeId) { election_.resign(); });
+  services_.reactor.before_turns([this] {
+    if (!election_.holds()) election_.resign();
+  });
+  services_.reactor.loop().post(node_, Boot{.role = Boot::Role::Master},
+                                services_.reactor.clock().now());
+  if (!options.whitelist) return;
+  whitelist_ = std::make_unique<WhitelistWatch>(
+      services_.reactor, services_.log,
+      [this](const std::vector<Text>& hostnames) {
+        endpoints_.settings().configure_whitelist(hostnames);
+      },
+      WhitelistWatch::Options{
+          .read = options.whitelist,
+          .known = options.policy.allocator.whitelist.value_or(std::vector<Text>())});
+}
+
+LocalMaster::~LocalMaster() = default;
+
+void LocalMaster::add_namespaces() {
+  // After a failed write to ZooKeeper or etcd, only a new claim can write again.
+  const auto goes_on = [this](bool written) {
+    if (election_.holds() && (written || options_.store.url.servers.empty())) return true;
+    election_.resign();
+    return false;
+  };
+  namespaces_ = std::make_unique<MasterNamespaces>(
+      MasterNamespaces::Options{.reactor = services_.reactor,
+                                .log = services_.log,
+                                .master = master_,
+                                .endpoint = endpoints_.schedulers(),
+                                .drain_timeout = options_.services_drain_timeout,
+                                .record_writes = [this] { return services_.store.writes(node_); },
+                                .goes_on = goes_on});
+  services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, master_,
+                                                     options_.security);
+}
+
+void LocalMaster::add_v0_schedulers() {
+  v0_ = std::make_unique<V0Schedulers>(V0Schedulers::Options{
+      .gate = endpoints_.gate(),
+      .messenger = *services_.messenger,
+      .security = options_.security,
+      .v0 = options_.v0,
+      .leads = [this] { return !deposed_ && master_.leading() && election_.holds(); },
+      .leader_moves = options_.standby || !options_.store.url.servers.empty(),
+      .detection_time = candidate_options(options_, address_).timeout * 3});
+}
+
+MasterStatus LocalMaster::status() const {
+  return {.why_no_leader = candidate_->why_no_leader(),
+          .knows_leader = !candidate_->leader().empty(),
+          .registry_read = registry_read_,
+          .registry_bytes = endpoints_.settings().registry_bytes(),
+          .subscribers = endpoints_.operators().subscribers(),
+          .reaches_store = election_.reaches_store(),
+          .v0_authentications = v0_ ? v0_->authentications() : 0};
+}
+
+Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
+  elected_ = std::move(elected);
+  if (!options_.secrets_key.empty()) {
+    const auto key = secrets_key_of(options_).provide();
+    if (!key) return refuse("--secrets-key: " + key.error().message);
+  }
+  if (usage_) {
+    const auto ready = UsageFolder::prepare(options_.usage_dir);
+    if (!ready) return refuse("--usage-dir: " + ready.error().message);
+  }
+  return election_.run(
+      address_,
+      {.elected =
+           [this] {
+             auto led = lead();
+             if (!led) candidate_->writes()->failed(led.error().message);
+             return led;
+           },
+       .deposed = [this] { step_down(); },
+       .leader_is = [this](const std::string& address) { candidate_->set_leader(address); },
+       .prepare = [this](const Election::Mandate& mandate) { return prepare(mandate); },
+       .defers = [this] { return candidate_->defers(); }});
+}
+
+std::function<void()> LocalMaster::prepare(const Election::Mandate& mandate) {
+  claim_ = std::make_shared<Claim>(
+      Claim{store_.registry(mandate), mandate.lock, services_.reactor.clock().now()});
+  return [claim = claim_, folder = options_.work, wanted = options_.cluster_id] {
+    claim->content = claim->registry->claim({wanted, read_identity(folder), claim->begun});
+  };
+}
+
+Result<Election::Tenure> LocalMaster::lead() {
+  auto [registry, lock, begun, content] = std::move(*std::exchange(claim_, nullptr));
+  TRY(content);
+  const auto watched = candidate_->writes()->claimed(registry, lock);
+  TRY(endpoints_.settings().recover(registry, content->entries));
+  const Time now = services_.reactor.clock().now();
+  registry_read_ = now - begun;
+  // A master of an earlier release can still take over, and would not know ids with a cluster.
+  const bool plain_ids = content->encoding < kClusterIdsEncoding;
+  if (content->encoding < kEncoding) {
+    services_.log.write(LogLevel::Warning, "registry_of_earlier_release",
+                        {{"file", registry->path()}, {"upgrade_with", "--upgrade-registry"}});
+  }
+  endpoints_.changes().set_registry_encoding(content->encoding);
+  api::restore_priorities(content->records);
+  store_.claimed(*content);
+  const auto [cluster, epoch] = content->identity;
+  services_.store.join(node_, candidate_->alone() ? registry : watched);
+  services_.store.elect(node_, epoch, [this] { return election_.holds(); });
+  namespaces_->begin(*content, watched_put(registry, candidate_->writes()),
+                     secrets_key_of(options_));
+  services_.reactor.loop().post(
+      node_, Elected{epoch, std::move(content->records), cluster, plain_ids}, now);
+  deposed_ = false;
+  if (v0_) v0_->begin();
+  endpoints_.settings().send_whitelist();
+  elected_(epoch);
+  // A master of an earlier release knows only the first registry and no leases.
+  return plain_ids ? Election::Tenure::UntilItEnds : Election::Tenure::Lease;
+}
+
+// Before all other events, as another master may lead already. But not before its election,
+// if that is still in the queue.
+void LocalMaster::step_down() {
+  services_.reactor.loop().post(node_, Deposed{},
+                                master_.leading() ? Time{} : services_.reactor.clock().now());
+  services_.reactor.turn();
+  namespaces_->end();
+  if (v0_) v0_->end();
+  services_.store.leave(node_);
+  claim_.reset();
+  deposed_ = true;
+}
+
+bool LocalMaster::redirect(const HttpRequest& request,
+                           const std::shared_ptr<HttpExchange>& exchange) {
+  if (!election_.holds()) election_.resign();
+  // The request may have waited while this process hung, and come before the next turn.
+  for (bool due = true; due && deposed_ && master_.leading();)
+    due = services_.reactor.loop().step();
+  if (master_.leading() || is_own_page(request.path)) return false;
+  if (endpoints_.agents().is_from_agent(request)) candidate_->knock(request.parameter("process"));
+  exchange->answer(redirect_to_leader(request, candidate_->other(), candidate_->why_no_leader()));
+  return true;
+}
+
+bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
+                         const std::shared_ptr<HttpExchange>& exchange) {
+  if (path == "/peer") return endpoints_.agents().handle(request, exchange), true;
+  if (ServicesEndpoint::serves(path)) return services_api_->handle(path, request, exchange), true;
+  if (path == "/masters") {
+    const Login::Identity reader = readers_.authenticate(request);
+    return exchange->answer(reader ? with_callback(candidate_->page(), ScriptCallback(request))
+                                   : reader.error()),
+           true;
+  }
+  return endpoints_.handle(path, request, exchange);
+}
+
+}  // namespace meseta

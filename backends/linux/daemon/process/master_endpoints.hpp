@@ -1,0 +1,63 @@
+// MasterEndpoints are the HTTP endpoints of a master, whether its cluster is real or simulated.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string_view>
+
+#include "backends/linux/daemon/endpoints/operators/operator_endpoint.hpp"
+#include "backends/linux/daemon/endpoints/scheduler_endpoint.hpp"
+#include "backends/linux/daemon/process/daemon_options.hpp"
+#include "backends/linux/daemon/transport/agent_endpoint.hpp"
+#include "backends/linux/daemon/web/web_endpoint.hpp"
+#include "backends/linux/io/net/http_server.hpp"
+
+namespace meseta {
+
+// Bytes. Only calls of the v1 APIs are longer.
+inline constexpr std::size_t kOtherBodyMax = 64U << 10U;
+
+[[nodiscard]] api::MasterAddress api_address(const DaemonInfo& info);
+
+class MasterEndpoints {
+ public:
+  // All references must outlive the endpoints.
+  struct Parts {
+    Reactor& reactor;
+    SessionRouter& router;
+    EventLog& log;
+    const DaemonOptions& options;
+    Master& master;
+    NodeId node;
+    DaemonPages& pages;  // With their info and their master.
+    DaemonCalls& daemon_calls;
+    SchedulerTap* tap = nullptr;
+  };
+
+  MasterEndpoints(const Parts& parts, MasterSettings::Options settings);
+
+  [[nodiscard]] HttpServer::Admission admission(std::string_view path,
+                                                const HttpRequest& head) const;
+  // False if the path is not for frameworks, operators or browsers.
+  [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
+                            const std::shared_ptr<HttpExchange>& exchange);
+
+  [[nodiscard]] SchedulerGate& gate() { return gate_; }
+  [[nodiscard]] SchedulerEndpoint& schedulers() { return schedulers_; }
+  [[nodiscard]] OperatorSession& changes() { return changes_; }
+  [[nodiscard]] MasterSettings& settings() { return settings_; }
+  [[nodiscard]] const MasterSettings& settings() const { return settings_; }
+  [[nodiscard]] const OperatorEndpoint& operators() const { return operators_; }
+  [[nodiscard]] AgentEndpoint& agents() { return agents_; }
+
+ private:
+  SchedulerGate gate_;
+  SchedulerEndpoint schedulers_;
+  OperatorSession changes_;
+  MasterSettings settings_;
+  OperatorEndpoint operators_;
+  AgentEndpoint agents_;
+  WebEndpoint web_;
+};
+
+}  // namespace meseta

@@ -1,0 +1,140 @@
+#include "backends/linux/daemon/process/master_store.hpp"
+
+#include <optional>
+#include <utility>
+
+#include "api/master_info.hpp"
+#include "backends/linux/daemon/election/folder_election.hpp"
+#include "backends/linux/daemon/election/store_election.hpp"
+#include "backends/linux/io/store/folder_registry.hpp"
+#include "backends/linux/io/store/remote_registry.hpp"
+#include "backends/linux/io/store/store_guard.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+class MasterInFolder final : public MasterStore {
+ public:
+  MasterInFolder(Reactor& reactor, EventLog& log, const DaemonOptions& options,
+                 std::unique_ptr<FolderElection> election)
+      : reactor_(reactor), log_(log), options_(options), election_(std::move(election)) {}
+
+  Election& enter(const api::MasterAddress& /*master*/) override { return *election_; }
+
+  std::shared_ptr<RegistryStore> registry(const Election::Mandate& mandate) override {
+    return std::make_shared<FolderRegistry>(FolderRegistry::Options{
+        .folder = options_.work,
+        .replaced = mandate.replaced,
+        .next_lock = leader_lock_path(options_.work, mandate.replaced + 1),
+        .log = {.alone = options_.standby,
+                .convert = !options_.standby || options_.upgrade_registry,
+                .reserve_bytes = static_cast<std::uint64_t>(options_.disk_reserve_bytes)},
+        .limits = {.removed_frameworks_max = options_.policy.completed_frameworks_max,
+                   .gone_agents_max = options_.policy.gone_agents_max}});
+  }
+
+  // In the background, so that agents and frameworks do not wait for the disk once more.
+  void claimed(const RegistryContent& content) override {
+    const auto written = std::make_shared<Result<void>>();
+    reactor_.run_in_background(
+        Reactor::BackgroundQueue::General,
+        [written, folder = options_.work, known = content.identity] {
+          *written = write_identity(folder, known);
+        },
+        [this, written] {
+          if (*written) return;
+          log_.write(LogLevel::Error, "records_not_stored",
+                     {{"file", options_.work + "/cluster"}, {"why", written->error().message}});
+        });
+  }
+
+  void leave() override {}  // The lock is held until all writes have ended.
+
+ private:
+  Reactor& reactor_;
+  EventLog& log_;
+  const DaemonOptions& options_;
+  std::unique_ptr<FolderElection> election_;
+};
+
+class MasterInStore final : public MasterStore {
+ public:
+  MasterInStore(Reactor& reactor, EventLog& log, const DaemonOptions& options, FileLock lock,
+                std::unique_ptr<SeatKeeper> keeper)
+      : reactor_(reactor),
+        log_(log),
+        options_(options),
+        lock_(std::move(lock)),
+        place_(options.store.url.shown()),
+        guard_(options.work, place_, options.cluster_id),
+        keeper_(std::move(keeper)) {}
+
+  Election& enter(const api::MasterAddress& master) override {
+    return election_.emplace(
+        reactor_, log_, *keeper_,
+        StoreElection::Options{
+            .place = place_,
+            .info = api::master_info(master),
+            .objection = [this](const Coordinator::Head& head) { return guard_.admit(head); },
+            .tls = options_.security.caller.tls});
+  }
+
+  std::shared_ptr<RegistryStore> registry(const Election::Mandate& mandate) override {
+    return registry_ = std::make_shared<RemoteRegistry>(
+               keeper_->store(),
+               RemoteRegistry::Options{
+                   .place = place_,
+                   .seat = mandate.seat,
+                   .patience = options_.store.session_timeout,
+                   .convert = options_.upgrade_registry,
+                   .limits = {.removed_frameworks_max = options_.policy.completed_frameworks_max,
+                              .gone_agents_max = options_.policy.gone_agents_max}});
+  }
+
+  void claimed(const RegistryContent& content) override {
+    if (!registry_->was_lost()) return;
+    log_.write(LogLevel::Error, "registry_lost",
+               {{"store", place_}, {"cluster", to_string(content.identity.id)}});
+  }
+
+  void leave() override {
+    if (registry_) static_cast<void>(registry_->abandon());
+    keeper_->stop();
+  }
+
+ private:
+  Reactor& reactor_;
+  EventLog& log_;
+  const DaemonOptions& options_;
+  FileLock lock_;
+  std::string place_;
+  StoreGuard guard_;
+  std::unique_ptr<SeatKeeper> keeper_;
+  std::optional<StoreElection> election_;
+  std::shared_ptr<RemoteRegistry> registry_;  // The latest.
+};
+
+}  // namespace
+
+Result<std::unique_ptr<MasterStore>> MasterStore::open(Reactor& reactor, EventLog& log,
+                                                       const DaemonOptions& options) {
+  if (options.store.url.servers.empty()) {
+    auto election =
+        FolderElection::enter(reactor, log, options.work,
+                              {.standby = options.standby, .timeout = options.leader_timeout});
+    TRY(election);
+    return std::make_unique<MasterInFolder>(reactor, log, options, *std::move(election));
+  }
+  StoreAccess access = options.store;
+  if (options.v0.enabled) access.protobuf_info = api::master_info_as_protobuf;
+  auto keeper = SeatKeeper::of(access);
+  if (!keeper) return refuse("--store: " + keeper.error().message);
+  auto lock = lock_work(options.work);
+  TRY(lock);
+  return std::make_unique<MasterInStore>(reactor, log, options, *std::move(lock),
+                                         *std::move(keeper));
+}
+
+}  // namespace meseta

@@ -1,0 +1,109 @@
+#include "backends/linux/daemon/process/refilling_agent.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fstream>
+#include <memory>
+
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/launcher/program_signal.hpp"
+#include "backends/linux/containers/launcher/sandbox_files.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "backends/linux/io/os/signal_name.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kSignalPause = seconds(1);
+constexpr Duration kSignalPauseMax = seconds(5);
+
+// Returns the processes that got a signal.
+Result<std::vector<int>> refill_container(const HostLauncher::StartedContainer& container,
+                                          const api::Refill& refill) {
+  const std::string note = container.folder + "/refill";  // `TICKET`, and then `TICKET done`.
+  const std::string latest = read_file(note).value_or("");
+  const std::string ticket = std::to_string(refill.ticket);
+  std::vector<int> receivers;
+  if (latest == ticket + " done") return receivers;
+  if (std::strtoull(latest.c_str(), nullptr, 10) > refill.ticket)
+    return refuse("the task has had a later refill");
+  std::map<int, std::string> signals;
+  for (const api::Refill::File& file : refill.files) {
+    const auto signal = signal_named(file.signal);
+    if (!signal)
+      return refuse("signal " + quote_input(file.signal) + ": expected a name such as HUP");
+    signals.emplace(*signal, file.signal);
+  }
+  std::ofstream(note) << ticket;
+  const std::string shared = InitFolder(container.folder).plan().shared_sandbox;
+  for (const api::Refill::File& file : refill.files)
+    TRY(write_sandbox_file(shared.empty() ? container.sandbox : shared, file.name, file.text));
+  for (const auto& [signal, name] : signals) {
+    const auto sent = signal_program(container, signal);
+    if (!sent) return refuse("signal " + name + ": " + sent.error().message);
+    receivers.insert(receivers.end(), sent->begin(), sent->end());
+  }
+  std::ofstream(note, std::ios::app) << " done";
+  return receivers;
+}
+
+}  // namespace
+
+void RefillingAgent::handle(const Event& event, Time now, Outbox& out) {
+  Agent::handle(event, now, out);
+  if (!event.body.is<MessageToExecutor>() || !registered()) return;
+  const auto& message = event.as<MessageToExecutor>();
+  if (auto refill = api::read_refill(message.data.view())) {
+    serve({message.framework, message.executor}, {event.session, *std::move(refill)});
+  }
+}
+
+// The launcher does not know the tasks of custom executors.
+void RefillingAgent::serve(const TaskId& task, Request request) {
+  const auto container = launcher_.find_started(node_, task);
+  if (!container) return;
+  if (const auto [known, is_new] = busy_.try_emplace(task); !is_new) {
+    std::optional<Request>& next = known->second;
+    if (!next || next->refill.ticket <= request.refill.ticket) next = std::move(request);
+    return;
+  }
+  const auto asked = std::make_shared<const Request>(std::move(request));
+  const auto result = std::make_shared<Result<std::vector<int>>>(std::vector<int>());
+  services_.reactor.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [its = *container, asked, result] { *result = refill_container(its, asked->refill); },
+      [this, task, asked, result] { finish(task, *asked, *result); });
+}
+
+void RefillingAgent::finish(const TaskId& task, const Request& request,
+                            const Result<std::vector<int>>& result) {
+  if (result) {
+    MessageToFramework answer{task.framework, id(), task.name,
+                              Text(api::write_refill({.ticket = request.refill.ticket}))};
+    services_.router.send(node_, request.session,
+                          services_.reactor.loop().dispatcher().bodies().make(std::move(answer)));
+    services_.reactor.turn();
+  } else if (const std::string failure = task.name.str() + result.error().message;
+             std::exchange(failure_, failure) != failure) {
+    services_.log.write(LogLevel::Warning, "refill_failed",
+                        {{"task", task.name.str()}, {"why", result.error().message}});
+  }
+  result && !result->empty() ? pause(task, *result, kSignalPauseMax) : serve_next(task);
+}
+
+void RefillingAgent::pause(const TaskId& task, const std::vector<int>& receivers, Duration left) {
+  services_.reactor.after(kSignalPause, [this, task, receivers, left] {
+    const bool waits =
+        left > kSignalPause && std::any_of(receivers.begin(), receivers.end(), is_at_work);
+    waits ? pause(task, receivers, left - kSignalPause) : serve_next(task);
+  });
+}
+
+void RefillingAgent::serve_next(const TaskId& task) {
+  if (auto next = std::move(busy_.extract(task).mapped())) serve(task, *std::move(next));
+}
+
+}  // namespace meseta

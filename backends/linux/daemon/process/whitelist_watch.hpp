@@ -1,0 +1,41 @@
+// WhitelistWatch reports the whitelist of agents when operators have changed it.
+//
+// It reads the whitelist every few seconds in the background. While that fails, the previous one
+// stays in use.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+
+namespace meseta {
+
+using ReadWhitelist = std::function<Result<std::vector<Text>>()>;
+
+class WhitelistWatch {
+ public:
+  using Changed = std::function<void(const std::vector<Text>&)>;
+  struct Options {
+    ReadWhitelist read;
+    std::vector<Text> known;  // The whitelist with which the master begins.
+    Duration interval = seconds(5);
+  };
+
+  // All arguments must outlive it. It must outlive the reactor's last turn.
+  WhitelistWatch(Reactor& reactor, EventLog& log, Changed changed, Options options);
+
+ private:
+  void read_later();
+  void update(Result<std::vector<Text>> read);
+
+  Reactor& reactor_;
+  EventLog& log_;
+  Changed changed_;
+  Options options_;
+  std::string latest_error_;  // Empty if the latest read succeeded.
+};
+
+}  // namespace meseta

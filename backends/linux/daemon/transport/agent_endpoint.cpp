@@ -1,0 +1,145 @@
+#include "backends/linux/daemon/transport/agent_endpoint.hpp"
+
+#include <utility>
+
+#include "backends/linux/daemon/transport/peer_session.hpp"
+
+namespace meseta {
+
+// An agent's process, over all its sessions. They and the watch keep it alive.
+class AgentEndpoint::RemoteAgent final : public RemotePeer,
+                                         public std::enable_shared_from_this<RemoteAgent> {
+ public:
+  RemoteAgent(Reactor& reactor, SessionRouter& router, EventLog& log)
+      : reactor_(reactor), router_(router), log_(log), node_(router.add_peer(*this)) {}
+
+  [[nodiscard]] NodeId node() const { return node_; }
+
+  void connect(std::shared_ptr<FrameStream> stream, const Master& master, NodeId node,
+               Text principal, std::uint32_t encoding) {
+    const auto session = std::make_shared<PeerSession>(
+        reactor_, router_, log_, std::move(stream),
+        PeerSession::Remote{.role = PeerRole::Agent,
+                            .node = node_,
+                            .principal = std::move(principal),
+                            .encoding = encoding,
+                            .accepts_frame = [self = shared_from_this(), &master] {
+                              self->answered();
+                              return master.leading();
+                            }});
+    router_.set_trouble(node_, {});  // It tells of it again.
+    session->begin(router_.accept(*session, node_, node));
+    newest_ = session;
+  }
+
+  // Only agents open sessions.
+  void dial(NodeId from) override { router_.unreachable(from, node_); }
+
+  void watch(NodeId from, Duration interval, std::uint32_t misses_max) override {
+    watcher_ = from;
+    interval_ = interval;
+    misses_max_ = misses_max;
+    misses_ = 0;
+    answered_at_ = reactor_.clock().now();
+    // Agents that register together are not pinged together: that would stall the master.
+    constexpr std::int64_t kPhases = 256;
+    ping(++watch_, interval + interval / kPhases * (node_.value % kPhases));
+  }
+  void unwatch() override { ++watch_; }
+
+ private:
+  void ping(std::uint64_t watch, Duration next) {
+    if (watch != watch_) return;
+    if (misses_++ == misses_max_) {
+      reactor_.loop().post(watcher_, PeerSilent{node_, answered_at_}, reactor_.clock().now());
+      reactor_.turn();
+    }
+    if (const auto session = newest_.lock()) session->ping();
+    reactor_.after(next,
+                   [self = shared_from_this(), watch] { self->ping(watch, self->interval_); });
+  }
+
+  void answered() {
+    answered_at_ = reactor_.clock().now();
+    if (std::exchange(misses_, 0) <= misses_max_) return;
+    reactor_.loop().post(watcher_, PeerBack{node_}, answered_at_);
+    reactor_.turn();
+  }
+
+  Reactor& reactor_;
+  SessionRouter& router_;
+  EventLog& log_;
+  NodeId node_;
+  std::weak_ptr<PeerSession> newest_;
+  NodeId watcher_;
+  Duration interval_;
+  std::uint32_t misses_max_ = UINT32_MAX;
+  std::uint32_t misses_ = 0;  // Consecutive pings without an answer, with the latest.
+  std::uint64_t watch_ = 0;   // The number of the present watch.
+  Time answered_at_;          // Or when the watch began.
+};
+
+AgentEndpoint::AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log,
+                             const Master& master, NodeId node, Login login)
+    : reactor_(reactor),
+      router_(router),
+      log_(log),
+      master_(master),
+      node_(node),
+      login_(std::move(login)) {}
+
+AgentEndpoint::~AgentEndpoint() = default;
+
+void AgentEndpoint::handle(const HttpRequest& request,
+                           const std::shared_ptr<HttpExchange>& exchange) {
+  if (!request.parameter("probe").empty()) return exchange->answer({.status = 204});
+  const std::string process = request.parameter("process");
+  if (request.header("Upgrade") != "meseta" || process.empty()) {
+    return exchange->answer(
+        refused(400,
+                "Only agents connect here: expected the header `Upgrade: meseta` and the "
+                "parameter `process`"));
+  }
+  const Login::Identity identity = login_.authenticate(request);
+  if (!identity) return exchange->answer(identity.error());
+  const std::string version = request.parameter("version");
+  const auto encoding = encoding_of_peer(version);
+  if (!encoding) {
+    return exchange->answer(refused(409, "The agent's protocol version is '" + version +
+                                             "'; expected " + peer_version() +
+                                             ", that of this master, or that of the release "
+                                             "before it"));
+  }
+  if (agents_.size() >= agents_max_) forget_others();
+  std::shared_ptr<RemoteAgent>& agent = agents_[process];
+  if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
+  if (request.parameter("fields").empty()) older_.insert(agent->node());
+  exchange->upgrade([this, agent, principal = Text(identity->value_or("")),
+                     encoding = *encoding](std::shared_ptr<FrameStream> stream) {
+    agent->connect(std::move(stream), master_, node_, principal, encoding);
+  });
+}
+
+bool AgentEndpoint::is_from_agent(const HttpRequest& request) const {
+  return request.path == "/peer" && !request.parameter("process").empty() &&
+         encoding_of_peer(request.parameter("version")) && login_.authenticate(request);
+}
+
+bool AgentEndpoint::is_older(AgentId agent) const {
+  const Slot slot = master_.agents().find(agent);
+  return slot != kNoSlot && older_.contains(master_.agents()[slot].node);
+}
+
+void AgentEndpoint::forget_others() {
+  std::erase_if(agents_, [this](const auto& known) {
+    const auto& [process, agent] = known;
+    // An agent that was not told its id yet is recognized by its node alone.
+    if (agent.use_count() > 1 || master_.agents().by_node.contains(agent->node())) return false;
+    older_.erase(agent->node());
+    router_.remove_peer(agent->node());
+    return true;
+  });
+  agents_max_ = 2 * agents_.size() + kOthersMax;
+}
+
+}  // namespace meseta

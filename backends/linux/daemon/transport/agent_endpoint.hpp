@@ -1,0 +1,58 @@
+// AgentEndpoint is where a master accepts the agents of other processes: GET /peer, upgraded to a
+// PeerSession.
+//
+// It recognizes a process by the name that this has made up for itself. It remembers a process
+// while that has a session or is an agent of the master, and of other processes a limited number.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/transport/session_router.hpp"
+#include "backends/linux/io/net/http_exchange.hpp"
+#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+#include "engine/master/master.hpp"
+
+namespace meseta {
+
+class AgentEndpoint {
+ public:
+  // At least so many other processes are remembered.
+  static constexpr std::size_t kOthersMax = 64;
+
+  // The master is `node`. All but the login must outlive the endpoint.
+  AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log, const Master& master,
+                NodeId node, Login login);
+  ~AgentEndpoint();
+
+  void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
+  // Whether the request is for /peer, by an agent that this master would accept as the leader.
+  [[nodiscard]] bool is_from_agent(const HttpRequest& request) const;
+
+  // Whether it is an agent of 0.1.0, which ignores fields that it cannot apply. The encoding does
+  // not tell. Later ones add `fields=1` to their request, which older masters skip.
+  [[nodiscard]] bool is_older(AgentId agent) const;
+  [[nodiscard]] bool has_older() const { return !older_.empty(); }
+
+ private:
+  class RemoteAgent;
+
+  void forget_others();
+
+  Reactor& reactor_;
+  SessionRouter& router_;
+  EventLog& log_;
+  const Master& master_;
+  NodeId node_;
+  Login login_;
+  std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;  // By the name of the process.
+  std::set<NodeId> older_;
+  std::size_t agents_max_ = kOthersMax;  // Above it, processes that are not agents are forgotten.
+};
+
+}  // namespace meseta

@@ -1,0 +1,158 @@
+#include "backends/linux/daemon/transport/peer_session.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/payload_priorities.hpp"
+#include "backends/linux/io/store/held_framework.hpp"
+#include "engine/event/history.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr char kMessage = 'm';
+constexpr char kPing = 'p';
+constexpr char kAnswer = 'a';
+constexpr char kTrouble = 't';
+constexpr std::size_t kTroubleBytesMax = 200;
+
+constexpr std::uint32_t kPreviousRelease = 7;
+
+constexpr std::uint32_t kUnansweredMax = 3;
+constexpr Duration kAnswerPatience = seconds(1);
+constexpr std::size_t kRepeatedBytesMax = 1U << 20U;
+
+Body with_priorities_in_payloads(const Body& message, Bodies& bodies) {
+  if (message.is<RunTask>()) {
+    RunTask run = message.as<RunTask>();
+    api::keep_priority_in_payload(run.task);
+    return bodies.make(std::move(run));
+  }
+  if (!message.is<RunTaskGroup>()) return message;
+  RunTaskGroup run = message.as<RunTaskGroup>();
+  for (Ref<TaskInfo>& task : run.tasks) api::keep_priority_in_payload(task);
+  return bodies.make(std::move(run));
+}
+
+}  // namespace
+
+std::string peer_version() { return std::to_string(kEncoding); }
+
+std::optional<std::uint32_t> encoding_of_peer(std::string_view version) {
+  for (std::uint32_t known = kPreviousRelease; known <= kEncoding; ++known) {
+    if (version == std::to_string(known)) return known;
+  }
+  return std::nullopt;
+}
+
+PeerSession::PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
+                         std::shared_ptr<FrameStream> stream, Remote remote)
+    : reactor_(reactor),
+      router_(router),
+      log_(log),
+      stream_(std::move(stream)),
+      remote_(std::move(remote)) {}
+
+void PeerSession::begin(SessionId session) {
+  session_ = session;
+  self_ = shared_from_this();
+  stream_->start({.received = [this](std::string_view frame) { receive(frame); },
+                  .closed = [self = shared_from_this()] { self->end(); },
+                  .dropped = [this](const std::string& why) { log_dropped(why); }});
+  if (remote_.role != PeerRole::Master) return;
+  // After an election all agents connect together. They must not ping together from then on.
+  constexpr std::int64_t kPhases = 1'000;
+  expect_answers(ping_interval() / kPhases * (1 + reactor_.clock().now().ns / 1'000 % kPhases));
+}
+
+Duration PeerSession::ping_interval() const {
+  return remote_.silence_max / std::int64_t{kUnansweredMax};
+}
+
+// The kernel of a process that hangs still acknowledges what it receives. Pings are counted, since
+// this process may have hung itself.
+void PeerSession::expect_answers(Duration next) {
+  if (!self_) return;
+  if (unanswered_++ == kUnansweredMax) {
+    stream_->close();
+    return end();
+  }
+  ping();
+  if (remote_.late) {
+    reactor_.after(std::min(kAnswerPatience, ping_interval() / 2), [self = weak_from_this()] {
+      const auto session = self.lock();
+      if (session && session->self_ && session->unanswered_ > 0) session->remote_.late();
+    });
+  }
+  reactor_.after(next, [self = weak_from_this()] {
+    if (const auto session = self.lock()) session->expect_answers(session->ping_interval());
+  });
+}
+
+void PeerSession::ping() { stream_->write({&kPing, 1}); }
+
+void PeerSession::send(const Body& message) {
+  // An agent repeats its registration, but a large one may still be on its way.
+  if (message.is<RegisterAgent>() && stream_->unsent() > kRepeatedBytesMax) return;
+  Bodies& bodies = reactor_.loop().dispatcher().bodies();
+  const bool older = remote_.encoding < kPrioritiesEncoding;
+  const std::string bytes = encode_message(
+      older ? with_priorities_in_payloads(message, bodies) : message, remote_.encoding);
+  if (!bytes.empty()) stream_->write(kMessage + bytes);
+}
+
+void PeerSession::send_trouble(const std::string& trouble) { stream_->write(kTrouble + trouble); }
+
+void PeerSession::log_dropped(const std::string& why) {
+  log_.write(LogLevel::Error, "frame_dropped", {{"peer", stream_->peer()}, {"why", why}});
+}
+
+void PeerSession::closed() {
+  stream_->close();
+  reactor_.after({}, [self = std::exchange(self_, nullptr)] {});
+}
+
+void PeerSession::receive(std::string_view frame) {
+  unanswered_ = 0;
+  if (frame.empty()) return;
+  if (!remote_.accepts_frame()) {
+    stream_->close();
+    return end();
+  }
+  if (frame.front() == kPing) stream_->write({&kAnswer, 1});
+  if (frame.front() == kTrouble) {
+    std::string trouble(frame.substr(1, kTroubleBytesMax));
+    std::erase_if(trouble, [](char letter) { return letter < ' ' || letter > '~'; });
+    router_.set_trouble(remote_.node, trouble);
+  }
+  if (frame.front() != kMessage) return;
+  Bodies& bodies = reactor_.loop().dispatcher().bodies();
+  Body message = decode_message(frame.substr(1), remote_.role, bodies, remote_.encoding);
+  if (!message) {
+    log_dropped("received a message of " + std::to_string(frame.size()) +
+                " bytes that is unknown or damaged");
+    stream_->close();
+    return end();
+  }
+  if (message.is<RegisterAgent>()) {  // The principal is what was authenticated, not what it says.
+    RegisterAgent greeting = message.as<RegisterAgent>();
+    greeting.principal = remote_.principal;
+    greeting.earlier = remote_.encoding == kPreviousRelease;
+    if (remote_.encoding < kPrioritiesEncoding) api::restore_priorities(greeting);
+    hold_folder_frameworks(greeting);
+    message = bodies.make(std::move(greeting));
+  }
+  router_.deliver(session_, std::move(message));
+  reactor_.turn();
+}
+
+void PeerSession::end() {
+  if (!self_) return;
+  router_.end_session(session_);
+  if (remote_.lost) remote_.lost();
+  reactor_.turn();
+  reactor_.after({}, [self = std::exchange(self_, nullptr)] {});
+}
+
+}  // namespace meseta

@@ -1,0 +1,78 @@
+// PeerSession is a session between a master and an agent in different processes, over one
+// FrameStream.
+//
+// The agent opens it, and ends it if the master does not answer its pings. A frame is a message, a
+// ping or its answer, or the agent's trouble. Other frames are skipped.
+//
+//     agent    dial ----------> master      /peer?process=NAME&version=N
+//              RegisterAgent ->             'm' and the message
+//                            <- ping        'p', answered by 'a'
+//              trouble ------->             't' and why it is degraded, or nothing
+//
+// Agents authenticate with that request, as every client does.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/transport/peer_codec.hpp"
+#include "backends/linux/daemon/transport/session_router.hpp"
+#include "backends/linux/io/net/frame_stream.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+
+namespace meseta {
+
+// The encoding of the messages of an agent that this process sends.
+[[nodiscard]] std::string peer_version();
+// The encoding that an agent asks for. Masters also accept agents of the previous release. Empty if
+// it is another one.
+[[nodiscard]] std::optional<std::uint32_t> encoding_of_peer(std::string_view version);
+
+// Lives as long as the stream and the session.
+class PeerSession final : public RemoteSession, public std::enable_shared_from_this<PeerSession> {
+ public:
+  struct Remote {
+    PeerRole role;
+    NodeId node;
+    Text principal = {};  // Empty if the peer has not authenticated.
+    std::uint32_t encoding = kEncoding;
+    // Called with each frame. False: the component no longer takes messages, so the session ends.
+    std::function<bool()> accepts_frame;
+    Duration silence_max = FrameStream::kSilenceMax;  // Of a master.
+    // Called when a master is late with the answer to a ping, and when the session is lost.
+    std::function<void()> late = {};
+    std::function<void()> lost = {};
+  };
+
+  PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
+              std::shared_ptr<FrameStream> stream, Remote remote);
+
+  void begin(SessionId session);
+  void ping();
+
+  void send(const Body& message) override;
+  void closed() override;
+  void send_trouble(const std::string& trouble) override;
+
+ private:
+  [[nodiscard]] Duration ping_interval() const;
+  void expect_answers(Duration next);
+  void receive(std::string_view frame);
+  void log_dropped(const std::string& why);
+  void end();
+
+  Reactor& reactor_;
+  SessionRouter& router_;
+  EventLog& log_;
+  std::shared_ptr<FrameStream> stream_;
+  Remote remote_;
+  SessionId session_;
+  std::uint32_t unanswered_ = 0;       // Pings since the latest frame.
+  std::shared_ptr<PeerSession> self_;  // Until the session has ended.
+};
+
+}  // namespace meseta

@@ -1,0 +1,198 @@
+#include "backends/linux/daemon/transport/remote_master.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "backends/linux/daemon/transport/leader_search.hpp"
+#include "backends/linux/daemon/transport/peer_session.hpp"
+#include "backends/linux/io/coordination/master_watch.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kRedirectsMax = 5;
+constexpr std::size_t kRememberedTextsMax = 100;
+constexpr std::uint32_t kOldestMasterEncoding = 10;
+
+// An older master names its encoding only in the text of its refusal.
+std::optional<std::uint32_t> encoding_of_older_master(const std::string& refusal) {
+  const std::string start = "The agent's protocol version is '" + peer_version() + "'; expected ";
+  for (std::uint32_t older = kOldestMasterEncoding; older < kEncoding; ++older) {
+    if (refusal.starts_with(start + std::to_string(older) + ",")) return older;
+  }
+  return std::nullopt;
+}
+
+// Whether the text is new.
+bool remember_text(std::set<std::string>& texts, const std::string& text) {
+  if (texts.size() == kRememberedTextsMax) texts.clear();
+  return texts.insert(text).second;
+}
+
+}  // namespace
+
+RemoteMaster::RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& log,
+                           std::vector<std::string> addresses, Caller caller, Duration silence_max)
+    : reactor_(reactor),
+      router_(router),
+      log_(log),
+      addresses_(std::move(addresses)),
+      leader_(addresses_.empty() ? "" : addresses_.front()),
+      caller_(std::move(caller)),
+      silence_max_(silence_max),
+      query_("process=" + new_secret() + "&fields=1&version="),
+      node_(router.add_peer(*this)) {}
+
+RemoteMaster::~RemoteMaster() = default;
+
+Result<void> RemoteMaster::follow(const StoreAccess& store, Listed changed) {
+  const auto seen = [this, url = store.url.shown(), changed = std::move(changed)](
+                        const Result<std::vector<std::string>>& masters) {
+    if (!masters) return report(url + ": " + masters.error().message);
+    if (masters->empty()) return report(url + ": no master is listed there");
+    if (*masters == addresses_) return;
+    list(*masters);
+    changed(addresses_);
+  };
+  auto watch = MasterWatch::start(store, [this, seen](const auto& masters) {
+    reactor_.post([seen, masters] { seen(masters); });
+  });
+  TRY(watch);
+  store_ = *std::move(watch);
+  return {};
+}
+
+void RemoteMaster::list(const std::vector<std::string>& addresses) {
+  const bool replaced = addresses_.empty() || addresses_.front() != addresses.front();
+  addresses_ = addresses;
+  const bool searched = std::exchange(search_, nullptr) != nullptr;
+  if (replaced) {
+    leading_.clear();
+    turn_to(addresses_.front(), true);
+  }
+  if (searched) search();
+}
+
+void RemoteMaster::dial(NodeId from) {
+  links_.try_emplace(from);
+  leader_.empty() ? fail(from) : dial_at(from, leader_, 0);
+}
+
+void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t redirects,
+                           std::uint32_t encoding) {
+  Link& link = links_[from];
+  if (link.give_up) link.give_up();
+  link = {.address = address, .number = link.number + 1};
+  link.give_up = meseta::dial(
+      reactor_, address, caller_, "/peer?" + query_ + std::to_string(encoding),
+      [=, this, &link](Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect) {
+        link.give_up = nullptr;
+        if (stream) return begin_session(from, *std::move(stream), encoding);
+        const auto older = encoding_of_older_master(stream.error().message);
+        if (encoding == kEncoding && older) return dial_at(from, address, redirects, *older);
+        if (!redirect.empty() && redirects < kRedirectsMax) {
+          return dial_at(from, redirect, redirects + 1);
+        }
+        report(link.address + ": " + stream.error().message);
+        fail(from);
+      });
+  if (!has_choice()) return;
+  reactor_.after(kLeaderHeadStart, [this, &link, number = link.number] {
+    if (link.number == number && link.give_up) search();
+  });
+}
+
+void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> stream,
+                                 std::uint32_t encoding) {
+  Link& link = links_[from];
+  leader_ = link.address;
+  remember_text(leading_, leader_);
+  reported_.clear();
+  end_search();
+  PeerSession::Remote remote{.role = PeerRole::Master,
+                             .node = node_,
+                             .encoding = encoding,
+                             .accepts_frame = [this] { return end_search(), true; },
+                             .silence_max = silence_max_};
+  if (has_choice()) {
+    remote.late = [this] { search(); };
+    remote.lost = [this, &link] {
+      link.session.reset();
+      search();
+    };
+  }
+  const auto session =
+      std::make_shared<PeerSession>(reactor_, router_, log_, std::move(stream), std::move(remote));
+  link.session = session;
+  session->begin(router_.connected(from, node_, *session));
+  reactor_.turn();
+}
+
+void RemoteMaster::fail(NodeId from) {
+  router_.unreachable(from, node_);
+  reactor_.turn();
+  if (has_choice()) search();
+}
+
+bool RemoteMaster::has_choice() const {
+  const auto is_redirected = [this](const auto& link) {
+    return link.second.address != addresses_.front();
+  };
+  return store_ || addresses_.size() > 1 ||
+         std::any_of(links_.begin(), links_.end(), is_redirected);
+}
+
+void RemoteMaster::search() {
+  if (search_) return;
+  if (store_) store_->set_urgent(true);
+  const auto is_awaited = [this](const std::string& address) {
+    return std::any_of(links_.begin(), links_.end(), [&](const auto& link) {
+      return link.second.address == address && link.second.active();
+    });
+  };
+  search_ = std::make_shared<LeaderSearch>(
+      reactor_, LeaderSearch::Options{caller_, query_ + std::to_string(kOldestMasterEncoding),
+                                      is_awaited, std::bind_front(&RemoteMaster::hear, this)});
+  search_->add(leader_);
+  for (const std::string& address : addresses_) search_->add(address);
+}
+
+void RemoteMaster::end_search() {
+  if (!search_) return;
+  search_ = nullptr;
+  if (store_) store_->set_urgent(false);
+}
+
+void RemoteMaster::hear(const std::string& address, const ProbeAnswer& answer) {
+  if (answer.leads()) {
+    end_search();
+    return turn_to(address, remember_text(leading_, address));
+  }
+  leading_.erase(address);
+  if (answer.redirect.empty()) report(address + ": " + answer.why);
+}
+
+void RemoteMaster::turn_to(const std::string& leader, bool is_new) {
+  leader_ = leader;
+  for (auto& [agent, link] : links_) {
+    if (link.active() ? link.address == leader : !is_new) continue;
+    if (link.active()) leading_.erase(link.address);
+    // By a time without a leader the agent closes its session, and forgets its backoff.
+    reactor_.loop().post(agent, LeaderIs{NodeId{}, kEpoch}, reactor_.clock().now());
+    reactor_.loop().post(agent, LeaderIs{node_, kEpoch}, reactor_.clock().now());
+    if (link.give_up) dial_at(agent, leader, 0);
+  }
+  reactor_.turn();
+}
+
+// Agents try again and again, so the same error is logged once.
+void RemoteMaster::report(const std::string& error) {
+  if (!remember_text(reported_, error)) return;
+  log_.write(LogLevel::Warning, "master_unreachable", {{"why", error}});
+}
+
+}  // namespace meseta

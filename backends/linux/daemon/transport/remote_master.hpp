@@ -1,0 +1,94 @@
+// RemoteMaster is the leading master as the agents of another process see it.
+//
+// An agent dials the master that is taken for the leader, and where that redirects it. If there
+// are other masters, a LeaderSearch runs while that one refuses, is late or has ended the session.
+// When the search or the store names a new leader, the agents dial it without their backoff.
+//
+//   1. An agent has at most one dial or session. Two addresses can be those of one master, which
+//      pings only the newest connection.
+//   2. A leader that refuses an agent is dialed with the backoff.
+//   3. A store that fails or lists nobody changes nothing.
+//   4. Each dial asks for the newest encoding first, as the master may have been upgraded.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/transport/session_router.hpp"
+#include "backends/linux/io/net/caller.hpp"
+#include "backends/linux/io/net/frame_stream.hpp"
+#include "backends/linux/io/reactor/reactor.hpp"
+
+namespace meseta {
+
+class LeaderSearch;
+class MasterWatch;
+struct ProbeAnswer;
+struct StoreAccess;
+
+class RemoteMaster final : public RemotePeer {
+ public:
+  // Of each LeaderIs for this node. The epochs of a remote master do not matter to agents.
+  static constexpr Epoch kEpoch{1};
+
+  // `addresses`: see address.hpp. At least one, unless follow() is called.
+  RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& log,
+               std::vector<std::string> addresses, Caller caller,
+               Duration silence_max = FrameStream::kSilenceMax);
+  ~RemoteMaster() override;
+
+  // Takes the addresses from a store. `changed` gets each new list, with the leader first.
+  using Listed = std::function<void(const std::vector<std::string>& addresses)>;
+  [[nodiscard]] Result<void> follow(const StoreAccess& store, Listed changed);
+
+  [[nodiscard]] NodeId node() const { return node_; }
+  void dial(NodeId from) override;
+  void watch(NodeId, Duration, std::uint32_t) override {}  // Agents do not watch their master.
+  void unwatch() override {}
+
+ private:
+  // The latest dial of an agent, and the session that came of it.
+  struct Link {
+    std::string address;
+    std::uint64_t number = 0;
+    std::function<void()> give_up;  // Set while it dials.
+    std::weak_ptr<RemoteSession> session;
+
+    [[nodiscard]] bool active() const { return give_up || !session.expired(); }
+  };
+
+  void dial_at(NodeId from, const std::string& address, std::size_t redirects,
+               std::uint32_t encoding = kEncoding);
+  void begin_session(NodeId from, std::shared_ptr<FrameStream> stream, std::uint32_t encoding);
+  void fail(NodeId from);
+  [[nodiscard]] bool has_choice() const;
+  void search();
+  void end_search();
+  void hear(const std::string& address, const ProbeAnswer& answer);
+  void list(const std::vector<std::string>& addresses);
+  void turn_to(const std::string& leader, bool is_new);
+  void report(const std::string& error);
+
+  Reactor& reactor_;
+  SessionRouter& router_;
+  EventLog& log_;
+  std::vector<std::string> addresses_;
+  std::string leader_;             // The next dial goes there. Empty: no master is known.
+  std::set<std::string> leading_;  // Those that led when they were last heard of.
+  Caller caller_;
+  Duration silence_max_;
+  std::string query_;               // With the name by which masters recognize this process.
+  std::set<std::string> reported_;  // The errors since the latest session began.
+  NodeId node_;
+  std::map<NodeId, Link> links_;
+  std::shared_ptr<LeaderSearch> search_;
+  std::unique_ptr<MasterWatch> store_;
+};
+
+}  // namespace meseta

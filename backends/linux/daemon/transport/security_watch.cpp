@@ -1,0 +1,188 @@
+#include "backends/linux/daemon/transport/security_watch.hpp"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+#include <ctime>
+#include <functional>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "backends/linux/daemon/metrics/metric_writer.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kSecurityLookInterval = seconds(1);
+constexpr std::int64_t kReminderSeconds = 86'400;
+constexpr std::int64_t kExpiryNoticeSecondsMax = 14 * kReminderSeconds;
+
+std::atomic<std::uint32_t> sighups_received = 0;
+
+// It changes when one of the files is written, replaced or given other permissions.
+struct FilesStamp {
+  std::vector<std::int64_t> numbers;
+  std::string error;
+
+  bool operator==(const FilesStamp&) const = default;
+};
+
+FilesStamp stamp_of_files(const std::vector<std::string>& files) {
+  FilesStamp stamp;
+  for (const std::string& file : files) {
+    struct stat status {};
+    if (stat(file.c_str(), &status) != 0) return {.error = file + ": " + strerror(errno)};
+    if (!S_ISREG(status.st_mode)) return {.error = file + ": not a regular file"};
+    stamp.numbers.insert(stamp.numbers.end(),
+                         {static_cast<std::int64_t>(status.st_ino), status.st_size,
+                          status.st_ctim.tv_sec, status.st_ctim.tv_nsec});
+  }
+  return stamp;
+}
+
+}  // namespace
+
+void reload_on_sighup() {
+  struct sigaction action {};
+  action.sa_handler = [](int) { ++sighups_received; };
+  action.sa_flags = SA_RESTART;
+  sigaction(SIGHUP, &action, nullptr);
+}
+
+// Files that are read together.
+struct SecurityWatch::Source {
+  std::string name;
+  std::vector<std::string> files;
+  std::function<Result<void>()> reload;
+  FilesStamp seen;   // At the latest look.
+  FilesStamp tried;  // At the latest read.
+  bool first = true;
+  std::string error;
+  std::uint64_t reloads = 0;
+
+  void look(bool asked) {
+    const FilesStamp before = std::exchange(seen, stamp_of_files(files));
+    if (!asked && seen != before) return;
+    if (!asked && seen == tried && error.empty()) {
+      // The files can have changed between the first read and the first stamp.
+      if (std::exchange(first, false)) std::ignore = reload();
+      return;
+    }
+    tried = seen;
+    first = false;
+    const Result<void> read = seen.error.empty() ? reload() : refuse(seen.error);
+    error = read ? "" : read.error().message;
+    if (read) ++reloads;
+  }
+};
+
+struct SecurityWatch::Certificate {
+  std::string name;
+  std::shared_ptr<const Tls> tls;
+  std::string warning;  // The latest one.
+  std::int64_t warned_at = 0;
+
+  void warn(EventLog& log) {
+    const Tls::Validity validity = *tls->validity();
+    const std::int64_t now = std::time(nullptr);
+    // Tools renew a short-lived certificate when a third of its time is left.
+    const std::int64_t notice =
+        std::min(kExpiryNoticeSecondsMax, (validity.ends_at - validity.begins_at) / 4);
+    const std::string fault = validity.fault();
+    if (fault.empty() && validity.ends_at - now >= notice) return;
+    const std::string end = certificate_time(validity.ends_at);
+    if (warning == fault + end && now < warned_at + kReminderSeconds) return;
+    warning = fault + end;
+    warned_at = now;
+    const std::string& file = tls->options().certificate;
+    if (fault.empty()) {
+      return log.write(LogLevel::Warning, "certificate_expires", {{"file", file}, {"at", end}});
+    }
+    log.write(LogLevel::Error, "certificate_invalid", {{"file", file}, {"why", fault}});
+  }
+};
+
+SecurityWatch::SecurityWatch(Reactor& reactor, EventLog& log, const Security& security,
+                             const std::shared_ptr<const Tls>& store_tls)
+    : reactor_(reactor), log_(log) {
+  const auto watch = [this](const std::string& name, const auto& value) {
+    if (!value) return;
+    const FilesStamp stamp = stamp_of_files(value->files());
+    if (!stamp.error.empty()) {  // A pipe can be read only once.
+      return log_.write(LogLevel::Info, "not_reloadable", {{"files", name}, {"why", stamp.error}});
+    }
+    sources_.push_back({.name = name,
+                        .files = value->files(),
+                        .reload = [value] { return value->reload(); },
+                        .seen = stamp,
+                        .tried = stamp});
+  };
+  for (const Certificate& one : {Certificate{.name = "tls", .tls = security.caller.tls},
+                                 Certificate{.name = "store_tls", .tls = store_tls}}) {
+    watch(one.name, one.tls);
+    if (one.tls && one.tls->validity()) certificates_.emplace_back(one).warn(log_);
+  }
+  watch("credentials", security.credentials_file);
+  watch("credential", security.caller.credential_file);
+  reactor_.after(kSecurityLookInterval, [this] { tick(); });
+}
+
+SecurityWatch::~SecurityWatch() = default;
+
+void SecurityWatch::tick() {
+  reactor_.after(kSecurityLookInterval, [this] { tick(); });
+  for (Certificate& certificate : certificates_) certificate.warn(log_);
+  if (looking_) return;
+  const std::uint32_t received = sighups_received;
+  const bool asked = std::exchange(sighups_served_, received) != received;
+  if (asked) log_.write(LogLevel::Info, "reload_requested", {});
+  if (sources_.empty()) return;
+  looking_ = true;
+  const auto sources = std::make_shared<std::vector<Source>>(sources_);
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [sources, asked] {
+        for (Source& source : *sources) source.look(asked);
+      },
+      [this, sources, asked] { update(std::move(*sources), asked); });
+}
+
+void SecurityWatch::update(std::vector<Source> sources, bool asked) {
+  for (std::size_t i = 0; i < sources.size(); ++i) {
+    const Source& source = sources[i];
+    if (source.reloads != sources_[i].reloads) {
+      log_.write(LogLevel::Info, "reloaded", {{"files", source.name}});
+    } else if (!source.error.empty() && (asked || source.error != sources_[i].error)) {
+      log_.write(LogLevel::Error, "reload_failed", {{"files", source.name}, {"why", source.error}});
+    }
+  }
+  sources_ = std::move(sources);
+  looking_ = false;
+}
+
+void SecurityWatch::write(MetricWriter& out) const {
+  for (const Source& source : sources_) {
+    out.add({"security/{files}/reloads", "reloads_total", "Times that the files were read again."},
+            {source.name}, source.reloads);
+    out.add({"security/{files}/reload_failed", "reload_failed",
+             "1 while the files cannot be used, and their former content is in force."},
+            {source.name}, std::uint64_t{source.error.empty() ? 0U : 1U});
+  }
+  for (const Certificate& certificate : certificates_) {
+    const Tls::Validity validity = *certificate.tls->validity();
+    out.add({"security/{files}/certificate_start_secs", "certificate_start_timestamp_seconds",
+             "Unix time from which the certificate in force is valid."},
+            {certificate.name}, static_cast<std::uint64_t>(validity.begins_at));
+    out.add({"security/{files}/certificate_end_secs", "certificate_end_timestamp_seconds",
+             "Unix time at which the certificate in force expires."},
+            {certificate.name}, static_cast<std::uint64_t>(validity.ends_at));
+  }
+}
+
+}  // namespace meseta
