@@ -17,9 +17,9 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                EXCEPT ${not_built}
                COLD io/client/* io/coordination/* daemon/election/* daemon/scenario/* containers/secrets/* daemon/usage/usage_folder daemon/usage/usage_writer containers/volumes/* daemon/web/* daemon/log/log_toggle containers/common/persistent_volume
                     daemon/process/* !daemon/process/daemon !daemon/process/local_master !daemon/process/agent_transport !daemon/process/task_changes !daemon/process/master_endpoints !daemon/process/request_path
-                    daemon/endpoints/agent/* !daemon/endpoints/agent/*_feed daemon/endpoints/operators/*setting* daemon/endpoints/operators/obstacle_words
-                    daemon/endpoints/operators/preemption_* daemon/metrics/preemption_metrics daemon/metrics/service_metrics daemon/pages/cluster_timeline
-                    daemon/endpoints/scheduler_tap daemon/endpoints/operators/why_page daemon/endpoints/v0/cram_* daemon/endpoints/v0/executor_pid_file daemon/pages/group_usage daemon/pages/network_statistics daemon/pages/volumes_page
+                    daemon/endpoints/agent/* !daemon/endpoints/agent/*_feed daemon/endpoints/operators/*setting*
+                    daemon/metrics/preemption_metrics daemon/metrics/service_metrics daemon/pages/cluster_timeline
+                    daemon/endpoints/scheduler_tap daemon/why/* daemon/endpoints/v0/cram_* daemon/endpoints/v0/executor_pid_file daemon/pages/group_usage daemon/pages/network_statistics daemon/pages/volumes_page
                     io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/signal_name io/os/temporary_folder
                     services/* !services/folder/services_scheduler !services/folder/state_folder

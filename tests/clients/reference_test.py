@@ -122,7 +122,7 @@ class Pages(unittest.TestCase):
             self.assertTrue(page == "docs/README.md" or f"({page[5:]})" in index, page)
 
     def test_the_page_on_why_has_each_reason(self) -> None:
-        sources = "".join(Path("backends/linux/daemon/endpoints/operators", name).read_text(encoding="utf-8")
+        sources = "".join(Path("backends/linux/daemon/why", name).read_text(encoding="utf-8")
                           for name in ("obstacle_words.cpp", "why_page.cpp"))
         listed = {name for row in rows("docs/operators/why.md", "Reasons") for name in names(row[0])} - {"reason"}
         self.assertEqual(listed, set(re.findall(r'\{\s*"([a-z_]+)",', sources)))

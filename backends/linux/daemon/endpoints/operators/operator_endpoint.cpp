@@ -7,7 +7,7 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
-#include "backends/linux/daemon/endpoints/operators/why_page.hpp"
+#include "backends/linux/daemon/why/why_page.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "services/offer_share.hpp"

@@ -9,7 +9,7 @@
 #include <deque>
 #include <string>
 
-#include "backends/linux/daemon/endpoints/operators/master_sources.hpp"
+#include "backends/linux/daemon/pages/master_sources.hpp"
 #include "backends/linux/daemon/pages/steps.hpp"
 
 namespace meseta {

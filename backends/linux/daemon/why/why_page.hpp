@@ -6,7 +6,7 @@
 // What the client may not see is unknown to it.
 #pragma once
 
-#include "backends/linux/daemon/endpoints/operators/master_sources.hpp"
+#include "backends/linux/daemon/pages/master_sources.hpp"
 #include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta {

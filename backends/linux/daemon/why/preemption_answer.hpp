@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/daemon/endpoints/operators/obstacle_words.hpp"
 #include "backends/linux/daemon/pages/task_rank.hpp"
+#include "backends/linux/daemon/why/obstacle_words.hpp"
 #include "engine/master/view.hpp"
 
 namespace meseta {

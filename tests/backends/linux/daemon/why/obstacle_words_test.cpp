@@ -1,5 +1,5 @@
 // The answers that a running master gives only for an instant. why_page_test.py has the others.
-#include "backends/linux/daemon/endpoints/operators/obstacle_words.hpp"
+#include "backends/linux/daemon/why/obstacle_words.hpp"
 
 #include <gtest/gtest.h>
 

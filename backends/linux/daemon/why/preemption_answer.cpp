@@ -1,4 +1,4 @@
-#include "backends/linux/daemon/endpoints/operators/preemption_answer.hpp"
+#include "backends/linux/daemon/why/preemption_answer.hpp"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
-#include "backends/linux/daemon/endpoints/operators/why_page.hpp"
+#include "backends/linux/daemon/why/why_page.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <tuple>
 
-#include "backends/linux/daemon/endpoints/operators/obstacle_words.hpp"
-#include "backends/linux/daemon/endpoints/operators/preemption_answer.hpp"
+#include "backends/linux/daemon/why/obstacle_words.hpp"
+#include "backends/linux/daemon/why/preemption_answer.hpp"
 #include "engine/resources/role.hpp"
 #include "text/json_writer.hpp"
 

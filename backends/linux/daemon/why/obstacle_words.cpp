@@ -1,4 +1,4 @@
-#include "backends/linux/daemon/endpoints/operators/obstacle_words.hpp"
+#include "backends/linux/daemon/why/obstacle_words.hpp"
 
 #include <algorithm>
 #include <array>
