@@ -69,11 +69,11 @@ LAYERS: dict[str, list[str]] = {
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
     **_floors("libmesos", _LIBMESOS, _ENGINE + ["text", "api"] + [f"backends/linux/{room}" for room in _LINUX[:_LINUX.index("store")]]),
     **_floors("planning", _PLANNING, _BELOW_PLANNING),
-    **_floors("serving", _SERVING, _BELOW_PLANNING + ["planning"]),
-    "cli": _BELOW_PLANNING + ["planning", "serving", "cli"],  # main() and the list of subcommands.
-    **_floors("cli", _CLI, _BELOW_PLANNING + ["planning", "serving"]),
+    **_floors("external", _SERVING, _BELOW_PLANNING + ["planning"]),
+    "cli": _BELOW_PLANNING + ["planning", "external", "cli"],  # main() and the list of subcommands.
+    **_floors("cli", _CLI, _BELOW_PLANNING + ["planning", "external"]),
     "bench": _BELOW_PLANNING + ["planning"],
-    "tests": _BELOW_PLANNING + ["planning", "serving", "cli", "bench"],
+    "tests": _BELOW_PLANNING + ["planning", "external", "cli", "bench"],
 }
 
 # These include the paths that an installation has for released programs.
