@@ -49,6 +49,11 @@ foreach(library IN LISTS mirrored_libraries)
   endif()
 endforeach()
 
+# The contracts of ports also hold for a session layer that only released programs have.
+if(TARGET backends_sim_test)
+  target_include_directories(backends_sim_test PRIVATE "${PROJECT_SOURCE_DIR}/cmake/compat")
+endif()
+
 meseta_test(bench/allocator DEPS bench_allocator_workloads tests_builders tests_oracles)
 
 # Modules that the loader and the program are tested with.

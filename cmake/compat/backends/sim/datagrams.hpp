@@ -4,6 +4,7 @@
 // this from the engine.
 #pragma once
 
+#include <utility>
 #include <vector>
 
 #include "backends/sim/agenda.hpp"
@@ -45,6 +46,10 @@ class Datagrams final : private Agenda::Doer {
   void send(Packet packet);
 
  private:
+  static constexpr Site kLost{"datagrams.lost"};
+  static constexpr Site kDoubled{"datagrams.doubled"};
+  static constexpr Site kLatency{"datagrams.latency"};
+
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void post(Packet packet, std::uint64_t ordinal);
 
@@ -59,5 +64,41 @@ class Datagrams final : private Agenda::Doer {
   std::vector<Packet> flying_;
   std::vector<std::uint32_t> free_;
 };
+
+inline Datagrams::Datagrams(const SimClock& clock, Agenda& agenda, const Choices& choices,
+                            const Options& options)
+    : clock_(clock),
+      agenda_(agenda),
+      doer_(agenda.enroll(*this)),
+      choices_(choices),
+      latency_(options.latency, choices),
+      options_(options) {}
+
+inline void Datagrams::send(Packet packet) {
+  const std::uint64_t ordinal = sent_++;
+  if (choices_.happens(options_.lost_per_million, kLost, 0, ordinal)) return;
+  if (choices_.happens(options_.doubled_per_million, kDoubled, 0, ordinal)) {
+    post(packet, 2 * ordinal + 1);
+  }
+  post(std::move(packet), 2 * ordinal);
+}
+
+inline void Datagrams::post(Packet packet, std::uint64_t ordinal) {
+  std::uint32_t slot = static_cast<std::uint32_t>(flying_.size());
+  if (free_.empty()) {
+    flying_.emplace_back();
+  } else {
+    slot = free_.back();
+    free_.pop_back();
+  }
+  flying_[slot] = std::move(packet);
+  agenda_.add(doer_, clock_.now() + latency_.draw(kLatency, 0, ordinal), slot);
+}
+
+inline void Datagrams::due(std::uint64_t what, std::uint32_t, Time now) {
+  Packet packet = std::exchange(flying_[what], {});
+  free_.push_back(static_cast<std::uint32_t>(what));
+  receiver_->received(std::move(packet), now);
+}
 
 }  // namespace meseta
