@@ -1,4 +1,5 @@
-# Installs what released programs know by another name: targets, and the headers of moved_headers.txt and compat/.
+# Installs what released programs know by another name: targets, the names of older_names.txt, and the headers of moved_headers.txt and
+# compat/.
 
 # meseta_older_target(COMPONENT NAME libraries...)
 function(meseta_older_target component name)
@@ -24,6 +25,31 @@ function(meseta_write_moved_headers folder)
   endforeach()
 endfunction()
 
+# Appends the names of each line of the table to the installed header. The project's own code does not see them.
+function(meseta_install_older_names)
+  set(table "${PROJECT_SOURCE_DIR}/cmake/older_names.txt")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${table}")
+  file(STRINGS "${table}" lines REGEX "^[^#]")
+  set(script "")
+  foreach(line IN LISTS lines)
+    string(REPLACE " " ";" names "${line}")
+    list(POP_FRONT names header older present)
+    set(text "\n// The names of earlier releases.\nnamespace ${older} {\n")
+    foreach(name IN LISTS names)
+      if(name MATCHES "^(.+)=(.+)$")
+        string(APPEND text "using ${CMAKE_MATCH_1} = ::${present}::${CMAKE_MATCH_2};\n")
+      elseif(name MATCHES "^(.+)::$")
+        string(APPEND text "namespace ${CMAKE_MATCH_1} = ::${present}::${CMAKE_MATCH_1};\n")
+      else()
+        string(APPEND text "using ::${present}::${name};\n")
+      endif()
+    endforeach()
+    string(APPEND script "file(APPEND \"\${headers}/${header}\" [[\n${text}}\n]])\n")
+  endforeach()
+  install(CODE "get_filename_component(headers \"${CMAKE_INSTALL_INCLUDEDIR}/meseta\" ABSOLUTE BASE_DIR \"\${CMAKE_INSTALL_PREFIX}/\")
+                set(headers \"\$ENV{DESTDIR}\${headers}\")\n${script}" COMPONENT cli)
+endfunction()
+
 meseta_write_moved_headers("${PROJECT_BINARY_DIR}/moved_headers")
 set(older_headers "${PROJECT_BINARY_DIR}/moved_headers" "${PROJECT_SOURCE_DIR}/cmake/compat")
 
@@ -35,6 +61,7 @@ foreach(root IN LISTS older_headers)
 endforeach()
 
 if(TARGET cli)
+  meseta_install_older_names()
   meseta_older_target(cli cast model_components)
   meseta_older_target(cli loader modules_loader)
   meseta_older_target(cli regex text)

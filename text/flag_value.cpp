@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-namespace meseta::cli {
+namespace meseta {
 
 std::string quoted_value(const std::string& flag, const std::string& value) {
   constexpr std::size_t kQuotedMax = 200;  // Bytes.
@@ -26,4 +26,4 @@ Result<std::uint64_t> parse_number(const std::string& flag, const std::string& t
   return number;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

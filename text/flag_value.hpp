@@ -6,7 +6,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 // `--port: '70000'`, with which errors about a value begin. Long values are cut.
 [[nodiscard]] std::string quoted_value(const std::string& flag, const std::string& value);
@@ -21,4 +21,4 @@ namespace meseta::cli {
                                                  std::uint64_t min = 0,
                                                  std::uint64_t max = UINT64_MAX);
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -12,7 +12,7 @@
 
 #include "engine/base/try.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace fs = std::filesystem;
 
@@ -161,4 +161,4 @@ Result<void> make_folder(const std::string& path) {
   return {};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

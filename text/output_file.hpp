@@ -15,7 +15,7 @@
 #include "engine/base/result.hpp"
 #include "engine/event/history.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 class OutputFile final : public Sink {
  public:
@@ -58,4 +58,4 @@ class OutputFile final : public Sink {
 // Creates the folder, and the folders above it, if they do not exist.
 [[nodiscard]] Result<void> make_folder(const std::string& path);
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -10,7 +10,7 @@
 #include "text/terminal.hpp"
 #include "text/utc_time.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace {
 
@@ -108,14 +108,14 @@ std::string separated(const std::vector<std::string>& texts, std::string_view se
   return all;
 }
 
-std::string shown_table(Rows rows, std::size_t left) {
+std::string shown_table(TableRows rows, std::size_t left) {
   for (std::vector<std::string>& row : rows) {
     for (std::string& cell : row) cell = without_controls(cell);
   }
   return table(rows, left, 0);
 }
 
-std::string sorted_table(std::vector<std::string> headings, Rows rows, std::size_t left) {
+std::string sorted_table(std::vector<std::string> headings, TableRows rows, std::size_t left) {
   std::sort(rows.begin(), rows.end());
   rows.insert(rows.begin(), std::move(headings));
   return shown_table(std::move(rows), left);
@@ -129,4 +129,4 @@ std::string shown_json(const std::string& json) {
   return shown;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

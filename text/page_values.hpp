@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta {
 
 using Json = simdjson::dom::element;
 
@@ -50,11 +50,11 @@ using Json = simdjson::dom::element;
 
 // A table without characters that a terminal would take as commands. Its first `left` columns are
 // aligned left.
-using Rows = std::vector<std::vector<std::string>>;
-[[nodiscard]] std::string shown_table(Rows rows, std::size_t left);
-[[nodiscard]] std::string sorted_table(std::vector<std::string> headings, Rows rows,
+using TableRows = std::vector<std::vector<std::string>>;
+[[nodiscard]] std::string shown_table(TableRows rows, std::size_t left);
+[[nodiscard]] std::string sorted_table(std::vector<std::string> headings, TableRows rows,
                                        std::size_t left);
 // JSON for stdout: unchanged, but on a terminal without such characters.
 [[nodiscard]] std::string shown_json(const std::string& json);
 
-}  // namespace meseta::cli
+}  // namespace meseta

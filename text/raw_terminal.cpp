@@ -5,7 +5,7 @@
 
 #include <csignal>
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace {
 
@@ -35,4 +35,4 @@ RawTerminal::~RawTerminal() {
   if (changed_) tcsetattr(STDIN_FILENO, TCSANOW, &saved_terminal());
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

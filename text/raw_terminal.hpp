@@ -3,7 +3,7 @@
 // Its settings are restored when this object is destroyed, or when a signal ends the process.
 #pragma once
 
-namespace meseta::cli {
+namespace meseta {
 
 class RawTerminal {
  public:
@@ -16,4 +16,4 @@ class RawTerminal {
   bool changed_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta

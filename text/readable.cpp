@@ -8,7 +8,7 @@
 
 #include "text/numbers.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace {
 
@@ -49,4 +49,4 @@ std::string readable_age(double seconds) {
   return std::to_string(whole) + "s";
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta {
 
 // `1 task`, `1,200 tasks`
 [[nodiscard]] std::string counted(std::uint64_t count, const std::string& noun);
@@ -17,4 +17,4 @@ namespace meseta::cli {
 // `12s`, `3m`, `5h`, `9d`, rounded down. Negative: `-`, for an unknown age.
 [[nodiscard]] std::string readable_age(double seconds);
 
-}  // namespace meseta::cli
+}  // namespace meseta

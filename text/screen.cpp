@@ -8,7 +8,7 @@
 #include <sstream>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace {
 
@@ -71,4 +71,4 @@ std::string redrawn_screen(const std::string& body, const std::string& footer) {
   return screen + footer;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace meseta::cli {
+namespace meseta {
 
 // The text with `?` for all that a terminal would take as a command: control characters, changes of
 // the writing direction, and bytes that are not UTF-8.
@@ -16,4 +16,4 @@ namespace meseta::cli {
 // they do not fit, the last lines of `body` are replaced by their number.
 [[nodiscard]] std::string redrawn_screen(const std::string& body, const std::string& footer);
 
-}  // namespace meseta::cli
+}  // namespace meseta

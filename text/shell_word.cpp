@@ -2,7 +2,7 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
-namespace meseta::cli {
+namespace meseta {
 
 std::string shell_word(const std::string& text) {
   constexpr const char* kPlain =
@@ -17,4 +17,4 @@ std::string shell_words(std::span<const std::string> texts) {
   return words;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta {
 
 // Quoted, if necessary.
 [[nodiscard]] std::string shell_word(const std::string& text);
@@ -12,4 +12,4 @@ namespace meseta::cli {
 // Each of them after a blank.
 [[nodiscard]] std::string shell_words(std::span<const std::string> texts);
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace {
 
@@ -46,4 +46,4 @@ Terminal terminal() {
           .width = width()};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

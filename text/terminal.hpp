@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-namespace meseta::cli {
+namespace meseta {
 
 struct Terminal {
   bool out = false;        // Whether stdout is a terminal.
@@ -14,4 +14,4 @@ struct Terminal {
 
 Terminal terminal();
 
-}  // namespace meseta::cli
+}  // namespace meseta

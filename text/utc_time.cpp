@@ -6,7 +6,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 std::int64_t utc_now() {
   return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
@@ -29,4 +29,4 @@ std::optional<std::int64_t> parse_utc(const std::string& text) {
   return seconds(time).ns;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

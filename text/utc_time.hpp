@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta {
 
 [[nodiscard]] std::int64_t utc_now();
 // `2030-01-31T22:00:00Z`
@@ -13,4 +13,4 @@ namespace meseta::cli {
 // Also with an offset, such as `+01:00`. Empty: it is no time from 1970 to 2200.
 [[nodiscard]] std::optional<std::int64_t> parse_utc(const std::string& text);
 
-}  // namespace meseta::cli
+}  // namespace meseta

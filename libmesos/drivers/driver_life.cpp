@@ -143,7 +143,7 @@ void DriverLife::run_callbacks() {
 
 void log_line(const std::string& text) {
   const std::string line = text.substr(0, text.find('\n')).substr(0, kLogLineBytesMax);
-  std::fputs(("libmesos: " + cli::without_controls(line) + "\n").c_str(), stderr);
+  std::fputs(("libmesos: " + without_controls(line) + "\n").c_str(), stderr);
 }
 
 }  // namespace meseta::libmesos

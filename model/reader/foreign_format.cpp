@@ -41,7 +41,7 @@ Result<void> check_own_format(ForeignFormat format, const std::string& file) {
   }
   return refuse(file + ":1:1: this is a file of " +
                 (format == ForeignFormat::Compose ? "Compose" : "Marathon") +
-                "; expected a services file, which `meseta convert " + cli::shell_word(file) +
+                "; expected a services file, which `meseta convert " + shell_word(file) +
                 "` makes of it");
 }
 

@@ -102,7 +102,7 @@ void expand_command(YamlEntry& command, bool of_companion, Findings& findings) {
       return findings.refuse(word.place,
                              "a word of command is " + describe(word) + "; expected a text");
     }
-    line += (line.empty() ? "" : " ") + cli::shell_word(word.text);
+    line += (line.empty() ? "" : " ") + shell_word(word.text);
   }
   if (of_companion) {
     list = scalar_at(list.place, line);

@@ -15,8 +15,8 @@ std::string common_direction(std::span<const LossSummary> losses) {
 
 std::string line_of_loss(const LossSummary& loss, bool with_direction) {
   std::string about;
-  if (loss.tasks > 0) about += ", " + cli::counted(loss.tasks, "task");
-  if (loss.agents > 0) about += ", " + cli::counted(loss.agents, "agent");
+  if (loss.tasks > 0) about += ", " + counted(loss.tasks, "task");
+  if (loss.agents > 0) about += ", " + counted(loss.agents, "agent");
   if (with_direction) about += ", too " + loss.errs;
   std::string line = loss.what + (about.empty() ? "" : " (" + about.substr(2) + ")");
   std::replace_if(

@@ -61,7 +61,7 @@ std::vector<std::vector<std::string>> money_rows(const Money& money, std::size_t
   std::stable_sort(payers.begin(), payers.end(),
                    [](const auto& a, const auto& b) { return a.total > b.total; });
   if (payers.size() > roles_max) {
-    Money::OfRole others{"(" + cli::counted(payers.size() - roles_max, "other") + ")"};
+    Money::OfRole others{"(" + counted(payers.size() - roles_max, "other") + ")"};
     for (; payers.size() > roles_max; payers.pop_back()) others.total += payers.back().total;
     payers.push_back(others);
   }
@@ -81,13 +81,12 @@ std::string unpriced_note(const Money& money) {
   constexpr std::size_t kNamedMax = 10;
   const std::vector<std::string>& classes = money.unpriced_classes;
   if (classes.empty()) return "";
-  std::string note = "The costs leave out " + cli::counted(money.unpriced_agents, "agent") +
+  std::string note = "The costs leave out " + counted(money.unpriced_agents, "agent") +
                      " without a price, of the class" + (classes.size() > 1 ? "es " : " ");
   for (std::size_t i = 0; i < std::min(classes.size(), kNamedMax); ++i) {
     note += (i > 0 ? ", " : "") + classes[i];
   }
-  if (classes.size() > kNamedMax)
-    note += " and " + cli::counted(classes.size() - kNamedMax, "other");
+  if (classes.size() > kNamedMax) note += " and " + counted(classes.size() - kNamedMax, "other");
   return note + ".";
 }
 

@@ -69,7 +69,7 @@ class SacctValues {
     // A long list ends with dots. Its last number can be cut.
     std::string list = row_.id.substr(open + 2, row_.id.find(']') - open - 2);
     if (list.ends_with("...")) list.erase(std::min(list.rfind(','), list.size()));
-    row_.copies = cli::slurm_array_size(list).value_or(0);
+    row_.copies = slurm_array_size(list).value_or(0);
     if (row_.copies == 0) fail(JobId, "an array such as 7_[1-9]");
     row_.id.erase(open);
   }
@@ -83,8 +83,8 @@ class SacctValues {
     }
     std::string written(text(column));
     std::replace(written.begin(), written.end(), ' ', 'T');
-    auto ns = cli::parse_utc(written + "Z");
-    if (!ns) ns = cli::parse_utc(written);
+    auto ns = parse_utc(written + "Z");
+    if (!ns) ns = parse_utc(written);
     if (!ns) fail(column, "a time such as 2030-01-31T22:00:00, or seconds since 1970");
     return ns.value_or(0) / 1'000'000'000;
   }
@@ -94,7 +94,7 @@ class SacctValues {
     if (blank(column) || is_sacct_word(text(column), {"UNLIMITED", "Partition_Limit", "INVALID"})) {
       return std::nullopt;
     }
-    const Number found = (column == raw ? cli::slurm_count : cli::slurm_seconds)(text(column));
+    const Number found = (column == raw ? slurm_count : slurm_seconds)(text(column));
     if (!found) fail(column, column == raw ? "a number" : "a time such as 1-02:30:00");
     return std::min(found.value_or(0) * (column == raw ? unit : 1), kTraceSecondsMax);
   }
@@ -126,17 +126,16 @@ class SacctValues {
 
   // Large counts have a unit, as in `2K`.
   std::int64_t count(Column column, std::string_view digits) {
-    const Number milli = digits.ends_with('K')
-                             ? cli::slurm_memory(digits.substr(0, digits.size() - 1))
-                             : std::nullopt;
-    const Number found = milli ? *milli * 1024 / 1000 : cli::slurm_count(digits);
+    const Number milli =
+        digits.ends_with('K') ? slurm_memory(digits.substr(0, digits.size() - 1)) : std::nullopt;
+    const Number found = milli ? *milli * 1024 / 1000 : slurm_count(digits);
     if (found && *found <= kSacctCountMax) return *found;
     fail(column, "whole numbers up to 100000000");
     return 0;
   }
 
   std::int64_t mebibytes(Column column, std::string_view size) {
-    const Number milli = cli::slurm_memory(size);
+    const Number milli = slurm_memory(size);
     if (!milli) fail(column, "memory such as 4000M");
     return milli.value_or(0) / 1000;
   }
@@ -158,8 +157,8 @@ class SacctValues {
       if (per == 'c' || per == 'n' || per == '?') size.remove_suffix(1);
       row_.mem_mib = mebibytes(ReqMem, size) * (per == 'c' ? row_.cpus : per == 'n' ? nodes : 1);
     }
-    for (const std::string& item : cli::slurm_items(name(ReqGres))) {
-      const Number each = cli::slurm_count(item.substr(item.rfind(':') + 1));
+    for (const std::string& item : slurm_items(name(ReqGres))) {
+      const Number each = slurm_count(item.substr(item.rfind(':') + 1));
       const bool gpu = item == "gpu" || item.find("gpu:") != std::string::npos;
       if (gpu) row_.gpus = each.value_or(1) * nodes;
       row_.has_others = row_.has_others || !gpu;
@@ -172,7 +171,7 @@ class SacctValues {
     row_.has_tres = true;
     if (column == AllocTres) row_.mem_mib = 0;  // It has none if Slurm does not count memory.
     std::int64_t of_models = 0;
-    for (const std::string& item : cli::slurm_items(text(column))) {
+    for (const std::string& item : slurm_items(text(column))) {
       const std::size_t equals = item.find('=');
       if (equals == std::string::npos) return fail(column, "a list such as cpu=8,mem=16G,node=2");
       const std::string key = item.substr(0, equals);

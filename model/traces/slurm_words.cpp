@@ -7,7 +7,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/traces/table.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace {
 
@@ -127,4 +127,4 @@ std::optional<std::int64_t> slurm_seconds(std::string_view text) {
   return std::nullopt;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta {
 
 // The most hosts in one list, and the most jobs in one array.
 inline constexpr std::size_t kSlurmListMax = 1'000'000;
@@ -27,4 +27,4 @@ inline constexpr std::size_t kSlurmListMax = 1'000'000;
 // Of `1-02:03:04`, `2:03:04` or `3:04`. No value also for `UNLIMITED`.
 [[nodiscard]] std::optional<std::int64_t> slurm_seconds(std::string_view text);
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -124,7 +124,7 @@ class UsageLines {
 }  // namespace
 
 std::string usage_file_name(Time begin) {
-  std::string stamp = cli::utc_text(begin.ns);
+  std::string stamp = utc_text(begin.ns);
   std::erase_if(stamp, [](char c) { return c == '-' || c == ':' || c == 'Z'; });
   const std::string micros = std::to_string(1'000'000 + begin.ns / 1000 % 1'000'000).substr(1);
   return "usage-" + stamp + "." + micros + "Z.jsonl";

@@ -23,9 +23,9 @@ TEST(Numbers, ARoundedAmountHasTheLargestUnitThatItReaches) {
 }
 
 TEST(Numbers, SizesInTablesHaveNoSeparatorsAndAreBounded) {
-  EXPECT_EQ(cli::readable_bytes(1023.5 * 1024), "1023.5KB");
-  EXPECT_EQ(cli::readable_bytes(-1), "0B");
-  EXPECT_EQ(cli::readable_bytes(1e300), "16252928TB");
+  EXPECT_EQ(readable_bytes(1023.5 * 1024), "1023.5KB");
+  EXPECT_EQ(readable_bytes(-1), "0B");
+  EXPECT_EQ(readable_bytes(1e300), "16252928TB");
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace meseta::cli {
+namespace meseta {
 namespace {
 
 class PageValues : public ::testing::Test {
@@ -37,4 +37,4 @@ TEST_F(PageValues, OnlyATextLosesItsQuotes) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace meseta::cli {
+namespace meseta {
 namespace {
 
 TEST(Readable, NumbersHaveAsManyDecimalsAsTheyNeed) {
@@ -28,4 +28,4 @@ TEST(Readable, AgesHaveTheLargestUnit) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -24,7 +24,7 @@ Result<std::string> list_acls(MasterQuery& master, const Flags& flags) {
   const auto acls = master.get("/acls");
   TRY(acls);
   if (flags.has("json")) return shown_json(master.body());
-  Rows rows{{"ACTION", "PRINCIPALS", "OBJECTS"}};
+  TableRows rows{{"ACTION", "PRINCIPALS", "OBJECTS"}};
   bool permissive = true;
   for (const auto& [action, list] : members_in(*acls, "")) {
     if (action == "permissive") permissive = is_set(list, "");
@@ -68,7 +68,7 @@ Result<std::string> list_rate_limits(MasterQuery& master, const Flags& flags) {
   const auto limits = master.get("/rate-limits");
   TRY(limits);
   if (flags.has("json")) return shown_json(master.body());
-  Rows rows{{"PRINCIPAL", "QPS", "CAPACITY"}};
+  TableRows rows{{"PRINCIPAL", "QPS", "CAPACITY"}};
   for (const Json limit : list_in(*limits, "limits")) {
     rows.push_back(rate_limit_row(text_in(limit, "principal"), limit, ""));
   }
@@ -86,7 +86,7 @@ Result<std::string> list_whitelist(MasterQuery& master, const Flags& flags) {
   TRY(hostnames);
   if (flags.has("json")) return shown_json(master.body());
   if (hostnames->is_null()) return "There is no whitelist: all agents are offered\n";
-  Rows rows;
+  TableRows rows;
   for (const std::string& hostname : texts_in(*hostnames, "")) rows.push_back({hostname});
   return sorted_table({"HOSTNAME"}, rows, 1);
 }

@@ -9,10 +9,10 @@ namespace meseta::cli {
 
 namespace {
 
-Rows rows_of_agents(Json page) {
+TableRows rows_of_agents(Json page) {
   std::vector<std::string> headings{"HOSTNAME", "AGENT", "STATE", "CPUS",
                                     "MEM",      "DISK",  "GPUS",  "AGE"};
-  Rows rows;
+  TableRows rows;
   for (const Json agent : list_in(page, "slaves")) {
     rows.push_back({text_in(agent, "hostname"), text_in(agent, "id"), state_of_agent(agent),
                     share_in(agent, "cpus"), share_in(agent, "mem"), share_in(agent, "disk"),

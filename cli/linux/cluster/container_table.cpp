@@ -89,7 +89,7 @@ std::vector<std::string> container_row(Json container, const UsageSample& before
 void ContainerTable::update(simdjson::dom::array page) {
   std::map<std::string, Sample> before = std::exchange(samples_, {});
   std::set<std::string> reasons;
-  Rows rows;
+  TableRows rows;
   for (const Json container : page) {
     const std::string id = text_in(container, "container_id");
     samples_[id] = sample_of(container);

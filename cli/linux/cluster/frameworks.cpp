@@ -25,7 +25,7 @@ std::vector<std::string> row_of_framework(Json framework, const std::string& sta
 
 int frameworks(const Flags& flags) {
   return print_page(flags, "/frameworks", "", 5, [&](Json page) {
-    Rows rows;
+    TableRows rows;
     for (const Json framework : list_in(page, "frameworks")) {
       rows.push_back(row_of_framework(framework, state_of_framework(framework)));
     }

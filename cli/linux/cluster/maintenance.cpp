@@ -58,7 +58,7 @@ Result<std::string> list_maintenance(MasterQuery& master, const Flags& flags) {
     return shown_json(
         json_object({{"status", status_json}, {"schedule", simdjson::minify(schedule)}}));
   }
-  Rows rows;
+  TableRows rows;
   for (const Json window : list_in(*plan, kWindows)) {
     const auto start = integer_in(window, "/unavailability/start/nanoseconds");
     const auto duration = integer_in(window, "/unavailability/duration/nanoseconds");

@@ -230,7 +230,7 @@ Result<HttpClient> MasterQuery::agent_in(Json entry) {
 }
 
 int print_page(const Flags& flags, const std::string& path, const std::string& query,
-               std::size_t left, const std::function<Rows(Json page)>& rows) {
+               std::size_t left, const std::function<TableRows(Json page)>& rows) {
   auto master = MasterQuery::of(flags);
   if (!master) return bad_input(master.error().message);
   const auto page = master->get(path, query);

@@ -99,6 +99,6 @@ class MasterQuery {
 // Prints a page: unchanged with --json, else as a table, whose first `left` columns are aligned
 // left. Returns the exit status.
 int print_page(const Flags& flags, const std::string& path, const std::string& query,
-               std::size_t left, const std::function<Rows(Json page)>& rows);
+               std::size_t left, const std::function<TableRows(Json page)>& rows);
 
 }  // namespace meseta::cli

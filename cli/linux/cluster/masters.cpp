@@ -114,7 +114,7 @@ int list_masters(const Flags& flags) {
   const Json page = parser.parse(text).value_unsafe();
   const ExitStatus status = json_at(page, "leader") ? Met : Missed;
   if (flags.has("json")) return print_out(shown_json(text), status);
-  Rows rows{{"MASTER", "ROLE", "VERSION", "NOTES"}};
+  TableRows rows{{"MASTER", "ROLE", "VERSION", "NOTES"}};
   for (const Json master : list_in(page, "masters")) {
     const std::string version = text_in(master, "version");
     rows.push_back({text_in(master, "address"), text_in(master, "role"),

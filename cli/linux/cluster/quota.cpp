@@ -71,7 +71,7 @@ std::string quota_table(const QuotaCells& cells) {
     if (std::ranges::any_of(cells, [&](const auto& row) { return row.second.contains(more); }))
       headings.emplace_back(more);
   }
-  Rows rows;
+  TableRows rows;
   for (const auto& [role, own] : cells) {
     auto& row = rows.emplace_back();
     for (const std::string& heading : headings)

@@ -17,7 +17,7 @@ Result<std::string> list_reservations(MasterQuery& master, const Flags& flags) {
   const auto page = master.get("/slaves");
   TRY(page);
   if (flags.has("json")) return shown_json(master.body());
-  Rows rows;
+  TableRows rows;
   for (const Json agent : list_in(*page, "slaves")) {
     const auto reserved = reserved_on(agent);
     TRY(reserved);

@@ -25,8 +25,8 @@ std::string quota_in(Json role, const char* field) {
   return quota ? amounts_in(object_in(*quota, field)) : "-";
 }
 
-Rows rows_of_roles(Json page) {
-  Rows rows;
+TableRows rows_of_roles(Json page) {
+  TableRows rows;
   for (const Json role : list_in(page, "roles")) {
     rows.push_back({text_in(role, "name"), amounts_in(object_in(role, "allocated")),
                     amounts_in(object_in(role, "reserved")), quota_in(role, "guarantee"),

@@ -32,10 +32,10 @@ std::string tasks_by_state(Json page) {
   return text.empty() ? "none" : text;
 }
 
-Rows rows_of_state(Json page) {
+TableRows rows_of_state(Json page) {
   const std::vector<Json> agents = list_in(page, "slaves");
   const std::string leader = text_in(page, "leader");  // `master@HOST:PORT`
-  Rows rows{{"leader", leader.substr(leader.find('@') + 1)}};
+  TableRows rows{{"leader", leader.substr(leader.find('@') + 1)}};
   if (const std::string name = text_in(page, "cluster"); !name.empty()) {
     rows.push_back({"cluster", name});
   }

@@ -18,7 +18,7 @@ double age_of_state(Json task) {
 
 int tasks(const Flags& flags) {
   return print_page(flags, "/tasks", "limit=-1", 4, [&](Json page) {
-    Rows rows{{"TASK", "STATE", "FRAMEWORK", "AGENT", "CPUS", "MEM", "SINCE"}};
+    TableRows rows{{"TASK", "STATE", "FRAMEWORK", "AGENT", "CPUS", "MEM", "SINCE"}};
     const std::vector<Json> all = list_in(page, "tasks");
     const bool ranked =
         std::ranges::any_of(all, [](Json task) { return json_at(task, "priority").has_value(); });

@@ -42,7 +42,7 @@ void add_ranked(std::vector<std::string> row, Json entry, const TopAmounts& all,
 }
 
 std::string ranked_table(const char* kind, const RankedRows& ranked, std::size_t rows_max) {
-  Rows rows{{kind, "STATE", "RUNNING", "CPUS", "MEM", "DISK", "GPUS", "SHARE"}};
+  TableRows rows{{kind, "STATE", "RUNNING", "CPUS", "MEM", "DISK", "GPUS", "SHARE"}};
   for (const auto& [share, row] : ranked) {
     if (rows.size() <= rows_max) rows.push_back(row);
   }

@@ -120,7 +120,7 @@ std::string volumes_table(const VolumeList& list) {
     return bytes ? rounded_text(without_sign(*bytes), kByteUnits) : "-";
   };
   const auto text = [](const std::string& value) { return value.empty() ? "-" : value; };
-  Rows rows{{"VOLUME", "ROLE", "HOSTNAME", "STATE", "SHARED", "SIZE", "USED", "FOLDER"}};
+  TableRows rows{{"VOLUME", "ROLE", "HOSTNAME", "STATE", "SHARED", "SIZE", "USED", "FOLDER"}};
   for (const auto& [name, volume] : list) {
     rows.push_back({text(name.id), text(name.role), name.hostname, volume.state,
                     volume.shared ? "yes" : "no", size(volume.size_bytes), size(volume.used_bytes),

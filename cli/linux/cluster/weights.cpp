@@ -14,7 +14,7 @@ Result<std::string> list_weights(MasterQuery& master, const Flags& flags) {
   const auto answer = master.read("GET_WEIGHTS");
   TRY(answer);
   if (flags.has("json")) return shown_json(master.body());
-  Rows rows;
+  TableRows rows;
   for (const Json info : list_in(*answer, "/get_weights/weight_infos")) {
     rows.push_back({text_in(info, "role"), readable_number(number_in(info, "weight"))});
   }

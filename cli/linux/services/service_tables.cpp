@@ -6,14 +6,14 @@ namespace meseta::cli {
 
 namespace {
 
-using ViewRows = Rows (*)(const ServicesView&);
+using ViewRows = TableRows (*)(const ServicesView&);
 
-std::string left_table(Rows rows) {
+std::string left_table(TableRows rows) {
   const std::size_t columns = rows.front().size();
   return shown_table(std::move(rows), columns);
 }
 
-std::string further_table(Rows rows) {
+std::string further_table(TableRows rows) {
   return rows.size() > 1 ? "\n" + left_table(std::move(rows)) : "";
 }
 
@@ -21,11 +21,11 @@ std::string time_cell(Time time) {
   return time.ns == 0 || time == kTimeMax ? "-" : utc_text(time.ns);
 }
 
-Rows rows_of_all(const std::vector<ServicesView>& views, bool name_spaces, ViewRows rows_of) {
-  Rows all = rows_of({});
+TableRows rows_of_all(const std::vector<ServicesView>& views, bool name_spaces, ViewRows rows_of) {
+  TableRows all = rows_of({});
   if (name_spaces) all.front().insert(all.front().begin(), "NAMESPACE");
   for (const ServicesView& view : views) {
-    Rows rows = rows_of(view);
+    TableRows rows = rows_of(view);
     for (auto row = rows.begin() + 1; row != rows.end(); ++row) {
       if (name_spaces) row->insert(row->begin(), view.space.empty() ? "(folder)" : view.space);
       all.push_back(std::move(*row));
@@ -34,8 +34,8 @@ Rows rows_of_all(const std::vector<ServicesView>& views, bool name_spaces, ViewR
   return all;
 }
 
-Rows service_rows(const ServicesView& view) {
-  Rows rows{{"NAME", "STATE", "VERSION", "HEALTHY", "DETAIL"}};
+TableRows service_rows(const ServicesView& view) {
+  TableRows rows{{"NAME", "STATE", "VERSION", "HEALTHY", "DETAIL"}};
   for (const services::ServiceStatus& one : view.services) {
     std::vector<std::string> details;
     if (!one.detail.empty()) details.push_back(one.detail);
@@ -47,8 +47,8 @@ Rows service_rows(const ServicesView& view) {
   return rows;
 }
 
-Rows instance_rows(const services::ServiceStatus& service) {
-  Rows rows{{"TASK", "STATE", "VERSION", "AGENT", "PORTS"}};
+TableRows instance_rows(const services::ServiceStatus& service) {
+  TableRows rows{{"TASK", "STATE", "VERSION", "AGENT", "PORTS"}};
   for (const services::InstanceStatus& one : service.instances) {
     std::vector<std::string> ports;
     ports.reserve(one.ports.size());
@@ -61,8 +61,8 @@ Rows instance_rows(const services::ServiceStatus& service) {
   return rows;
 }
 
-Rows data_rows(const ServicesView& view) {
-  Rows rows{{"DATA OF", "INDEX", "STATE", "SIZE", "AGENT", "VOLUME"}};
+TableRows data_rows(const ServicesView& view) {
+  TableRows rows{{"DATA OF", "INDEX", "STATE", "SIZE", "AGENT", "VOLUME"}};
   for (const services::ServiceStatus& service : view.services) {
     for (const services::VolumeStatus& one : service.volumes) {
       rows.push_back({service.name, std::to_string(one.index), one.state,
@@ -74,8 +74,8 @@ Rows data_rows(const ServicesView& view) {
   return rows;
 }
 
-Rows unknown_instance_rows(const ServicesView& view) {
-  Rows rows{{"UNKNOWN INSTANCE", "AGENT", "DETAIL"}};
+TableRows unknown_instance_rows(const ServicesView& view) {
+  TableRows rows{{"UNKNOWN INSTANCE", "AGENT", "DETAIL"}};
   for (const auto& one : view.unknown_instances) {
     rows.push_back({one.id, one.agent,
                     "runs until `meseta down " + services::instance_of(Text(one.id)).str() + "`"});
@@ -83,8 +83,8 @@ Rows unknown_instance_rows(const ServicesView& view) {
   return rows;
 }
 
-Rows job_run_rows(const services::ServiceStatus& job) {
-  Rows rows{{"RUN", "VERSION", "BEGAN", "ENDED", "FINISHED", "FAILURE"}};
+TableRows job_run_rows(const services::ServiceStatus& job) {
+  TableRows rows{{"RUN", "VERSION", "BEGAN", "ENDED", "FINISHED", "FAILURE"}};
   for (const services::JobRun& run : job.runs) {
     rows.push_back({std::to_string(run.number), std::to_string(run.version), time_cell(run.began),
                     time_cell(run.ended),
@@ -107,7 +107,7 @@ std::string data_table(const std::vector<ServicesView>& views, bool name_spaces)
 }
 
 std::string instances_table(const services::ServiceStatus& service) {
-  Rows rows = instance_rows(service);
+  TableRows rows = instance_rows(service);
   if (!service.volumes.empty() || (service.job && service.wanted > 1)) {
     rows.front().emplace_back("INDEX");
     for (std::size_t i = 0; i < service.instances.size(); ++i) {
@@ -120,7 +120,7 @@ std::string instances_table(const services::ServiceStatus& service) {
 }
 
 std::string history_table(const services::ServiceStatus& service) {
-  Rows rows{{"VERSION", "OUTCOME", "AT", "AUTHOR", "CHANGES", "IMAGE"}};
+  TableRows rows{{"VERSION", "OUTCOME", "AT", "AUTHOR", "CHANGES", "IMAGE"}};
   for (const services::VersionStatus& one : service.history) {
     rows.push_back({std::to_string(one.version) + (one.version == service.version ? "*" : ""),
                     one.outcome, time_cell(one.at), one.author.empty() ? "-" : one.author,

@@ -26,18 +26,18 @@ std::string to_string(const CandidateReport& report) {
 
 std::optional<CandidateReport> parse_candidate_report(const std::string& text) {
   simdjson::dom::parser parser;
-  cli::Json json;
+  Json json;
   if (parser.parse(text).get(json) != simdjson::SUCCESS) return std::nullopt;
-  if (cli::text_in(json, "address").empty()) return std::nullopt;
-  const std::int64_t reached = cli::integer_in(json, "reached").value_or(0);
+  if (text_in(json, "address").empty()) return std::nullopt;
+  const std::int64_t reached = integer_in(json, "reached").value_or(0);
   return CandidateReport{
-      .address = cli::text_in(json, "address"),
-      .version = cli::text_in(json, "version"),
-      .leads = cli::is_set(json, "leads"),
-      .can_write = cli::is_set(json, "can_write"),
-      .certificate_ended = cli::is_set(json, "certificate_ended"),
+      .address = text_in(json, "address"),
+      .version = text_in(json, "version"),
+      .leads = is_set(json, "leads"),
+      .can_write = is_set(json, "can_write"),
+      .certificate_ended = is_set(json, "certificate_ended"),
       .reached = static_cast<std::uint32_t>(std::clamp<std::int64_t>(reached, 0, UINT32_MAX)),
-      .obstacle = cli::text_in(json, "obstacle")};
+      .obstacle = text_in(json, "obstacle")};
 }
 
 }  // namespace meseta

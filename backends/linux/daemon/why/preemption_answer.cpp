@@ -57,8 +57,7 @@ PreemptionAnswer::Shape PreemptionAnswer::explained(const ShapeOutlook& outlook)
       "'" + outlook.shape->name.str() + "' (priority " + std::to_string(outlook.priority) + ")";
   if (outlook.held > 0) {
     add_victims(shape);
-    shape.text =
-        ". Room for " + cli::counted(outlook.held, "task") + " of " + name + hold_text(shape);
+    shape.text = ". Room for " + counted(outlook.held, "task") + " of " + name + hold_text(shape);
   }
   if (outlook.waiting > 0) {
     const Explanation why = obstacle_of(outlook);
@@ -89,7 +88,7 @@ std::string PreemptionAnswer::hold_text(const Shape& shape) const {
   std::string text = std::string(outlook.held > 1 ? " is held, first" : " is held") +
                      " on agent '" + agent.info->hostname.str() + "'";
   if (outlook.leaving > 0) {
-    text += ", where " + cli::counted(outlook.leaving, "task");
+    text += ", where " + counted(outlook.leaving, "task");
     if (!shape.victims.empty()) {
       text += " ('" + shape.victims.front()->name.str() + (outlook.leaving > 1 ? "', ...)" : "')");
     }
@@ -129,7 +128,7 @@ Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
                   seconds_until(outlook.until, now_)};
     case PreemptionObstacle::TooManyHolds:
       return {"too_many_holds", "the master already holds room for " +
-                                    cli::counted(master_.options().preemption.holds_max, "task") +
+                                    counted(master_.options().preemption.holds_max, "task") +
                                     "; wait until their victims have ended"};
     case PreemptionObstacle::NeverOffered:
       return {"never_offered", outlook.shape->resources.revocable().empty()
@@ -196,8 +195,7 @@ std::string PreemptionAnswer::text() const {
   if (!client_.on_demand && client_.own.empty()) return text + text_without_demand();
   const std::size_t told = std::min(shapes_.size(), kShapesInTextMax);
   for (std::size_t i = 0; i < told; ++i) text += shapes_[i].text;
-  if (waiting_ > told)
-    text += ". It also waits for " + cli::counted(waiting_ - told, "other shape");
+  if (waiting_ > told) text += ". It also waits for " + counted(waiting_ - told, "other shape");
   return text;
 }
 

@@ -8,7 +8,7 @@
 
 #include "backends/linux/io/os/folder_tree.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace fs = std::filesystem;
 
@@ -26,4 +26,4 @@ Result<std::unique_ptr<TemporaryFolder>> TemporaryFolder::make() {
 
 TemporaryFolder::~TemporaryFolder() { remove_tree(path_); }
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -55,7 +55,7 @@ void write_members(const services::VersionStatus& version, JsonWriter& json) {
   json.key("version").number(version.version);
   json.key("outcome").text(version.outcome);
   json.key("author").text(version.author);
-  if (version.at != Time{}) json.key("at").text(cli::utc_text(version.at.ns));
+  if (version.at != Time{}) json.key("at").text(utc_text(version.at.ns));
   json.key("image").text(version.image);
   write_texts(version.changes, json.key("changes"));
 }
@@ -63,8 +63,8 @@ void write_members(const services::VersionStatus& version, JsonWriter& json) {
 void write_members(const services::JobRun& run, JsonWriter& json) {
   json.key("number").number(run.number);
   json.key("version").number(run.version);
-  json.key("began").text(cli::utc_text(run.began.ns));
-  if (run.ended != kTimeMax) json.key("ended").text(cli::utc_text(run.ended.ns));
+  json.key("began").text(utc_text(run.began.ns));
+  if (run.ended != kTimeMax) json.key("ended").text(utc_text(run.ended.ns));
   json.key("instances").number(run.instances);
   json.key("finished").number(run.finished);
   json.key("failure").text(run.failure);
@@ -81,37 +81,36 @@ void write_objects(const std::vector<Item>& items, JsonWriter& json) {
   json.close();
 }
 
-std::uint32_t count_at(cli::Json object, std::string_view key) {
-  return static_cast<std::uint32_t>(cli::integer_in(object, key).value_or(0));
+std::uint32_t count_at(Json object, std::string_view key) {
+  return static_cast<std::uint32_t>(integer_in(object, key).value_or(0));
 }
 
-Time time_at(cli::Json object, std::string_view key, Time missing) {
-  return {cli::parse_utc(cli::text_in(object, key)).value_or(missing.ns)};
+Time time_at(Json object, std::string_view key, Time missing) {
+  return {parse_utc(text_in(object, key)).value_or(missing.ns)};
 }
 
-std::vector<services::Port> ports_at(cli::Json instance) {
+std::vector<services::Port> ports_at(Json instance) {
   std::vector<services::Port> ports;
-  const std::vector<cli::Json> details = cli::list_in(instance, "port_details");
-  for (const cli::Json number : cli::list_in(instance, "ports")) {
-    const cli::Json detail = ports.size() < details.size() ? details[ports.size()] : number;
+  const std::vector<Json> details = list_in(instance, "port_details");
+  for (const Json number : list_in(instance, "ports")) {
+    const Json detail = ports.size() < details.size() ? details[ports.size()] : number;
     ports.push_back({.inner = count_at(detail, "inner"),
                      .host = count_at(number, ""),
-                     .name = cli::text_in(detail, "name"),
-                     .udp = cli::is_set(detail, "udp")});
+                     .name = text_in(detail, "name"),
+                     .udp = is_set(detail, "udp")});
   }
   return ports;
 }
 
-services::InstanceStatus instance_from(cli::Json one) {
-  return {
-      .task = cli::text_in(one, "task"),
-      .state = cli::text_in(one, "state"),
-      .version = count_at(one, "version"),
-      .hostname = cli::text_in(one, "hostname"),
-      .address = cli::text_in(one, "address"),
-      .ports = ports_at(one),
-      .index = cli::json_at(one, "index") ? std::optional(count_at(one, "index")) : std::nullopt,
-      .companions = cli::texts_in(one, "companions")};
+services::InstanceStatus instance_from(Json one) {
+  return {.task = text_in(one, "task"),
+          .state = text_in(one, "state"),
+          .version = count_at(one, "version"),
+          .hostname = text_in(one, "hostname"),
+          .address = text_in(one, "address"),
+          .ports = ports_at(one),
+          .index = json_at(one, "index") ? std::optional(count_at(one, "index")) : std::nullopt,
+          .companions = texts_in(one, "companions")};
 }
 
 }  // namespace
@@ -131,7 +130,7 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   json.key("wanted").number(status.wanted);
   json.key("healthy").number(status.healthy);
   json.key("detail").text(status.detail);
-  if (status.next_run != kTimeMax) json.key("next_run").text(cli::utc_text(status.next_run.ns));
+  if (status.next_run != kTimeMax) json.key("next_run").text(utc_text(status.next_run.ns));
   json.key("waiting").number(status.waiting);
   json.key("updated").number(status.updated);
   json.key("settled").boolean(status.settled);
@@ -147,35 +146,34 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   json.close();
 }
 
-services::ServiceStatus status_from(cli::Json object) {
-  using cli::text_in;
+services::ServiceStatus status_from(Json object) {
   services::ServiceStatus status{.name = text_in(object, "name"),
-                                 .job = cli::is_set(object, "job"),
+                                 .job = is_set(object, "job"),
                                  .state = text_in(object, "state"),
                                  .version = count_at(object, "version"),
                                  .wanted = count_at(object, "wanted"),
                                  .healthy = count_at(object, "healthy"),
                                  .detail = text_in(object, "detail"),
-                                 .settled = cli::is_set(object, "settled"),
-                                 .failed = cli::is_set(object, "failed"),
+                                 .settled = is_set(object, "settled"),
+                                 .failed = is_set(object, "failed"),
                                  .next_run = time_at(object, "next_run", kTimeMax),
                                  .waiting = count_at(object, "waiting"),
                                  .updated = count_at(object, "updated"),
                                  .role = text_in(object, "role"),
                                  .resources = text_in(object, "resources")};
-  for (const cli::Json one : cli::list_in(object, "instances")) {
+  for (const Json one : list_in(object, "instances")) {
     status.instances.push_back(instance_from(one));
   }
-  for (const cli::Json one : cli::list_in(object, "volumes")) {
+  for (const Json one : list_in(object, "volumes")) {
     status.volumes.push_back({count_at(one, "index"), text_in(one, "id"), text_in(one, "state"),
                               text_in(one, "hostname"), count_at(one, "megabytes")});
   }
-  for (const cli::Json one : cli::list_in(object, "history")) {
+  for (const Json one : list_in(object, "history")) {
     status.history.push_back({count_at(one, "version"), text_in(one, "outcome"),
                               text_in(one, "author"), time_at(one, "at", {}), text_in(one, "image"),
-                              cli::texts_in(one, "changes")});
+                              texts_in(one, "changes")});
   }
-  for (const cli::Json one : cli::list_in(object, "runs")) {
+  for (const Json one : list_in(object, "runs")) {
     status.runs.push_back({.number = count_at(one, "number"),
                            .version = count_at(one, "version"),
                            .began = time_at(one, "began", {}),
@@ -191,11 +189,11 @@ void write_addresses(const std::vector<services::Address>& listed, JsonWriter& j
   write_objects(listed, json);
 }
 
-services::Addresses addresses_from(cli::Json object) {
+services::Addresses addresses_from(Json object) {
   services::Addresses addresses;
-  for (const auto& [name, listed] : cli::members_in(object, "")) {
+  for (const auto& [name, listed] : members_in(object, "")) {
     std::vector<services::Address>& all = addresses[name];
-    for (const cli::Json item : cli::list_in(listed, "")) {
+    for (const Json item : list_in(listed, "")) {
       const services::InstanceStatus one = instance_from(item);
       all.push_back(
           {one.task, one.version, one.index.value_or(0), one.hostname, one.address, one.ports});

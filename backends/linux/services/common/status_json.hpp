@@ -11,11 +11,11 @@ namespace meseta {
 // Without `instances` it also leaves out the history and the runs.
 void write_status(const services::ServiceStatus& status, JsonWriter& json, bool instances = true);
 // Missing keys keep their defaults. Times are whole seconds.
-[[nodiscard]] services::ServiceStatus status_from(cli::Json object);
+[[nodiscard]] services::ServiceStatus status_from(Json object);
 
 void write_addresses(const std::vector<services::Address>& listed, JsonWriter& json);
 // An object with such a list for each service.
-[[nodiscard]] services::Addresses addresses_from(cli::Json object);
+[[nodiscard]] services::Addresses addresses_from(Json object);
 
 void write_texts(const std::vector<std::string>& texts, JsonWriter& json);
 

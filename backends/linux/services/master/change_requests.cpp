@@ -139,7 +139,7 @@ void ChangeRequests::change(const Job& job) {
   }
   complete_images(request, copy.state);
   request.facts.author = caller.principal.empty() ? request.user : caller.principal;
-  request.facts.at = {cli::utc_now()};
+  request.facts.at = {utc_now()};
   cluster_.change({.name = job->space,
                    .request_id = request.dry_run ? "" : request.id,
                    .owner = owner,

@@ -41,20 +41,20 @@ std::optional<AskedKind> kind_of_verb(std::string_view verb) {
 // The keys of one object. It keeps the first error, and refuses keys that nobody has asked for.
 class RequestKeys {
  public:
-  explicit RequestKeys(cli::Json object, std::string place = "")
+  explicit RequestKeys(Json object, std::string place = "")
       : object_(object), place_(std::move(place)) {}
 
   void expect(bool holds, const std::string& key, const std::string& what) {
     if (!holds && result_) result_ = refuse(place_ + key + ": expected " + what);
   }
-  std::optional<cli::Json> value(const std::string& key) {
+  std::optional<Json> value(const std::string& key) {
     known_.push_back(key);
-    return cli::json_at(object_, key);
+    return json_at(object_, key);
   }
   std::string text(const std::string& key, std::size_t size_max = kRequestTextMax) {
     const auto found = value(key);
     expect(!found || found->is_string(), key, "a text");
-    std::string text = cli::text_in(object_, key);
+    std::string text = text_in(object_, key);
     expect(text.size() <= size_max, key, "at most " + std::to_string(size_max) + " bytes");
     return text;
   }
@@ -70,7 +70,7 @@ class RequestKeys {
   bool flag(const std::string& key) {
     const auto found = value(key);
     expect(!found || found->is_bool(), key, "true or false");
-    return cli::is_set(object_, key);
+    return is_set(object_, key);
   }
   std::optional<std::uint32_t> number(const std::string& key, std::uint32_t highest) {
     const auto found = value(key);
@@ -80,12 +80,12 @@ class RequestKeys {
            "a whole number from 0 to " + std::to_string(highest));
     return static_cast<std::uint32_t>(number);
   }
-  std::vector<cli::Json> list(const std::string& key) {
+  std::vector<Json> list(const std::string& key) {
     const auto found = value(key);
     const bool fits = !found || (found->is_array() &&
                                  found->get_array().value_unsafe().size() <= kRequestItemsMax);
     expect(fits, key, "a list of at most " + std::to_string(kRequestItemsMax) + " items");
-    return fits ? cli::list_in(object_, key) : std::vector<cli::Json>();
+    return fits ? list_in(object_, key) : std::vector<Json>();
   }
   [[nodiscard]] Result<void> finish() const {
     simdjson::dom::object members;
@@ -99,21 +99,21 @@ class RequestKeys {
   }
 
  private:
-  cli::Json object_;
+  Json object_;
   std::string place_;
   std::vector<std::string> known_;
   Result<void> result_;
 };
 
 Result<RequestKeys> keys_of_body(simdjson::dom::parser& parser, const std::string& body) {
-  cli::Json object;
+  Json object;
   if (parser.parse(body).get(object) == simdjson::SUCCESS) return RequestKeys(object);
   return refuse("the body is not JSON; expected an object");
 }
 
-Result<services::Change::Subject> read_change_subject(cli::Json item, AskedKind kind) {
+Result<services::Change::Subject> read_change_subject(Json item, AskedKind kind) {
   if (item.is_string() && kind != AskedKind::Scale) {
-    return services::Change::Subject{.name = cli::value_text(item).substr(0, kRequestWordMax)};
+    return services::Change::Subject{.name = value_text(item).substr(0, kRequestWordMax)};
   }
   RequestKeys keys(item, "services: ");
   services::Change::Subject subject{.name = keys.text("name", kRequestWordMax)};
@@ -132,7 +132,7 @@ Result<services::Change::Subject> read_change_subject(cli::Json item, AskedKind 
 }
 
 Result<void> read_change_subjects(RequestKeys& keys, services::Change& change) {
-  for (const cli::Json item : keys.list("services")) {
+  for (const Json item : keys.list("services")) {
     auto subject = read_change_subject(item, change.kind);
     TRY(subject);
     change.subjects.push_back(*std::move(subject));
@@ -143,7 +143,7 @@ Result<void> read_change_subjects(RequestKeys& keys, services::Change& change) {
   return keys.finish();
 }
 
-Result<services::ChangeFacts::Image> read_chosen_image(cli::Json item) {
+Result<services::ChangeFacts::Image> read_chosen_image(Json item) {
   RequestKeys keys(item, "images: ");
   services::ChangeFacts::Image image{keys.text("service"), keys.text("name")};
   keys.expect(!image.service.empty() && !image.name.empty(), "service and name", "both");
@@ -166,10 +166,10 @@ SourceTexts read_sent_files(RequestKeys& keys) {
   const auto files = keys.value("files");
   if (!files) return texts;
   keys.expect(files->is_object(), "files", "an object");
-  for (const auto& [path, sent] : cli::members_in(*files, "")) {
+  for (const auto& [path, sent] : members_in(*files, "")) {
     std::optional<std::string> text;
-    if (sent.is_string()) text = cli::value_text(sent);
-    if (sent["base64"].is_string()) text = from_base64(cli::text_in(sent, "base64"));
+    if (sent.is_string()) text = value_text(sent);
+    if (sent["base64"].is_string()) text = from_base64(text_in(sent, "base64"));
     keys.expect(text.has_value(), "files", "a text, or an object with base64, for each path");
     texts[path] = text.value_or("");
   }
@@ -183,9 +183,9 @@ Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
                     .text = keys.text("file", SIZE_MAX),
                     .space = space};
   keys.expect(!file.text.empty(), "file", "the text of a services file");
-  for (const cli::Json item : keys.list("set")) {
+  for (const Json item : keys.list("set")) {
     keys.expect(item.is_string(), "set", "texts such as services.web.instances=5");
-    file.overrides.push_back(cli::value_text(item));
+    file.overrides.push_back(value_text(item));
   }
   const SourceTexts texts = read_sent_files(keys);
   request.dry_run = keys.flag("dry_run");
@@ -241,7 +241,7 @@ Result<ServicesRequest> read_services_request(const std::string& space, std::str
   keys->expect(std::none_of(request.user.begin(), request.user.end(), is_odd), "user",
                "the name of a user");
   if (kind == AskedKind::Up || kind == AskedKind::Restart) {
-    for (const cli::Json item : keys->list("images")) {
+    for (const Json item : keys->list("images")) {
       auto image = read_chosen_image(item);
       TRY(image);
       request.facts.images.push_back(*std::move(image));
