@@ -49,7 +49,7 @@ meseta_instrument(acls engine/authorizer acls_json old_acl_fields validation)
 meseta_instrument(limits engine/limiter rate_limits* qps)
 meseta_instrument(yaml text yaml simple_yaml text_encoding json_text)
 meseta_instrument(scenarios model reader/*reader reader/build_* reader/resource_* reader/s*_f* scenario/forms)
-meseta_instrument(convert cli/linux/convert *_* conversion)
+meseta_instrument(convert model convert/*)
 meseta_instrument(traces model traces/*)
 meseta_instrument(kubernetes planning import/kubernetes_* manifests/*)
 

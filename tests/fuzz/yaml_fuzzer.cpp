@@ -4,7 +4,7 @@
 #include <tuple>
 #include <vector>
 
-#include "cli/linux/convert/conversion.hpp"
+#include "model/convert/conversion.hpp"
 #include "model/reader/reader.hpp"
 #include "model/reader/services_file.hpp"
 #include "tests/fuzz/fuzzer.hpp"
@@ -26,7 +26,7 @@ void fuzz(std::string_view input) {
   std::vector<std::string> warnings;
   std::ignore = parse_scenario(input, "input", {}, files, &warnings);
   std::ignore = parse_stack({.text = std::string(input)});
-  std::ignore = cli::convert_file({.text = std::string(input), .files = files});
+  std::ignore = convert::convert_file({.text = std::string(input), .files = files});
 }
 
 }  // namespace meseta

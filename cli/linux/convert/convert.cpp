@@ -5,8 +5,8 @@
 #include <filesystem>
 
 #include "cli/flags/exit_status.hpp"
-#include "cli/linux/convert/conversion.hpp"
 #include "engine/base/try.hpp"
+#include "model/convert/conversion.hpp"
 #include "model/reader/services_file.hpp"
 #include "text/output_file.hpp"
 #include "text/screen.hpp"
@@ -42,17 +42,17 @@ Result<std::string> convert_as_told(const Flags& flags) {
   const auto text = files.read(path == "-" ? "/dev/stdin" : path);
   TRY(text);
   const auto out = flags.get("out");
-  ForeignFile file{.name = path,
-                   .text = *text,
-                   .files = files,
-                   .folder = folder_around(path),
-                   .result_folder = folder_around(out.value_or("-")),
-                   .space = flags.get("namespace").value_or("")};
+  convert::ForeignFile file{.name = path,
+                            .text = *text,
+                            .files = files,
+                            .folder = folder_around(path),
+                            .result_folder = folder_around(out.value_or("-")),
+                            .space = flags.get("namespace").value_or("")};
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view line = *entry;
     file.variables.emplace(line.substr(0, line.find('=')), line.substr(line.find('=') + 1));
   }
-  const auto made = convert_file(file);
+  const auto made = convert::convert_file(file);
   TRY(made);
   for (const std::string& note : made->notes) complain(note);
   if (!out) return made->text;

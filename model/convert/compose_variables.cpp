@@ -1,4 +1,4 @@
-#include "cli/linux/convert/compose_variables.hpp"
+#include "model/convert/compose_variables.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -6,7 +6,7 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -160,4 +160,4 @@ Result<ComposeVariables::Values> ComposeVariables::parse(std::string_view text,
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

@@ -11,7 +11,7 @@
 
 #include "text/yaml.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 struct ForeignNotes {
   std::set<const YamlNode*> read;                            // With all below them.
@@ -61,4 +61,4 @@ class ForeignValue {
   std::uint32_t line_ = 1;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

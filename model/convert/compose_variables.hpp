@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "cli/linux/convert/foreign_value.hpp"
+#include "model/convert/foreign_value.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 class ComposeVariables {
  public:
@@ -38,4 +38,4 @@ class ComposeVariables {
   std::size_t inserted_bytes_ = 0;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

@@ -1,4 +1,4 @@
-#include "cli/linux/convert/compose_service.hpp"
+#include "model/convert/compose_service.hpp"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@
 #include "model/reader/resource_texts.hpp"
 #include "text/shell_word.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -210,4 +210,4 @@ void convert_compose_service(const ForeignValue& from, ServiceDraft& to) {
   to.copy("stop_grace", from["stop_grace_period"]);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

@@ -2,13 +2,13 @@
 // files: dependencies, variables, volumes and secrets.
 #pragma once
 
-#include "cli/linux/convert/conversion.hpp"
-#include "cli/linux/convert/service_draft.hpp"
+#include "model/convert/conversion.hpp"
+#include "model/convert/service_draft.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 // Replaces the variables in `root`.
 [[nodiscard]] Result<StackDraft> convert_compose(YamlNode& root, const ForeignFile& file,
                                                  ForeignNotes& notes);
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

@@ -1,16 +1,16 @@
-#include "cli/linux/convert/conversion.hpp"
+#include "model/convert/conversion.hpp"
 
 #include <algorithm>
 #include <charconv>
 
-#include "cli/linux/convert/compose_project.hpp"
-#include "cli/linux/convert/marathon_group.hpp"
 #include "engine/base/try.hpp"
+#include "model/convert/compose_project.hpp"
+#include "model/convert/marathon_group.hpp"
 #include "model/reader/foreign_format.hpp"
 #include "model/reader/services_file.hpp"
 #include "text/screen.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -88,4 +88,4 @@ Result<Conversion> convert_file(const ForeignFile& file) {
   return made;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

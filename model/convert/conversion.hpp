@@ -9,7 +9,7 @@
 #include "engine/base/result.hpp"
 #include "text/file.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 struct ForeignFile {
   std::string name;
@@ -28,4 +28,4 @@ struct Conversion {
 
 [[nodiscard]] Result<Conversion> convert_file(const ForeignFile& file);
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

@@ -2,11 +2,11 @@
 // health check, resources and placement.
 #pragma once
 
-#include "cli/linux/convert/service_draft.hpp"
+#include "model/convert/service_draft.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 // `to` must have its image.
 void convert_compose_service(const ForeignValue& from, ServiceDraft& to);
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

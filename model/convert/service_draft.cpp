@@ -1,4 +1,4 @@
-#include "cli/linux/convert/service_draft.hpp"
+#include "model/convert/service_draft.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -7,7 +7,7 @@
 #include "model/reader/services_file.hpp"
 #include "text/yaml_text.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -186,4 +186,4 @@ std::string StackDraft::text() const {
   return yaml_text(root);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

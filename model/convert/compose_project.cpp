@@ -1,16 +1,16 @@
-#include "cli/linux/convert/compose_project.hpp"
+#include "model/convert/compose_project.hpp"
 
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
 
-#include "cli/linux/convert/compose_service.hpp"
-#include "cli/linux/convert/compose_variables.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "model/convert/compose_service.hpp"
+#include "model/convert/compose_variables.hpp"
 #include "services/stack.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -298,4 +298,4 @@ Result<StackDraft> convert_compose(YamlNode& root, const ForeignFile& file, Fore
   return ComposeProject(whole, file, variables).convert();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

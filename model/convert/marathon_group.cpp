@@ -1,11 +1,11 @@
-#include "cli/linux/convert/marathon_group.hpp"
+#include "model/convert/marathon_group.hpp"
 
 #include <filesystem>
 
-#include "cli/linux/convert/marathon_app.hpp"
+#include "model/convert/marathon_app.hpp"
 #include "services/stack.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -85,4 +85,4 @@ Result<StackDraft> convert_marathon(const ForeignValue& root) {
   return stack;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

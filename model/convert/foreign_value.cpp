@@ -1,8 +1,8 @@
-#include "cli/linux/convert/foreign_value.hpp"
+#include "model/convert/foreign_value.hpp"
 
 #include <algorithm>
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -103,4 +103,4 @@ void ForeignValue::note_unread() const {
   for (const ForeignValue& entry : entries()) entry.note_unread();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

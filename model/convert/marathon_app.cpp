@@ -1,11 +1,11 @@
-#include "cli/linux/convert/marathon_app.hpp"
+#include "model/convert/marathon_app.hpp"
 
 #include <algorithm>
 
 #include "engine/base/number_text.hpp"
 #include "engine/resources/text_cursor.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 namespace {
 
@@ -250,4 +250,4 @@ bool convert_marathon_app(const ForeignValue& from, ServiceDraft& to) {
   return true;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

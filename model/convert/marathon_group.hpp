@@ -2,11 +2,11 @@
 // too.
 #pragma once
 
-#include "cli/linux/convert/service_draft.hpp"
+#include "model/convert/service_draft.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 // The namespace is named after the path that all apps share, and each service after the rest.
 [[nodiscard]] Result<StackDraft> convert_marathon(const ForeignValue& root);
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert

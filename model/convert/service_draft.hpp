@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "cli/linux/convert/foreign_value.hpp"
+#include "model/convert/foreign_value.hpp"
 
-namespace meseta::cli {
+namespace meseta::convert {
 
 [[nodiscard]] YamlNode text_node(const std::string& text);
 [[nodiscard]] YamlNode list_node(const std::vector<std::string>& texts);
@@ -76,4 +76,4 @@ class StackDraft {
   std::map<std::string, ServiceDraft> services_;  // By name.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::convert
