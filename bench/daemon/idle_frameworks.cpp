@@ -6,7 +6,7 @@ namespace meseta::bench {
 
 IdleFrameworks::IdleFrameworks(std::uint16_t port, std::uint32_t number) : wires_(port) {
   for (std::uint32_t i = 0; i < number; ++i) {
-    all_.emplace_back(wires_, bodies_, cli::MockFramework::Options{.suppressed = i % 2 == 0});
+    all_.emplace_back(wires_, bodies_, planning::MockFramework::Options{.suppressed = i % 2 == 0});
     while (!all_.back().subscribed()) serve_or_exit(wires_, seconds(1));
   }
 }
@@ -14,7 +14,7 @@ IdleFrameworks::IdleFrameworks(std::uint16_t port, std::uint32_t number) : wires
 void IdleFrameworks::run_for(std::chrono::seconds span) {
   const auto end = std::chrono::steady_clock::now() + span;
   while (std::chrono::steady_clock::now() < end) {
-    for (cli::MockFramework& one : all_) {
+    for (planning::MockFramework& one : all_) {
       Decline call{.refuse = hours(1)};
       for (const Offer& offer : std::exchange(one.offers(), {})) call.offers.push_back(offer.id);
       declined_ += call.offers.size();
@@ -26,7 +26,7 @@ void IdleFrameworks::run_for(std::chrono::seconds span) {
 
 std::size_t IdleFrameworks::heartbeats() const {
   std::size_t sum = 0;
-  for (const cli::MockFramework& one : all_) sum += one.heartbeats();
+  for (const planning::MockFramework& one : all_) sum += one.heartbeats();
   return sum;
 }
 

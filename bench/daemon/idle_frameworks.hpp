@@ -23,8 +23,8 @@ class IdleFrameworks {
 
  private:
   Bodies bodies_;
-  cli::MasterWires wires_;
-  std::deque<cli::MockFramework> all_;
+  planning::MasterWires wires_;
+  std::deque<planning::MockFramework> all_;
   std::size_t declined_ = 0;
 };
 

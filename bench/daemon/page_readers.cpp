@@ -29,7 +29,7 @@ void PageReaders::read_page() {
     return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begun)
         .count();
   };
-  const Descriptor connection = cli::connect_to_loopback(options_.port);
+  const Descriptor connection = planning::connect_to_loopback(options_.port);
   const int socket = connection.get();
   const std::string request =
       std::string("GET /state HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n") +

@@ -13,7 +13,7 @@
 namespace meseta::bench {
 
 // Sends, and receives for at most `wait`. An error ends the program.
-void serve_or_exit(cli::MasterWires& wires, Duration wait);
+void serve_or_exit(planning::MasterWires& wires, Duration wait);
 
 class TimedLaunches {
  public:
@@ -33,8 +33,8 @@ class TimedLaunches {
 
  private:
   Bodies bodies_;
-  cli::MasterWires wires_;
-  cli::MockFramework framework_;
+  planning::MasterWires wires_;
+  planning::MockFramework framework_;
   Text payload_;
   std::size_t launched_ = 0;
   std::unordered_map<std::string, Clock::time_point> waiting_;

@@ -24,7 +24,7 @@ namespace {
 // The two connections of a driver. Writes can block, as the master never waits for its reader.
 class V0Wires {
  public:
-  explicit V0Wires(std::uint16_t port) : out_(cli::connect_to_loopback(port)) {
+  explicit V0Wires(std::uint16_t port) : out_(planning::connect_to_loopback(port)) {
     const int yes = 1;
     CHECK(setsockopt(out_.get(), IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes) == 0);
     const timeval patience{.tv_sec = 60};

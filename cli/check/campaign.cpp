@@ -87,7 +87,7 @@ Result<void> Campaign::begin(std::size_t seat, Task task) {
     taken.worker = std::move(*worker);
   }
   taken.task = std::move(task);
-  taken.since = Stopwatch();
+  taken.since = planning::Stopwatch();
   options_.request.recorded = taken.task.round >= Round::Recorded;
   options_.request.apart = taken.task.apart;
   std::vector<Turn> turns;

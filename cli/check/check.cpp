@@ -60,13 +60,13 @@ JUnitSuite suite_of_campaign(const CheckPlan& plan, const Campaign& campaign,
 }
 
 int check_simulation(const Flags& flags) {
-  const Stopwatch since;
+  const planning::Stopwatch since;
   auto plan = plan_check(flags);
   if (!plan) return bad_input(plan.error().message);
   std::signal(SIGPIPE, SIG_IGN);  // A worker that has crashed is a result, not an error.
 
   const Terminal screen = terminal();
-  Progress progress(screen.err, screen.width);
+  planning::Progress progress(screen.err, screen.width);
   plan->campaign.progress = [&progress](const Campaign& so_far) {
     if (!progress.due()) return;
     progress.show({.simulated = so_far.simulated(), .events = so_far.events()});

@@ -34,11 +34,11 @@ Result<void> read_seeds(const Flags& flags, Campaign::Options& campaign) {
       return invalid_value("--for", *text, "a duration such as 30s or 10m");
     }
     campaign.lasts = nanoseconds(*lasts);
-    campaign.last_seed = kSeedMax;
+    campaign.last_seed = planning::kSeedMax;
   }
   const auto text = flags.get("seeds");
   if (!text) return {};
-  const auto seeds = parse_seeds(*text);
+  const auto seeds = planning::parse_seeds(*text);
   TRY(seeds);
   campaign.first_seed = seeds->first;
   campaign.last_seed = seeds->last;
@@ -68,7 +68,8 @@ Result<std::vector<FaultSpec::Kind>> read_kinds(const std::string& text) {
 Result<void> check_no_external_goal(const std::string& path, const Scenario& scenario) {
   for (const GoalSpec& spec : scenario.goals) {
     const auto goal = parse_goal(spec.expr, {});
-    if (goal && is_external(*goal)) return refuse(path + ": " + why_unmeasured(*goal, scenario));
+    if (goal && is_external(*goal))
+      return refuse(path + ": " + planning::why_unmeasured(*goal, scenario));
   }
   return {};
 }

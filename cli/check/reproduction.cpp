@@ -90,7 +90,7 @@ std::string check_command_for(const std::string& path, const std::string& more,
                               const std::string& seeds, QuoteWord quote) {
   std::string command = quote(program_invocation_name) + " check " +
                         quote(path.starts_with('-') ? "./" + path : path) + more;
-  for (const std::string& word : module_arguments()) command += " " + quote(word);
+  for (const std::string& word : planning::module_arguments()) command += " " + quote(word);
   return command + " --seeds " + seeds;
 }
 

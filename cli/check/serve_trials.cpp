@@ -16,7 +16,7 @@ namespace meseta::cli {
 namespace {
 
 Trial run_request(const TrialRequest& request) {
-  std::optional<CrashReport> crash;
+  std::optional<planning::CrashReport> crash;
   const std::string what =
       request.scenario.name + ", seed " + std::to_string(request.scenario.seed);
   const auto module_failure = process_modules().note_failure();

@@ -105,7 +105,7 @@ class Shrinker {
   const Culprit& culprit_;
   std::string nature_;
   Duration lasts_;
-  Stopwatch since_;
+  planning::Stopwatch since_;
   DiskFiles files_;
   std::unique_ptr<Worker> worker_;
   bool heals_ = false;

@@ -65,7 +65,7 @@ class Worker {
   int errors_;  // A file with all that the process wrote to stderr.
   std::string bytes_;
   std::optional<std::uint64_t> asked_;  // The first seed. Absent: not busy.
-  Stopwatch since_;
+  planning::Stopwatch since_;
   Duration max_;
   bool crashed_ = false;
 };

@@ -40,7 +40,7 @@ Result<void> load_libraries(const Flags& flags) {
   if (auto loaded = process_modules().load(libraries); !loaded) {
     return refuse("--" + flag + ": " + loaded.error().message);
   }
-  add_module_argument("--" + flag, list ? *list : *folder);
+  planning::add_module_argument("--" + flag, list ? *list : *folder);
   return {};
 }
 
@@ -78,7 +78,7 @@ Result<void> load_modules(const Flags& flags) {
   if (auto selected = process_modules().select_authorizer(*authorizer); !selected) {
     return refuse("--authorizer: " + selected.error().message);
   }
-  add_module_argument("--authorizer", *authorizer);
+  planning::add_module_argument("--authorizer", *authorizer);
   return {};
 }
 

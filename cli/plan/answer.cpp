@@ -14,6 +14,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 constexpr std::size_t kPrintedRowsMax = 12;

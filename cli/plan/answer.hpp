@@ -13,6 +13,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 struct Answer {
   struct Table {
     std::string title;

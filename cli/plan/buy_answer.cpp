@@ -8,6 +8,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 constexpr std::ptrdiff_t kNamedClassesMax = 4;

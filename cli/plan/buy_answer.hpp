@@ -10,6 +10,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 struct BoughtMix {
   const Scenario& scenario;
   const Covering& choice;

@@ -12,6 +12,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 constexpr std::int64_t kGrowthMilliPercentMax = 10'000'000;

@@ -11,6 +11,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 Answer answer_of_simulated_mix(const Question& question, const BoughtMix& bought,

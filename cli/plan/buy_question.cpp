@@ -9,6 +9,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 std::vector<Flag> flags_of_packed_buy() {

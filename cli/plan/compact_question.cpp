@@ -16,6 +16,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 constexpr std::uint64_t kClusterCopiesMax = 100;

@@ -17,6 +17,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 constexpr std::size_t kChartedDomainsMax = 15;

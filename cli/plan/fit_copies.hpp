@@ -10,6 +10,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 struct CopiesAnswer {
   Answer answer;
   std::function<void(JsonWriter&)> write;  // Adds its keys, with `state`.

@@ -18,6 +18,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 constexpr std::uint64_t kWantedTasksMax = 1'000'000;

@@ -8,6 +8,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 // `--file` and `--namespace`.
 [[nodiscard]] std::vector<Flag> wanted_file_flags();
 // Without `--file` there are no workloads.

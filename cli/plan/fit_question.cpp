@@ -7,6 +7,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 int answer_fit(const Flags& flags) {

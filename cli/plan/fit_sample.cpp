@@ -6,6 +6,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 // Where copies are placed one by one, the count is repeated for the largest domains: for at least

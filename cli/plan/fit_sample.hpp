@@ -13,6 +13,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 struct FitLoss {
   std::uint64_t lost = 0;  // Tasks of the domain.
   std::uint64_t unplaced = 0;

@@ -9,6 +9,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
                       const std::vector<std::string>& workloads) {
   const ClusterState& state = cluster.state();

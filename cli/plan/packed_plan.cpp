@@ -6,6 +6,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 std::vector<Flag> PackedPlan::flags() {
   return {{.name = "keep",
            .value = "A,B",

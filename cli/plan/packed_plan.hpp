@@ -10,6 +10,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 struct PackedPlan {
   [[nodiscard]] static std::vector<Flag> flags();
   // The question must outlive the plan.

@@ -15,6 +15,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 constexpr std::uint64_t kQuestionSeedsMax = 10'000;

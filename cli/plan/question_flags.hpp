@@ -10,6 +10,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 // Adds the flags of all questions. `seeds` is the default of `--seeds`.
 [[nodiscard]] CommandLine with_question_flags(CommandLine line, const std::string& seeds);
 // Reads the scenario, with the goals of `--goal`, and prints its warnings.

@@ -1,9 +1,9 @@
 #include "cli/flags/flags.hpp"
 #include "planning/questions/setting.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
-std::vector<Flag> Setting::flags() {
+std::vector<cli::Flag> Setting::flags() {
   return {{.name = "class",
            .value = "NAME",
            .help = "Class of agents whose number to find. With the wildcards * and ?, all matching "
@@ -30,7 +30,7 @@ std::vector<Flag> Setting::flags() {
            .help = "Find the largest value instead of the smallest, such as that of a load."}};
 }
 
-Result<Setting> Setting::read(const Question& question, const Flags& flags) {
+Result<Setting> Setting::read(const Question& question, const cli::Flags& flags) {
   return read(question, Options{.of_class = flags.get("class"),
                                 .path = flags.get("setting"),
                                 .min = flags.get("min"),
@@ -40,4 +40,4 @@ Result<Setting> Setting::read(const Question& question, const Flags& flags) {
                                 .goals = flags.all("goal")});
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

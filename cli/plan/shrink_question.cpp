@@ -13,6 +13,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 struct ShrinkFigures {

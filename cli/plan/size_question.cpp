@@ -10,6 +10,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 struct SizeFigures {

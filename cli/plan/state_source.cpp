@@ -13,6 +13,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 StateFacts StateFacts::of(const ClusterState& state) {
   const auto up = std::ranges::count(state.agents, true, &ClusterState::Host::up);
   return {state.at, static_cast<std::uint64_t>(up), state.tasks.size(), state.waiting,

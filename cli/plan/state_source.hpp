@@ -14,6 +14,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 // What a reader must know of a state to judge an answer.
 struct StateFacts {
   Duration at;

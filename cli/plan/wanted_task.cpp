@@ -16,6 +16,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 namespace {
 
 Result<Resources> read_task_resources(const std::string& text, const Scenario& scenario) {

@@ -11,6 +11,8 @@
 
 namespace meseta::cli::planning {
 
+using namespace meseta::planning;
+
 struct WantedTask {
   DemandShape needs;                // With `gpus` it has `cards`.
   std::vector<std::string> models;  // Sorted. Empty: any.

@@ -57,7 +57,7 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
 
 Result<Replayed> feed(Replay& replay, const ReplayPlan& plan) {
   const Terminal screen = terminal();
-  Progress progress(screen.err && !plan.print, screen.width);
+  planning::Progress progress(screen.err && !plan.print, screen.width);
   Replayed replayed;
   std::optional<Time> start;
   while (replayed.events < plan.until) {
@@ -84,9 +84,9 @@ int replay_one(const ReplayPlan& plan, std::string_view bytes) {
   const auto scenario = scenario_of(*head);
   if (!scenario) return bad_input(about(scenario.error().message));
 
-  ReplayCast cast(*scenario);
+  planning::ReplayCast cast(*scenario);
   Replay replay(reader, cast.factory());
-  const CrashReport crash("meseta replay " + plan.path, replay.dispatcher());
+  const planning::CrashReport crash("meseta replay " + plan.path, replay.dispatcher());
   const auto replayed = feed(replay, plan);
   if (!replayed) return BadInput;  // stdout is closed, which was reported.
   const std::string outcome = scenario->name + ", seed " + std::to_string(head->seed) + ": " +

@@ -8,21 +8,21 @@ namespace meseta::cli {
 
 namespace {
 
-std::vector<Backend>& known_backends() {
-  static std::vector<Backend> known{{.name = "sim", .run = simulate}};
+std::vector<planning::Backend>& known_backends() {
+  static std::vector<planning::Backend> known{{.name = "sim", .run = simulate}};
   return known;
 }
 
 }  // namespace
 
-std::span<const Backend> backends() { return known_backends(); }
+std::span<const planning::Backend> backends() { return known_backends(); }
 
-void add_backend(const Backend& backend) { known_backends().push_back(backend); }
+void add_backend(const planning::Backend& backend) { known_backends().push_back(backend); }
 
-const Backend* find_backend(const std::string& name) {
-  const std::span<const Backend> known = backends();
+const planning::Backend* find_backend(const std::string& name) {
+  const std::span<const planning::Backend> known = backends();
   const auto found = std::find_if(known.begin(), known.end(),
-                                  [&](const Backend& one) { return one.name == name; });
+                                  [&](const planning::Backend& one) { return one.name == name; });
   return found == known.end() ? nullptr : &*found;
 }
 

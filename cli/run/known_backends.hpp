@@ -9,9 +9,9 @@
 
 namespace meseta::cli {
 
-std::span<const Backend> backends();
-void add_backend(const Backend& backend);
+std::span<const planning::Backend> backends();
+void add_backend(const planning::Backend& backend);
 // Null: unknown name.
-const Backend* find_backend(const std::string& name);
+const planning::Backend* find_backend(const std::string& name);
 
 }  // namespace meseta::cli

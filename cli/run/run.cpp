@@ -54,8 +54,9 @@ Command run_command() {
            {.name = "report-points",
             .value = "N",
             .help = "Largest number of points of each line in report.html and in the trace.",
-            .range = std::to_string(kReportPointsMin) + " to " + std::to_string(kReportPointsMax),
-            .standard = std::to_string(kReportPoints)},
+            .range = std::to_string(planning::kReportPointsMin) + " to " +
+                     std::to_string(planning::kReportPointsMax),
+            .standard = std::to_string(planning::kReportPoints)},
            {.name = "json", .help = "Print the results as one JSON object."},
            {.name = "history",
             .value = "FILE",

@@ -24,18 +24,19 @@ constexpr std::size_t kConfigurationMax = kHistoryRecordMax - 1024;
 constexpr std::array kOutFiles{"report.html", "summary.json", "summary.txt", "timeseries.csv",
                                "waits.csv",   "jobs.csv",     "history.bin", "job_tasks.csv"};
 
-Result<const Backend*> backend_of(const Flags& flags) {
+Result<const planning::Backend*> backend_of(const Flags& flags) {
   const std::string name = flags.get("backend").value_or("sim");
-  if (const Backend* const backend = find_backend(name)) return backend;
+  if (const planning::Backend* const backend = find_backend(name)) return backend;
   std::string names;
-  for (const Backend& known : backends()) names += (names.empty() ? "" : " or ") + known.name;
+  for (const planning::Backend& known : backends())
+    names += (names.empty() ? "" : " or ") + known.name;
   return invalid_value("--backend", name, names);
 }
 
 // Removes what the backend does not support from the scenario, or refuses it.
-Result<void> fit_to_backend(const Flags& flags, RunPlan& plan) {
+Result<void> fit_to_backend(const Flags& flags, planning::RunPlan& plan) {
   if (plan.backend->strip == nullptr) return {};
-  for (const Unsupported& found : plan.backend->strip(plan.scenario)) {
+  for (const planning::Unsupported& found : plan.backend->strip(plan.scenario)) {
     const std::string message =
         place_of_part(plan.scenario_path, flags.all("set"), found.part) + ": " + found.why;
     if (!found.expected.empty()) return refuse(message + "; expected " + found.expected);
@@ -47,7 +48,7 @@ Result<void> fit_to_backend(const Flags& flags, RunPlan& plan) {
   return {};
 }
 
-Result<void> check_policies(const RunPlan& plan) {
+Result<void> check_policies(const planning::RunPlan& plan) {
   for (const auto& [flag, given] : {std::pair{"--trace", plan.trace.has_value()},
                                     {"--history", plan.history.has_value()},
                                     {"--chart", plan.chart}}) {
@@ -73,7 +74,7 @@ bool is_same_path(const std::filesystem::path& one, const std::filesystem::path&
   return whole(one) == whole(other);
 }
 
-Result<void> check_trace(const RunPlan& plan, const std::filesystem::path& trace,
+Result<void> check_trace(const planning::RunPlan& plan, const std::filesystem::path& trace,
                          std::vector<std::string> taken) {
   if (plan.history) taken.push_back(*plan.history);
   for (const char* const name : kOutFiles) {
@@ -90,10 +91,11 @@ Result<void> check_trace(const RunPlan& plan, const std::filesystem::path& trace
   return in_new_folder ? Result<void>{} : check_file("--trace", trace);
 }
 
-Result<void> read_report_points(const Flags& flags, RunPlan& plan) {
+Result<void> read_report_points(const Flags& flags, planning::RunPlan& plan) {
   const auto text = flags.get("report-points");
   if (!text) return {};
-  const auto points = parse_number("--report-points", *text, kReportPointsMin, kReportPointsMax);
+  const auto points = parse_number("--report-points", *text, planning::kReportPointsMin,
+                                   planning::kReportPointsMax);
   TRY(points);
   if (!plan.out && !plan.trace) {
     return refuse("--report-points: nothing is written that has points; add --out or --trace");
@@ -113,7 +115,7 @@ Result<void> check_out(const std::string& out, const std::vector<std::string>& i
   return check_folder("--out", out);
 }
 
-Result<void> check_outputs(const RunPlan& plan, const std::vector<std::string>& inputs) {
+Result<void> check_outputs(const planning::RunPlan& plan, const std::vector<std::string>& inputs) {
   if (plan.out) {
     TRY(check_out(*plan.out, inputs));
   }
@@ -129,13 +131,13 @@ Result<void> check_outputs(const RunPlan& plan, const std::vector<std::string>& 
 
 }  // namespace
 
-Result<RunPlan> plan_run(const Flags& flags) {
-  RunPlan plan{.scenario_path = flags.argument(),
-               .out = flags.get("out"),
-               .history = flags.get("history"),
-               .trace = flags.get("trace"),
-               .json = flags.has("json"),
-               .chart = flags.has("chart")};
+Result<planning::RunPlan> plan_run(const Flags& flags) {
+  planning::RunPlan plan{.scenario_path = flags.argument(),
+                         .out = flags.get("out"),
+                         .history = flags.get("history"),
+                         .trace = flags.get("trace"),
+                         .json = flags.has("json"),
+                         .chart = flags.has("chart")};
   TRY(read_report_points(flags, plan));
   const auto backend = backend_of(flags);
   TRY(backend);
@@ -156,13 +158,13 @@ Result<RunPlan> plan_run(const Flags& flags) {
   TRY(check_policies(plan));
   if (seed) plan.scenario.seed = *seed;
   TRY(fit_to_backend(flags, plan));
-  auto goals = goals_of(plan.scenario_path, plan.scenario);
+  auto goals = planning::goals_of(plan.scenario_path, plan.scenario);
   TRY(goals);
   plan.goals = std::move(*goals);
   if (plan.out || plan.history) plan.configuration = encode_scenario(plan.scenario);
   TRY(check_outputs(plan, file->inputs));
-  plan.again =
-      command_without_seed(plan, overrides) + " --seed " + std::to_string(plan.scenario.seed);
+  plan.again = planning::command_without_seed(plan, overrides) + " --seed " +
+               std::to_string(plan.scenario.seed);
   return plan;
 }
 

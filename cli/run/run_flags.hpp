@@ -7,6 +7,6 @@
 namespace meseta::cli {
 
 // Writes nothing. Errors about the scenario begin with FILE:LINE:COLUMN.
-[[nodiscard]] Result<RunPlan> plan_run(const Flags& flags);
+[[nodiscard]] Result<planning::RunPlan> plan_run(const Flags& flags);
 
 }  // namespace meseta::cli

@@ -34,31 +34,31 @@ struct Report {
   std::string chart;
   std::string time_series;
   bool interrupted = false;
-  std::unique_ptr<RunRecorder> recorder;  // Null without --out and --trace.
+  std::unique_ptr<planning::RunRecorder> recorder;  // Null without --out and --trace.
 };
 
-Result<std::unique_ptr<RunRecorder>> recorder_for(const RunPlan& plan) {
+Result<std::unique_ptr<planning::RunRecorder>> recorder_for(const planning::RunPlan& plan) {
   if (!plan.out && !plan.trace) return nullptr;
-  RunRecorder::Options options{.trace = plan.trace, .points_max = plan.report_points};
+  planning::RunRecorder::Options options{.trace = plan.trace, .points_max = plan.report_points};
   if (plan.out) options.jobs = *plan.out + "/jobs.csv";
   if (plan.out) options.job_tasks = *plan.out + "/job_tasks.csv";
-  return RunRecorder::create(plan.scenario, options);
+  return planning::RunRecorder::create(plan.scenario, options);
 }
 
-Result<Report> run_by_backend(const RunPlan& plan, RunOptions options) {
+Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options) {
   const Terminal& screen = options.screen;
-  auto histories = RunHistories::create(plan, options.out_history_events_max);
+  auto histories = planning::RunHistories::create(plan, options.out_history_events_max);
   TRY(histories);
   auto recorder = recorder_for(plan);
   TRY(recorder);
   options.recorder = recorder->get();
-  Progress progress(screen.err, screen.width);
+  planning::Progress progress(screen.err, screen.width);
   const auto module_failure = process_modules().note_failure();
   auto outcome = plan.backend->run(plan, options, **histories, progress);
   TRY(outcome);
 
-  outcome->summary.peak_rss_bytes = peak_rss_bytes();
-  add_goal_results(plan.goals, *outcome);
+  outcome->summary.peak_rss_bytes = planning::peak_rss_bytes();
+  planning::add_goal_results(plan.goals, *outcome);
 
   Report report{.summary = std::move(outcome->summary),
                 .interrupted = outcome->interrupted,
@@ -82,9 +82,10 @@ Result<void> write_files(const std::string& folder, NamedFiles files) {
   return {};
 }
 
-Result<void> write_folder(const RunPlan& plan, const std::string& folder, const Report& report) {
+Result<void> write_folder(const planning::RunPlan& plan, const std::string& folder,
+                          const Report& report) {
   const Summary& summary = report.summary;
-  RunPage page{summary, report.recorder->recording(), plan.again, {}};
+  planning::RunPage page{summary, report.recorder->recording(), plan.again, {}};
   if (report.interrupted) page.warnings.emplace_back("The run was interrupted. It is incomplete.");
   for (const std::string& what : plan.left_out) page.warnings.push_back("Left out: " + what);
   auto written =
@@ -92,7 +93,7 @@ Result<void> write_folder(const RunPlan& plan, const std::string& folder, const 
                            {"summary.txt", summary_text(summary, {.chart = report.chart})},
                            {"timeseries.csv", report.time_series},
                            {"waits.csv", waits_csv(summary)},
-                           {"report.html", run_page_html(page)}});
+                           {"report.html", planning::run_page_html(page)}});
   if (written && summary.waits.size() < summary.waited) {
     std::fprintf(stderr, "meseta: waits.csv has a random sample: %s of %s waiting tasks\n",
                  with_separators(summary.waits.size()).c_str(),
@@ -101,7 +102,7 @@ Result<void> write_folder(const RunPlan& plan, const std::string& folder, const 
   return written;
 }
 
-Result<Report> run_and_write(const RunPlan& plan, const RunOptions& options) {
+Result<Report> run_and_write(const planning::RunPlan& plan, const RunOptions& options) {
   if (plan.out) {
     TRY(make_folder(*plan.out));
   }
@@ -119,14 +120,14 @@ std::string policy_folder(std::size_t index, const std::string& allocator) {
 }
 
 // Runs the scenario with each allocation policy. The exit status is the worst of theirs.
-int compare_policies(const RunPlan& plan, const RunOptions& options) {
+int compare_policies(const planning::RunPlan& plan, const RunOptions& options) {
   std::vector<std::string> names = plan.compare_with;
   names.insert(names.begin(), plan.scenario.policy.allocator);
   std::vector<ComparedRun> runs;
-  ComparisonPage page;
+  planning::ComparisonPage page;
   int status = Met;
   for (const std::string& name : names) {
-    RunPlan one = with_policy(plan, name);
+    planning::RunPlan one = planning::with_policy(plan, name);
     const std::string folder = policy_folder(runs.size(), name);
     if (plan.out) one.out = *plan.out + "/" + folder;
     auto report = run_and_write(one, options);
@@ -158,31 +159,32 @@ int status_of(const Summary& summary) {
   return met ? Met : Missed;
 }
 
-Result<void> finish_histories(RunHistories& histories, const RunOptions& options,
+Result<void> finish_histories(planning::RunHistories& histories, const RunOptions& options,
                               const Dispatcher& dispatcher) {
   const bool stopped = options.recorder != nullptr && options.recorder->failed();
   return stopped ? options.recorder->commit() : histories.finish(dispatcher);
 }
 
-Result<RunOutcome> simulate(const RunPlan& plan, const RunOptions& options, RunHistories& histories,
-                            Progress& progress) {
-  const Stopwatch watch;
-  Simulation simulation(plan.scenario,
-                        {.observer = histories.any() ? &histories : nullptr,
-                         .checker = options.checker,
-                         .goals = plan.goals,
-                         .recorder = options.recorder},
-                        progress);
-  const CrashReport crash(plan.again, simulation.dispatcher());
+Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOptions& options,
+                                      planning::RunHistories& histories,
+                                      planning::Progress& progress) {
+  const planning::Stopwatch watch;
+  planning::Simulation simulation(plan.scenario,
+                                  {.observer = histories.any() ? &histories : nullptr,
+                                   .checker = options.checker,
+                                   .goals = plan.goals,
+                                   .recorder = options.recorder},
+                                  progress);
+  const planning::CrashReport crash(plan.again, simulation.dispatcher());
   histories.on_failure([&simulation] { simulation.stop(); });
   simulation.run();
   TRY(finish_histories(histories, options, simulation.dispatcher()));
-  RunOutcome outcome = simulation.outcome();
+  planning::RunOutcome outcome = simulation.outcome();
   outcome.summary.wall = watch.elapsed();
   return outcome;
 }
 
-int run_scenario(const RunPlan& plan, const RunOptions& options) {
+int run_scenario(const planning::RunPlan& plan, const RunOptions& options) {
   for (const std::string& what : plan.left_out) {
     std::fprintf(stderr, "meseta: left out: %s\n", what.c_str());
   }

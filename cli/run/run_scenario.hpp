@@ -15,20 +15,22 @@ namespace meseta::cli {
 struct RunOptions {
   Terminal screen;
   Checker* checker = nullptr;  // In addition to the checkers of every run.
-  std::uint64_t out_history_events_max = kOutHistoryEventsMax;
-  RunRecorder* recorder =
+  std::uint64_t out_history_events_max = planning::kOutHistoryEventsMax;
+  planning::RunRecorder* recorder =
       nullptr;  // For the backend: run_scenario() sets it if the plan needs one.
 };
 
 // Returns the exit status.
-int run_scenario(const RunPlan& plan, const RunOptions& options);
+int run_scenario(const planning::RunPlan& plan, const RunOptions& options);
 
 // Runs the scenario with the backend `sim`.
-Result<RunOutcome> simulate(const RunPlan& plan, const RunOptions& options, RunHistories& histories,
-                            Progress& progress);
+Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOptions& options,
+                                      planning::RunHistories& histories,
+                                      planning::Progress& progress);
 
 // After a run. An error if it was stopped because one of its files could not be written.
-[[nodiscard]] Result<void> finish_histories(RunHistories& histories, const RunOptions& options,
+[[nodiscard]] Result<void> finish_histories(planning::RunHistories& histories,
+                                            const RunOptions& options,
                                             const Dispatcher& dispatcher);
 
 // The exit status for these results.

@@ -22,37 +22,37 @@ namespace meseta::cli {
 
 namespace {
 
-std::string sweep_html(const SweepFindings& findings) {
-  return figure_page_html(sweep_page(findings));
+std::string sweep_html(const planning::SweepFindings& findings) {
+  return planning::figure_page_html(planning::sweep_page(findings));
 }
 
 // Equal for processes that would write the same files.
-std::string identity_of_results(const SweepFindings& findings) {
+std::string identity_of_results(const planning::SweepFindings& findings) {
   Digest digest;
   const auto fold = [&](const std::string& text) { digest.fold_bytes(text.data(), text.size()); };
   fold(findings.plan().command);
-  for (const Cell& cell : findings.plan().cells) fold(cell.key);
-  for (const Row& row : findings.rows()) fold(row.error);
+  for (const planning::Cell& cell : findings.plan().cells) fold(cell.key);
+  for (const planning::Row& row : findings.rows()) fold(row.error);
   return digest.hex();
 }
 
 // One process at a time. The first rank always writes; the others only if none has yet, so that the
 // files exist even if the first rank has died.
-Result<void> write_results(const SweepFindings& findings, RowFolder& folder) {
+Result<void> write_results(const planning::SweepFindings& findings, planning::RowFolder& folder) {
   const std::string claim = "results";
   const std::string written_path = folder.path() + "/" + claim;
   const std::string identity = identity_of_results(findings);
   for (;;) {
-    if (!findings.plan().speaks && bytes_of_file(written_path) == identity) return {};
+    if (!findings.plan().speaks && planning::bytes_of_file(written_path) == identity) return {};
     const Result<bool> own = folder.claims().take(claim);
     TRY(own);
     if (*own) break;
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }
-  for (const auto& [name, bytes_of] : {std::pair{"runs.csv", &runs_csv},
-                                       {"runs.jsonl", &runs_json_lines},
-                                       {"cells.csv", &cells_csv},
-                                       {"cells.jsonl", &cells_json_lines},
+  for (const auto& [name, bytes_of] : {std::pair{"runs.csv", &planning::runs_csv},
+                                       {"runs.jsonl", &planning::runs_json_lines},
+                                       {"cells.csv", &planning::cells_csv},
+                                       {"cells.jsonl", &planning::cells_json_lines},
                                        {"report.html", &sweep_html}}) {
     folder.claims().beat();
     auto written = write_file(findings.plan().out.value_or("") + "/" + name, bytes_of(findings));
@@ -63,14 +63,14 @@ Result<void> write_results(const SweepFindings& findings, RowFolder& folder) {
   return noted;
 }
 
-void warn_of_cells(const SweepPlan& plan) {
+void warn_of_cells(const planning::SweepPlan& plan) {
   std::set<std::string> told;
-  for (const Cell& cell : plan.cells) {
+  for (const planning::Cell& cell : plan.cells) {
     for (const std::string& warning : cell.warnings) {
       if (told.insert(warning).second) complain("warning: " + warning);
     }
   }
-  const auto has_hint = [](const Cell& cell) { return !cell.hint.empty(); };
+  const auto has_hint = [](const planning::Cell& cell) { return !cell.hint.empty(); };
   if (std::ranges::all_of(plan.cells, has_hint)) complain(plan.cells.front().hint);
 }
 
@@ -78,14 +78,14 @@ int sweep(const Flags& flags) {
   const auto plan = plan_sweep(flags);
   if (!plan) return bad_input(plan.error().message);
   if (plan->speaks) warn_of_cells(*plan);
-  std::optional<RowFolder> folder;
+  std::optional<planning::RowFolder> folder;
   if (plan->out) {
     if (auto made = make_folder(folder.emplace(*plan).path()); !made)
       return bad_input(made.error().message);
   }
-  auto swept = sweep_rows(*plan, folder ? &*folder : nullptr);
+  auto swept = planning::sweep_rows(*plan, folder ? &*folder : nullptr);
   if (!swept) return bad_input(swept.error().message);
-  const SweepFindings findings(*plan, std::move(swept->rows));
+  const planning::SweepFindings findings(*plan, std::move(swept->rows));
   if (folder) {
     if (auto written = write_results(findings, *folder); !written)
       return bad_input(written.error().message);
@@ -97,11 +97,12 @@ int sweep(const Flags& flags) {
   }
   // mpirun ends all ranks as soon as one has another status than 0.
   if (!plan->speaks) return Met;
-  const bool failed =
-      std::any_of(findings.rows().begin(), findings.rows().end(),
-                  [](const Row& row) { return !row.error.empty() || !row.violations.empty(); });
-  return print_out(plan->json ? cells_json_lines(findings) : sweep_text(findings),
-                   failed ? Violated : Met);
+  const bool failed = std::any_of(
+      findings.rows().begin(), findings.rows().end(),
+      [](const planning::Row& row) { return !row.error.empty() || !row.violations.empty(); });
+  return print_out(
+      plan->json ? planning::cells_json_lines(findings) : planning::sweep_text(findings),
+      failed ? Violated : Met);
 }
 
 }  // namespace

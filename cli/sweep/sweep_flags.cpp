@@ -40,7 +40,7 @@ std::string command_of_sweep(const Flags& flags) {
     for (const std::string& value : flags.all(flag))
       words.insert(words.end(), {"--" + flag, value});
   }
-  return "meseta sweep" + shell_words(words) + shell_words(module_arguments());
+  return "meseta sweep" + shell_words(words) + shell_words(planning::module_arguments());
 }
 
 // 0 without mpirun or srun.
@@ -51,14 +51,15 @@ std::uint64_t rank_of_process() {
 
 }  // namespace
 
-Result<SweepPlan> plan_sweep(const Flags& flags) {
-  SweepPlan plan{.scenario_path = flags.argument(),
-                 .command = command_of_sweep(flags),
-                 .shown = flags.all("show"),
-                 .out = flags.get("out"),
-                 .json = flags.has("json"),
-                 .speaks = rank_of_process() == 0};
-  const auto seeds = parse_seeds(flags.get("seeds").value_or("1..10"), kSweepRunsMax);
+Result<planning::SweepPlan> plan_sweep(const Flags& flags) {
+  planning::SweepPlan plan{.scenario_path = flags.argument(),
+                           .command = command_of_sweep(flags),
+                           .shown = flags.all("show"),
+                           .out = flags.get("out"),
+                           .json = flags.has("json"),
+                           .speaks = rank_of_process() == 0};
+  const auto seeds =
+      planning::parse_seeds(flags.get("seeds").value_or("1..10"), planning::kSweepRunsMax);
   TRY(seeds);
   plan.seeds = *seeds;
   const auto jobs = jobs_of_rank(flags);

@@ -7,6 +7,6 @@
 namespace meseta::cli {
 
 // Reads the scenario of each cell, and writes nothing.
-[[nodiscard]] Result<SweepPlan> plan_sweep(const Flags& flags);
+[[nodiscard]] Result<planning::SweepPlan> plan_sweep(const Flags& flags);
 
 }  // namespace meseta::cli

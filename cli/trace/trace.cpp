@@ -23,9 +23,9 @@ namespace {
 
 struct TraceDescription {
   std::string name;
-  std::vector<WorkloadFigure> recorded;
-  std::vector<WorkloadFigure> drawn;  // Empty if a run submits the recorded jobs.
-  std::vector<WorkloadFigure> distances;
+  std::vector<planning::WorkloadFigure> recorded;
+  std::vector<planning::WorkloadFigure> drawn;  // Empty if a run submits the recorded jobs.
+  std::vector<planning::WorkloadFigure> distances;
 };
 
 // Of the jobs that frameworks select, or of all if no framework uses the trace.
@@ -53,10 +53,11 @@ TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
   std::stable_sort(recorded.begin(), recorded.end(), earlier);
   std::stable_sort(drawn.begin(), drawn.end(), earlier);
   const Duration start = trace.jobs.empty() ? Duration{} : trace.jobs[0].submit;
-  TraceDescription made{.name = trace.name, .recorded = workload_figures(recorded, start)};
+  TraceDescription made{.name = trace.name,
+                        .recorded = planning::workload_figures(recorded, start)};
   if (owners[0].drawn && !staged) {
-    made.drawn = workload_figures(drawn, start);
-    made.distances = workload_distances(recorded, drawn);
+    made.drawn = planning::workload_figures(drawn, start);
+    made.distances = planning::workload_distances(recorded, drawn);
   }
   return made;
 }
@@ -73,11 +74,12 @@ std::string three_digits(double number) {
   return text.data();
 }
 
-std::string workload_figure_text(const WorkloadFigure& figure) {
+std::string workload_figure_text(const planning::WorkloadFigure& figure) {
   if (!figure.value) return "-";
   const double value = *figure.value;
-  if (figure.unit == WorkloadFigure::Unit::Number) return three_digits(value);
-  if (figure.unit == WorkloadFigure::Unit::Fraction) return three_digits(value * 100) + " %";
+  if (figure.unit == planning::WorkloadFigure::Unit::Number) return three_digits(value);
+  if (figure.unit == planning::WorkloadFigure::Unit::Fraction)
+    return three_digits(value * 100) + " %";
   if (value >= 2 * 86'400) return three_digits(value / 86'400) + " d";
   if (value >= 2 * 3600) return three_digits(value / 3600) + " h";
   return value >= 120 ? three_digits(value / 60) + " min" : three_digits(value) + " s";
@@ -87,12 +89,12 @@ std::string description_text(const TraceDescription& trace, std::uint64_t seed) 
   std::vector<std::vector<std::string>> rows{{"trace " + trace.name, "recorded"}};
   if (!trace.drawn.empty()) rows[0].push_back("seed " + std::to_string(seed));
   for (std::size_t i = 0; i < trace.recorded.size(); ++i) {
-    const WorkloadFigure& figure = trace.recorded[i];
+    const planning::WorkloadFigure& figure = trace.recorded[i];
     if (!figure.value && (trace.drawn.empty() || !trace.drawn[i].value)) continue;
     rows.push_back({"  " + figure.label, workload_figure_text(figure)});
     if (!trace.drawn.empty()) rows.back().push_back(workload_figure_text(trace.drawn[i]));
   }
-  for (const WorkloadFigure& distance : trace.distances) {
+  for (const planning::WorkloadFigure& distance : trace.distances) {
     if (!distance.value) continue;
     rows.push_back(
         {"  distance of " + distance.label + ", 0 to 1", "", workload_figure_text(distance)});
@@ -101,10 +103,10 @@ std::string description_text(const TraceDescription& trace, std::uint64_t seed) 
 }
 
 void write_workload_figures(JsonWriter& json, const char* key,
-                            const std::vector<WorkloadFigure>& figures) {
+                            const std::vector<planning::WorkloadFigure>& figures) {
   if (figures.empty()) return json.key(key).null();
   json.key(key).open_object();
-  for (const WorkloadFigure& figure : figures) {
+  for (const planning::WorkloadFigure& figure : figures) {
     std::array<char, 64> text{};
     std::snprintf(text.data(), text.size(), "%.10g", figure.value.value_or(0));
     json.key(figure.key).raw(figure.value ? text.data() : "null");

@@ -14,7 +14,7 @@
 #include "planning/calibrate/mock_agent.hpp"
 #include "planning/calibrate/mock_framework.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -321,4 +321,4 @@ Result<CostSamples> measure_costs(const CalibrationOptions& options) {
   return samples;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

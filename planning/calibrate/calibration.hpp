@@ -13,7 +13,7 @@
 #include "engine/base/result.hpp"
 #include "planning/calibrate/cost_samples.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 inline constexpr std::uint32_t kCalibrationAgentsMin = 40;
 
@@ -26,4 +26,4 @@ struct CalibrationOptions {
 
 [[nodiscard]] Result<CostSamples> measure_costs(const CalibrationOptions& options);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

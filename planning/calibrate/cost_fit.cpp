@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -103,4 +103,4 @@ class CostFit {
 
 CostProfile fit_costs(const CostSamples& samples) { return CostFit(samples).run(); }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

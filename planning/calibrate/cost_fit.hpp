@@ -13,9 +13,9 @@
 #include "model/reader/cost_profile.hpp"
 #include "planning/calibrate/cost_samples.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Each step needs a sample. Costs are rounded to 10 ns.
 [[nodiscard]] CostProfile fit_costs(const CostSamples& samples);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The number of tasks, offers or shapes in the long messages of a calibration.
 inline constexpr std::size_t kManyItems = 10;
@@ -42,4 +42,4 @@ enum class CostStep : std::uint8_t {
 using StepSamples = std::map<std::uint32_t, std::vector<double>>;
 using CostSamples = std::map<CostStep, StepSamples>;
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Descriptor connect_to_loopback(std::uint16_t port) {
   Descriptor made(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
@@ -117,4 +117,4 @@ void MasterWires::fail(const std::string& why) {
   if (!error_) error_ = Refusal{why};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -19,7 +19,7 @@
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // A blocking socket that is connected to this port of 127.0.0.1. Invalid after an error in errno.
 [[nodiscard]] Descriptor connect_to_loopback(std::uint16_t port);
@@ -69,4 +69,4 @@ class MasterWires {
   std::optional<Refusal> error_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

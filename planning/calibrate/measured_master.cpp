@@ -18,7 +18,7 @@
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Result<std::unique_ptr<MeasuredMaster>> MeasuredMaster::start() {
   auto folder = TemporaryFolder::make();
@@ -107,4 +107,4 @@ bool MeasuredMaster::sleeps() const {
   return stat && stat->state == 'S';
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

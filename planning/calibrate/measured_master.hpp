@@ -12,7 +12,7 @@
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class MeasuredMaster {
  public:
@@ -42,4 +42,4 @@ class MeasuredMaster {
   std::uint16_t port_ = 0;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -110,4 +110,4 @@ void MockAgent::send(const Body& message) {
   wires_.write(wire_, size + frame);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

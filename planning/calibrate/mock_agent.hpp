@@ -11,7 +11,7 @@
 #include "engine/event/bodies.hpp"
 #include "planning/calibrate/master_wires.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // What all mock agents have received.
 struct AgentArrivals {
@@ -51,4 +51,4 @@ class MockAgent {
   Uuid latest_update_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "backends/linux/io/net/media_types.hpp"
 #include "backends/linux/io/os/owner.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -120,4 +120,4 @@ void MockFramework::read_event(std::string_view record) {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -14,7 +14,7 @@
 #include "engine/event/bodies.hpp"
 #include "planning/calibrate/master_wires.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class MockFramework {
  public:
@@ -68,4 +68,4 @@ class MockFramework {
   std::vector<StatusUpdate> updates_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

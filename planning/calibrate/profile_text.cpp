@@ -12,7 +12,7 @@
 #include "model/results/measure.hpp"
 #include "text/table.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -77,4 +77,4 @@ std::string profile_table(const CostProfile& profile) {
   return table(rows, 1, 0);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

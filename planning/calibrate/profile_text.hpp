@@ -5,7 +5,7 @@
 
 #include "model/reader/cost_profile.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // How a profile was measured, for its readers.
 struct ProfileOrigin {
@@ -20,4 +20,4 @@ struct ProfileOrigin {
 [[nodiscard]] std::string profile_file(const CostProfile& profile, const ProfileOrigin& origin);
 [[nodiscard]] std::string profile_table(const CostProfile& profile);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "placement/rules.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 template <class Set, class Visit>
 void each_agent_condition(Set& set, const Visit& visit) {
@@ -39,4 +39,4 @@ void each_place_rule(Set& set, const Visit& visit) {
   return names;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

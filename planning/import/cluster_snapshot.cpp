@@ -7,7 +7,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "text/screen.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 std::int64_t* SeenAmounts::find(const std::string& name) {
   if (name == "cpus") return &cpus;
@@ -88,4 +88,4 @@ std::string system_name(SeenSystem system) {
   return system == SeenSystem::Slurm ? "Slurm" : "Mesos or Meseta";
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -17,7 +17,7 @@
 #include "model/scenario/scenario.hpp"
 #include "placement/rules.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // In thousandths. `mem` and `disk` are thousandths of a MiB.
 struct SeenAmounts {
@@ -155,4 +155,4 @@ struct ClusterSnapshot {
 [[nodiscard]] std::vector<std::string> loss_lines(const ClusterSnapshot& snapshot, bool examples);
 [[nodiscard]] std::string system_name(SeenSystem system);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

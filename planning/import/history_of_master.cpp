@@ -8,7 +8,7 @@
 #include "text/numbers.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -149,4 +149,4 @@ void add_usage_record(const UsageRecord& record, ClusterSnapshot& into) {
   RecordImport(record, into).run();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

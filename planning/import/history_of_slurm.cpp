@@ -5,7 +5,7 @@
 #include "model/traces/sacct.hpp"
 #include "planning/import/slurm_cluster.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -95,4 +95,4 @@ void SlurmCluster::replay(SacctLog& log) {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

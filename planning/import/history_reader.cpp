@@ -4,7 +4,7 @@
 
 #include "engine/base/try.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Result<SeenSystem> HistoryReader::add(std::string_view content, const std::string& source) {
   if (is_usage_file(content)) {
@@ -26,4 +26,4 @@ void HistoryReader::finish(SlurmCluster& slurm, ClusterSnapshot& into) {
   record ? add_usage_record(*record, into) : into.fail(record.error().message);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

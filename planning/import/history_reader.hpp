@@ -11,7 +11,7 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "planning/import/slurm_cluster.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class HistoryReader {
  public:
@@ -30,4 +30,4 @@ class HistoryReader {
 // history_of_master.cpp
 void add_usage_record(const UsageRecord& record, ClusterSnapshot& into);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

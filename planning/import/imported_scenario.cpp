@@ -17,7 +17,7 @@
 #include "planning/import/snapshot_texts.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -160,4 +160,4 @@ Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportO
   return made;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -11,7 +11,7 @@
 #include "planning/import/price_table.hpp"
 #include "planning/import/snapshot_simplifier.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct ImportOptions {
   std::string scenario_path;
@@ -33,4 +33,4 @@ struct ImportedScenario {
 [[nodiscard]] Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot,
                                                        const ImportOptions& options);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 std::int64_t json_milli(Json value, const std::string& owner, const std::string& field,
                         ClusterSnapshot& snapshot) {
@@ -17,4 +17,4 @@ std::int64_t json_milli(Json value, const std::string& owner, const std::string&
   return 0;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,11 +7,11 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The number in thousandths. Another value, or one out of bounds, is an error of the snapshot that
 // names `owner` and `field`.
 [[nodiscard]] std::int64_t json_milli(Json value, const std::string& owner,
                                       const std::string& field, ClusterSnapshot& snapshot);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -154,4 +154,4 @@ Amounts pod_requests(Field pod, const Amounts& defaults) {
   return all;
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -10,7 +10,7 @@
 
 #include "planning/import/kubernetes_field.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 using Amounts = std::map<std::string, std::int64_t>;
 
@@ -36,4 +36,4 @@ enum class Rounding : std::uint8_t { Down, Up };
 // What the scheduler counts for a pod. A container gets `defaults` for what it does not name.
 [[nodiscard]] Amounts pod_requests(Field pod, const Amounts& defaults);
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -6,7 +6,7 @@
 #include "model/components/scenario_board.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -97,4 +97,4 @@ std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
   return made;
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -7,7 +7,7 @@
 #include "model/components/scenario_board.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -153,4 +153,4 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
   for (const auto& [other, usual] : equals) other->shape.rules = usual->shape.rules;
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

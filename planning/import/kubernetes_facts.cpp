@@ -6,7 +6,7 @@
 
 #include "placement/matcher.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -239,4 +239,4 @@ SeenAmounts Facts::resolve(PodShape& pod) {
   return needs_of(pod);
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -12,7 +12,7 @@
 
 #include "planning/import/kubernetes_pod.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 // Kinds of facts that are no objects.
 inline constexpr const char* kCardsFact = "Cards";  // The only resource that `gpus` stands for.
@@ -62,4 +62,4 @@ class Facts {
   bool has_terminating_pods_ = false;
 };
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -3,7 +3,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "placement/matcher.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 Field Field::operator[](std::string_view key) const {
   if (present_) {
@@ -87,4 +87,4 @@ void Field::refuse(std::string_view expected) const {
   *error_ = std::string(key_) + " is " + found + "; expected " + std::string(expected);
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -13,7 +13,7 @@
 
 #include "text/page_values.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 [[nodiscard]] inline bool is_one_of(std::string_view text,
                                     std::initializer_list<std::string_view> texts) {
@@ -55,4 +55,4 @@ class Field {
   std::string* error_;
 };
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -9,7 +9,7 @@
 
 #include "planning/import/kubernetes_facts.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 struct PodGroup {
   struct Member {
@@ -55,4 +55,4 @@ using DisruptionBudgets = std::map<std::string, DisruptionBudget>;  // By `names
 // Drops the labels that name one pod or one revision, unless a rule or a budget selects them.
 void drop_own_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& budgets, Facts& facts);
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -5,7 +5,7 @@
 #include "placement/matcher.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -83,4 +83,4 @@ void drop_own_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& bud
   }
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

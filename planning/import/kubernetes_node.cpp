@@ -7,7 +7,7 @@
 #include "planning/import/kubernetes_amounts.hpp"
 #include "planning/import/kubernetes_selectors.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -79,4 +79,4 @@ SeenAgent read_node(Field node) {
   return made;
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -4,9 +4,9 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "planning/import/kubernetes_field.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 // Its cards are in `gpus`, and also under their own names.
 [[nodiscard]] SeenAgent read_node(Field node);
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

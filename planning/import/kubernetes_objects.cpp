@@ -12,7 +12,7 @@
 #include "planning/import/kubernetes_node.hpp"
 #include "planning/import/kubernetes_stream.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace kubernetes {
 
@@ -383,4 +383,4 @@ Result<void> KubernetesCluster::read(TextStream& text, const std::string& source
 
 void KubernetesCluster::finish() { std::exchange(reader_, nullptr)->finish(); }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "text/text_stream.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace kubernetes {
 class ClusterReader;
@@ -28,4 +28,4 @@ class KubernetesCluster {
   std::unique_ptr<kubernetes::ClusterReader> reader_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

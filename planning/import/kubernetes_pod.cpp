@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -222,4 +222,4 @@ void append_fingerprint(std::string& to, Field pod, bool with_node_fields) {
   print.add(status["resize"]);
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

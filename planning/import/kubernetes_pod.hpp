@@ -10,7 +10,7 @@
 #include "planning/import/kubernetes_amounts.hpp"
 #include "planning/import/kubernetes_selectors.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 inline constexpr const char* kRequired = "requiredDuringSchedulingIgnoredDuringExecution";
 
@@ -46,4 +46,4 @@ struct PodShape {
 // `with_node_fields` it leaves out `matchFields`, by which a daemon set ties each pod to a node.
 void append_fingerprint(std::string& to, Field pod, bool with_node_fields);
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

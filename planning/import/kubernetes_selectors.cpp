@@ -6,7 +6,7 @@
 
 #include "placement/matcher.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -160,4 +160,4 @@ std::vector<placement::Toleration> read_tolerations(Field list) {
   return all;
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -10,7 +10,7 @@
 #include "placement/rules.hpp"
 #include "planning/import/kubernetes_field.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 using Labels = std::vector<placement::Label>;
 using placement::Condition;
@@ -45,4 +45,4 @@ inline constexpr const char* kNothing = ".nothing";  // No task and no agent has
 [[nodiscard]] placement::Effect effect_of(std::string_view name);
 [[nodiscard]] std::vector<placement::Toleration> read_tolerations(Field list);
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

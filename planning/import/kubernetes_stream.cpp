@@ -10,7 +10,7 @@
 #include "model/traces/table.hpp"
 #include "text/yaml_stream.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -262,4 +262,4 @@ Result<void> read_objects(TextStream& text, const std::string& source, const Obj
   return read;
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

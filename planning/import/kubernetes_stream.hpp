@@ -9,7 +9,7 @@
 #include "planning/import/kubernetes_field.hpp"
 #include "text/text_stream.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 // It gets each list too, after its items.
 using ObjectSink = std::function<void(Field object, std::string_view kind)>;
@@ -21,4 +21,4 @@ using ObjectSink = std::function<void(Field object, std::string_view kind)>;
 [[nodiscard]] Result<void> read_objects(TextStream& text, const std::string& source,
                                         const ObjectSink& sink);
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -5,7 +5,7 @@
 
 #include "planning/import/kubernetes_facts.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -175,4 +175,4 @@ void Facts::resolve_volumes(PodShape& pod) const {
     resolve_new_claim(name ? &*name : nullptr, pod);
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -3,7 +3,7 @@
 #include "engine/base/number_text.hpp"
 #include "engine/resources/text_cursor.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 std::optional<Priority> seen_priority(Json object, const std::string& key, const std::string& owner,
                                       ClusterSnapshot& into) {
@@ -58,4 +58,4 @@ void settle_preemption(ClusterSnapshot& snapshot) {
                 {Errs::Optimistic});
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // `owner` is the name in errors.
 [[nodiscard]] std::optional<Priority> seen_priority(Json object, const std::string& key,
@@ -19,4 +19,4 @@ void read_preemption_flags(Json state, ClusterSnapshot& into);
 // After the last change of quotas: decides whether the scenario preempts, and which roles lend.
 void settle_preemption(ClusterSnapshot& snapshot);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include "planning/import/master_priorities.hpp"
 #include "planning/import/master_state.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -81,4 +81,4 @@ bool read_master_roles(Json page, ClusterSnapshot& into) {
   return true;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "engine/resources/attributes.hpp"
 #include "planning/import/agent_conditions.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -143,4 +143,4 @@ void settle_master_rules(ClusterSnapshot& snapshot) {
                 {Errs::Optimistic, movable});
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

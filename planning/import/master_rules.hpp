@@ -8,7 +8,7 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The groups of the framework's offer constraints for this role.
 [[nodiscard]] std::vector<placement::Selector> seen_offer_constraints(Json framework,
@@ -22,4 +22,4 @@ void add_fixed_ports(const std::string& ports, const SeenFramework& framework, S
 // rules lack.
 void settle_master_rules(ClusterSnapshot& snapshot);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

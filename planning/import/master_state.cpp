@@ -13,7 +13,7 @@
 #include "planning/import/master_priorities.hpp"
 #include "planning/import/master_rules.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -359,4 +359,4 @@ bool read_master_state(Json page, ClusterSnapshot& into) {
   return true;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

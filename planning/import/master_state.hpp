@@ -6,10 +6,10 @@
 #include "planning/import/cluster_snapshot.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Each returns false, and changes nothing, if the JSON does not have its part.
 bool read_master_state(Json page, ClusterSnapshot& into);
 bool read_master_roles(Json page, ClusterSnapshot& into);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

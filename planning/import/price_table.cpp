@@ -11,7 +11,7 @@
 #include "model/traces/table.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -244,4 +244,4 @@ Result<std::optional<PriceTable::Price>> PriceTable::find(
   return found;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

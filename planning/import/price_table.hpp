@@ -13,7 +13,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class PriceTable {
  public:
@@ -42,4 +42,4 @@ class PriceTable {
   std::string decimal_marks_;  // Those of the numbers that leave no doubt.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

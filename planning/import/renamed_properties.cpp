@@ -9,7 +9,7 @@
 #include "text/page_values.hpp"
 #include "text/re2_matchers.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -80,4 +80,4 @@ void follow_renamed_properties(ClusterSnapshot& snapshot, const std::vector<Seen
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

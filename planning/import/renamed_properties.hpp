@@ -8,11 +8,11 @@
 
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // `before` has the same agents with their old texts. `names` has the new name of each property of
 // the rules. With `anonymous`, no old value remains, so comparisons and patterns become lists.
 void follow_renamed_properties(ClusterSnapshot& snapshot, const std::vector<SeenAgent>& before,
                                const std::map<std::string, std::string>& names, bool anonymous);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

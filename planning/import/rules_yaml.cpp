@@ -8,7 +8,7 @@
 #include "model/traces/table.hpp"
 #include "placement/rule_text.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -132,4 +132,4 @@ std::string budgets_yaml(std::span<const placement::Budget> budgets) {
   return std::move(to.text);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 
 #include "placement/rules.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // In quotes, unless YAML reads it as the same text without.
 [[nodiscard]] std::string yaml_word(const std::string& text);
@@ -17,4 +17,4 @@ namespace meseta::cli {
 [[nodiscard]] std::string rules_yaml(std::span<const placement::Rules> sets);
 [[nodiscard]] std::string budgets_yaml(std::span<const placement::Budget> budgets);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

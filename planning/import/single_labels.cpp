@@ -8,7 +8,7 @@
 #include "planning/import/renamed_properties.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -68,4 +68,4 @@ void unify_single_labels(ClusterSnapshot& snapshot) {
   follow_renamed_properties(snapshot, before, same, false);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

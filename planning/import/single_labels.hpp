@@ -4,7 +4,7 @@
 
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // This label of an agent lists the keys whose values are not the real ones, or is `*` for all.
 inline constexpr const char* kReplacedLabels = ".replaced";
@@ -12,4 +12,4 @@ inline constexpr const char* kReplacedLabels = ".replaced";
 // Their value becomes `$name`. The rules select the same agents as before.
 void unify_single_labels(ClusterSnapshot& snapshot);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "engine/base/int128.hpp"
 #include "engine/resources/text_cursor.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -281,4 +281,4 @@ void SlurmCluster::finish() {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

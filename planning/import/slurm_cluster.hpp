@@ -19,7 +19,7 @@
 #include "planning/import/slurm_values.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Equal nodes. A node is listed once for each of its partitions.
 struct SlurmNodes {
@@ -143,4 +143,4 @@ class SlurmCluster {
   std::uint64_t tasks_ = 0;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -85,4 +85,4 @@ std::vector<placement::Selector> both_alternatives(const std::vector<placement::
   return all;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "placement/condition.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct SlurmFeatures {
   std::vector<placement::Selector> any_of;  // Not empty.
@@ -23,4 +23,4 @@ struct SlurmFeatures {
 [[nodiscard]] std::vector<placement::Selector> both_alternatives(
     const std::vector<placement::Selector>& a, const std::vector<placement::Selector>& b);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "planning/import/slurm_cluster.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -184,4 +184,4 @@ bool SlurmCluster::read_json(Json document) {
   return true;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "model/traces/table.hpp"
 #include "planning/import/slurm_cluster.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -164,4 +164,4 @@ bool SlurmCluster::read_records(std::string_view text) {
   return record || has_other_rows;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

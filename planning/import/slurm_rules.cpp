@@ -6,7 +6,7 @@
 #include "planning/import/slurm_cluster.hpp"
 #include "planning/import/slurm_features.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -186,4 +186,4 @@ std::uint32_t SlurmCluster::rules_of(const Placed& placed) {
   return into_.add_rules(std::move(made));
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

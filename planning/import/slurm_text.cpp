@@ -7,7 +7,7 @@
 #include "model/traces/table.hpp"
 #include "planning/import/slurm_cluster.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -234,4 +234,4 @@ bool SlurmCluster::read_text(std::string_view text) {
   return true;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

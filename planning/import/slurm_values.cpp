@@ -8,7 +8,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/traces/table.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -97,4 +97,4 @@ std::optional<SlurmResources> slurm_resources(std::string_view text) {
   return found;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

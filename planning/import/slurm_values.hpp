@@ -13,7 +13,7 @@
 #include "model/traces/slurm_words.hpp"
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct SlurmResources {
   SeenAmounts amounts;
@@ -28,4 +28,4 @@ struct SlurmResources {
 // Reads `gpu:a100:4(S:0-1)`, `gres/gpu:2` and `cpu=8,mem=16G,node=2,gres/gpu=4,gres/gpu:a100=4`.
 [[nodiscard]] std::optional<SlurmResources> slurm_resources(std::string_view text);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

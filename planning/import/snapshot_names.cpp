@@ -22,7 +22,7 @@
 #include "planning/import/single_labels.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -438,4 +438,4 @@ void rename_snapshot(ClusterSnapshot& snapshot, bool anonymous) {
   SnapshotRenamer(snapshot, anonymous).run();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -11,8 +11,8 @@
 
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 void rename_snapshot(ClusterSnapshot& snapshot, bool anonymous);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "planning/import/kubernetes_stream.hpp"
 #include "planning/import/master_state.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Result<void> SnapshotReader::add(const std::string& content, const std::string& source) {
   const std::string_view text = trimmed(content);
@@ -70,4 +70,4 @@ ClusterSnapshot SnapshotReader::finish() {
   return std::move(snapshot_);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "planning/import/slurm_cluster.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class SnapshotReader {
  public:
@@ -36,4 +36,4 @@ class SnapshotReader {
   KubernetesCluster kubernetes_{snapshot_};
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -21,7 +21,7 @@
 #include "planning/import/unlisted_use.hpp"
 #include "text/known_names.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -323,4 +323,4 @@ Result<void> simplify_snapshot(ClusterSnapshot& snapshot, const SimplifyOptions&
   return {};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -13,7 +13,7 @@
 #include "engine/base/result.hpp"
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct SimplifyOptions {
   bool all_agents = false;               // Open the agents that take no new tasks.
@@ -23,4 +23,4 @@ struct SimplifyOptions {
 [[nodiscard]] Result<void> simplify_snapshot(ClusterSnapshot& snapshot,
                                              const SimplifyOptions& options);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

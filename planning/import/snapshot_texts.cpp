@@ -15,7 +15,7 @@
 #include "text/page_values.hpp"
 #include "text/yaml.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -346,4 +346,4 @@ std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
   return text;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

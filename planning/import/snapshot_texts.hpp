@@ -10,7 +10,7 @@
 
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct ScenarioHead {
   std::string name;
@@ -31,4 +31,4 @@ struct ScenarioText {
 // Empty if there are no tasks.
 [[nodiscard]] std::string snapshot_task_list(const ClusterSnapshot& snapshot);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

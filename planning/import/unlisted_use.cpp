@@ -6,7 +6,7 @@
 
 #include "engine/resources/role.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -70,4 +70,4 @@ void add_unlisted_use(ClusterSnapshot& snapshot) {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,10 +4,10 @@
 
 #include "planning/import/cluster_snapshot.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Makes it a task of the framework `unlisted`. Also notes agents that are too small for their
 // tasks.
 void add_unlisted_use(ClusterSnapshot& snapshot);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 
 #include "placement/matcher.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -108,4 +108,4 @@ void adapt_to_cluster(PodShape& pod, SeenAmounts& needs, const Scenario& cluster
   check_resource_taints(pod, cluster);
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

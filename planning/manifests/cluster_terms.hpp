@@ -4,9 +4,9 @@
 
 #include "planning/import/kubernetes_facts.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 void adapt_to_cluster(PodShape& pod, SeenAmounts& needs, const Scenario& cluster,
                       const Facts& facts);
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

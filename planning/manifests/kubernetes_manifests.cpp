@@ -8,7 +8,7 @@
 #include "planning/import/kubernetes_stream.hpp"
 #include "planning/manifests/cluster_terms.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 namespace {
 
@@ -297,4 +297,4 @@ Result<void> ManifestReader::finish() {
   return {};
 }
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

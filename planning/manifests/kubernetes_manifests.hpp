@@ -9,7 +9,7 @@
 #include "planning/import/kubernetes_facts.hpp"
 #include "planning/manifests/manifests.hpp"
 
-namespace meseta::cli::kubernetes {
+namespace meseta::planning::kubernetes {
 
 class ManifestReader {
  public:
@@ -45,4 +45,4 @@ class ManifestReader {
   std::vector<std::string> without_requests_;
 };
 
-}  // namespace meseta::cli::kubernetes
+}  // namespace meseta::planning::kubernetes

@@ -11,7 +11,7 @@
 #include "services/instance_shape.hpp"
 #include "services/service_rules.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -103,4 +103,4 @@ Result<Manifests> read_manifests(const std::vector<std::string>& paths, const Sc
   return refuse(separated(made.notes, " "));
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -13,7 +13,7 @@
 #include "placement/rules.hpp"
 #include "text/file.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Equal tasks.
 struct WantedWorkload {
@@ -45,4 +45,4 @@ struct Manifests {
 // reads stays as it is, and so does each entry that has no quantity.
 [[nodiscard]] std::string with_plain_amounts(std::string_view resources);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "planning/import/kubernetes_amounts.hpp"
 #include "planning/manifests/manifests.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -47,4 +47,4 @@ std::string with_plain_amounts(std::string_view resources) {
   return separated(entries, ";");
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -115,4 +115,4 @@ Money MoneyBook::close(Duration end) {
   return money;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -22,7 +22,7 @@
 #include "model/scenario/scenario.hpp"
 #include "model/workload/census.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 [[nodiscard]] bool has_prices(const Scenario& scenario);
 // What is known without a run: all but the totals. The roles are in the order of their names.
@@ -68,4 +68,4 @@ class MoneyBook {
   std::vector<Host> hosts_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,10 +6,10 @@
 
 #include "model/results/money_figures.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 [[nodiscard]] inline std::string monthly_text(Int128 millionths, std::string_view currency) {
   return money_text(millionths, currency) + " a month";
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

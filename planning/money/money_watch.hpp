@@ -5,7 +5,7 @@
 #include "backends/sim/world.hpp"
 #include "planning/money/money_book.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class MoneyWatch final : public Checker {
  public:
@@ -29,4 +29,4 @@ class MoneyWatch final : public Checker {
   Time start_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

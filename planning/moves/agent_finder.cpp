@@ -7,7 +7,7 @@
 #include <unordered_map>
 #include <utility>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -342,4 +342,4 @@ FreeTree::Amounts AgentFinder::largest(std::uint32_t shape) {
   return most;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

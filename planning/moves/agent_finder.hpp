@@ -21,7 +21,7 @@
 #include "planning/moves/arrangement.hpp"
 #include "planning/questions/free_tree.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class AgentFinder {
  public:
@@ -144,4 +144,4 @@ class AgentFinder {
   std::uint64_t epoch_ = 0;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

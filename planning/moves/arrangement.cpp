@@ -11,7 +11,7 @@
 #include "model/components/unwrap.hpp"
 #include "planning/moves/agent_finder.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 using placement::Standing;
 
@@ -362,4 +362,4 @@ std::vector<std::uint32_t> Arrangement::changed_since(Mark mark) const {
   return agents;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -17,7 +17,7 @@
 #include "planning/questions/cluster_state.hpp"
 #include "planning/questions/quota_books.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class AgentFinder;
 
@@ -169,4 +169,4 @@ class Arrangement {
   std::unique_ptr<AgentFinder> finder_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

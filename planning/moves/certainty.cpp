@@ -8,7 +8,7 @@
 #include "engine/demand/copy.hpp"
 #include "planning/moves/agent_finder.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -282,4 +282,4 @@ bool surely_drained(Arrangement& cluster, std::span<const std::uint32_t> agents)
   return sure;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -13,10 +13,10 @@
 
 #include "planning/moves/arrangement.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // The tasks must have no agent.
 [[nodiscard]] bool surely_placed(Arrangement& cluster, std::span<const std::uint32_t> tasks);
 [[nodiscard]] bool surely_drained(Arrangement& cluster, std::span<const std::uint32_t> agents);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

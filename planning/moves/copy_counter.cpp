@@ -8,7 +8,7 @@
 #include "planning/moves/agent_finder.hpp"
 #include "planning/moves/victim_choice.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -234,4 +234,4 @@ Room CopyCounter::room() {
   return room;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -11,7 +11,7 @@
 #include "planning/moves/arrangement.hpp"
 #include "planning/questions/room.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // The most copies that are placed one by one.
 inline constexpr std::uint64_t kPlacedCopiesMax = 1'000'000;
@@ -85,4 +85,4 @@ class CopyCounter {
   Counts sums_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

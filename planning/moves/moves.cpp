@@ -10,7 +10,7 @@
 #include "planning/moves/agent_finder.hpp"
 #include "planning/moves/victim_choice.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -348,4 +348,4 @@ std::vector<Obstacle> obstacles_of(const Arrangement& cluster, const Moves& move
                                                             : obstacles_to(cluster, shape, home);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

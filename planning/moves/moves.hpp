@@ -15,7 +15,7 @@
 #include "planning/moves/arrangement.hpp"
 #include "planning/moves/obstacles.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Move {
   std::uint32_t task = 0;
@@ -67,4 +67,4 @@ std::uint64_t place_waiting(Arrangement& cluster);
 [[nodiscard]] std::vector<Obstacle> obstacles_of(const Arrangement& cluster, const Moves& moves,
                                                  const Move& move);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/moves/agent_finder.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -187,4 +187,4 @@ void write_obstacles(JsonWriter& json, const std::vector<Obstacle>& obstacles) {
   json.close();
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "planning/moves/arrangement.hpp"
 #include "text/json_writer.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Obstacle {
   std::string rule;  // `taint`, `no-cpus` and so on.
@@ -57,4 +57,4 @@ class ObstacleCounter {
 [[nodiscard]] std::string obstacles_text(const std::vector<Obstacle>& obstacles);
 void write_obstacles(JsonWriter& json, const std::vector<Obstacle>& obstacles);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include "planning/moves/moves.hpp"
 #include "planning/questions/room.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 Packing::Packing(const ClusterState& state) : cluster_(std::make_unique<Arrangement>(state)) {
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
@@ -45,4 +45,4 @@ RoomCounter::RoomCounter(const ClusterState& /*state*/, const Packing& packing, 
 
 Room RoomCounter::room() const { return counter_->room(); }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

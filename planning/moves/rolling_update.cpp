@@ -7,7 +7,7 @@
 #include "planning/moves/moves.hpp"
 #include "planning/moves/victim_choice.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -79,4 +79,4 @@ RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added) {
   return update;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "planning/moves/obstacles.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct RollingUpdate {
   std::map<std::uint32_t, std::vector<Obstacle>> stalled;  // By workload: what stops its next task.
@@ -20,4 +20,4 @@ struct RollingUpdate {
 // `state` is what add_workloads() has left.
 [[nodiscard]] RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "engine/resources/role.hpp"
 #include "planning/moves/agent_finder.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 std::vector<std::uint32_t> possible_victims(const Arrangement& cluster, std::uint32_t shape,
                                             std::uint32_t agent) {
@@ -88,4 +88,4 @@ VictimChoice::Victims VictimChoice::make_room(std::uint32_t shape, std::uint32_t
   return std::move(best->victims);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -14,7 +14,7 @@
 
 #include "planning/moves/arrangement.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class VictimChoice {
  public:
@@ -49,4 +49,4 @@ class VictimChoice {
 [[nodiscard]] std::vector<std::uint32_t> possible_victims(const Arrangement& cluster,
                                                           std::uint32_t shape, std::uint32_t agent);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "model/components/scenario_board.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -155,4 +155,4 @@ AddedWorkloads add_workloads(ClusterState& state, const std::vector<WantedWorklo
   return WorkloadAdder(state, workloads).add();
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "planning/manifests/manifests.hpp"
 #include "planning/questions/cluster_state.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct AddedWorkloads {
   // Old tasks that end only while more than `running_min` old and new ones run.
@@ -30,4 +30,4 @@ struct AddedWorkloads {
 
 AddedWorkloads add_workloads(ClusterState& state, const std::vector<WantedWorkload>& workloads);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "text/flag_value.hpp"
 #include "text/known_names.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -196,4 +196,4 @@ void resize_class(Scenario& scenario, std::uint32_t of_class, std::uint32_t coun
   if (count < before) forget_missing_agents(scenario);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "engine/base/result.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 [[nodiscard]] std::uint32_t agent_count(const Scenario& scenario);
 
@@ -35,4 +35,4 @@ void remove_agents(Scenario& scenario, const std::vector<bool>& removed);
 // The same for the last agents of a class, whose faults move to other agents first.
 void resize_class(Scenario& scenario, std::uint32_t of_class, std::uint32_t count);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "model/scenario/priorities.hpp"
 #include "text/re2_matchers.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -200,4 +200,4 @@ bool ClusterState::suits(const Shape& shape, std::uint32_t agent) const {
                             scenario.cluster[agents[agent].of_class].gpu_model);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

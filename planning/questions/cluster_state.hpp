@@ -13,7 +13,7 @@
 #include "engine/resources/resources.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 inline constexpr std::uint32_t kNowhere = UINT32_MAX;
 
@@ -107,4 +107,4 @@ struct ClusterState {
   return free.simple() ? free : free.allocatable_to(role);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

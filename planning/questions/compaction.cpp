@@ -13,7 +13,7 @@
 #include "planning/questions/packing.hpp"
 #include "planning/questions/pending_run.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -165,4 +165,4 @@ Compaction compact_recorded(ClusterState state, std::uint64_t seed, const Compac
   return found;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

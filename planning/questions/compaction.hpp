@@ -13,7 +13,7 @@
 #include "planning/questions/cluster_state.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Compaction {
   std::uint32_t agents = 0;  // 0: even the largest cluster is too small.
@@ -47,4 +47,4 @@ struct CompactionRules {
 [[nodiscard]] Compaction compact_recorded(ClusterState state, std::uint64_t seed,
                                           const CompactionRules& rules);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include "model/results/measure.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -57,4 +57,4 @@ void write_decimal(JsonWriter& json, double value) {
   json.fixed(std::llround(value * 1e6), 6);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -11,7 +11,7 @@
 #include "planning/trials/confidence.hpp"
 #include "text/json_writer.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Estimate {
   double mean = 0;
@@ -44,4 +44,4 @@ struct Estimate {
 // With at most six decimals.
 void write_decimal(JsonWriter& json, double value);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "text/flag_value.hpp"
 #include "text/known_names.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -97,4 +97,4 @@ Result<FailureDomains> failure_domains(const Scenario& scenario,
                        "domain, region, zone, level:N, attribute:NAME, class or agent");
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "engine/base/result.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct FailureDomains {
   struct Domain {
@@ -27,4 +27,4 @@ struct FailureDomains {
 [[nodiscard]] Result<FailureDomains> failure_domains(const Scenario& scenario,
                                                      const std::optional<std::string>& kind);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 
 #include "engine/base/try.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 Result<std::int64_t> first_true(std::int64_t last, std::optional<std::int64_t> guess,
                                 const IndexTest& test) {
@@ -26,4 +26,4 @@ Result<std::int64_t> first_true(std::int64_t last, std::optional<std::int64_t> g
   return passed;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 using IndexTest = std::function<Result<bool>(std::int64_t index)>;
 
@@ -17,4 +17,4 @@ using IndexTest = std::function<Result<bool>(std::int64_t index)>;
 [[nodiscard]] Result<std::int64_t> first_true(std::int64_t last, std::optional<std::int64_t> guess,
                                               const IndexTest& test);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 #include <bit>
 #include <functional>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 FreeTree::Amounts FreeTree::amounts_of(const Resources& free) {
   const std::int64_t gpus = free.gpus().milli;
@@ -54,4 +54,4 @@ std::size_t FreeTree::first_with(const Amounts& needs, std::size_t from) const {
   }
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -13,7 +13,7 @@
 #include "engine/demand/role_demand.hpp"
 #include "engine/resources/resources.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class FreeTree {
  public:
@@ -39,4 +39,4 @@ class FreeTree {
   std::vector<Amounts> nodes_;  // The children of node n are 2n and 2n + 1.
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

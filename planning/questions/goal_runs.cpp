@@ -9,7 +9,7 @@
 #include "planning/questions/question.hpp"
 #include "planning/trials/trial.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -141,4 +141,4 @@ void GoalRuns::write(JsonWriter& json, const std::vector<Goal>& goals) const {
   json.close();
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

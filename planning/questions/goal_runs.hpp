@@ -9,7 +9,7 @@
 #include "planning/questions/estimate.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct GoalRun {
   struct Value {
@@ -67,4 +67,4 @@ struct GoalRuns {
   void write(JsonWriter& json, const std::vector<Goal>& goals) const;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

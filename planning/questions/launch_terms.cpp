@@ -3,7 +3,7 @@
 #include "services/instance.hpp"
 #include "services/service_rules.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // The name of a task is that of its job, with numbers of the task and of the attempt.
 const TraceJob* LaunchTerms::job_of(const FrameworkSpec& framework, std::string_view task) {
@@ -67,4 +67,4 @@ void LaunchTerms::complete(ClusterState::Shape& shape, const FrameworkSpec& fram
   if (framework.runs_services()) shape.kind = kind_of_instance(framework, task, agent);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

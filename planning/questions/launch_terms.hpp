@@ -12,7 +12,7 @@
 #include "model/components/scenario_board.hpp"
 #include "planning/questions/cluster_state.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class LaunchTerms {
  public:
@@ -35,4 +35,4 @@ class LaunchTerms {
   std::map<std::pair<std::string, std::uint32_t>, std::uint32_t> services_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -17,7 +17,7 @@
 #include "planning/questions/free_tree.hpp"
 #include "planning/questions/quota_books.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class Arrangement;
 
@@ -60,4 +60,4 @@ class Packing {
   std::optional<std::pair<std::vector<std::uint32_t>, std::uint64_t>> latest_;  // Of remove().
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/run/crash_report.hpp"
 #include "planning/run/simulation.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -106,4 +106,4 @@ Result<PendingRun> count_pending(const Scenario& scenario, const PendingOptions&
   }
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "engine/base/result.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct PendingRun {
   std::uint64_t submitted = 0;
@@ -34,4 +34,4 @@ struct PendingOptions {
 [[nodiscard]] Result<PendingRun> count_pending(const Scenario& scenario,
                                                const PendingOptions& options);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include "planning/trials/trial.hpp"
 #include "text/flag_value.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
   for (const std::string& text : goals) {
@@ -22,4 +22,4 @@ Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
   return {};
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -14,7 +14,7 @@
 #include "planning/trials/in_parallel.hpp"
 #include "planning/trials/seeds.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Question {
   std::string command;  // All of its command line that the answer depends on.
@@ -60,4 +60,4 @@ template <class T>
   return results;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

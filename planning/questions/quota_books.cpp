@@ -7,7 +7,7 @@
 #include "model/components/unwrap.hpp"
 #include "model/scenario/priorities.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 std::vector<Text> lending_roles(const Scenario& scenario) {
   std::vector<Text> roles;
@@ -105,4 +105,4 @@ void QuotaBooks::undo() {
   pool_ = first_pool_;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "engine/allocator/quotas.hpp"
 #include "planning/questions/cluster_state.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // The roles with `lend` in which each framework has `offers: on_demand`.
 [[nodiscard]] std::vector<Text> lending_roles(const Scenario& scenario);
@@ -53,4 +53,4 @@ class QuotaBooks {
   std::vector<std::pair<RoleSlot, Quantities>> discharged_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

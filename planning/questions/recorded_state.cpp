@@ -9,7 +9,7 @@
 #include "model/components/scenario_board.hpp"
 #include "model/components/unwrap.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -145,4 +145,4 @@ std::vector<std::string> unrecorded_frameworks(const Scenario& scenario) {
   return names;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 
 #include "planning/questions/cluster_state.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // Whether a task of the scenario names its agent, or there is nothing to simulate.
 [[nodiscard]] bool has_recorded_state(const Scenario& scenario);
@@ -17,4 +17,4 @@ namespace meseta::cli::planning {
 // The frameworks that have a load other than a trace. Their tasks are not in the recorded state.
 [[nodiscard]] std::vector<std::string> unrecorded_frameworks(const Scenario& scenario);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

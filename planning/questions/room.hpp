@@ -8,7 +8,7 @@
 
 #include "planning/questions/packing.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Room {
   // The number of tasks that would fit if nothing else counted.
@@ -49,4 +49,4 @@ class RoomCounter {
   std::shared_ptr<CopyCounter> counter_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

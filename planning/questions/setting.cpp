@@ -8,7 +8,7 @@
 #include "planning/trials/trial.hpp"
 #include "text/flag_value.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -119,4 +119,4 @@ Result<RunPlan> Setting::plan(std::int64_t index) const {
   return plan;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -17,7 +17,7 @@ struct Flag;
 class Flags;
 }  // namespace meseta::cli
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class Setting {
  public:
@@ -36,8 +36,8 @@ class Setting {
   [[nodiscard]] static Result<Setting> read(const Question& question, const Options& options);
 
   // Only programs that link `cli` have these two (cli/plan/setting_flags.cpp).
-  [[nodiscard]] static std::vector<Flag> flags();
-  [[nodiscard]] static Result<Setting> read(const Question& question, const Flags& flags);
+  [[nodiscard]] static std::vector<cli::Flag> flags();
+  [[nodiscard]] static Result<Setting> read(const Question& question, const cli::Flags& flags);
 
   [[nodiscard]] const ValueRange& range() const { return range_; }
   [[nodiscard]] std::int64_t value(std::int64_t index) const {
@@ -73,4 +73,4 @@ class Setting {
   ValueRange range_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

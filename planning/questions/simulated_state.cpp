@@ -12,7 +12,7 @@
 #include "planning/run/simulation.hpp"
 #include "services/instance.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -202,4 +202,4 @@ Result<ClusterState> simulated_state(const RunPlan& plan, std::uint64_t seed,
   return state;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/questions/cluster_state.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // Without `at`: the peak of a run without faults. That is the first instant with the largest sum of
 // the used shares of CPUs, memory and GPUs. Refused if the run violates an invariant. The plan must
@@ -16,4 +16,4 @@ namespace meseta::cli::planning {
 [[nodiscard]] Result<ClusterState> simulated_state(const RunPlan& plan, std::uint64_t seed,
                                                    std::optional<Duration> at);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/first_true.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 SizeSearch::SizeSearch(const Question& question, const Setting& setting, std::uint64_t needed)
     : question_(question), setting_(setting), needed_(needed), order_(question.seeds.count()) {
@@ -82,4 +82,4 @@ std::int64_t SizeSearch::bound() const {
   return first;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

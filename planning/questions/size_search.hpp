@@ -18,7 +18,7 @@
 #include "planning/questions/goal_runs.hpp"
 #include "planning/questions/setting.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class SizeSearch {
  public:
@@ -55,4 +55,4 @@ class SizeSearch {
   std::map<std::int64_t, Tried> tried_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "model/results/measure.hpp"
 #include "text/flag_value.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -96,4 +96,4 @@ double ValueRange::number(std::int64_t value) const {
   return static_cast<double>(value) / (kind == Kind::Number ? 1e3 : kind == Kind::Span ? 1e9 : 1e6);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

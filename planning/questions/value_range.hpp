@@ -7,7 +7,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct ValueRange {
   // Values are in thousandths, nanoseconds or millionths.
@@ -35,4 +35,4 @@ struct ValueRange {
   [[nodiscard]] double number(std::int64_t value) const;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

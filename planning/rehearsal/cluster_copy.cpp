@@ -5,7 +5,7 @@
 #include "services/change.hpp"
 #include "text/re2_matchers.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -156,4 +156,4 @@ bool ClusterCopy::run(const std::function<bool()>& reached, const std::function<
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -17,7 +17,7 @@
 #include "planning/rehearsal/present_cluster.hpp"
 #include "services/policy.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class ClusterCopy final : private Component {
  public:
@@ -61,4 +61,4 @@ class ClusterCopy final : private Component {
   NodeId scheduler_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

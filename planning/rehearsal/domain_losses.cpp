@@ -9,7 +9,7 @@
 #include "planning/trials/in_parallel.hpp"
 #include "services/agent_filter.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -161,4 +161,4 @@ DomainLosses lose_each(ClusterCopy& copy, const PresentDomains& domains, Duratio
   return losses;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

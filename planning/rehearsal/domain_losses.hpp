@@ -8,7 +8,7 @@
 #include "planning/rehearsal/cluster_copy.hpp"
 #include "planning/rehearsal/rehearsal.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct PresentDomains {
   std::string noun;
@@ -23,4 +23,4 @@ struct PresentDomains {
 [[nodiscard]] DomainLosses lose_each(ClusterCopy& copy, const PresentDomains& domains,
                                      Duration time_max);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 void IdealAgent::handle(const Event& event, Time now, Outbox& out) {
   const auto run = [&](FrameworkId framework, const Ref<TaskInfo>& task) {
@@ -101,4 +101,4 @@ void IdealAgent::drain(const Drain& order, Time now, Outbox& out) {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "engine/event/event.hpp"
 #include "engine/event/outbox.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The payloads of tasks that finish by themselves.
 inline constexpr const char* kIdealStep = "step";
@@ -50,4 +50,4 @@ class IdealAgent final : public Component {
   std::vector<TaskId> finishing_;  // By the owner of their alarm.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 #include "engine/event/reports.hpp"
 #include "engine/loop/loop.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class IdealPorts final : private Transport, private Store, private Launcher {
  public:
@@ -47,4 +47,4 @@ class IdealPorts final : private Transport, private Store, private Launcher {
   const Clock& clock_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "planning/rehearsal/present_settings.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -273,4 +273,4 @@ Result<PresentCluster> read_present_cluster(const AskMaster& ask, Time now) {
   return cluster;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -14,7 +14,7 @@
 #include "engine/master/options.hpp"
 #include "text/page_values.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Of the ids here. Their numbers are positions in the lists.
 inline constexpr std::uint32_t kPresentEpoch = 1;
@@ -48,4 +48,4 @@ using AskMaster = std::function<Result<Json>(const std::string& what)>;
 
 [[nodiscard]] Result<PresentCluster> read_present_cluster(const AskMaster& ask, Time now);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

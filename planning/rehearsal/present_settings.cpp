@@ -6,7 +6,7 @@
 #include "engine/base/number_text.hpp"
 #include "planning/import/master_state.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -113,4 +113,4 @@ void read_present_maintenance(Json schedule, PresentCluster& into) {
   into.wishes.emplace_back(std::move(record));
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

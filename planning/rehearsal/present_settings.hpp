@@ -3,10 +3,10 @@
 
 #include "planning/rehearsal/present_cluster.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 void read_present_flags(Json state, PresentCluster& into);
 [[nodiscard]] Result<void> read_present_roles(Json roles, PresentCluster& into);
 void read_present_maintenance(Json schedule, PresentCluster& into);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

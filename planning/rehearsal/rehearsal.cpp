@@ -10,7 +10,7 @@
 #include "services/job_runs.hpp"
 #include "services/status.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -144,4 +144,4 @@ Result<Rehearsal> rehearse(PresentCluster cluster, RehearsedChange change) {
   return made;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

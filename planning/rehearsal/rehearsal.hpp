@@ -9,7 +9,7 @@
 #include "planning/rehearsal/present_cluster.hpp"
 #include "services/host.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct RehearsedChange {
   services::State state;        // With the change made.
@@ -44,4 +44,4 @@ struct Rehearsal {
 
 [[nodiscard]] Result<Rehearsal> rehearse(PresentCluster cluster, RehearsedChange change);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include "services/status.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -55,4 +55,4 @@ std::string shortage_of(const ClusterCopy& copy, const services::Service& servic
   return causes.empty() ? "stays " + status.state : separated(causes, "; ");
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

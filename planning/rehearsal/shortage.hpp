@@ -5,10 +5,10 @@
 
 #include "planning/rehearsal/cluster_copy.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 [[nodiscard]] std::uint32_t healthy_instances(const services::Service& service);
 // `lacks cpus:2;mem:32 for 1 instance; no room: ...`
 [[nodiscard]] std::string shortage_of(const ClusterCopy& copy, const services::Service& service);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

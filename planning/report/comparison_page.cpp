@@ -15,7 +15,7 @@
 #include "planning/report/run_answer.hpp"
 #include "planning/report/summary_figures.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -252,4 +252,4 @@ std::string ComparisonPage::html(Runs runs, const std::string& command) const {
                        TimeCharts::Yes);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "model/results/comparison.hpp"
 #include "planning/report/recording.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class ComparisonPage {
  public:
@@ -27,4 +27,4 @@ class ComparisonPage {
   bool only_jobs_ = false;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

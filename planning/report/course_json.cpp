@@ -12,7 +12,7 @@
 #include "planning/report/page_column.hpp"
 #include "planning/report/page_json.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -235,4 +235,4 @@ std::string course_json(const Recording& recording) {
        {"gantt", gantt_json(recording, places)}});
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 
 #include "planning/report/recording.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The levels of the whole cluster.
 std::string cluster_course_json(const Recording& recording);
@@ -14,4 +14,4 @@ std::string course_json(const Recording& recording);
 // Those that have begun at `end`.
 std::string faults_json(const RunLayout& layout, Duration end);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

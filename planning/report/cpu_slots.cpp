@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -71,4 +71,4 @@ void CpuSlots::release(const CpuSpans& spans) {
   for (const CpuSpan& span : spans) insert_span(free_, span);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // In thousandths of a CPU, without `end`.
 struct CpuSpan {
@@ -41,4 +41,4 @@ class CpuSlots {
   std::vector<CpuSpan> free_;  // Ascending, with gaps between them.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 
 #include "text/base64.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 std::string policy_source_of(const std::string& file) {
@@ -36,4 +36,4 @@ std::string html_document(std::string_view data, TimeCharts time_charts) {
   return html;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,12 +12,12 @@ namespace meseta {
 // What cmake/MesetaBundle.cmake writes, and the icon.
 const std::map<std::string_view, std::string_view>& report_files();
 
-namespace cli {
+namespace planning {
 
 enum class TimeCharts : std::uint8_t { No, Yes };  // They need dygraphs.
 
 // `data` is page JSON, for web/report/main.js.
 std::string html_document(std::string_view data, TimeCharts time_charts);
 
-}  // namespace cli
+}  // namespace planning
 }  // namespace meseta

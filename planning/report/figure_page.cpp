@@ -6,7 +6,7 @@
 #include "planning/report/document.hpp"
 #include "planning/report/page_json.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 std::string figure_texts_json(const std::vector<std::string>& texts) {
@@ -88,4 +88,4 @@ std::string figure_page_html(const FigurePage& page) {
       TimeCharts::No);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct PageChart {
   enum class Kind : std::uint8_t { Lines, Bars };
@@ -81,4 +81,4 @@ std::string figure_page_html(const FigurePage& page);
 // As page JSON, for pages that show more than figures.
 std::string figure_page_json(const FigurePage& page);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

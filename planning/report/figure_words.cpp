@@ -7,7 +7,7 @@
 
 #include "model/results/money_figures.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -138,4 +138,4 @@ std::string with_capital(std::string text) {
   return text;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // `mean wait of tasks for web` for `waiting.mean for web`, and the same for a whole goal. A text
 // that does not begin with a path stays as it is.
@@ -17,4 +17,4 @@ namespace meseta::cli {
 
 [[nodiscard]] std::string with_capital(std::string text);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

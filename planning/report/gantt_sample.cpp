@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -36,4 +36,4 @@ void GanttSample::thin_out() {
   for (const TaskRecord& task : tasks_) bars_ += bars_of(task);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

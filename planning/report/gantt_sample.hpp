@@ -9,7 +9,7 @@
 
 #include "planning/report/task_record.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class GanttSample {
  public:
@@ -40,4 +40,4 @@ class GanttSample {
   std::vector<TaskRecord> tasks_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

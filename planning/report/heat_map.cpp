@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 HeatMap::HeatMap(const RunLayout& layout)
     : agents_per_row_(std::max<std::size_t>(1, (layout.agents.size() + kRowsMax - 1) / kRowsMax)),
@@ -36,4 +36,4 @@ std::vector<double> HeatMap::cells(Usage::Name name) const {
   return cells;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

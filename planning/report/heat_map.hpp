@@ -9,7 +9,7 @@
 #include "planning/report/task_record.hpp"
 #include "planning/report/timeline.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class HeatMap {
  public:
@@ -34,4 +34,4 @@ class HeatMap {
   Timeline timeline_;                     // A gauge for each row and resource.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 #include <array>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -64,4 +64,4 @@ void JobLedger::hand_over(TaskRecord& record) const {
   closed_(record);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -13,7 +13,7 @@
 #include "planning/report/run_layout.hpp"
 #include "planning/report/task_record.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class JobLedger {
  public:
@@ -40,4 +40,4 @@ class JobLedger {
   std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Attempt> open_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

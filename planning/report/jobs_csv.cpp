@@ -6,7 +6,7 @@
 #include "model/results/csv.hpp"
 #include "model/results/measure.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -92,4 +92,4 @@ std::string jobs_csv_line(const TaskRecord& task, const RunLayout& layout) {
   return line;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/report/run_layout.hpp"
 #include "planning/report/task_record.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 inline constexpr std::string_view kJobsCsvHead =
     "job_id,workload_name,profile,submission_time,requested_number_of_resources,requested_time,"
@@ -20,4 +20,4 @@ std::string jobs_csv_line(const TaskRecord& task, const RunLayout& layout);
 // `cpus:2;mem:1024`, with `gpus` if there are any.
 std::string amounts_text(const Usage::Amounts& amounts);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include "planning/report/page_json.hpp"
 #include "text/base64.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -35,4 +35,4 @@ std::string page_column(std::span<const double> values, double scale) {
                             {"bytes", '"' + to_base64(bytes) + '"'}});
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,9 +8,9 @@
 #include <span>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Page JSON.
 std::string page_column(std::span<const double> values, double scale);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

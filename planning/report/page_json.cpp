@@ -4,7 +4,7 @@
 #include <charconv>
 #include <cmath>
 
-namespace meseta::cli::page_json {
+namespace meseta::planning::page_json {
 
 std::string text(std::string_view value) {
   std::string json;
@@ -28,4 +28,4 @@ std::string object(std::initializer_list<std::pair<std::string_view, std::string
   return json_object(members);
 }
 
-}  // namespace meseta::cli::page_json
+}  // namespace meseta::planning::page_json

@@ -10,7 +10,7 @@
 
 #include "engine/resources/compact_json.hpp"
 
-namespace meseta::cli::page_json {
+namespace meseta::planning::page_json {
 
 std::string text(std::string_view value);
 // null if it is absent or not finite.
@@ -22,4 +22,4 @@ std::string list(const Items& items, ToJson to_json) {
   return json_array(items, to_json);
 }
 
-}  // namespace meseta::cli::page_json
+}  // namespace meseta::planning::page_json

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -16,7 +16,7 @@ std::size_t tracks_for(std::size_t points) {
 }  // namespace
 
 Recording::Recording(const Scenario& scenario, std::size_t points_max)
-    : layout_(cli::layout_of(scenario)),
+    : layout_(planning::layout_of(scenario)),
       timeline_(points_max, scenario.duration),
       frameworks_(timeline_, layout_.total, tracks_for(points_max)),
       roles_(timeline_, layout_.total, tracks_for(points_max)),
@@ -91,4 +91,4 @@ void Recording::close(Duration end) {
   heat_map_.close(end_);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -15,7 +15,7 @@
 #include "planning/report/timeline.hpp"
 #include "planning/report/wait_sample.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class Recording {
  public:
@@ -75,4 +75,4 @@ class Recording {
   GanttSample gantt_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

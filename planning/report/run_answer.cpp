@@ -8,7 +8,7 @@
 #include "planning/report/figure_words.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -96,4 +96,4 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
   return lines;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

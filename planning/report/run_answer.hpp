@@ -7,7 +7,7 @@
 #include "model/results/summary.hpp"
 #include "planning/report/run_layout.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 [[nodiscard]] std::string run_answer(const Summary& summary, const RunLayout& layout);
 [[nodiscard]] std::vector<std::string> run_assumptions(const Summary& summary,
@@ -15,4 +15,4 @@ namespace meseta::cli {
 // Those of them that do not depend on the policy.
 [[nodiscard]] std::vector<std::string> scenario_assumptions(const Summary& summary);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

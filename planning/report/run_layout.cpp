@@ -10,7 +10,7 @@
 #include "model/scenario/fault_size.hpp"
 #include "planning/report/cpu_slots.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -76,4 +76,4 @@ RunLayout layout_of(const Scenario& scenario) {
   return layout;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

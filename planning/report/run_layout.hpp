@@ -11,7 +11,7 @@
 #include "model/results/usage.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct RunLayout {
   struct Agent {
@@ -46,4 +46,4 @@ RunLayout layout_of(const Scenario& scenario);
 // Whether its load is a log of parallel jobs, which readers count by jobs and not by tasks.
 bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

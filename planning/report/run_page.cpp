@@ -12,7 +12,7 @@
 #include "planning/report/run_answer.hpp"
 #include "planning/report/summary_figures.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -110,4 +110,4 @@ std::string run_page_html(const RunPage& page) {
       TimeCharts::Yes);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "model/results/summary.hpp"
 #include "planning/report/recording.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct RunPage {
   const Summary& summary;
@@ -18,4 +18,4 @@ struct RunPage {
 
 std::string run_page_html(const RunPage& page);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -15,7 +15,7 @@
 #include "planning/report/job_ledger.hpp"
 #include "planning/report/jobs_csv.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -262,4 +262,4 @@ Result<void> RunRecorder::commit() {
   return {};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

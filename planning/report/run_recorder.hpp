@@ -22,7 +22,7 @@ namespace meseta {
 
 class ScenarioComponents;
 
-namespace cli {
+namespace planning {
 
 class JobLedger;
 
@@ -120,5 +120,5 @@ class RunRecorder {
   std::vector<Refused> refused_;
 };
 
-}  // namespace cli
+}  // namespace planning
 }  // namespace meseta

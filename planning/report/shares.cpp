@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 std::uint32_t Shares::add_member(const std::string& track) {
   const bool has_room = named_.contains(track) || tracks_.size() < tracks_max_;
@@ -92,4 +92,4 @@ std::vector<std::uint32_t> Shares::places_in(const std::vector<Line>& lines) con
   return places;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

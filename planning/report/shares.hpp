@@ -14,7 +14,7 @@
 #include "model/results/usage.hpp"
 #include "planning/report/timeline.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class Shares {
  public:
@@ -71,4 +71,4 @@ class Shares {
   std::map<std::string, std::size_t> named_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

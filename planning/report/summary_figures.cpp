@@ -10,7 +10,7 @@
 #include "model/results/summary_text.hpp"
 #include "planning/report/figure_words.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -219,4 +219,4 @@ std::vector<std::string> summary_warnings(const Summary& summary) {
   return warnings;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

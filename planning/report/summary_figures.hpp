@@ -8,7 +8,7 @@
 #include "model/results/summary.hpp"
 #include "planning/report/figure_page.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 std::vector<FigurePage::Headline> summary_headlines(const Summary& summary);
 // Frameworks, services if there are any, and each figure by its name in goals.
@@ -21,4 +21,4 @@ std::vector<std::string> summary_warnings(const Summary& summary);
 // `-` if nothing was measured.
 std::string spread_cell(const Spread& spread, Duration Spread::*which);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

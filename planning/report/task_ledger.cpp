@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 TaskLedger::TaskLedger(const RunLayout& layout, Readers readers) : readers_(std::move(readers)) {
   for (const RunLayout::Agent& agent : layout.agents) {
@@ -115,4 +115,4 @@ void TaskLedger::forget(const Key& key) {
   free_slots_.push_back(slot);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

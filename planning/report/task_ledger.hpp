@@ -19,7 +19,7 @@
 #include "planning/report/run_layout.hpp"
 #include "planning/report/task_record.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class TaskLedger {
  public:
@@ -76,4 +76,4 @@ class TaskLedger {
   Lookup<Key, std::uint32_t, KeyHash> slots_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

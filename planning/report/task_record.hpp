@@ -12,7 +12,7 @@
 #include "model/results/usage.hpp"
 #include "planning/report/cpu_slots.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct TaskRecord {
   static constexpr std::uint32_t kNoAgent = UINT32_MAX;
@@ -56,4 +56,4 @@ struct TaskRecord {
   }
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -93,4 +93,4 @@ std::vector<double> Timeline::peaks(Gauge gauge) const {
   return peaks;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

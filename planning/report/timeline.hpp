@@ -13,7 +13,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class Timeline {
  public:
@@ -65,4 +65,4 @@ class Timeline {
   std::vector<Level> gauges_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

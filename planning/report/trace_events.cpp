@@ -8,7 +8,7 @@
 #include "planning/report/jobs_csv.hpp"
 #include "text/json_writer.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -121,4 +121,4 @@ void TraceEvents::finish(Duration end) {
   sink_.write("\n]}\n");
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

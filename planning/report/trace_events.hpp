@@ -14,7 +14,7 @@
 #include "planning/report/run_layout.hpp"
 #include "planning/report/task_record.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class TraceEvents {
  public:
@@ -47,4 +47,4 @@ class TraceEvents {
   std::vector<std::vector<std::uint64_t>> threads_;  // By agent and lane.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

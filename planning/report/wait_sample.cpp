@@ -4,7 +4,7 @@
 
 #include "engine/base/choices.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 void WaitSample::add(std::size_t group, Wait wait) {
   constexpr Site kLot{"report.waits"};
@@ -25,4 +25,4 @@ void WaitSample::add(std::size_t group, Wait wait) {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class WaitSample {
  public:
@@ -47,4 +47,4 @@ class WaitSample {
   std::vector<Group> groups_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

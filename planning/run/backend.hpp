@@ -12,16 +12,18 @@
 #include "planning/run/unsupported.hpp"
 
 namespace meseta::cli {
-
 struct RunOptions;
+}
+
+namespace meseta::planning {
 
 struct Backend {
   std::string name;
   // Runs the scenario and writes the histories.
-  Result<RunOutcome> (*run)(const RunPlan& plan, const RunOptions& options, RunHistories& histories,
-                            Progress& progress);
+  Result<RunOutcome> (*run)(const RunPlan& plan, const cli::RunOptions& options,
+                            RunHistories& histories, Progress& progress);
   // Removes what the backend does not support from a scenario. Null: it supports everything.
   std::vector<Unsupported> (*strip)(Scenario& scenario) = nullptr;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

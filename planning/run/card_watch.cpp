@@ -5,7 +5,7 @@
 
 #include "engine/base/check.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 CardWatch::CardWatch(Time start, const std::vector<std::uint32_t>& cards)
     : book_(start), node_of_(cards.size(), UINT32_MAX) {
@@ -88,4 +88,4 @@ void CardWatch::end(Agent& agent, const TaskId& task) {
   agent.tasks.erase(held);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -15,7 +15,7 @@
 #include "engine/loop/dispatcher.hpp"
 #include "model/results/card_book.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class CardWatch final : public Observer, public Checker {
  public:
@@ -59,4 +59,4 @@ class CardWatch final : public Observer, public Checker {
   std::vector<std::uint32_t> node_of_;  // The last node of each agent; UINT32_MAX: none yet.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

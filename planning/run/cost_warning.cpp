@@ -7,7 +7,7 @@
 #include "model/reader/cost_profile.hpp"
 #include "model/results/measure.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -70,4 +70,4 @@ std::string cost_warning(const Scenario& scenario, const Summary& summary, const
                                        : saturation_warning(load);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

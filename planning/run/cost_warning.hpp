@@ -10,10 +10,10 @@
 #include "model/results/summary.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Empty if there is nothing to say.
 [[nodiscard]] std::string cost_warning(const Scenario& scenario, const Summary& summary,
                                        const MasterLoad& load);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

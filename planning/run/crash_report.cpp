@@ -6,7 +6,7 @@
 #include <cstring>
 #include <utility>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -56,4 +56,4 @@ void CrashReport::print(void* self) {
                report.dispatcher_.last_events().c_str());
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

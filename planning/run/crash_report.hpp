@@ -7,7 +7,7 @@
 #include "engine/base/check.hpp"
 #include "engine/loop/dispatcher.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class CrashReport {
  public:
@@ -25,4 +25,4 @@ class CrashReport {
   CheckHook before_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include "model/scenario/longest_chain.hpp"
 #include "model/workload/job_chains.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -59,4 +59,4 @@ void fill_critical_path(const Census& census, Summary& summary) {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,9 +4,9 @@
 #include "model/results/summary.hpp"
 #include "model/workload/census.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Also warns of jobs that were never released. The summary must have its simulated time.
 void fill_critical_path(const Census& census, Summary& summary);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 
 #include "engine/base/int128.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -122,4 +122,4 @@ GoalResult GoalParts::result(std::size_t goal) {
   return {part.goal.expr, Measure::absent(unit), false};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -21,7 +21,7 @@
 #include "model/results/summary.hpp"
 #include "model/results/usage.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class GoalParts {
  public:
@@ -72,4 +72,4 @@ class GoalParts {
   std::vector<Part> parts_;  // By goal. Goals about the whole run have none of the figures.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

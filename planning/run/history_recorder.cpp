@@ -4,7 +4,7 @@
 
 #include "engine/base/try.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Result<std::unique_ptr<HistoryRecorder>> HistoryRecorder::create(const std::string& path,
                                                                  const HistoryHead& head,
@@ -33,4 +33,4 @@ Result<bool> HistoryRecorder::finish(const Dispatcher& dispatcher) {
   return true;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

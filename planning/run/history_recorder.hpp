@@ -9,7 +9,7 @@
 #include "engine/loop/recorder.hpp"
 #include "text/output_file.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class HistoryRecorder final : public Observer {
  public:
@@ -39,4 +39,4 @@ class HistoryRecorder final : public Observer {
   std::uint64_t events_max_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

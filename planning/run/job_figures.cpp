@@ -5,7 +5,7 @@
 #include "engine/base/int128.hpp"
 #include "model/results/quantiles.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -61,4 +61,4 @@ void fill_job_figures(const Census& census, Time end, Summary& summary) {
   summary.jobs = all.summary();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

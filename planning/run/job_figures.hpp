@@ -5,9 +5,9 @@
 #include "model/results/summary.hpp"
 #include "model/workload/census.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // A job that still waits counts with its time until `end`. The summary must have its frameworks.
 void fill_job_figures(const Census& census, Time end, Summary& summary);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "model/components/workloads.hpp"
 #include "model/workload/room.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -61,4 +61,4 @@ void mark_large_jobs(const Scenario& scenario, Census& census, Summary& summary)
       "; job_waiting and job_slowdown leave them out, and goals for these figures fail");
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,9 +6,9 @@
 #include "model/scenario/scenario.hpp"
 #include "model/workload/census.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // At the end of a run: marks those that wait in their books, and warns of them.
 void mark_large_jobs(const Scenario& scenario, Census& census, Summary& summary);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

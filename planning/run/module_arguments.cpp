@@ -1,6 +1,6 @@
 #include "planning/run/module_arguments.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -14,4 +14,4 @@ void add_module_argument(const std::string& flag, const std::string& value) {
   loaded_by.insert(loaded_by.end(), {flag, value});
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 [[nodiscard]] const std::vector<std::string>& module_arguments();
 void add_module_argument(const std::string& flag, const std::string& value);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include "engine/base/int128.hpp"
 #include "model/workload/load.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 OutageWatch::OutageWatch(const Scenario& scenario, const Census& census, Time start)
     : census_(census) {
@@ -54,4 +54,4 @@ Int128 OutageWatch::missing(std::uint32_t framework, Time now) const {
   return service == SIZE_MAX ? 0 : outages_.missing(service, now);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "model/scenario/scenario.hpp"
 #include "model/workload/census.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class OutageWatch final : public Checker {
  public:
@@ -40,4 +40,4 @@ class OutageWatch final : public Checker {
   std::vector<std::size_t> service_of_;  // By framework. SIZE_MAX: it has no service.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

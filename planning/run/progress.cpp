@@ -6,7 +6,7 @@
 #include "engine/base/int128.hpp"
 #include "model/results/measure.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -65,4 +65,4 @@ void Progress::clear() {
   shown_ = false;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "engine/base/time.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct ProgressState {
   Duration simulated;
@@ -44,4 +44,4 @@ class Progress {
   bool shown_ = false;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 RecordWatch::RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
                          const CardBook* cards, const VictimWatch* victims)
@@ -63,4 +63,4 @@ void RecordWatch::gone(const Run& run, Time now) {
   recorder_.release(agent_of(run), run.framework, run.task.name, now);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -11,7 +11,7 @@
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/victim_watch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class RecordWatch final : public Checker {
  public:
@@ -43,4 +43,4 @@ class RecordWatch final : public Checker {
   std::vector<Time> fault_times_;  // When a fault begins or heals, ascending.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

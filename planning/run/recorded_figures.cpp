@@ -5,7 +5,7 @@
 
 #include "engine/base/int128.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -90,4 +90,4 @@ RecordedFigures recorded_figures(const EndedRun& run, const Census& census) {
           .simulated_makespan = simulated.makespan()};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,8 +8,8 @@
 #include "model/workload/census.hpp"
 #include "planning/run/run_outcome.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 [[nodiscard]] RecordedFigures recorded_figures(const EndedRun& run, const Census& census);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

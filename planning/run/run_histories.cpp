@@ -8,7 +8,7 @@
 #include "engine/base/try.hpp"
 #include "planning/run/backend.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Result<std::unique_ptr<RunHistories>> RunHistories::create(const RunPlan& plan,
                                                            std::uint64_t out_events_max) {
@@ -50,4 +50,4 @@ Result<void> RunHistories::finish(const Dispatcher& dispatcher) {
   return {};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "planning/run/history_recorder.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Runs with so many events or more write no history.bin.
 inline constexpr std::uint64_t kOutHistoryEventsMax = 5'000'000;
@@ -43,4 +43,4 @@ class RunHistories final : public Observer {
   std::function<void()> failure_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

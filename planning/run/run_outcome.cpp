@@ -12,7 +12,7 @@
 #include "planning/run/recorded_figures.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -155,4 +155,4 @@ RunOutcome outcome_of(const EndedRun& run, Tally& tally) {
           .capacity = {total[Usage::Cpus], total[Usage::Mem], total[Usage::Gpus]}};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

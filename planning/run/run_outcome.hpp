@@ -13,7 +13,7 @@
 #include "model/scenario/scenario.hpp"
 #include "planning/run/tally.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct RunOutcome {
   Summary summary;  // Without goals and memory usage.
@@ -44,4 +44,4 @@ struct EndedRun {
 // Adds the result of each goal to the summary.
 void add_goal_results(std::span<const Goal> goals, RunOutcome& outcome);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

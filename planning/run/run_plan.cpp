@@ -13,7 +13,7 @@
 #include "planning/run/module_arguments.hpp"
 #include "text/shell_word.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -130,4 +130,4 @@ std::string command_without_seed(const RunPlan& plan, const std::vector<std::str
   return command + shell_words(module_arguments());
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

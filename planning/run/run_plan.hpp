@@ -9,7 +9,7 @@
 #include "model/results/goals.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct Backend;
 
@@ -54,4 +54,4 @@ std::string command_without_seed(const RunPlan& plan, const std::vector<std::str
 
 std::vector<std::string> framework_names(const Scenario& scenario);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

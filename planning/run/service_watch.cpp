@@ -7,7 +7,7 @@
 #include "model/workload/task_script.hpp"
 #include "services/status.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time start)
     : census_(census), framework_(framework_count(scenario) - 1) {
@@ -112,4 +112,4 @@ Int128 ServiceWatch::missing(Time end) const {
   return sum;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

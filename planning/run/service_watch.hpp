@@ -15,7 +15,7 @@
 #include "model/workload/census.hpp"
 #include "services/state.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class ServiceWatch final : public Checker {
  public:
@@ -51,4 +51,4 @@ class ServiceWatch final : public Checker {
   std::map<std::string, std::vector<Step>> steps_;  // By service.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "planning/run/record_watch.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -254,4 +254,4 @@ RunOutcome Simulation::outcome() {
 ReplayCast::ReplayCast(const Scenario& scenario)
     : census_(framework_count(scenario)), cast_(scenario, scenario.seed, census_) {}
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -19,7 +19,7 @@
 #include "planning/run/victim_watch.hpp"
 #include "planning/run/withheld_watch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The start time of correct simulated clocks. A replay needs the same one.
 inline constexpr Time kSimulationStart{};
@@ -94,4 +94,4 @@ class ReplayCast {
   SimCast cast_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

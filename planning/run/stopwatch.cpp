@@ -5,7 +5,7 @@
 #include <fstream>
 #include <string>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 std::uint64_t peak_rss_bytes() {
   // getrusage also counts the memory before exec, such as the copy of a large parent process.
@@ -19,4 +19,4 @@ std::uint64_t peak_rss_bytes() {
   return static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class Stopwatch {
  public:
@@ -23,4 +23,4 @@ class Stopwatch {
 // The largest resident memory of this process so far, in bytes.
 std::uint64_t peak_rss_bytes();
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/victim_watch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -229,4 +229,4 @@ void Tally::fill_waits(Summary& summary, std::span<const std::string> class_name
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

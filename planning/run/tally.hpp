@@ -20,7 +20,7 @@
 #include "model/workload/census.hpp"
 #include "planning/run/goal_parts.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // What the master answers a framework that subscribes again after its removal, and why it removed
 // it.
@@ -119,4 +119,4 @@ TaskCounts task_counts(const Census::Counts& counts);
 // the task can run on no agent at all.
 std::string main_reason(const ClassObstacles& obstacles);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -13,7 +13,7 @@
 #include "model/reader/cost_profile.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -186,4 +186,4 @@ std::vector<Unsupported> strip_for_one_computer(Scenario& scenario) {
   return found;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

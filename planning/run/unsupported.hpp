@@ -6,7 +6,7 @@
 
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct Unsupported {
   std::string part;  // See place_of_part().
@@ -21,4 +21,4 @@ inline constexpr std::uint64_t kRealTasksMax = 4'000;
 // Removes the parts that can be left out from the scenario.
 [[nodiscard]] std::vector<Unsupported> strip_for_one_computer(Scenario& scenario);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 
 #include "engine/event/messages.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Duration VictimWatch::Clearing::until(Time time) const {
   const auto later = std::partition_point(spans.begin(), spans.end(),
@@ -108,4 +108,4 @@ void VictimWatch::fill(Summary& summary, const Usage::Amounts& total) const {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

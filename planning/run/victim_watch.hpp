@@ -21,7 +21,7 @@
 #include "model/results/summary.hpp"
 #include "model/results/usage.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class VictimWatch final : public Checker {
  public:
@@ -83,4 +83,4 @@ class VictimWatch final : public Checker {
   std::map<std::pair<std::uint32_t, Text>, Clearing> clearings_;  // By framework and shape.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

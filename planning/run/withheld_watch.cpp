@@ -3,7 +3,7 @@
 #include "engine/allocator/allocator.hpp"
 #include "model/workload/runner.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -46,4 +46,4 @@ void WithheldWatch::look(const Sight& sight) {
   }
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "model/workload/demand.hpp"
 #include "planning/run/tally.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class WithheldWatch final : public Checker {
  public:
@@ -33,4 +33,4 @@ class WithheldWatch final : public Checker {
 [[nodiscard]] std::optional<Obstacle> withheld(const Allocator& allocator, FrameworkId framework,
                                                const Demand& demand, Time now);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include <numeric>
 #include <utility>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -214,4 +214,4 @@ std::vector<WorkloadFigure> workload_distances(JobList recorded, JobList drawn) 
       {"durations", "durations", Number, distance_of(durations_of(recorded), durations_of(drawn))}};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 
 #include "model/traces/trace.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct WorkloadFigure {
   enum class Unit : std::uint8_t { Number, Fraction, Seconds };
@@ -31,4 +31,4 @@ using JobList = std::span<const TraceJob* const>;
 // difference between the shares of jobs that are below some value (Kolmogorov and Smirnov).
 [[nodiscard]] std::vector<WorkloadFigure> workload_distances(JobList recorded, JobList drawn);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

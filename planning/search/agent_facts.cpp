@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 bool is_control_plane(const AgentClass& agents) {
   const auto marks = [](std::string_view key) {
@@ -25,4 +25,4 @@ double fullness_of(const Resources& total, const Quantities& free) {
   return most;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

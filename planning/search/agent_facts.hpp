@@ -4,11 +4,11 @@
 #include "engine/resources/resources.hpp"
 #include "model/scenario/cluster.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // By the labels and taints that Kubernetes gives such nodes.
 [[nodiscard]] bool is_control_plane(const AgentClass& agents);
 // The used part of its fullest resource.
 [[nodiscard]] double fullness_of(const Resources& total, const Quantities& free);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

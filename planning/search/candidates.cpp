@@ -6,7 +6,7 @@
 #include <numeric>
 #include <tuple>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -97,4 +97,4 @@ Mix Candidates::mix_of(const Selection& chosen) const {
   return mix;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

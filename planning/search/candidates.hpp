@@ -8,7 +8,7 @@
 #include "planning/search/covering.hpp"
 #include "planning/search/supplies.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Candidates {
   struct Options {
@@ -35,4 +35,4 @@ struct Candidates {
   Covering covering;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

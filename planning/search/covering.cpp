@@ -6,7 +6,7 @@
 #include <numeric>
 #include <utility>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -160,4 +160,4 @@ Covering::Relaxed Covering::relax(const MixRange& within, Effort& effort) const 
   return relaxed;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 
 #include "engine/base/int128.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // Steps that a search may still take. With a clock, the answer would depend on the machine.
 struct Effort {
@@ -51,4 +51,4 @@ struct Covering {
   [[nodiscard]] Relaxed relax(const MixRange& within, Effort& effort) const;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include "engine/base/choices.hpp"
 #include "planning/search/tight_packing.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -115,4 +115,4 @@ bool Exhaustion::extend_with(Round& round, std::size_t which) {
   return false;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "planning/moves/moves.hpp"
 #include "planning/search/covering.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // Whether a task's place can depend on tasks on other agents.
 [[nodiscard]] bool looks_beyond_agent(const placement::Rules& rules);
@@ -57,4 +57,4 @@ class Exhaustion {
   std::unordered_set<std::uint64_t> seen_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "planning/search/candidates.hpp"
 #include "planning/search/purchase.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -175,4 +175,4 @@ FewestAgents fewest_simulated(const Scenario& scenario, std::uint64_t seed,
   return fewest;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

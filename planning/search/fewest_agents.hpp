@@ -6,7 +6,7 @@
 
 #include "planning/questions/compaction.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct FewestAgents {
   std::uint64_t bound = 1;  // With fewer, more tasks are pending than the compaction allows.
@@ -19,4 +19,4 @@ struct FewestAgents {
 [[nodiscard]] FewestAgents fewest_simulated(const Scenario& scenario, std::uint64_t seed,
                                             const CompactionRules& rules, const Compaction& drawn);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

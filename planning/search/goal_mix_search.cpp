@@ -7,7 +7,7 @@
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/first_true.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -154,4 +154,4 @@ Result<GoalMixSearch::Found> GoalMixSearch::run() {
   return std::move(found_);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

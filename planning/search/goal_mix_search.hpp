@@ -16,7 +16,7 @@
 #include "planning/questions/question.hpp"
 #include "planning/search/mix_queue.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class GoalMixSearch {
  public:
@@ -57,4 +57,4 @@ class GoalMixSearch {
   Found found_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

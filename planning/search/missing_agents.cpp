@@ -6,7 +6,7 @@
 #include "planning/search/purchase.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -61,4 +61,4 @@ MissingAgents missing_agents(const ClusterState& state) {
   return missing;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

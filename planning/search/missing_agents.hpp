@@ -8,7 +8,7 @@
 
 #include "planning/questions/cluster_state.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct MissingAgents {
   bool found = false;                   // If not, no agents within `count_max` were enough.
@@ -34,4 +34,4 @@ struct MissingAgents {
 // first gets a task of each kind with `every_agent` that suits it.
 [[nodiscard]] MissingAgents missing_agents(const ClusterState& state);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

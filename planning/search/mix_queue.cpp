@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -88,4 +88,4 @@ void MixQueue::drop(const MixRange& range) {
   }
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

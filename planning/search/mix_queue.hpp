@@ -8,7 +8,7 @@
 
 #include "planning/search/covering.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 inline constexpr Int128 kBeyondAllPrices = Int128{1} << 100;
 
@@ -40,4 +40,4 @@ class MixQueue {
   Int128 forgotten_ = kBeyondAllPrices;  // The lowest bound of branches that had no room.
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

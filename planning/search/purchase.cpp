@@ -9,7 +9,7 @@
 #include "planning/search/tight_packing.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -360,4 +360,4 @@ void add_growth(ClusterState& state, std::uint64_t per_million) {
   }
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "planning/search/mix_queue.hpp"
 #include "planning/search/survival.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // The numbers that a plan may choose for each class, without rows. If some class has a price, those
 // without one keep their number. If none has, each agent costs 1.
@@ -49,4 +49,4 @@ struct Purchase {
 // Adds copies of the tasks that are not tied to their agents, evenly over their shapes.
 void add_growth(ClusterState& state, std::uint64_t per_million);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

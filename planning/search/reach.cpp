@@ -7,7 +7,7 @@
 
 #include "engine/demand/copy.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -100,4 +100,4 @@ Reach::Reach(const Arrangement& cluster) {
   measure_groups(state, groups);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

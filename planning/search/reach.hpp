@@ -6,7 +6,7 @@
 
 #include "planning/moves/arrangement.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // By agent.
 using Selection = std::vector<bool>;
@@ -34,4 +34,4 @@ struct Reach {
   std::vector<std::uint32_t> group_of;  // By shape.
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -242,4 +242,4 @@ std::vector<SelectionSearch::Reason> SelectionSearch::reasons() const {
   return all;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

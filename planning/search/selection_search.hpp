@@ -14,7 +14,7 @@
 #include "planning/search/mix_queue.hpp"
 #include "planning/search/tryout.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 class SelectionSearch {
  public:
@@ -71,4 +71,4 @@ class SelectionSearch {
   std::vector<std::string> failures_;  // By agent, when it was left out.
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include "planning/search/agent_facts.hpp"
 #include "planning/search/selection_search.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -259,4 +259,4 @@ Shrinking Shrinking::of(const ClusterState& state, const Options& options) {
   return plan;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

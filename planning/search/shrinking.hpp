@@ -11,7 +11,7 @@
 
 #include "planning/search/survival.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Shrinking {
   struct Options {
@@ -41,4 +41,4 @@ struct Shrinking {
   Int128 gap = 0;                     // No plan is better by more.
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include <map>
 #include <numeric>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -265,4 +265,4 @@ std::vector<Supply> supplies_of(const Arrangement& cluster, const Reach& reach,
   return SupplyFinder(cluster, reach, survival, tolerated).find();
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

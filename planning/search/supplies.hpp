@@ -12,7 +12,7 @@
 
 #include "planning/search/survival.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 struct Supply {
   std::vector<double> gives;  // By agent.
@@ -30,4 +30,4 @@ struct Supply {
                                               const Survival& survival,
                                               std::uint64_t tolerated = 0);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

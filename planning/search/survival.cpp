@@ -6,7 +6,7 @@
 #include "engine/base/try.hpp"
 #include "planning/search/tight_packing.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -202,4 +202,4 @@ std::vector<std::uint32_t> unplaced_tasks(const Moves& moves) {
   return tasks;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

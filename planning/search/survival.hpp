@@ -12,7 +12,7 @@
 #include "planning/search/exhaustion.hpp"
 #include "planning/search/reach.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // Failure domains by class, so that they also hold for agents that are added.
 struct DomainRule {
@@ -60,4 +60,4 @@ struct Survival {
 [[nodiscard]] std::string why_no_place(Arrangement& cluster, std::uint32_t task);
 [[nodiscard]] std::vector<std::uint32_t> unplaced_tasks(const Moves& moves);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

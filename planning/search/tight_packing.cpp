@@ -6,7 +6,7 @@
 
 #include "engine/base/choices.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -163,4 +163,4 @@ Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std
   return pack_evenly(cluster, reach, tasks, earmarks);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "planning/moves/moves.hpp"
 #include "planning/search/reach.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // What an agent should keep free for later tasks that have few agents to choose from.
 struct Earmark {
@@ -25,4 +25,4 @@ bool evict_within_budgets(Arrangement& cluster, std::span<Move> moves, std::size
 Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
                    std::span<const Earmark> earmarks = {});
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

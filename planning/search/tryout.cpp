@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 namespace {
 
@@ -159,4 +159,4 @@ bool Tryout::try_losses() {
   return survived;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

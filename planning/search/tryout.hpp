@@ -12,7 +12,7 @@
 #include "planning/search/candidates.hpp"
 #include "planning/search/tight_packing.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 
 // What a search works on.
 struct Ground {
@@ -62,4 +62,4 @@ class Tryout {
   std::vector<std::uint32_t> wanted_;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

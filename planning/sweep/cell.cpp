@@ -15,7 +15,7 @@
 #include "planning/trials/in_parallel.hpp"
 #include "planning/trials/trial.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -102,4 +102,4 @@ std::string bytes_of_file(const std::string& path) {
   return std::move(bytes).str();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

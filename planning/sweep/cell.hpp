@@ -8,7 +8,7 @@
 
 #include "planning/sweep/row.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct Cell {
   // Equal keys and seeds give equal rows: it is a hash of the program, the scenario with its
@@ -53,4 +53,4 @@ struct Cell {
 // All bytes of a file. Empty if it cannot be read.
 std::string bytes_of_file(const std::string& path);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include <fstream>
 #include <utility>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Claims::Claims(std::string folder, Duration silence_max)
     : folder_(std::move(folder)), silence_max_(silence_max) {
@@ -84,4 +84,4 @@ void Claims::release(const std::string& name) {
   owned_.erase(claim);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

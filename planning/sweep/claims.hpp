@@ -15,7 +15,7 @@
 #include "engine/base/result.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class Claims {
  public:
@@ -58,4 +58,4 @@ class Claims {
   std::map<std::string, Seen> seen_;    // By path.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -126,4 +126,4 @@ std::string figure_text(double value, Measure::Unit unit) {
   return to_text(Measure{unit, rounded(value * scale_in_files(unit))});
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

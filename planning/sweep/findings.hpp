@@ -13,7 +13,7 @@
 #include "planning/sweep/sweep_plan.hpp"
 #include "planning/trials/confidence.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // A figure of a cell, over the seeds that have it.
 struct CellFigure {
@@ -64,4 +64,4 @@ unsigned decimals_in_files(Measure::Unit unit);
 // `12.3 s`, `58.3 %`, `1,200.5`
 std::string figure_text(double value, Measure::Unit unit);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "model/traces/table.hpp"
 #include "text/flag_value.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -163,4 +163,4 @@ std::string listed_labels(const std::vector<std::string>& labels) {
   return text;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 inline constexpr std::size_t kCellsMax = 10'000;
 
@@ -56,4 +56,4 @@ class Grid {
 // `a, b, c`
 std::string listed_labels(const std::vector<std::string>& labels);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "planning/report/figure_words.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -238,4 +238,4 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   return text + ". Not clearly different: " + listed_labels(close) + ".";
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "planning/sweep/findings.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct Recommendation {
   std::string sentence;
@@ -24,4 +24,4 @@ struct Recommendation {
 [[nodiscard]] std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
                                             const std::string& name);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -11,7 +11,7 @@
 #include "planning/money/money_book.hpp"
 #include "planning/trials/trial.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -108,4 +108,4 @@ std::optional<Row> read_row(std::string_view bytes) {
   return row;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -11,7 +11,7 @@
 #include "model/results/measure.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Frameworks with figures of their own: the first so many of those without a `count`.
 inline constexpr std::size_t kRowFrameworksMax = 20;
@@ -56,4 +56,4 @@ std::string row_bytes(const Row& row);
 // None: the bytes are damaged.
 std::optional<Row> read_row(std::string_view bytes);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

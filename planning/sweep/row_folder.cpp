@@ -2,7 +2,7 @@
 
 #include "text/output_file.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 std::string RowFolder::name_of(std::size_t run) const {
   return plan_.cells[plan_.cell_of(run)].key + "-" + std::to_string(plan_.seed_of(run));
@@ -20,4 +20,4 @@ Result<void> RowFolder::keep(std::size_t run, const std::string& bytes) const {
   return written || row(run) ? Result<void>() : written;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

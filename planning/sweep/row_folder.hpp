@@ -11,7 +11,7 @@
 #include "planning/sweep/claims.hpp"
 #include "planning/sweep/sweep_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class RowFolder {
  public:
@@ -34,4 +34,4 @@ class RowFolder {
   Claims claims_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -11,7 +11,7 @@
 #include "planning/sweep/recommendation.hpp"
 #include "text/json_writer.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -188,4 +188,4 @@ std::string cells_json_lines(const SweepFindings& findings) {
   return text;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

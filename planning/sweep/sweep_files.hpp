@@ -5,7 +5,7 @@
 
 #include "planning/sweep/findings.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // A line for each run.
 std::string runs_csv(const SweepFindings& findings);
@@ -16,4 +16,4 @@ std::string cells_csv(const SweepFindings& findings);
 // A line for each cell.
 std::string cells_json_lines(const SweepFindings& findings);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "planning/sweep/sweep_text.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -144,4 +144,4 @@ FigurePage sweep_page(const SweepFindings& findings) {
   return page;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

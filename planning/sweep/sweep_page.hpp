@@ -7,8 +7,8 @@
 #include "planning/report/figure_page.hpp"
 #include "planning/sweep/findings.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 FigurePage sweep_page(const SweepFindings& findings);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

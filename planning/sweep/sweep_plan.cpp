@@ -10,7 +10,7 @@
 #include "model/results/measure.hpp"
 #include "text/flag_value.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -101,4 +101,4 @@ Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given) {
   return plan;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,7 +12,7 @@
 #include "planning/sweep/grid.hpp"
 #include "planning/trials/seeds.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 inline constexpr std::size_t kSweepRunsMax = 100'000;
 
@@ -47,4 +47,4 @@ struct SweepValues {
 // writes nothing.
 [[nodiscard]] Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "planning/sweep/recommendation.hpp"
 #include "text/table.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -175,4 +175,4 @@ std::string sweep_text(const SweepFindings& findings) {
   return text;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

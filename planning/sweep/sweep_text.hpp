@@ -6,7 +6,7 @@
 
 #include "planning/sweep/findings.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // `policy-shootout: 6 cells, seeds 1 to 10`
 std::string sweep_title(const SweepPlan& plan);
@@ -28,4 +28,4 @@ std::vector<std::string> sweep_notes(const SweepFindings& findings);
 
 std::string sweep_text(const SweepFindings& findings);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "planning/trials/in_parallel.hpp"
 #include "text/terminal.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -143,4 +143,4 @@ Result<SweptRows> sweep_rows(const SweepPlan& plan, RowFolder* folder) {
   return Sweeper(plan, folder).sweep();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "planning/sweep/row_folder.hpp"
 #include "planning/sweep/sweep_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct SweptRows {
   std::vector<Row> rows;      // By run.
@@ -18,4 +18,4 @@ struct SweptRows {
 // `folder` is null without --out. A run that crashes is a row with an error.
 [[nodiscard]] Result<SweptRows> sweep_rows(const SweepPlan& plan, RowFolder* folder);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 
 #include "engine/base/check.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -38,4 +38,4 @@ Interval chance_of_success(std::uint64_t successes, std::uint64_t trials) {
           binomial::find_upper_bound_on_p(all, good, kTail)};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,7 +6,7 @@
 #include <optional>
 #include <span>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct Interval {
   double low = 0;
@@ -24,4 +24,4 @@ MeanOfSeeds mean_of_seeds(std::span<const double> values);
 // The probability of success, by Clopper and Pearson. There must be a trial.
 Interval chance_of_success(std::uint64_t successes, std::uint64_t trials);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

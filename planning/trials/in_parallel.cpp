@@ -18,7 +18,7 @@
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -132,4 +132,4 @@ Result<std::vector<std::string>> in_parallel(std::size_t count, unsigned jobs,
   return results;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -13,7 +13,7 @@
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Runs in the new process. What it changes is lost; only its result comes back.
 using PieceOfWork = std::function<Result<std::string>(std::size_t piece)>;
@@ -53,4 +53,4 @@ class Pieces {
   std::vector<Running> running_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -3,7 +3,7 @@
 #include "engine/base/try.hpp"
 #include "text/flag_value.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 Result<Seeds> parse_seeds(const std::string& text, std::uint64_t count_max) {
   const std::size_t dots = text.find("..");
@@ -20,4 +20,4 @@ Result<Seeds> parse_seeds(const std::string& text, std::uint64_t count_max) {
   return seeds;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

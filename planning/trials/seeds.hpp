@@ -6,7 +6,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 inline constexpr std::uint64_t kSeedMax = UINT64_MAX - 1;
 
@@ -20,4 +20,4 @@ struct Seeds {
 [[nodiscard]] Result<Seeds> parse_seeds(const std::string& text,
                                         std::uint64_t count_max = UINT64_MAX);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -9,7 +9,7 @@
 #include "planning/run/crash_report.hpp"
 #include "planning/run/simulation.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 bool depends_on_computer(const std::string& path) {
   return path == "wall" || path == "peak_rss" || path == "failover.wall";
@@ -55,4 +55,4 @@ RunOutcome run_trial(RunPlan plan, std::uint64_t seed) {
   return outcome;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

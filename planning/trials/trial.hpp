@@ -8,7 +8,7 @@
 #include "planning/run/run_outcome.hpp"
 #include "planning/run/run_plan.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Whether the figure is a real time or an amount of memory. Trials do not measure these.
 bool depends_on_computer(const std::string& path);
@@ -22,4 +22,4 @@ bool depends_on_computer(const std::string& path);
 // Runs the plan with this seed. The summary has the results of the goals, and no real times.
 [[nodiscard]] RunOutcome run_trial(RunPlan plan, std::uint64_t seed);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -12,15 +12,15 @@ namespace meseta {
 
 void fuzz(std::string_view input) {
   const std::string text(input);
-  if (!cli::kubernetes::has_objects(text)) return;
-  cli::SnapshotReader cluster;
+  if (!planning::kubernetes::has_objects(text)) return;
+  planning::SnapshotReader cluster;
   if (cluster.add(text, "input")) {
-    std::ignore =
-        cli::import_snapshot(cluster.finish(), {.scenario_path = "c.yaml", .task_path = "c.csv"});
+    std::ignore = planning::import_snapshot(cluster.finish(),
+                                            {.scenario_path = "c.yaml", .task_path = "c.csv"});
   }
   const Scenario scenario;
-  cli::Manifests manifests;
-  cli::kubernetes::ManifestReader reader(scenario, "default", manifests);
+  planning::Manifests manifests;
+  planning::kubernetes::ManifestReader reader(scenario, "default", manifests);
   if (reader.read(text, "input")) std::ignore = reader.finish();
 }
 

@@ -22,7 +22,7 @@ constexpr Duration kPageAgeMax = seconds(2);  // So long a page may still show t
 Result<void> await_drained(MasterQuery& master, const KnownAgent& agent, Duration timeout,
                            bool gone) {
   DrainProgress progress;
-  for (const Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
+  for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
     const bool fresh = watch.elapsed() > kPageAgeMax;
     const auto page = master.get("/slaves", "slave_id=" + percent_encoded(agent.id));
     if (page) {

@@ -59,7 +59,7 @@ std::string event_line(Json event) {
 }
 
 Result<std::unique_ptr<RecordStream>> resubscribe(MasterQuery& master) {
-  for (const Stopwatch watch;;) {
+  for (const planning::Stopwatch watch;;) {
     std::this_thread::sleep_for(kResubscribePause);
     auto stream = master.subscribe();
     if (stream || watch.elapsed() > kResubscribeMax) return stream;

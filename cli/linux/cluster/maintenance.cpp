@@ -215,7 +215,8 @@ Result<std::vector<std::string>> move_instances(MasterQuery& master,
   DrainProgress progress;
   std::set<std::string> occupied;
   std::vector<std::string> undo;
-  for (const Stopwatch watch; watch.elapsed() < timeout; std::this_thread::sleep_for(kDrainPoll)) {
+  for (const planning::Stopwatch watch; watch.elapsed() < timeout;
+       std::this_thread::sleep_for(kDrainPoll)) {
     for (const std::string& id : agents) {
       const auto page = master.get("/slaves", "slave_id=" + percent_encoded(id));
       if (!page && !occupied.empty()) continue;  // The next leader continues the drain.

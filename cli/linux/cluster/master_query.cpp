@@ -130,7 +130,7 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& req
 Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, bool patient) {
   const Duration timeout = finder_->options().timeout;
   status_ = 0;
-  for (const Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
+  for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
     const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLastSearch));
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
     MasterFinder::Miss miss = leader ? MasterFinder::Miss() : leader.error();

@@ -36,7 +36,8 @@ Result<std::vector<std::uint32_t>> calibration_sizes(const std::string& text) {
     const std::size_t end = std::min(text.find(',', begin), text.size());
     std::string word = text.substr(begin, end - begin);
     word.erase(0, word.find_first_not_of(' '));
-    const auto size = parse_number("--agents", word, kCalibrationAgentsMin, kCalibrationAgentsMax);
+    const auto size =
+        parse_number("--agents", word, planning::kCalibrationAgentsMin, kCalibrationAgentsMax);
     TRY(size);
     sizes.push_back(static_cast<std::uint32_t>(*size));
     begin = end + 1;
@@ -61,7 +62,7 @@ Result<void> check_calibration_files(const std::vector<std::uint32_t>& sizes) {
                 "; use fewer agents, or raise `ulimit -Hn`");
 }
 
-std::string calibration_method(const CalibrationOptions& options) {
+std::string calibration_method(const planning::CalibrationOptions& options) {
   std::string sizes;
   for (const std::uint32_t size : options.sizes) {
     sizes += (sizes.empty() ? "" : ",") + std::to_string(size);
@@ -71,7 +72,7 @@ std::string calibration_method(const CalibrationOptions& options) {
 }
 
 // So that the masters and their folders are removed first.
-Result<CostSamples> measure_until_signal(CalibrationOptions options) {
+Result<planning::CostSamples> measure_until_signal(planning::CalibrationOptions options) {
   for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
     const auto before = std::signal(number, [](int came) { calibration_signal = came; });
     if (before == SIG_IGN) std::signal(number, SIG_IGN);
@@ -81,7 +82,7 @@ Result<CostSamples> measure_until_signal(CalibrationOptions options) {
   options.round_ended = [shown, rounds = options.rounds](std::uint32_t round) {
     if (shown) std::fprintf(stderr, "\rround %u of %u", round, rounds);
   };
-  auto samples = measure_costs(options);
+  auto samples = planning::measure_costs(options);
   if (shown) std::fputs("\r\033[K", stderr);
   if (calibration_signal != 0) {
     std::signal(calibration_signal, SIG_DFL);
@@ -102,14 +103,15 @@ int calibrate(const Flags& flags) {
     return bad_input(fits.error().message);
   }
 
-  const CalibrationOptions options{.sizes = *sizes, .rounds = static_cast<std::uint32_t>(*rounds)};
+  const planning::CalibrationOptions options{.sizes = *sizes,
+                                             .rounds = static_cast<std::uint32_t>(*rounds)};
   const auto samples = measure_until_signal(options);
   if (!samples) return bad_input("cannot calibrate: " + samples.error().message);
-  const CostProfile profile = fit_costs(*samples);
-  const ProfileOrigin origin{.machine = machine_description(),
-                             .method = calibration_method(options)};
-  const int status = print_out(origin.machine + "\n\n" + profile_table(profile), Met);
-  const auto written = write_file(out, profile_file(profile, origin));
+  const CostProfile profile = planning::fit_costs(*samples);
+  const planning::ProfileOrigin origin{.machine = planning::machine_description(),
+                                       .method = calibration_method(options)};
+  const int status = print_out(origin.machine + "\n\n" + planning::profile_table(profile), Met);
+  const auto written = write_file(out, planning::profile_file(profile, origin));
   if (!written) return bad_input(written.error().message);
   return print_out(
       "\nUse it with: meseta run SCENARIO --set " + shell_word("costs.profile=" + out) + "\n",

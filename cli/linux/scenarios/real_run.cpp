@@ -43,7 +43,7 @@ class RealVictims {
  public:
   explicit RealVictims(const Census& census) : watch_(census) {}
 
-  [[nodiscard]] const VictimWatch& watch() const { return watch_; }
+  [[nodiscard]] const planning::VictimWatch& watch() const { return watch_; }
 
   void handled(const Handled& what, std::span<const Want> wants) {
     watch_.see(what.event, what.now);
@@ -78,7 +78,7 @@ class RealVictims {
     watch_.gone(run, now);
   }
 
-  VictimWatch watch_;
+  planning::VictimWatch watch_;
   std::map<TaskId, Task> tasks_;
 };
 
@@ -103,15 +103,15 @@ class RealMoney {
   [[nodiscard]] Money close(Duration end) { return book_.close(end); }
 
  private:
-  MoneyBook book_;
+  planning::MoneyBook book_;
   std::map<TaskId, Ref<TaskInfo>> tasks_;
 };
 
 // Passes the events on to the histories and the recorder. Agents show in theirs what tasks do.
 class RealWatch final : public Observer {
  public:
-  RealWatch(RunHistories& histories, RunRecorder* recorder, const Census& census,
-            RealVictims* victims, RealMoney* money)
+  RealWatch(planning::RunHistories& histories, planning::RunRecorder* recorder,
+            const Census& census, RealVictims* victims, RealMoney* money)
       : histories_(histories),
         recorder_(recorder),
         census_(census),
@@ -136,7 +136,8 @@ class RealWatch final : public Observer {
   void tell_recorder(const Handled& what, std::span<const Want> wants) {
     if (!std::exchange(begun_, true)) {
       recorder_->begin({.census = &census_, .cast = &world_->cast(), .start = world_->begin()});
-      recorder_->set(Recording::AgentsUp, world_->begin(), world_->cast().count(Boot::Role::Agent));
+      recorder_->set(planning::Recording::AgentsUp, world_->begin(),
+                     world_->cast().count(Boot::Role::Agent));
     }
     recorder_->handled(what, wants, what.now);
     if (const std::uint32_t* const agent = agents_.find(what.target)) record(*agent, what, wants);
@@ -163,8 +164,8 @@ class RealWatch final : public Observer {
     }
   }
 
-  RunHistories& histories_;
-  RunRecorder* recorder_;
+  planning::RunHistories& histories_;
+  planning::RunRecorder* recorder_;
   const Census& census_;
   RealVictims* victims_;  // Null without preemption.
   RealMoney* money_;      // Null without prices.
@@ -173,38 +174,40 @@ class RealWatch final : public Observer {
   Lookup<NodeId, std::uint32_t> agents_;
 };
 
-RunOutcome outcome_of_world(const RealWorld& world, const Scenario& scenario, Tally& tally) {
-  EndedRun run{.backend = "linux",
-               .scenario = scenario,
-               .cast = world.cast(),
-               .loop = world.loop(),
-               .usage = world.usage(),
-               .series = world.series(),
-               .master = world.master().stats(),
-               .frameworks = {},
-               .begin = world.begin(),
-               .end = world.end(),
-               .now = world.end()};
+planning::RunOutcome outcome_of_world(const RealWorld& world, const Scenario& scenario,
+                                      planning::Tally& tally) {
+  planning::EndedRun run{.backend = "linux",
+                         .scenario = scenario,
+                         .cast = world.cast(),
+                         .loop = world.loop(),
+                         .usage = world.usage(),
+                         .series = world.series(),
+                         .master = world.master().stats(),
+                         .frameworks = {},
+                         .begin = world.begin(),
+                         .end = world.end(),
+                         .now = world.end()};
   for (std::uint32_t i = 0; i < world.cast().count(Boot::Role::Scheduler); ++i) {
     run.frameworks.push_back(world.framework_id(i));
   }
-  RunOutcome outcome = outcome_of(run, tally);
+  planning::RunOutcome outcome = planning::outcome_of(run, tally);
   outcome.interrupted = world.interrupted();
   return outcome;
 }
 
-Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
-                                RunHistories& histories, Progress& progress) {
-  const Stopwatch watch;
+Result<planning::RunOutcome> run_for_real(const planning::RunPlan& plan, const RunOptions& options,
+                                          planning::RunHistories& histories,
+                                          planning::Progress& progress) {
+  const planning::Stopwatch watch;
   std::optional<BlockedSignals> blocked(std::in_place);  // So that the folder is removed.
   const auto work = TemporaryFolder::make();
   TRY(work);
-  Tally tally(framework_count(plan.scenario));
+  planning::Tally tally(framework_count(plan.scenario));
   if (options.recorder != nullptr) tally.tell(*options.recorder);
   std::optional<RealVictims> victims;
   if (plan.scenario.policy.preemption.enabled) tally.consult(victims.emplace(tally).watch());
   std::optional<RealMoney> money;
-  if (has_prices(plan.scenario)) money.emplace(plan.scenario, tally);
+  if (planning::has_prices(plan.scenario)) money.emplace(plan.scenario, tally);
   RealWatch real_watch(histories, options.recorder, tally, victims ? &*victims : nullptr,
                        money ? &*money : nullptr);
   const bool watched = histories.any() || options.recorder != nullptr || victims || money;
@@ -228,11 +231,11 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
   real_watch.watch(**world);
   blocked.reset();
   const Dispatcher& dispatcher = (*world)->loop().dispatcher();
-  const CrashReport crash(plan.again, dispatcher);
+  const planning::CrashReport crash(plan.again, dispatcher);
   histories.on_failure([&world] { (*world)->stop(); });
   (*world)->run();
   TRY(finish_histories(histories, options, dispatcher));
-  RunOutcome outcome = outcome_of_world(**world, plan.scenario, tally);
+  planning::RunOutcome outcome = outcome_of_world(**world, plan.scenario, tally);
   if (victims) victims->watch().fill(outcome.summary, (*world)->usage().total());
   if (options.recorder != nullptr) options.recorder->finish((*world)->end());
   if (money) outcome.summary.money = money->close(outcome.summary.simulated);
@@ -242,8 +245,8 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
 
 }  // namespace
 
-Backend linux_backend() {
-  return {.name = "linux", .run = run_for_real, .strip = strip_for_one_computer};
+planning::Backend linux_backend() {
+  return {.name = "linux", .run = run_for_real, .strip = planning::strip_for_one_computer};
 }
 
 }  // namespace meseta::cli

@@ -7,6 +7,6 @@
 
 namespace meseta::cli {
 
-Backend linux_backend();
+planning::Backend linux_backend();
 
 }  // namespace meseta::cli

@@ -40,15 +40,16 @@ Result<void> check_import_target(const std::string& path, const Flags& flags) {
   return refuse("--out: '" + path + "' exists; expected another name, or --force to replace it");
 }
 
-Result<ImportOptions> import_options(const Flags& flags) {
+Result<planning::ImportOptions> import_options(const Flags& flags) {
   const std::filesystem::path path = flags.get("out").value_or(kImportedFile);
   if (path.extension() != ".yaml" && path.extension() != ".yml") {
     return invalid_value("--out", path.string(), "a file whose name ends with .yaml");
   }
-  ImportOptions options{.scenario_path = path.string(),
-                        .task_path = (path.parent_path() / path.stem()).string() + "-tasks.csv",
-                        .anonymous = flags.has("anonymous"),
-                        .simplify = {.all_agents = flags.has("all-agents")}};
+  planning::ImportOptions options{
+      .scenario_path = path.string(),
+      .task_path = (path.parent_path() / path.stem()).string() + "-tasks.csv",
+      .anonymous = flags.has("anonymous"),
+      .simplify = {.all_agents = flags.has("all-agents")}};
   if (const auto attributes = flags.get("domain-from")) {
     auto names = listed_names(*attributes);
     if (!names || names->empty() || names->size() > kDomainPartsMax) {
@@ -63,7 +64,7 @@ Result<ImportOptions> import_options(const Flags& flags) {
   if (const auto file = flags.get("prices")) {
     const auto text = DiskFiles().read(*file);
     TRY(text);
-    auto table = PriceTable::read(*text, *file);
+    auto table = planning::PriceTable::read(*text, *file);
     TRY(table);
     options.prices = *std::move(table);
   }
@@ -72,7 +73,7 @@ Result<ImportOptions> import_options(const Flags& flags) {
   return options;
 }
 
-Result<void> read_import_sources(const Flags& flags, SnapshotReader& reader) {
+Result<void> read_import_sources(const Flags& flags, planning::SnapshotReader& reader) {
   const std::vector<std::string> files = source_files(flags);
   if (files.empty()) {
     auto master = MasterQuery::of(flags);
@@ -92,7 +93,8 @@ Result<void> read_import_sources(const Flags& flags, SnapshotReader& reader) {
 }
 
 // Neither file gets its name before both are written.
-Result<void> write_imported(const ImportedScenario& made, const ImportOptions& options) {
+Result<void> write_imported(const planning::ImportedScenario& made,
+                            const planning::ImportOptions& options) {
   const auto scenario = OutputFile::create(options.scenario_path);
   TRY(scenario);
   (*scenario)->write(made.yaml);
@@ -105,9 +107,9 @@ Result<void> write_imported(const ImportedScenario& made, const ImportOptions& o
 Result<std::string> import_cluster(const Flags& flags) {
   const auto options = import_options(flags);
   TRY(options);
-  SnapshotReader reader;
+  planning::SnapshotReader reader;
   TRY(read_import_sources(flags, reader));
-  const auto made = import_snapshot(reader.finish(), *options);
+  const auto made = planning::import_snapshot(reader.finish(), *options);
   TRY(made);
   TRY(write_imported(*made, *options));
   for (const std::string& warning : made->warnings) complain("warning: " + warning);

@@ -96,7 +96,8 @@ Result<std::vector<RequiredAnswer>> required_answers(const Flags& flags) {
 }
 
 Result<RehearsalReport> simulate_change(const Flags& flags, SchedulerLink& link,
-                                        const ChangePreview& preview, RehearsedChange change) {
+                                        const ChangePreview& preview,
+                                        planning::RehearsedChange change) {
   if (!preview.after) return refuse("the master is of a later version than this program");
   auto master = flags.has("master") || preview.masters.empty()
                     ? MasterQuery::of(flags)
@@ -111,13 +112,13 @@ Result<RehearsalReport> simulate_change(const Flags& flags, SchedulerLink& link,
                   .in_cluster = view && !view->space.empty()};
   if (change.owner.in_cluster) change.owner.name = view->space;
   if (view) change.framework_id = view->framework_id;
-  const auto cluster = read_present_cluster(
+  const auto cluster = planning::read_present_cluster(
       [&](const std::string& what) {
         return what.starts_with('/') ? master->get(what) : master->read(what);
       },
       Time{utc_now()});
   TRY(cluster);
-  const auto rehearsal = rehearse(*cluster, std::move(change));
+  const auto rehearsal = planning::rehearse(*cluster, std::move(change));
   TRY(rehearsal);
   return report_of(*rehearsal, *cluster);
 }
@@ -147,8 +148,8 @@ Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& 
   const auto preview = link.preview(asked);
   TRY(preview);
   if (print_out(previewed_lines(*preview) + "\n", Met) != Met) return BadInput;
-  RehearsedChange change{.domain_kind = flags.get("failure-domain").value_or(""),
-                         .time_max = *time_max};
+  planning::RehearsedChange change{.domain_kind = flags.get("failure-domain").value_or(""),
+                                   .time_max = *time_max};
   for (const services::ServiceSpec& spec : asked.change.stack.services)
     change.named.insert(spec.name);
   auto report = simulate_change(flags, link, *preview, std::move(change));

@@ -103,7 +103,7 @@ class FolderLink final : public SchedulerLink {
     const auto id = folder_->submit(request);
     TRY(id);
     if (start_ && !folder_->has_scheduler()) TRY(start_(*id));
-    seen_ = Stopwatch();
+    seen_ = planning::Stopwatch();
     return await_answer(*id);
   }
 
@@ -127,7 +127,7 @@ class FolderLink final : public SchedulerLink {
   }
 
   Result<std::string> await_answer(const std::string& request) {
-    for (const Stopwatch watch;; std::this_thread::sleep_for(kReportPause)) {
+    for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kReportPause)) {
       // A crash of the computer can leave a damaged report, until a scheduler writes the next.
       for (const ChangeAnswer& answer : folder_->report().value_or(ServicesReport()).answers) {
         if (answer.request != request) continue;
@@ -142,13 +142,13 @@ class FolderLink final : public SchedulerLink {
 
   // Also for a short time without one: it may be starting, or be restarted.
   bool scheduler_runs() {
-    if (folder_->has_scheduler()) seen_ = Stopwatch();
+    if (folder_->has_scheduler()) seen_ = planning::Stopwatch();
     return seen_.elapsed() < kTakeoverTimeout;
   }
 
   Result<StateFolder> folder_;
   SchedulerStart start_;
-  Stopwatch seen_;
+  planning::Stopwatch seen_;
   bool watches_ = false;
 };
 

@@ -60,7 +60,7 @@ Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duratio
   ChangeGoal goal(asked.change, *answer);
   ProgressLines progress;
   std::set<std::string> problems;
-  for (const Stopwatch watch;;) {
+  for (const planning::Stopwatch watch;;) {
     const auto view = link.watch();
     TRY(view);
     for (const std::string& problem : view->problems) {

@@ -81,7 +81,7 @@ Result<void> HandoverFolder::seal() const {
 // trying to lead, so this comes before seal().
 bool HandoverFolder::end_schedulers(Duration wait) const {
   const auto request = folder_.submit({});
-  for (const Stopwatch watch; folder_.has_scheduler() && watch.elapsed() < wait;) {
+  for (const planning::Stopwatch watch; folder_.has_scheduler() && watch.elapsed() < wait;) {
     std::this_thread::sleep_for(kSchedulersEndPause);
   }
   if (folder_.has_scheduler()) return false;

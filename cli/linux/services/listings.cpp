@@ -63,7 +63,7 @@ class ListingsClient {
       } else if (seen_.empty() && !masters_.unanswered() && !masters_.unknown()) {
         return taken.error();
       }
-      const Stopwatch watch;
+      const planning::Stopwatch watch;
       do {
         reactor_.run_for(taken ? kListingsStep : kListingsRetry);
       } while (taken && !is_current() && watch.elapsed() < kListingsRenewal);

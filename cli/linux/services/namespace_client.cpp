@@ -47,7 +47,7 @@ Result<Json> NamespaceClient::ask(HttpRequest request, const std::string& last) 
     if (!part.empty()) request.path += "/" + percent_encoded(part);
   }
   const Duration timeout = master_.finder()->options().timeout;
-  for (const Stopwatch watch;; std::this_thread::sleep_for(kPause)) {
+  for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kPause)) {
     auto answer = master_.fetch(request);
     if (unanswered() && reached_ && watch.elapsed() < timeout) continue;
     reached_ = reached_ || !unanswered();

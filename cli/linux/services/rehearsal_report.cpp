@@ -24,7 +24,7 @@ std::string findings_text(const std::string& head, const std::vector<std::string
   return text;
 }
 
-void report_fit(const Rehearsal& rehearsal, bool hides_victims, RehearsalReport& to) {
+void report_fit(const planning::Rehearsal& rehearsal, bool hides_victims, RehearsalReport& to) {
   std::string word = "unknown; the time is over, see --simulation-timeout";
   if (rehearsal.finished && rehearsal.misfits.empty()) {
     to.fits = RehearsedAnswer::Yes;
@@ -51,14 +51,14 @@ void report_victims(const std::vector<std::string>& victims, RehearsalReport& to
   to.text += findings_text("Preempts: " + word, victims);
 }
 
-void report_losses(const DomainLosses& losses, RehearsalReport& to) {
+void report_losses(const planning::DomainLosses& losses, RehearsalReport& to) {
   if (to.fits != RehearsedAnswer::Yes) {
     to.survives = to.fits;
     to.text += findings_text("Survives a loss: not simulated, as it must fit first");
     return;
   }
   std::vector<std::string> lines;
-  for (const DomainLosses::Harm& harm : losses.harms) {
+  for (const planning::DomainLosses::Harm& harm : losses.harms) {
     for (const std::string& line : harm.lines)
       lines.push_back("without " + harm.domain + ": " + line);
   }
@@ -82,9 +82,11 @@ void report_losses(const DomainLosses& losses, RehearsalReport& to) {
 
 }  // namespace
 
-RehearsalReport report_of(const Rehearsal& rehearsal, const PresentCluster& cluster) {
+RehearsalReport report_of(const planning::Rehearsal& rehearsal,
+                          const planning::PresentCluster& cluster) {
   std::size_t tasks = 0;
-  for (const PresentAgent& agent : cluster.agents) tasks += agent.registration.tasks.size();
+  for (const planning::PresentAgent& agent : cluster.agents)
+    tasks += agent.registration.tasks.size();
   RehearsalReport made{.text = "Simulated on " + counted(cluster.agents.size(), "agent") +
                                " with " + counted(tasks, "task") + ".\n"};
   report_fit(rehearsal, cluster.hides_victims, made);

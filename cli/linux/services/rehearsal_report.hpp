@@ -17,6 +17,7 @@ struct RehearsalReport {
   Answer sees_all = Answer::Unknown;
 };
 
-[[nodiscard]] RehearsalReport report_of(const Rehearsal& rehearsal, const PresentCluster& cluster);
+[[nodiscard]] RehearsalReport report_of(const planning::Rehearsal& rehearsal,
+                                        const planning::PresentCluster& cluster);
 
 }  // namespace meseta::cli

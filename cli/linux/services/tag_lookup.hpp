@@ -22,7 +22,7 @@ class TagLookup {
  private:
   Descriptor output_;
   Result<int> process_;
-  Stopwatch started_;
+  planning::Stopwatch started_;
 };
 
 }  // namespace meseta::cli

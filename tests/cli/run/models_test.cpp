@@ -10,8 +10,8 @@ namespace meseta::cli {
 namespace {
 
 Summary summary_of(const Scenario& scenario) {
-  Progress progress(false, 80);
-  Simulation simulation(scenario, {}, progress);
+  planning::Progress progress(false, 80);
+  planning::Simulation simulation(scenario, {}, progress);
   simulation.run();
   return simulation.outcome().summary;
 }

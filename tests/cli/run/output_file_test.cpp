@@ -103,7 +103,7 @@ class Silent final : public Component {
 
 // Gives `events` events to a recorder with this limit.
 Result<bool> recorded(const std::string& path, std::uint64_t events, std::uint64_t events_max) {
-  auto recorder = HistoryRecorder::create(path, {}, events_max);
+  auto recorder = planning::HistoryRecorder::create(path, {}, events_max);
   TRY(recorder);
   Silent component;
   Dispatcher dispatcher;
@@ -115,13 +115,13 @@ Result<bool> recorded(const std::string& path, std::uint64_t events, std::uint64
   return (*recorder)->finish(dispatcher);
 }
 
-TEST(HistoryRecorder, KeepsAHistoryThatIsShortEnough) {
+TEST(planning::HistoryRecorder, KeepsAHistoryThatIsShortEnough) {
   const Scratch scratch;
   EXPECT_EQ(recorded(scratch.path("h"), 9, 10), true);
   EXPECT_TRUE(scratch.has("h"));
 }
 
-TEST(HistoryRecorder, DropsOneThatIsTooLong) {
+TEST(planning::HistoryRecorder, DropsOneThatIsTooLong) {
   const Scratch scratch;
   EXPECT_EQ(recorded(scratch.path("h"), 10, 10), false);
   EXPECT_TRUE(scratch.empty());

@@ -28,7 +28,7 @@ using ::testing::HasSubstr;
 
 // The plan of `meseta run ARGUMENTS`.
 template <class... Argument>
-RunPlan plan_of(const Argument&... arguments) {
+planning::RunPlan plan_of(const Argument&... arguments) {
   const std::array<std::string, sizeof...(Argument)> typed{arguments...};
   return plan_run(parse_flags(*run_command().line, typed).value()).value();
 }
@@ -39,7 +39,7 @@ struct Ended {
   std::string err;
 };
 
-Ended run_here(const RunPlan& plan, const RunOptions& options) {
+Ended run_here(const planning::RunPlan& plan, const RunOptions& options) {
   ::testing::internal::CaptureStdout();
   ::testing::internal::CaptureStderr();
   const int status = run_scenario(plan, options);
@@ -62,7 +62,7 @@ class Against final : public Checker {
 TEST(RunScenario, AViolationGivesStatusThreeEvenIfAGoalIsMissed) {
   const Scratch scratch;
   Against checker("7");
-  const RunPlan plan =
+  const planning::RunPlan plan =
       plan_of(scratch.write("small.yaml", small_scenario("goals: [tasks.finished == 21]\n")));
 
   const Ended ended = run_here(plan, {.checker = &checker});
@@ -75,7 +75,7 @@ TEST(RunScenario, AViolationGivesStatusThreeEvenIfAGoalIsMissed) {
 TEST(RunScenario, ViolationsAreInTheJsonAndAGoalCanAskForNone) {
   const Scratch scratch;
   Against checker("7");
-  const RunPlan plan =
+  const planning::RunPlan plan =
       plan_of(scratch.write("small.yaml", small_scenario("goals: [violations == 0]\n")), "--json");
 
   const Ended ended = run_here(plan, {.checker = &checker});
@@ -90,7 +90,7 @@ TEST(RunScenario, ViolationsAreInTheJsonAndAGoalCanAskForNone) {
 TEST(RunScenario, WithoutViolationsTheGoalsDecide) {
   const Scratch scratch;
   Against checker("none");
-  const RunPlan met =
+  const planning::RunPlan met =
       plan_of(scratch.write("small.yaml", small_scenario("goals: [violations == 0]\n")), "--json");
 
   const Ended ended = run_here(met, {.checker = &checker});
@@ -133,7 +133,7 @@ bool tells_all(const std::string& printed) {
 TEST(RunScenarioDeathTest, AFailedCheckPrintsTheSeedAndTheLastFiftyEvents) {
   const Scratch scratch;
   Failing checker("7");
-  const RunPlan plan =
+  const planning::RunPlan plan =
       plan_of(scratch.write("small.yaml", small_scenario()), std::string("--seed=5"));
 
   EXPECT_DEATH(run_scenario(plan, {.checker = &checker}), ::testing::Truly(tells_all));
@@ -154,7 +154,7 @@ class Crashing final : public Checker {
 TEST(RunScenarioDeathTest, ASignalPrintsTheLastEventsToo) {
   const Scratch scratch;
   Crashing checker("7");
-  const RunPlan plan = plan_of(scratch.write("small.yaml", small_scenario()));
+  const planning::RunPlan plan = plan_of(scratch.write("small.yaml", small_scenario()));
 
   EXPECT_DEATH(run_scenario(plan, {.checker = &checker}),
                "signal 6 .*\nat event [0-9]+ of `meseta run .*<- run_task");
@@ -187,8 +187,9 @@ TEST(RunScenario, AHistoryThatCannotBeWrittenStopsTheRun) {
   if (!std::filesystem::exists("/dev/full")) GTEST_SKIP() << "needs the device full";
   const Scratch scratch;
   Counting checker;
-  const RunPlan plan = plan_of(scratch.write("large.yaml", large_scenario()),
-                               std::string("--history=/dev/full"), "--out=" + scratch.path("out"));
+  const planning::RunPlan plan =
+      plan_of(scratch.write("large.yaml", large_scenario()), std::string("--history=/dev/full"),
+              "--out=" + scratch.path("out"));
 
   const Ended ended = run_here(plan, {.checker = &checker});
 
@@ -232,8 +233,9 @@ TEST(RunScenario, AFullDiskIsAnErrorAndKeepsExistingFiles) {
   if (!disk.mounted()) GTEST_SKIP() << "needs to mount a tmpfs: " << disk.problem();
   scratch.write("out/history.bin", "old");
   Counting checker;
-  const RunPlan plan = plan_of(scratch.write("large.yaml", large_scenario()),
-                               "--out=" + scratch.path("out"), "--history=" + scratch.path("h"));
+  const planning::RunPlan plan =
+      plan_of(scratch.write("large.yaml", large_scenario()), "--out=" + scratch.path("out"),
+              "--history=" + scratch.path("h"));
 
   const Ended ended = run_here(plan, {.checker = &checker});
 
@@ -249,8 +251,8 @@ TEST(RunScenario, AFullDiskIsAnErrorAndKeepsExistingFiles) {
 
 TEST(RunScenario, OutHasAHistoryOnlyOfShortRuns) {
   const Scratch scratch;
-  const RunPlan plan = plan_of(scratch.write("small.yaml", small_scenario()), std::string("--json"),
-                               "--out=" + scratch.path("out"));
+  const planning::RunPlan plan = plan_of(scratch.write("small.yaml", small_scenario()),
+                                         std::string("--json"), "--out=" + scratch.path("out"));
   const std::string history = "out/history.bin";
   ASSERT_EQ(run_here(plan, {}).status, 0);
   EXPECT_TRUE(scratch.has(history));
@@ -268,13 +270,14 @@ TEST(RunScenario, OutHasAHistoryOnlyOfShortRuns) {
 
 TEST(RunScenario, TheFlagHistoryHasNoLimit) {
   const Scratch scratch;
-  const RunPlan plan = plan_of(scratch.write("small.yaml", small_scenario()),
-                               "--history=" + scratch.path("h"), "--out=" + scratch.path("out"));
+  const planning::RunPlan plan =
+      plan_of(scratch.write("small.yaml", small_scenario()), "--history=" + scratch.path("h"),
+              "--out=" + scratch.path("out"));
   EXPECT_EQ(run_here(plan, {.out_history_events_max = 1}).status, 0);
 
   EXPECT_TRUE(scratch.has("h"));
   EXPECT_FALSE(scratch.has("out/history.bin"));
-  EXPECT_EQ(kOutHistoryEventsMax, 5'000'000);  // The number in help and documentation.
+  EXPECT_EQ(planning::kOutHistoryEventsMax, 5'000'000);  // The number in help and documentation.
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 
 #include "planning/calibrate/profile_text.hpp"
 
-namespace meseta::cli::cost_fit_test {
+namespace meseta::planning::cost_fit_test {
 namespace {
 
 // Each step costs 10 us, except those that a test sets.
@@ -74,4 +74,4 @@ TEST_F(FittedCosts, TheFileIsReadAsTheSameProfile) {
 }
 
 }  // namespace
-}  // namespace meseta::cli::cost_fit_test
+}  // namespace meseta::planning::cost_fit_test

@@ -9,7 +9,7 @@
 #include "planning/import/snapshot_reader.hpp"
 #include "text/re2_matchers.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 using testing::HasSubstr;
@@ -139,4 +139,4 @@ TEST(ImportedScenario, AnonymousRulesForbidTheSame) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

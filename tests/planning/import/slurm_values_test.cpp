@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 TEST(SlurmValues, HostsKeepTheirZerosAndCanHaveSeveralRanges) {
@@ -42,4 +42,4 @@ TEST(SlurmValues, TheSumOfGpusIncludesThoseWithAModel) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

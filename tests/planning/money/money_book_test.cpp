@@ -4,7 +4,7 @@
 
 #include "model/results/money_figures.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 TEST(MoneyBook, AMillionOfTheDearestAgentsForTenYearsDoNotOverflow) {
@@ -27,4 +27,4 @@ TEST(MoneyText, HasCentsBelowAThousandAndTwoDigitsOfSmallAmounts) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

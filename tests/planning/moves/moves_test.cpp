@@ -13,7 +13,7 @@
 #include "planning/moves/certainty.hpp"
 #include "planning/moves/copy_counter.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 namespace {
 
 // A few agents with all sorts of rules. Its tasks can break them, and can overcommit agents.
@@ -225,4 +225,4 @@ RC_GTEST_PROP(CopiesWithRules, AreCountedAfterALossAsTheyArePlaced, ()) {
 }
 
 }  // namespace
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

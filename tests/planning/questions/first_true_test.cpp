@@ -4,7 +4,7 @@
 
 #include <set>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 namespace {
 
 TEST(FirstTrue, FindsEachAnswerFromEachGuessAndTestsNoIndexTwice) {
@@ -32,4 +32,4 @@ TEST(FirstTrue, EndsWithTheErrorOfATest) {
 }
 
 }  // namespace
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

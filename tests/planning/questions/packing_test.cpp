@@ -7,7 +7,7 @@
 #include "model/components/unwrap.hpp"
 #include "planning/questions/room.hpp"
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 namespace {
 
 class SmallCluster {
@@ -135,4 +135,4 @@ TEST(RoomForTasks, IsNoneForATaskLargerThanEachAgent) {
 }
 
 }  // namespace
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

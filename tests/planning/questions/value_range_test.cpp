@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-namespace meseta::cli::planning {
+namespace meseta::planning {
 namespace {
 
 // The values with blanks between them, or the error.
@@ -33,4 +33,4 @@ TEST(ValueRange, AnErrorBeginsWithItsFlag) {
 }
 
 }  // namespace
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

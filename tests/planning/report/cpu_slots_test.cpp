@@ -8,7 +8,7 @@
 
 #include "engine/base/choices.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 TEST(CpuSlots, WholeCpusStayWholeAndFractionsShareOne) {
@@ -47,4 +47,4 @@ TEST(CpuSlots, TasksGetWhatIsFreeAndNeverOverlap) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

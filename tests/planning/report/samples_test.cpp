@@ -7,7 +7,7 @@
 #include "planning/report/shares.hpp"
 #include "planning/report/wait_sample.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 TaskRecord task_on(std::uint32_t agent, Duration ran) {
@@ -71,4 +71,4 @@ TEST(Shares, TheLinesAreTheLargestUsersAndThoseThatWaitAndTheSumOfTheRest) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 
 #include "engine/base/choices.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 using ::testing::ElementsAre;
@@ -68,4 +68,4 @@ TEST(Timeline, MeansAreThoseOfAddingEachSpanToEachInterval) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

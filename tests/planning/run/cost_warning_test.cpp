@@ -7,7 +7,7 @@
 
 #include "model/reader/cost_profile.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 using ::testing::HasSubstr;
@@ -42,4 +42,4 @@ TEST(CostWarning, ComesIfAMessageWaitedASecondForTheMaster) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 const std::vector<std::string> kFrameworks{"web", "batch"};
@@ -64,4 +64,4 @@ TEST(GoalParts, AGoalIsMissedIfTheRunEndsBeforeItsPart) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

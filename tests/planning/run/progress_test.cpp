@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 TEST(Progress, HasTheSpeedAndTheRemainingTime) {
@@ -24,4 +24,4 @@ TEST(Progress, HasNoRemainingTimeBeforeItIsKnown) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 TEST(Tally, FillsCountsAndTimesOfAllAndOfEach) {
@@ -139,4 +139,4 @@ TEST(MainReason, IsTooLargeOnlyIfItFitsNowhere) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

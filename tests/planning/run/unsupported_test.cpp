@@ -5,7 +5,7 @@
 
 #include "model/reader/reader.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 using ::testing::ElementsAre;
@@ -70,4 +70,4 @@ TEST(Unsupported, AClusterThatIsTooLargeIsRefused) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 constexpr std::size_t kTasksColumn = 1;
@@ -66,4 +66,4 @@ TEST(SweepRow, IsReadBackUnlessAByteIsDamagedOrMissing) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning

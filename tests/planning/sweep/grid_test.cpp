@@ -4,7 +4,7 @@
 
 #include "model/components/unwrap.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -50,4 +50,4 @@ TEST(SweepGrid, RefusesAPathTwiceAndTooManyCells) {
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::planning
