@@ -6,7 +6,7 @@ meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD scenario/external_kinds
   INTERNAL external_kinds longest_chain price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL external_figures loss_text money_figures)
-meseta_library(model_components FOLDER components INTERNAL booked_services scenario_board simulated_team COLD *simulated_team
+meseta_library(model_components FOLDER components INTERNAL booked_services scenario_rule_index simulated_team COLD *simulated_team
   DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
 # The simulator knows only the plain structs of a scenario, so it builds without the reader and protobuf.

@@ -1,1 +1,1 @@
-meseta_library(placement DEPS engine_event INTERNAL board board_tables rule_text crowd COLD *_text)
+meseta_library(placement DEPS engine_event INTERNAL rule_index rule_tables rule_text spread_counts COLD *_text)

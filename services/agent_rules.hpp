@@ -26,8 +26,10 @@ class AgentRules {
   // Whether it takes no instance, whatever else runs.
   [[nodiscard]] virtual bool closed(const AgentInfo& agent) const = 0;
   // The rule that forbids one more instance there, or nothing.
-  [[nodiscard]] virtual std::string veto(const Service& service, const AgentInfo& agent) const = 0;
-  // For a demand: the labelled agents without a veto that `suits` accepts. No value: there is none.
+  [[nodiscard]] virtual std::string violation(const Service& service,
+                                              const AgentInfo& agent) const = 0;
+  // For a demand: the labelled agents without a violation that `suits` accepts. No value: there is
+  // none.
   [[nodiscard]] virtual std::optional<std::vector<ConstraintGroup>> groups(
       const Service& service, const std::function<bool(const AgentInfo&)>& suits,
       Time now) const = 0;

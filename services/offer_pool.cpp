@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "services/agent_rules.hpp"
-#include "services/crowds.hpp"
+#include "services/instance_counts.hpp"
 #include "services/instance_launch.hpp"
 #include "services/instance_shape.hpp"
 #include "services/misfits.hpp"
@@ -23,9 +23,9 @@ struct OfferPool::Candidate {
   std::tuple<bool, std::uint32_t, std::uint32_t, std::uint32_t, std::size_t> rank = {};
 
   // Returns whether the rank has changed.
-  bool rank_again(const Crowds& crowds) {
-    const std::tuple present(leaves, crowds.places.staying.in(in_place),
-                             crowds.hosts.staying.in(on_host), crowds.hosts.all.in(on_host), offer);
+  bool rank_again(const InstanceCounts& counts) {
+    const std::tuple present(leaves, counts.places.staying.in(in_place),
+                             counts.hosts.staying.in(on_host), counts.hosts.all.in(on_host), offer);
     return std::exchange(rank, present) != present;
   }
   // The lowest rank is at the top of a heap.
@@ -60,15 +60,15 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
   return true;
 }
 
-bool OfferPool::vetoed(Service& service, const Offer& offer) const {
+bool OfferPool::violates_rules(Service& service, const Offer& offer) const {
   if (rules_ == nullptr) return false;
-  const std::string rule = rules_->veto(service, *offer.info);
+  const std::string rule = rules_->violation(service, *offer.info);
   if (!rule.empty()) note_misfit(service, offer.info->hostname.str(), "is ruled out: " + rule);
   return !rule.empty();
 }
 
 std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const TaskSpec& task,
-                                                        Crowds& crowds) {
+                                                        InstanceCounts& counts) {
   std::vector<Candidate> found;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     const Offer& offer = held_[i].offer;
@@ -85,8 +85,8 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     if (!place) {
       note_misfit(service, host, "has no " + task.spread + " to spread by");
     } else {
-      found.push_back({i, !offer.unavailability.empty(), *place, crowds.places.number(*place),
-                       crowds.hosts.number(host)});
+      found.push_back({i, !offer.unavailability.empty(), *place, counts.places.number(*place),
+                       counts.hosts.number(host)});
     }
   }
   return found;
@@ -97,16 +97,16 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
   if (held_.empty()) return {};
   const Quantities amounts = resources_of(task).scalars();
   const Resources disk = disk_of(task.data.megabytes);
-  Crowds crowds(service);
-  std::vector<Candidate> left = candidates(service, task, crowds);
-  for (Candidate& one : left) one.rank_again(crowds);
+  InstanceCounts counts(service);
+  std::vector<Candidate> left = candidates(service, task, counts);
+  for (Candidate& one : left) one.rank_again(counts);
   std::make_heap(left.begin(), left.end());
   std::vector<Placed> placed;
   while (placed.size() < count && !left.empty()) {
     // Ranks only grow, so the first is the best if its own is up to date.
     std::pop_heap(left.begin(), left.end());
     Candidate* const best = &left.back();
-    if (best->rank_again(crowds)) {
+    if (best->rank_again(counts)) {
       std::push_heap(left.begin(), left.end());
       continue;
     }
@@ -114,15 +114,15 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     auto share = offer.resources.contains(disk)
                      ? share_of(offer.resources - disk, amounts, task.ports, turn + placed.size())
                      : refuse("unreserved disk for the data");
-    const bool crowded = crowds.is_full(task, best->in_place);
-    const bool moves = crowds.only_moves(service, placed.size());
+    const bool place_is_full = counts.is_full(task, best->in_place);
+    const bool moves = counts.only_moves(service, placed.size());
     const bool no_better = moves && offer.unavailability.start <= horizon_;
     // A volume of an earlier state may be in an offer that has not come yet.
     const bool compares =
-        !disk.empty() || (!task.spread.empty() && crowds.places.staying.in(best->in_place) > 0);
-    if (crowded) {
+        !disk.empty() || (!task.spread.empty() && counts.places.staying.in(best->in_place) > 0);
+    if (place_is_full) {
       note_misfit(service, best->place, "has the most instances that spread allows");
-    } else if (vetoed(service, offer)) {
+    } else if (violates_rules(service, offer)) {
       if (!preemption_) service.compares_from = {};
     } else if (!share || no_better) {
       note_misfit(service, offer.info->hostname.str(),
@@ -133,8 +133,8 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       break;
     } else {
       offer.resources -= share->resources + disk;
-      crowds.places.add(best->in_place, true);
-      crowds.hosts.add(best->on_host, true);
+      counts.places.add(best->in_place, true);
+      counts.hosts.add(best->on_host, true);
       if (rules_ != nullptr) rules_->add(service, *offer.info);
       placed.push_back({best->offer, best->place, *std::move(share)});
       std::push_heap(left.begin(), left.end());
@@ -152,7 +152,8 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
                                                      std::uint64_t turn) {
   Offer& from = held_[offer].offer;
   if (!from.shape.empty() && !from.shape.view().starts_with(service.name + kSeatMark)) return {};
-  if (from.role.view() != task.role || !admits(service, task, from) || vetoed(service, from))
+  if (from.role.view() != task.role || !admits(service, task, from) ||
+      violates_rules(service, from))
     return {};
   const Quantities amounts = resources_of(task).scalars();
   auto share = share_of(from.resources, amounts, same_ports(task.ports, ports), turn);

@@ -21,7 +21,7 @@
 namespace meseta::services {
 
 class AgentRules;
-struct Crowds;
+struct InstanceCounts;
 
 class OfferPool {
  public:
@@ -73,10 +73,10 @@ class OfferPool {
   struct Candidate;
 
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
-                                                  Crowds& crowds);
+                                                  InstanceCounts& counts);
 
   [[nodiscard]] bool admits(Service& service, const TaskSpec& task, const Offer& offer);
-  [[nodiscard]] bool vetoed(Service& service, const Offer& offer) const;
+  [[nodiscard]] bool violates_rules(Service& service, const Offer& offer) const;
 
   AgentFilter filter_;
   std::vector<Held> held_;

@@ -36,8 +36,8 @@ std::vector<Instance*> by_worth(Service& service) {
   std::vector<std::tuple<decltype(worth(nullptr)), std::uint32_t, std::uint32_t, std::size_t>> keys;
   keys.reserve(live.size());
   for (const Instance* const one : live) {
-    const std::uint32_t crowd = one->place.empty() ? 0 : in_place[one->place]++;
-    keys.emplace_back(worth(one), crowd, on_host[one->hostname]++, keys.size());
+    const std::uint32_t in_same_place = one->place.empty() ? 0 : in_place[one->place]++;
+    keys.emplace_back(worth(one), in_same_place, on_host[one->hostname]++, keys.size());
   }
   std::sort(keys.begin(), keys.end());
   std::vector<Instance*> ordered;

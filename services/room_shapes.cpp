@@ -6,8 +6,8 @@
 
 #include "engine/constraints/limits.hpp"
 #include "services/agent_rules.hpp"
-#include "services/crowds.hpp"
 #include "services/data_offers.hpp"
+#include "services/instance_counts.hpp"
 #include "services/instance_shape.hpp"
 #include "services/misfits.hpp"
 
@@ -44,15 +44,15 @@ ConstraintGroup only_host(const std::string& hostname) {
 
 // What OfferPool::place() asks of an agent.
 std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& task,
-                                      const Crowds& crowds) {
+                                      const InstanceCounts& counts) {
   std::vector<Constraint> all = task.constraints;
   if (!task.spread.empty()) all.push_back({.property = task.spread});
-  for (const auto& [place, number] : crowds.places.numbers) {
-    if (crowds.is_full(task, number)) {
+  for (const auto& [place, number] : counts.places.numbers) {
+    if (counts.is_full(task, number)) {
       all.push_back(other_than(task.spread, place));
     }
   }
-  if (!crowds.only_moves(service, 0)) return all;
+  if (!counts.only_moves(service, 0)) return all;
   std::set<std::string> leaving;
   for (const Instance& instance : service.instances) {
     if (instance.move == Instance::Move::Maintenance) leaving.insert(instance.hostname);
@@ -89,8 +89,8 @@ bool RoomShapes::meets(const std::vector<Constraint>& constraints, const AgentIn
 }
 
 bool RoomShapes::takes(const Need& need, const TaskSpec& task, const AgentInfo& agent) {
-  const bool vetoed = rules_ != nullptr && !rules_->veto(*need.service, agent).empty();
-  return !vetoed && meets(task.constraints, agent);
+  const bool forbidden = rules_ != nullptr && !rules_->violation(*need.service, agent).empty();
+  return !forbidden && meets(task.constraints, agent);
 }
 
 bool RoomShapes::master_can_test(const Constraint& constraint) const {
@@ -153,8 +153,8 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   const Service& service = *need.service;
   const bool compares = !task.spread.empty() || !task.data.empty();
   if (compares) need.unseen += count;
-  Crowds crowds(service);
-  std::vector<Constraint> conditions = conditions_of(service, task, crowds);
+  InstanceCounts counts(service);
+  std::vector<Constraint> conditions = conditions_of(service, task, counts);
   DemandShape shape = shape_of(service.name, task, task.ports);
   shape.resources += disk_of(task.data.megabytes);
   auto groups = groups_for(need, conditions, now);
@@ -169,11 +169,11 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   for (const auto& [id, agent] : agents_) {
     if (!told_ || !meets(conditions, *agent)) continue;
     const std::string place = property_of(*agent, task.spread).value_or("");
-    fewest = std::min(fewest, crowds.places.staying.in(crowds.places.number(place)));
+    fewest = std::min(fewest, counts.places.staying.in(counts.places.number(place)));
   }
-  for (const auto& [place, number] : crowds.places.numbers) {
-    const bool closed = crowds.is_full(task, number);
-    if (crowds.places.staying.in(number) > fewest && !closed)
+  for (const auto& [place, number] : counts.places.numbers) {
+    const bool closed = counts.is_full(task, number);
+    if (counts.places.staying.in(number) > fewest && !closed)
       conditions.push_back(other_than(task.spread, place));
   }
   groups = groups_for(need, conditions, now);

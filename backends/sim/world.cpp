@@ -13,7 +13,7 @@
 #include "backends/sim/world_host.hpp"
 #include "engine/base/check.hpp"
 #include "model/components/job_terms.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/simulated_team.hpp"
 #include "model/components/volume_use.hpp"
 #include "model/scenario/leadership.hpp"

@@ -148,7 +148,7 @@ DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& re
     if (!move.preempted && !cluster.rules_of(move.task).replaced) ++sample.by_hand;
     const std::uint32_t from = state.tasks[move.task].agent;
     if (!cluster.has_rules() || move.preempted || from == kNowhere) continue;
-    if (!cluster.veto(cluster.shape_of(move.task), from)) ++sample.can_return;
+    if (!cluster.violation(cluster.shape_of(move.task), from)) ++sample.can_return;
   }
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
     const Quantities held = state.tasks[task].held.scalars();

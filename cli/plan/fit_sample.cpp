@@ -81,7 +81,7 @@ FitSample look_at_fit(ClusterState& state, const WantedTask& task, const Failure
                    .has_rules = cluster.has_rules(),
                    .order_decides = counter.order_decides()};
   if (sample.has_rules) place_fitting_copies(cluster, shape, sample);
-  for (const placement::Rules& rules : cluster.board().layout().kinds) {
+  for (const placement::Rules& rules : cluster.rule_index().layout().kinds) {
     for (const placement::SpreadRule& rule : rules.spread) sample.spreads |= rule.skew_max > 0;
   }
   sample.peaceful =

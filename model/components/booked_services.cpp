@@ -16,7 +16,7 @@ std::string service_kind_name(const std::string& service) { return "(service) " 
 class BookedServices final : public services::AgentRules {
  public:
   explicit BookedServices(RuleBook& book) : book_(book) {
-    const placement::Layout& layout = book.board().layout();
+    const placement::Layout& layout = book.rule_index().layout();
     for (const placement::Layout::Agent& agent : layout.agents) {
       const placement::Layout::Class& of = layout.classes[agent.of_class];
       AgentInfo info = of.info;
@@ -37,12 +37,12 @@ class BookedServices final : public services::AgentRules {
   [[nodiscard]] bool closed(const AgentInfo& agent) const override {
     return book_.most(0, book_.site(agent.hostname)) == 0;
   }
-  [[nodiscard]] std::string veto(const services::Service& service,
-                                 const AgentInfo& agent) const override {
+  [[nodiscard]] std::string violation(const services::Service& service,
+                                      const AgentInfo& agent) const override {
     const std::uint32_t kind = kind_of(service);
     const std::uint32_t site = book_.site(agent.hostname);
-    const auto found = book_.board().veto(kind, site);
-    return found ? book_.board().explain(*found, kind, site) : "";
+    const auto found = book_.rule_index().violation(kind, site);
+    return found ? book_.rule_index().explain(*found, kind, site) : "";
   }
   [[nodiscard]] std::optional<std::vector<ConstraintGroup>> groups(
       const services::Service& service, const std::function<bool(const AgentInfo&)>& suits,

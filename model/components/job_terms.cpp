@@ -9,7 +9,7 @@
 #include "engine/event/messages.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_form.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/scenario/priorities.hpp"
 #include "modules/loader/modules.hpp"

@@ -11,7 +11,7 @@
 #include "engine/resources/text_form.hpp"
 #include "model/components/booked_services.hpp"
 #include "model/components/job_terms.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/simulated_services.hpp"
 #include "model/components/trace_jobs.hpp"
 #include "model/components/unwrap.hpp"

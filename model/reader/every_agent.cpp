@@ -5,7 +5,7 @@
 #include <numeric>
 
 #include "engine/base/lookup.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 
 namespace meseta {
 
@@ -16,7 +16,7 @@ struct AgentTasks {
   explicit AgentTasks(const Scenario& scenario, std::vector<placement::Rules> rules)
       : few{.cluster = scenario.cluster, .rules = std::move(rules)},
         names(few),
-        board(board_of(layout_of(few))) {
+        rule_index(rule_index_of(layout_of(few))) {
     for (const AgentClass& agents : scenario.cluster) {
       for (std::uint32_t i = 0; i < agents.count; ++i) {
         is_new.insert(Text(agent_name(agents, i)), i >= agents.agent_names.size());
@@ -31,15 +31,15 @@ struct AgentTasks {
 
   [[nodiscard]] std::vector<std::string> suiting(std::uint32_t kind) const {
     std::vector<std::string> found;
-    for (std::uint32_t i = 0; i < board.layout().agents.size(); ++i) {
-      if (board.most(kind, i) > 0) found.push_back(board.layout().agents[i].name);
+    for (std::uint32_t i = 0; i < rule_index.layout().agents.size(); ++i) {
+      if (rule_index.most(kind, i) > 0) found.push_back(rule_index.layout().agents[i].name);
     }
     return found;
   }
 
   Scenario few;
   KindNames names;
-  placement::Board board;
+  placement::RuleIndex rule_index;
   Lookup<Text, bool> is_new;
 };
 

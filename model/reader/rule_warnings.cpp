@@ -6,7 +6,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/job_terms.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 
 namespace meseta {
@@ -64,13 +64,14 @@ void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& made,
 // An anti-affinity per a property that no agent has forbids nothing.
 void warn_of_unknown_places(const scenario::Scenario& from, const Scenario& made,
                             const Building& building) {
-  const placement::Board board = board_of(layout_of({.cluster = made.cluster}));
+  const placement::RuleIndex rule_index = rule_index_of(layout_of({.cluster = made.cluster}));
   std::map<std::string, bool> known;
   const auto check = [&](const auto& rules) {
     for (const auto& rule : rules) {
       const auto [has, added] = known.try_emplace(rule.per(), false);
-      for (std::uint32_t i = 0; added && !has->second && i < board.layout().agents.size(); ++i) {
-        has->second = board.property(i, rule.per()) != nullptr;
+      for (std::uint32_t i = 0; added && !has->second && i < rule_index.layout().agents.size();
+           ++i) {
+        has->second = rule_index.property(i, rule.per()) != nullptr;
       }
       if (!added || has->second) continue;
       building.findings.warn(

@@ -26,10 +26,10 @@ placement::Layout with_one_on_each(placement::Layout layout) {
 }  // namespace
 
 RuleBook::RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers, Duration grace)
-    : board_(with_one_on_each(std::move(layout)), std::move(matchers)),
-      first_sites_(board_.layout().classes.size() + 1),
+    : rule_index_(with_one_on_each(std::move(layout)), std::move(matchers)),
+      first_sites_(rule_index_.layout().classes.size() + 1),
       grace_(grace) {
-  const placement::Layout& all = board_.layout();
+  const placement::Layout& all = rule_index_.layout();
   for (std::uint32_t i = 0; i < all.kinds.size(); ++i) kinds_.insert(Text(all.kinds[i].name), i);
   for (std::uint32_t i = 0; i < all.agents.size(); ++i) {
     named_sites_.insert(Text(all.agents[i].name), i);
@@ -55,18 +55,18 @@ std::uint32_t RuleBook::site(const Text& hostname) const {
 }
 
 void RuleBook::add(std::uint32_t kind, std::uint32_t site) {
-  board_.add(kind, site);
+  rule_index_.add(kind, site);
   ++changes_;
 }
 
 void RuleBook::remove(std::uint32_t kind, std::uint32_t site) {
-  board_.remove(kind, site);
+  rule_index_.remove(kind, site);
   ++changes_;
 }
 
 bool RuleBook::excludes_class(std::uint32_t kind, std::uint32_t of_class) const {
   const auto [excluded, added] =
-      excluded_.insert(std::uint64_t{board_.filter_of(kind)} << 32U | of_class, true);
+      excluded_.insert(std::uint64_t{rule_index_.filter_of(kind)} << 32U | of_class, true);
   for (std::uint32_t at = first_sites_[of_class];
        added && *excluded && at < first_sites_[of_class + 1]; ++at) {
     *excluded = most(kind, at) == 0;
@@ -79,7 +79,7 @@ bool RuleBook::can_open(std::uint32_t kind) const {
 }
 
 bool RuleBook::goes_singly(std::uint32_t kind) const {
-  return !rules(kind).host_ports.empty() || board_.selects_itself(kind);
+  return !rules(kind).host_ports.empty() || rule_index_.selects_itself(kind);
 }
 
 Attribute RuleBook::class_mark(std::uint32_t of_class) {
@@ -91,9 +91,9 @@ Attribute RuleBook::class_mark(std::uint32_t of_class) {
 
 AttributeConstraint RuleBook::host_test(std::uint32_t site, bool equals) const {
   using Test = AttributePredicate::Kind;
-  return {
-      {AttributeSelector::Kind::Hostname},
-      {equals ? Test::TextEquals : Test::TextNotEquals, Text(board_.layout().agents[site].name)}};
+  return {{AttributeSelector::Kind::Hostname},
+          {equals ? Test::TextEquals : Test::TextNotEquals,
+           Text(rule_index_.layout().agents[site].name)}};
 }
 
 // It names the agents of a class, or the class without some, or all agents without some.

@@ -12,7 +12,7 @@
 #include "engine/base/lookup.hpp"
 #include "engine/base/time.hpp"
 #include "engine/constraints/offer_constraints.hpp"
-#include "placement/board.hpp"
+#include "placement/rule_index.hpp"
 
 namespace meseta {
 
@@ -26,10 +26,10 @@ class RuleBook {
   // Each agent must have this attribute, so that a demand can name its class.
   [[nodiscard]] static Attribute class_mark(std::uint32_t of_class);
 
-  [[nodiscard]] const placement::Board& board() const { return board_; }
+  [[nodiscard]] const placement::RuleIndex& rule_index() const { return rule_index_; }
   [[nodiscard]] std::uint32_t kind(const Text& rules) const;
   [[nodiscard]] const placement::Rules& rules(std::uint32_t kind) const {
-    return board_.layout().kinds[kind];
+    return rule_index_.layout().kinds[kind];
   }
   // The agent must be one of the scenario. From then on its id is enough.
   std::uint32_t site(AgentId agent, const Text& hostname);
@@ -38,7 +38,7 @@ class RuleBook {
   [[nodiscard]] std::uint32_t sites() const { return first_sites_.back(); }
   [[nodiscard]] std::size_t classes() const { return first_sites_.size() - 1; }
   [[nodiscard]] std::uint32_t class_of(std::uint32_t site) const {
-    return board_.layout().agents[site].of_class;
+    return rule_index_.layout().agents[site].of_class;
   }
 
   void add(std::uint32_t kind, std::uint32_t site);
@@ -46,10 +46,10 @@ class RuleBook {
   [[nodiscard]] std::uint64_t changes() const { return changes_; }
 
   [[nodiscard]] bool allows(std::uint32_t kind, std::uint32_t site) const {
-    return !board_.veto(kind, site);
+    return !rule_index_.violation(kind, site);
   }
   [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t site) const {
-    return board_.most(kind, site);
+    return rule_index_.most(kind, site);
   }
   [[nodiscard]] bool excludes_class(std::uint32_t kind, std::uint32_t of_class) const;
   // Whether a launch can make an agent suit the kind.
@@ -69,7 +69,7 @@ class RuleBook {
  private:
   [[nodiscard]] AttributeConstraint host_test(std::uint32_t site, bool equals) const;
 
-  placement::Board board_;
+  placement::RuleIndex rule_index_;
   Lookup<Text, std::uint32_t> kinds_;
   Lookup<Text, std::uint32_t> named_sites_;
   Lookup<AgentId, std::uint32_t> sites_;

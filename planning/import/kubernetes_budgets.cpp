@@ -3,7 +3,7 @@
 #include <set>
 #include <utility>
 
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -67,11 +67,11 @@ std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
   placement::Layout layout;
   layout.kinds.reserve(groups.size());
   for (const PodGroup& group : groups) layout.kinds.push_back({.labels = group.shape.rules.labels});
-  const placement::Board board = board_of(std::move(layout));
+  const placement::RuleIndex rule_index = rule_index_of(std::move(layout));
   std::vector<std::vector<std::size_t>> budgets_of(groups.size());
   for (const auto& [name, read] : budgets) {
     placement::Budget& budget = made.emplace_back(read.budget);
-    const std::vector<std::uint32_t> selected = board.kinds_of(budget.tasks);
+    const std::vector<std::uint32_t> selected = rule_index.kinds_of(budget.tasks);
     if (!read.has_status) budget.away_max = allowed_evictions(read, groups, selected);
     bool has_terminating = false;
     for (const std::uint32_t index : selected) {

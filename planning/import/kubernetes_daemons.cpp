@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -46,12 +46,13 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgen
     layout.kinds.insert(layout.kinds.end(), 2, daemon->versions.front()->shape.rules);
     layout.kinds.back().any_of = {common_labels(*daemon, agents)};
   }
-  const placement::Board board = board_of(std::move(layout));
+  const placement::RuleIndex rule_index = rule_index_of(std::move(layout));
   for (std::uint32_t i = 0; i < daemons.size(); ++i) {
     const auto explains = [&](std::uint32_t kind) {
       std::size_t without = 0;
       for (std::uint32_t agent = 0; agent < agents.size(); ++agent) {
-        if (!board.lasting_veto(kind, agent) && !daemons[i]->nodes.contains(agents[agent].id))
+        if (!rule_index.lasting_violation(kind, agent) &&
+            !daemons[i]->nodes.contains(agents[agent].id))
           ++without;
       }
       return without <= daemons[i]->waiting;
@@ -59,7 +60,7 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgen
     if (explains(2 * i)) continue;
     PodGroup& group = *daemons[i]->versions.front();
     if (explains(2 * i + 1)) {
-      group.shape.rules.any_of = board.layout().kinds[2 * i + 1].any_of;
+      group.shape.rules.any_of = rule_index.layout().kinds[2 * i + 1].any_of;
     } else if (group.owner_kind == "Node") {
       group.shape.rules.constraints = {having(kNothing)};
       group.shape.losses["new nodes get none of the static pods that only some equal nodes have"] =

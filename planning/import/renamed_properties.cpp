@@ -13,7 +13,7 @@ namespace meseta::planning {
 
 namespace {
 
-// What placement::Board::property() will be.
+// What placement::RuleIndex::property() will be.
 std::optional<std::string> seen_property(const SeenAgent& agent, const std::string& name) {
   for (const placement::Label& label : agent.terms.labels) {
     if (label.name == name) return label.value == placement::kOwnName ? agent.name : label.value;

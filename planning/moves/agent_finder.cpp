@@ -61,7 +61,7 @@ AgentFinder::AgentFinder(const Arrangement& cluster)
       state_(cluster.state()),
       seats_(state_.agents.size()),
       stale_(state_.agents.size()),
-      lowest_(cluster.board().layout().kinds.size(), kPriorityMax) {
+      lowest_(cluster.rule_index().layout().kinds.size(), kPriorityMax) {
   add_rows();
   add_searches();
   if (!state_.scenario.policy.preemption.enabled) return;
@@ -196,7 +196,7 @@ AgentFinder::Bits& AgentFinder::suitable(std::uint32_t shape) {
   const ClusterState::Shape& wanted = state_.shapes[shape];
   const ClusterState::Tenant& tenant = state_.tenants[wanted.tenant];
   const bool anywhere = tenant.excluded.empty() && tenant.excluded_spares.empty();
-  FilterKey key{cluster_.board().filter_of(wanted.kind), anywhere ? kNowhere : wanted.tenant,
+  FilterKey key{cluster_.rule_index().filter_of(wanted.kind), anywhere ? kNowhere : wanted.tenant,
                 wanted.models};
   bits = &filters_.try_emplace(std::move(key), seats_.size() / kSeatBits + 1, UINT64_MAX)
               .first->second;
@@ -210,7 +210,7 @@ const AgentFinder::Places& AgentFinder::places(const std::string& per) {
   std::unordered_map<std::string_view, std::uint32_t> known;
   made.of_agent.resize(seats_.size());
   for (std::uint32_t agent = 0; agent < seats_.size(); ++agent) {
-    const std::string* const value = cluster_.board().property(agent, per);
+    const std::string* const value = cluster_.rule_index().property(agent, per);
     if (value == nullptr) continue;
     const auto [place, first] = known.try_emplace(*value, made.count);
     made.of_agent[agent] = place->second;
@@ -225,15 +225,17 @@ const AgentFinder::Places& AgentFinder::places(const std::string& per) {
   return made;
 }
 
-void AgentFinder::skip_place(Sweep& sweep, placement::Veto veto, std::uint32_t agent) {
+void AgentFinder::skip_place(Sweep& sweep, placement::RuleViolation violation,
+                             std::uint32_t agent) {
   using enum placement::Rule;
-  if (veto != sweep.veto) {
+  if (violation != sweep.violation) {
     const placement::Rules& rules = state_.rules(state_.shapes[sweep.shape].kind);
-    sweep.veto = veto;
+    sweep.violation = violation;
     sweep.places = nullptr;
-    if (veto.rule == Spread) sweep.places = &places(rules.spread[veto.item].per);
-    if (veto.rule == Affinity) sweep.places = &places(rules.affinity[veto.item].per);
-    if (veto.rule == AntiAffinity) sweep.places = &places(rules.anti_affinity[veto.item].per);
+    if (violation.rule == Spread) sweep.places = &places(rules.spread[violation.item].per);
+    if (violation.rule == Affinity) sweep.places = &places(rules.affinity[violation.item].per);
+    if (violation.rule == AntiAffinity)
+      sweep.places = &places(rules.anti_affinity[violation.item].per);
   }
   if (sweep.places == nullptr || sweep.places->members.empty()) return;
   if (sweep.left.empty()) sweep.left = suitable(sweep.shape);
@@ -241,18 +243,19 @@ void AgentFinder::skip_place(Sweep& sweep, placement::Veto veto, std::uint32_t a
   for (std::size_t word = 0; word < members.size(); ++word) sweep.left[word] &= ~members[word];
 }
 
-bool AgentFinder::victims_can_end(std::uint32_t shape, placement::Veto veto) {
+bool AgentFinder::victims_can_end(std::uint32_t shape, placement::RuleViolation violation) {
   using enum placement::Rule;
-  if (veto.rule != Spread && veto.rule != AntiAffinity) {
-    return veto.rule > Volume && veto.rule != Affinity;
+  if (violation.rule != Spread && violation.rule != AntiAffinity) {
+    return violation.rule > Volume && violation.rule != Affinity;
   }
   const ClusterState::Shape& wanted = state_.shapes[shape];
-  const auto [lowest, added] = lowest_selected_.try_emplace({wanted.kind, veto}, kPriorityMax);
+  const auto [lowest, added] = lowest_selected_.try_emplace({wanted.kind, violation}, kPriorityMax);
   if (added) {
     const placement::Rules& rules = state_.rules(wanted.kind);
-    const placement::Selector& tasks =
-        veto.rule == Spread ? rules.spread[veto.item].tasks : rules.anti_affinity[veto.item].tasks;
-    for (const std::uint32_t kind : cluster_.board().kinds_of(tasks)) {
+    const placement::Selector& tasks = violation.rule == Spread
+                                           ? rules.spread[violation.item].tasks
+                                           : rules.anti_affinity[violation.item].tasks;
+    for (const std::uint32_t kind : cluster_.rule_index().kinds_of(tasks)) {
       lowest->second = std::min(lowest->second, lowest_[kind]);
     }
   }
@@ -268,12 +271,13 @@ std::size_t AgentFinder::next_allowed(Sweep& sweep, std::size_t from, std::size_
     if (std::exchange(from, seat) != seat) continue;
     const std::uint32_t agent = agents()[from++];
     const bool suits = state_.suits(state_.shapes[sweep.shape], agent);
-    const auto veto = suits ? cluster_.veto(sweep.shape, agent) : placement::Veto{Constraint};
-    if (!veto || (sweep.preempting && victims_can_end(sweep.shape, *veto))) return seat;
-    if (veto->rule >= Taint && veto->rule <= Volume) {
+    const auto violation =
+        suits ? cluster_.violation(sweep.shape, agent) : placement::RuleViolation{Constraint};
+    if (!violation || (sweep.preempting && victims_can_end(sweep.shape, *violation))) return seat;
+    if (violation->rule >= Taint && violation->rule <= Volume) {
       lasting[seat / kSeatBits] &= ~bit_of_seat(seat);
     } else {
-      skip_place(sweep, *veto, agent);
+      skip_place(sweep, *violation, agent);
     }
   }
   return end;

@@ -109,8 +109,8 @@ class AgentFinder {
     std::uint32_t shape;
     const FreeTree& tree;
     bool preempting;
-    Bits left = {};             // Empty: all that are suitable.
-    placement::Veto veto = {};  // The latest, and the places of its rule.
+    Bits left = {};                           // Empty: all that are suitable.
+    placement::RuleViolation violation = {};  // The latest, and the places of its rule.
     const Places* places = nullptr;
   };
   using FilterKey = std::tuple<std::uint32_t, std::uint32_t, std::vector<std::string>>;
@@ -122,8 +122,8 @@ class AgentFinder {
   const FreeTree& level_of(Priority priority);
   Bits& suitable(std::uint32_t shape);
   std::size_t next_allowed(Sweep& sweep, std::size_t from, std::size_t end);
-  void skip_place(Sweep& sweep, placement::Veto veto, std::uint32_t agent);
-  bool victims_can_end(std::uint32_t shape, placement::Veto veto);
+  void skip_place(Sweep& sweep, placement::RuleViolation violation, std::uint32_t agent);
+  bool victims_can_end(std::uint32_t shape, placement::RuleViolation violation);
   std::uint32_t find_reserved(std::uint32_t shape);
 
   const Arrangement& cluster_;
@@ -136,7 +136,7 @@ class AgentFinder {
   std::vector<Search> searches_;  // By shape.
   std::vector<Priority> lowest_;  // By kind.
   Priority lowest_of_all_ = kPriorityMax;
-  std::map<std::pair<std::uint32_t, placement::Veto>, Priority> lowest_selected_;
+  std::map<std::pair<std::uint32_t, placement::RuleViolation>, Priority> lowest_selected_;
   std::map<FilterKey, Bits> filters_;
   std::map<std::string, Places> places_;
   std::uint32_t focused_ = kNowhere;

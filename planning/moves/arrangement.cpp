@@ -7,7 +7,7 @@
 
 #include "engine/allocator/options.hpp"
 #include "engine/demand/copy.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 #include "planning/moves/agent_finder.hpp"
 
@@ -57,13 +57,13 @@ std::vector<std::uint32_t> shapes_for_every_agent(const ClusterState& state) {
 Arrangement::Arrangement(const ClusterState& state)
     : state_(state),
       has_rules_(state.has_rules()),
-      board_(board_of(layout_of_state(state))),
+      rule_index_(rule_index_of(layout_of_state(state))),
       books_(state),
       max_offer_(unwrap(parse_max_offer(state.scenario.policy.max_offer))),
       totals_(state.scenario.cluster.size()),
-      budgets_(board_.layout().kinds.size()) {
+      budgets_(rule_index_.layout().kinds.size()) {
   for (const placement::Budget& budget : state.scenario.budgets) {
-    for (const std::uint32_t kind : board_.kinds_of(budget.tasks)) {
+    for (const std::uint32_t kind : rule_index_.kinds_of(budget.tasks)) {
       budgets_[kind].push_back(static_cast<std::uint32_t>(left_.size()));
     }
     left_.push_back(budget.away_max);
@@ -91,7 +91,8 @@ void Arrangement::add_agents() {
                        .open = host.up && host.offered,
                        .counted = host.up,
                        .reserves = !total.simple() && !total.reserved().empty()});
-    if (!open(agent)) board_.set_standing(agent, host.up ? Standing::Cordoned : Standing::Gone);
+    if (!open(agent))
+      rule_index_.set_standing(agent, host.up ? Standing::Cordoned : Standing::Gone);
   }
 }
 
@@ -105,7 +106,7 @@ void Arrangement::add_tasks() {
     if (task.agent == kNowhere) continue;
     tasks_.back().position = static_cast<std::uint32_t>(tasks_on(task.agent).size());
     agents_[task.agent].tasks.push_back(index);
-    if (has_rules_) board_.add(state_.shapes[task.shape].kind, task.agent);
+    if (has_rules_) rule_index_.add(state_.shapes[task.shape].kind, task.agent);
   }
 }
 
@@ -119,8 +120,9 @@ std::optional<std::uint32_t> Arrangement::slots(std::uint32_t agent) const {
   return *most - std::min(*most, static_cast<std::uint32_t>(tasks_on(agent).size()));
 }
 
-std::optional<placement::Veto> Arrangement::veto(std::uint32_t shape, std::uint32_t agent) const {
-  return has_rules_ ? board_.veto(state_.shapes[shape].kind, agent) : std::nullopt;
+std::optional<placement::RuleViolation> Arrangement::violation(std::uint32_t shape,
+                                                               std::uint32_t agent) const {
+  return has_rules_ ? rule_index_.violation(state_.shapes[shape].kind, agent) : std::nullopt;
 }
 
 std::optional<Resources> Arrangement::cut(std::uint32_t shape, std::uint32_t agent) const {
@@ -146,7 +148,7 @@ std::string_view Arrangement::forbids(std::uint32_t shape, const Resources& take
 std::optional<Resources> Arrangement::grant(std::uint32_t shape, std::uint32_t agent) const {
   if (!open(agent) || !state_.suits(state_.shapes[shape], agent)) return std::nullopt;
   std::optional<Resources> taken = cut(shape, agent);
-  if (taken && (veto(shape, agent) || !forbids(shape, *taken).empty())) taken.reset();
+  if (taken && (violation(shape, agent) || !forbids(shape, *taken).empty())) taken.reset();
   return taken;
 }
 
@@ -235,7 +237,7 @@ void Arrangement::set_task(std::uint32_t task, const Task& now) {
   finder_->touch(seated.agent);
   if (!enters) finder_->start_over();
   if (!has_rules_) return;
-  enters ? board_.add(shape.kind, seated.agent) : board_.remove(shape.kind, seated.agent);
+  enters ? rule_index_.add(shape.kind, seated.agent) : rule_index_.remove(shape.kind, seated.agent);
   if (old.origin == now.origin) return;
   for (const std::uint32_t budget : budgets_[shape.kind]) left_[budget] += enters ? 1 : -1;
 }
@@ -272,7 +274,7 @@ void Arrangement::set_free(std::uint32_t agent, Resources free) {
 
 void Arrangement::change_status(std::uint32_t agent, Status status) {
   journal_.push_back({.kind = Change::Kind::Status,
-                      .status = {board_.standing(agent), open(agent), agents_[agent].counted},
+                      .status = {rule_index_.standing(agent), open(agent), agents_[agent].counted},
                       .agent = agent});
   set_status(agent, status);
 }
@@ -285,7 +287,8 @@ void Arrangement::set_status(std::uint32_t agent, Status status) {
   }
   one.open = status.open;
   one.counted = status.counted;
-  if (board_.standing(agent) != status.standing) board_.set_standing(agent, status.standing);
+  if (rule_index_.standing(agent) != status.standing)
+    rule_index_.set_standing(agent, status.standing);
   finder_->touch(agent);
   finder_->start_over();
 }
@@ -319,7 +322,7 @@ bool Arrangement::add(std::uint32_t agent) {
   bool whole = true;
   for (const std::uint32_t shape : everywhere_) {
     const ClusterState::Shape& wanted = state_.shapes[shape];
-    if (!state_.suits(wanted, agent) || board_.lasting_veto(wanted.kind, agent)) continue;
+    if (!state_.suits(wanted, agent) || rule_index_.lasting_violation(wanted.kind, agent)) continue;
     whole = put(new_task(shape, agent), agent) && whole;
   }
   return whole;

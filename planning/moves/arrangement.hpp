@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "placement/board.hpp"
+#include "placement/rule_index.hpp"
 #include "planning/questions/cluster_state.hpp"
 #include "planning/questions/quota_books.hpp"
 
@@ -34,13 +34,13 @@ class Arrangement {
   [[nodiscard]] const ClusterState& state() const { return state_; }
   [[nodiscard]] bool has_rules() const { return has_rules_; }
   // It counts tasks only if there are rules.
-  [[nodiscard]] const placement::Board& board() const { return board_; }
+  [[nodiscard]] const placement::RuleIndex& rule_index() const { return rule_index_; }
   [[nodiscard]] const QuotaBooks& books() const { return books_; }
   [[nodiscard]] const Limits& max_offer() const { return max_offer_; }
   [[nodiscard]] AgentFinder& finder() { return *finder_; }
 
   [[nodiscard]] bool gone(std::uint32_t agent) const {
-    return board_.standing(agent) == placement::Standing::Gone;
+    return rule_index_.standing(agent) == placement::Standing::Gone;
   }
   // An agent that the scenario has cordoned is open, but only to tasks that tolerate that.
   [[nodiscard]] bool open(std::uint32_t agent) const { return agents_[agent].open; }
@@ -73,7 +73,8 @@ class Arrangement {
   // One shape for each kind of task with `every_agent`.
   [[nodiscard]] std::span<const std::uint32_t> every_agent_shapes() const { return everywhere_; }
 
-  [[nodiscard]] std::optional<placement::Veto> veto(std::uint32_t shape, std::uint32_t agent) const;
+  [[nodiscard]] std::optional<placement::RuleViolation> violation(std::uint32_t shape,
+                                                                  std::uint32_t agent) const;
   // The free resources that a task would take, whatever rules and quotas say.
   [[nodiscard]] std::optional<Resources> cut(std::uint32_t shape, std::uint32_t agent) const;
   // `max-offer`, `quota-limit`, `quota-guarantee`, or empty.
@@ -154,7 +155,7 @@ class Arrangement {
 
   const ClusterState& state_;
   bool has_rules_;
-  placement::Board board_;
+  placement::RuleIndex rule_index_;
   QuotaBooks books_;
   Limits max_offer_;
   std::vector<Agent> agents_;

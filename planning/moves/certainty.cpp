@@ -63,7 +63,8 @@ class PlaceProof {
       add_threat(threats, rule.per, others);
     }
     if (home != kNowhere) {
-      return threats.empty() && !cluster_.veto(shape, home) && outlasts(toughness(shape, home));
+      return threats.empty() && !cluster_.violation(shape, home) &&
+             outlasts(toughness(shape, home));
     }
     std::vector<std::uint32_t> agents(cluster_.finder().agents().rbegin(),
                                       cluster_.finder().agents().rend());
@@ -95,7 +96,7 @@ class PlaceProof {
     });
     if (!rules.host_ports.empty()) listeners_ += count;
     for (const placement::Neighbours& apart : rules.anti_affinity) {
-      for (const std::uint32_t kind : cluster_.board().kinds_of(apart.tasks)) {
+      for (const std::uint32_t kind : cluster_.rule_index().kinds_of(apart.tasks)) {
         // Among tasks of one kind, the rule counts as the task's own.
         if (--steps_ > 0 && kind != shape.kind) add_threat(repelled_[kind], apart.per, count);
       }
@@ -108,7 +109,7 @@ class PlaceProof {
 
   [[nodiscard]] std::int64_t others_in(const placement::Selector& tasks, std::uint32_t own) {
     std::int64_t sum = 0;
-    for (const std::uint32_t kind : cluster_.board().kinds_of(tasks)) {
+    for (const std::uint32_t kind : cluster_.rule_index().kinds_of(tasks)) {
       --steps_;
       const auto found = kinds_.find(kind);
       if (found != kinds_.end()) sum += found->second - (kind == own ? 1 : 0);
@@ -193,8 +194,9 @@ class PlaceProof {
     for (std::size_t next = 16; values.size() < agents.size() && steps_ > 0; next *= 4) {
       for (; values.size() < std::min(next, agents.size()); --steps_) {
         const std::uint32_t agent = agents[values.size()];
-        const auto veto = cluster_.veto(shape, agent);
-        const bool allowed = !veto || (despite_spread && veto->rule == placement::Rule::Spread);
+        const auto violation = cluster_.violation(shape, agent);
+        const bool allowed =
+            !violation || (despite_spread && violation->rule == placement::Rule::Spread);
         values.push_back(allowed ? toughness(shape, agent) : Toughness{});
       }
       if (outlasts(after(threats, agents, values))) return true;
@@ -271,8 +273,8 @@ bool surely_drained(Arrangement& cluster, std::span<const std::uint32_t> agents)
     for (const std::uint32_t task : cluster.tasks_on(agent)) {
       if (cluster.rules_of(task).every_agent) continue;
       tasks.push_back(task);
-      const auto veto = cluster.veto(cluster.shape_of(task), agent);
-      if (cluster.has_rules() && (!veto || veto->rule != placement::Rule::Cordoned))
+      const auto violation = cluster.violation(cluster.shape_of(task), agent);
+      if (cluster.has_rules() && (!violation || violation->rule != placement::Rule::Cordoned))
         can_return = true;
     }
   }

@@ -57,7 +57,7 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
       role_(state_.tenants[shape_.tenant].role),
       start_(cluster.mark()),
       preempt_(preempt && cluster.finder().outranks_any(shape)),
-      crowds_(cluster.board().selects_itself(shape_.kind) ||
+      crowds_(cluster.rule_index().selects_itself(shape_.kind) ||
               !state_.rules(shape_.kind).host_ports.empty()),
       needs_(shape_.needs.resources.list()),
       large_enough_(state_.scenario.cluster.size()) {
@@ -65,7 +65,8 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
   const bool far = rules_reach_far();
   const bool limited = cluster.books().any();
   sums_agents_ = !far && !(limited && (preempt_ || crowds_));
-  order_decides_ = preempt_ ? far || limited : far && cluster.board().selects_itself(shape_.kind);
+  order_decides_ =
+      preempt_ ? far || limited : far && cluster.rule_index().selects_itself(shape_.kind);
   if (shape_.needs.ports > 0 && shape_.needs.resources.ports().empty()) {
     needs_.push_back(Resource::of(KnownName::Ports, Ranges()));
   }
@@ -88,14 +89,15 @@ bool CopyCounter::rules_reach_far() {
   };
   const auto repels = [&](const placement::Neighbours& rule) {
     return wide(rule) &&
-           std::ranges::binary_search(cluster_.board().kinds_of(rule.tasks), shape_.kind);
+           std::ranges::binary_search(cluster_.rule_index().kinds_of(rule.tasks), shape_.kind);
   };
   const placement::Rules& own = state_.rules(shape_.kind);
   return !own.affinity.empty() || std::ranges::any_of(own.spread, levels) ||
          std::ranges::any_of(own.anti_affinity, wide) ||
-         std::ranges::any_of(cluster_.board().layout().kinds, [&](const placement::Rules& other) {
-           return std::ranges::any_of(other.anti_affinity, repels);
-         });
+         std::ranges::any_of(cluster_.rule_index().layout().kinds,
+                             [&](const placement::Rules& other) {
+                               return std::ranges::any_of(other.anti_affinity, repels);
+                             });
 }
 
 std::int64_t CopyCounter::copies(const Resource& need, const Resources& free) const {
@@ -117,8 +119,8 @@ std::int64_t CopyCounter::copies(const Resource& need, const Resources& free) co
 CopyCounter::Counts CopyCounter::count(std::uint32_t agent) {
   Counts counts(sums_.size());
   if (!cluster_.open(agent) || !state_.suits(shape_, agent)) return counts;
-  const auto veto = cluster_.veto(index_, agent);
-  if (veto && veto->rule <= placement::Rule::Volume) return counts;
+  const auto violation = cluster_.violation(index_, agent);
+  if (violation && violation->rule <= placement::Rule::Volume) return counts;
   counts[Suitable] = 1;
   if (!large_enough_[state_.agents[agent].of_class]) return counts;
   counts[LargeEnough] = 1;
@@ -135,9 +137,9 @@ CopyCounter::Counts CopyCounter::count(std::uint32_t agent) {
 void CopyCounter::count_rules(std::uint32_t agent, Counts& counts) {
   std::int64_t placed = 0;
   while (crowds_ && cluster_.put(cluster_.new_task(index_), agent)) ++placed;
-  const auto veto = cluster_.veto(index_, agent);
-  if (!veto) return;
-  counts[Rulewise + static_cast<std::size_t>(veto->rule)] = counts[Fitting] - placed;
+  const auto violation = cluster_.violation(index_, agent);
+  if (!violation) return;
+  counts[Rulewise + static_cast<std::size_t>(violation->rule)] = counts[Fitting] - placed;
   counts[Fitting] = placed;
   for (std::size_t i = Resourcewise + 1; i < counts.size(); i += 2)
     counts[i] = std::min(counts[i], placed);
@@ -220,9 +222,9 @@ Room CopyCounter::room() {
   std::array<std::uint32_t, kRules> agents{};
   for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
     if (!cluster_.open(agent) || !cluster_.cut(index_, agent)) continue;
-    const auto veto = cluster_.veto(index_, agent);
-    if (veto && veto->rule > placement::Rule::TasksMax)
-      ++agents[static_cast<std::size_t>(veto->rule)];
+    const auto violation = cluster_.violation(index_, agent);
+    if (violation && violation->rule > placement::Rule::TasksMax)
+      ++agents[static_cast<std::size_t>(violation->rule)];
   }
   const bool by_quota = !cluster_.finder().refusal(index_).empty();
   if (const auto* const worst = std::ranges::max_element(agents); *worst > 0 && !by_quota) {

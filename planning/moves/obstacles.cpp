@@ -31,9 +31,9 @@ class ObstacleTally {
         found_(std::move(known)) {}
 
   void count(std::uint32_t agent) {
-    const auto veto = cluster_.veto(shape_, agent);
-    if (veto) {
-      count(*veto, agent);
+    const auto violation = cluster_.violation(shape_, agent);
+    if (violation) {
+      count(*violation, agent);
     } else if (!cluster_.state().suits(wanted_, agent)) {
       add("no-agent", "other cards, or not offered to its framework");
     } else if (const auto taken = cluster_.cut(shape_, agent)) {
@@ -44,13 +44,14 @@ class ObstacleTally {
     }
   }
 
-  void count(placement::Veto veto, std::uint32_t agent) {
+  void count(placement::RuleViolation violation, std::uint32_t agent) {
     using enum placement::Rule;
-    const bool of_agent = veto.rule == Taint || veto.rule == TasksMax;
-    const std::pair key(veto, of_agent ? cluster_.state().agents[agent].of_class : 0);
-    const auto [known, added] = vetoes_.try_emplace(key);
+    const bool of_agent = violation.rule == Taint || violation.rule == TasksMax;
+    const std::pair key(violation, of_agent ? cluster_.state().agents[agent].of_class : 0);
+    const auto [known, added] = violations_.try_emplace(key);
     if (added) {
-      known->second = add(name_of(veto.rule), cluster_.board().explain(veto, wanted_.kind, agent));
+      known->second = add(name_of(violation.rule),
+                          cluster_.rule_index().explain(violation, wanted_.kind, agent));
     } else {
       ++found_[known->second].agents;
     }
@@ -92,7 +93,7 @@ class ObstacleTally {
   const ClusterState::Shape& wanted_;
   FreeTree::Amounts needs_;
   std::vector<Obstacle> found_;
-  std::map<std::pair<placement::Veto, std::uint32_t>, std::size_t> vetoes_;
+  std::map<std::pair<placement::RuleViolation, std::uint32_t>, std::size_t> violations_;
 };
 
 std::string_view reason_without_rules(Arrangement& cluster, std::uint32_t shape) {
@@ -108,14 +109,14 @@ std::string_view reason_without_rules(Arrangement& cluster, std::uint32_t shape)
 
 std::vector<Obstacle> ObstacleCounter::count(std::uint32_t shape) {
   const std::uint32_t kind = cluster_.state().shapes[shape].kind;
-  const auto [found, added] = filters_.try_emplace(cluster_.board().filter_of(kind));
+  const auto [found, added] = filters_.try_emplace(cluster_.rule_index().filter_of(kind));
   Filtered& filtered = found->second;
   if (added) {
     ObstacleTally lasting(cluster_, shape);
     for (std::uint32_t agent = 0; agent < cluster_.state().agents.size(); ++agent) {
       if (!cluster_.open(agent)) continue;
-      const auto veto = cluster_.board().lasting_veto(kind, agent);
-      veto ? lasting.count(*veto, agent) : filtered.agents.push_back(agent);
+      const auto violation = cluster_.rule_index().lasting_violation(kind, agent);
+      violation ? lasting.count(*violation, agent) : filtered.agents.push_back(agent);
     }
     filtered.obstacles = std::move(lasting).sorted();
   }

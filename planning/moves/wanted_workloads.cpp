@@ -5,7 +5,7 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 
 namespace meseta::planning {
 
@@ -131,11 +131,11 @@ class WorkloadAdder {
     const std::uint32_t shape = shape_with(workload, workload.rules);
     placement::Layout layout = layout_of(state_.scenario);
     layout.kinds = {workload.rules};
-    const placement::Board board = board_of(std::move(layout));
+    const placement::RuleIndex rule_index = rule_index_of(std::move(layout));
     std::uint32_t number = 0;
-    for (std::uint32_t agent = 0; agent < board.layout().agents.size(); ++agent) {
-      const auto veto = board.veto(0, agent);
-      if (veto && veto->rule <= placement::Rule::Constraint) continue;
+    for (std::uint32_t agent = 0; agent < rule_index.layout().agents.size(); ++agent) {
+      const auto violation = rule_index.violation(0, agent);
+      if (violation && violation->rule <= placement::Rule::Constraint) continue;
       if (state_.agents[agent].up && state_.agents[agent].offered)
         add_task(index, number++, shape, agent);
     }

@@ -6,7 +6,7 @@
 #include "engine/constraints/constraint_filter.hpp"
 #include "engine/demand/copy.hpp"
 #include "engine/resources/role.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/components/workloads.hpp"
 #include "model/scenario/priorities.hpp"

@@ -9,7 +9,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "planning/questions/cluster_state.hpp"
 
 namespace meseta::planning {

@@ -6,7 +6,7 @@
 #include <unordered_map>
 
 #include "engine/resources/text_form.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 
 namespace meseta::planning {

@@ -66,8 +66,9 @@ bool Exhaustion::is_stranded(std::uint32_t task) {
   return cluster_.agent_of(task) == kNowhere &&
          std::ranges::none_of(open_, [&](std::uint32_t agent) {
            proof_.effort.spend(1);
-           const auto veto = cluster_.veto(shape, agent);
-           return (!veto || veto->rule >= placement::Rule::Spread) && cluster_.cut(shape, agent);
+           const auto violation = cluster_.violation(shape, agent);
+           return (!violation || violation->rule >= placement::Rule::Spread) &&
+                  cluster_.cut(shape, agent);
          });
 }
 

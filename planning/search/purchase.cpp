@@ -85,12 +85,14 @@ class Buyer {
     const auto lacks_room = [&](std::uint32_t shape) {
       const ClusterState::Shape& wanted = state_.shapes[shape];
       const auto is_one = [&](std::uint32_t task) { return cluster_.shape_of(task) == shape; };
-      if (!state_.suits(wanted, agent) || cluster_.board().lasting_veto(wanted.kind, agent) ||
+      if (!state_.suits(wanted, agent) ||
+          cluster_.rule_index().lasting_violation(wanted.kind, agent) ||
           std::ranges::any_of(cluster_.tasks_on(agent), is_one)) {
         return false;
       }
-      const auto veto = cluster_.veto(shape, agent);
-      return !cluster_.cut(shape, agent) || (veto && veto->rule < placement::Rule::Spread);
+      const auto violation = cluster_.violation(shape, agent);
+      return !cluster_.cut(shape, agent) ||
+             (violation && violation->rule < placement::Rule::Spread);
     };
     if (cluster_.add(agent) || std::ranges::none_of(cluster_.every_agent_shapes(), lacks_room))
       return true;
@@ -103,7 +105,7 @@ class Buyer {
     for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
       const Arrangement::Mark mark = cluster_.mark();
       if (state_.agents[agent].spare && !joins(agent)) cluster_.roll_back(mark);
-      usable_.push_back(cluster_.board().standing(agent) == placement::Standing::Open);
+      usable_.push_back(cluster_.rule_index().standing(agent) == placement::Standing::Open);
     }
     Reach reach(cluster_);
     cluster_.roll_back(before);

@@ -62,9 +62,9 @@ void measure_groups(const ClusterState& state, std::vector<Reach::Group>& groups
 
 Reach::Reach(const Arrangement& cluster) {
   const ClusterState& state = cluster.state();
-  const placement::Board& board = cluster.board();
+  const placement::RuleIndex& rule_index = cluster.rule_index();
   const auto is_cordoned = [&](std::uint32_t agent) {
-    return board.standing(agent) == placement::Standing::Cordoned;
+    return rule_index.standing(agent) == placement::Standing::Cordoned;
   };
   std::uint32_t cordoned = 0;
   while (cordoned < state.agents.size() && !is_cordoned(cordoned)) ++cordoned;
@@ -77,18 +77,18 @@ Reach::Reach(const Arrangement& cluster) {
   for (const ClusterState::Shape& shape : state.shapes) {
     const std::size_t size = large.of_shape[group_of.size()];
     const bool minds_cordon =
-        cordoned < state.agents.size() &&
-        board.veto(shape.kind, cordoned) == placement::Veto{placement::Rule::Cordoned};
+        cordoned < state.agents.size() && rule_index.violation(shape.kind, cordoned) ==
+                                              placement::RuleViolation{placement::Rule::Cordoned};
     const std::uint32_t tenant =
         state.tenants[shape.tenant].excluded.empty() ? kNowhere : shape.tenant;
     const auto [found, added] = by_terms.try_emplace(
-        {board.filter_of(shape.kind), minds_cordon, tenant, size, shape.models});
+        {rule_index.filter_of(shape.kind), minds_cordon, tenant, size, shape.models});
     if (added) {
       Group group{Selection(state.agents.size()), {}};
       for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
         group.has[agent] = cluster.open(agent) && large.sets[size][state.agents[agent].of_class] &&
                            !(minds_cordon && is_cordoned(agent)) && state.suits(shape, agent) &&
-                           !board.lasting_veto(shape.kind, agent);
+                           !rule_index.lasting_violation(shape.kind, agent);
         if (group.has[agent]) group.agents.push_back(agent);
       }
       found->second =

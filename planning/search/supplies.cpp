@@ -138,7 +138,7 @@ class SupplyFinder {
 
   // Tasks of which an agent takes only one.
   void add_lone_tasks() {
-    const placement::Board& board = cluster_.board();
+    const placement::RuleIndex& rule_index = cluster_.rule_index();
     std::vector<double> counts(tasks_.size());
     for (std::uint32_t shape = 0; shape < tasks_.size(); ++shape) {
       const placement::Rules& rules = state_.rules(state_.shapes[shape].kind);
@@ -150,13 +150,13 @@ class SupplyFinder {
       const std::uint32_t kind = state_.shapes[shape].kind;
       const placement::Rules& rules = state_.rules(kind);
       const auto apart = std::ranges::find_if(rules.anti_affinity, [&](const auto& others) {
-        return std::ranges::binary_search(board.kinds_of(others.tasks), kind);
+        return std::ranges::binary_search(rule_index.kinds_of(others.tasks), kind);
       });
       const auto room = [&](std::uint32_t agent) -> std::int64_t {
         const std::int64_t times =
             std::min(slots(agent), times_within(needs_[shape], free_[agent]));
-        if (rules.host_ports.empty() &&
-            (apart == rules.anti_affinity.end() || board.property(agent, apart->per) == nullptr)) {
+        if (rules.host_ports.empty() && (apart == rules.anti_affinity.end() ||
+                                         rule_index.property(agent, apart->per) == nullptr)) {
           return times;
         }
         const auto is_one = [&](std::uint32_t task) { return cluster_.shape_of(task) == shape; };

@@ -33,8 +33,8 @@ std::vector<std::uint32_t> place_somehow(Arrangement& cluster, const Reach& reac
 bool lacks_only_room(const Arrangement& cluster, const Reach& reach, std::uint32_t shape) {
   return std::ranges::any_of(reach.agents_of(shape), [&](std::uint32_t agent) {
     if (cluster.gone(agent)) return false;
-    const auto veto = cluster.veto(shape, agent);
-    return !veto || veto->rule == placement::Rule::TasksMax;
+    const auto violation = cluster.violation(shape, agent);
+    return !violation || violation->rule == placement::Rule::TasksMax;
   });
 }
 

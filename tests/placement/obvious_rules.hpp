@@ -1,4 +1,5 @@
-// obviously_allowed() is Board::veto() without any table: it looks at each task for each rule.
+// obviously_allowed() is RuleIndex::violation() without any table: it looks at each task for each
+// rule.
 #pragma once
 
 #include <algorithm>
@@ -7,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "placement/board.hpp"
 #include "placement/matcher.hpp"
+#include "placement/rule_index.hpp"
 
 namespace meseta::placement::testing {
 

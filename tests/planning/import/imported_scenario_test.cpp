@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/reader/reader.hpp"
 #include "placement/rule_text.hpp"
@@ -125,14 +125,15 @@ TEST(ImportedScenario, HasTheRulesOfItsSnapshotAndNoClassForEachSerialNumber) {
 
 TEST(ImportedScenario, AnonymousRulesForbidTheSame) {
   const Scenario scenario = read_back(true);
-  placement::Board hidden = board_of(layout_of(scenario));
-  placement::Board plain = board_of(layout_of(read_back(false)));
+  placement::RuleIndex hidden = rule_index_of(layout_of(scenario));
+  placement::RuleIndex plain = rule_index_of(layout_of(read_back(false)));
   hidden.add(1, 10);
   plain.add(1, 10);
 
   for (std::uint32_t kind = 0; kind <= scenario.rules.size(); ++kind) {
     for (std::uint32_t agent = 0; agent < 20; ++agent) {
-      EXPECT_EQ(hidden.veto(kind, agent), plain.veto(kind, agent)) << kind << " on " << agent;
+      EXPECT_EQ(hidden.violation(kind, agent), plain.violation(kind, agent))
+          << kind << " on " << agent;
     }
   }
   EXPECT_THAT(hidden.kinds_of(scenario.budgets[0].tasks), testing::ElementsAre(1));

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "engine/resources/text_form.hpp"
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 #include "planning/moves/certainty.hpp"
 #include "planning/moves/copy_counter.hpp"
@@ -80,8 +80,9 @@ class RuledCluster {
 
 // The cluster with its first agent cordoned. It sums all tasks for each test.
 struct PlainDrain {
-  explicit PlainDrain(const ClusterState& of) : state(of), board(board_of(layout_of(of.scenario))) {
-    board.set_standing(0, placement::Standing::Cordoned);
+  explicit PlainDrain(const ClusterState& of)
+      : state(of), rule_index(rule_index_of(layout_of(of.scenario))) {
+    rule_index.set_standing(0, placement::Standing::Cordoned);
     agents.resize(state.tasks.size(), kNowhere);
     for (std::uint32_t task = 0; task < agents.size(); ++task) move(task, state.tasks[task].agent);
   }
@@ -94,8 +95,8 @@ struct PlainDrain {
   }
 
   void move(std::uint32_t task, std::uint32_t to) {
-    if (agents[task] != kNowhere) board.remove(shape(task).kind, agents[task]);
-    if (to != kNowhere) board.add(shape(task).kind, to);
+    if (agents[task] != kNowhere) rule_index.remove(shape(task).kind, agents[task]);
+    if (to != kNowhere) rule_index.add(shape(task).kind, to);
     agents[task] = to;
   }
 
@@ -105,13 +106,13 @@ struct PlainDrain {
       if (agents[other] == agent) free -= shape(other).needs.resources.scalars();
     }
     return free.contains(shape(task).needs.resources.scalars()) &&
-           !board.veto(shape(task).kind, agent);
+           !rule_index.violation(shape(task).kind, agent);
   }
 
   [[nodiscard]] bool can_evict(std::uint32_t task) const {
     int budgets = 0;
     for (const placement::Budget& budget : state.scenario.budgets) {
-      const std::vector<std::uint32_t> kinds = board.kinds_of(budget.tasks);
+      const std::vector<std::uint32_t> kinds = rule_index.kinds_of(budget.tasks);
       if (!std::ranges::binary_search(kinds, shape(task).kind)) continue;
       std::uint32_t away = 0;
       for (std::uint32_t other = 0; other < agents.size(); ++other) {
@@ -157,7 +158,7 @@ struct PlainDrain {
   }
 
   const ClusterState& state;
-  placement::Board board;
+  placement::RuleIndex rule_index;
   std::vector<std::uint32_t> agents;  // By task.
 };
 

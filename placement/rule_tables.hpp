@@ -1,4 +1,4 @@
-// BoardTables is what follows from a layout alone: which agents suit a kind, and which counts its
+// RuleTables is what follows from a layout alone: which agents suit a kind, and which counts its
 // rules need. Equal rules of different kinds share one count.
 #pragma once
 
@@ -10,14 +10,14 @@
 #include <utility>
 #include <vector>
 
-#include "placement/board.hpp"
 #include "placement/matcher.hpp"
+#include "placement/rule_index.hpp"
 
 namespace meseta::placement {
 
 inline constexpr std::uint32_t kAbsent = UINT32_MAX;
 
-class BoardTables {
+class RuleTables {
  public:
   // One property of all agents.
   struct Column {
@@ -50,11 +50,12 @@ class BoardTables {
     [[nodiscard]] bool is_in(std::uint32_t tally) const;
   };
 
-  BoardTables(Layout of, std::shared_ptr<TextMatchers> matchers);
+  RuleTables(Layout of, std::shared_ptr<TextMatchers> matchers);
 
   [[nodiscard]] const Column& column(const std::string& name);
   [[nodiscard]] const std::string* property(std::uint32_t agent, const std::string& name);
-  [[nodiscard]] std::optional<Veto> lasting_veto(std::uint32_t kind, std::uint32_t agent);
+  [[nodiscard]] std::optional<RuleViolation> lasting_violation(std::uint32_t kind,
+                                                               std::uint32_t agent);
   [[nodiscard]] std::vector<std::uint32_t> kinds_of(const Selector& selector);
 
   const Layout layout;
@@ -66,7 +67,7 @@ class BoardTables {
   struct Filter {
     bool by_name = false;
     std::vector<std::uint16_t> known;  // By class: an index in `answers`, plus 1.
-    std::vector<std::optional<Veto>> answers;
+    std::vector<std::optional<RuleViolation>> answers;
   };
 
   void add_filter(std::uint32_t kind);
@@ -75,9 +76,11 @@ class BoardTables {
   [[nodiscard]] std::uint32_t tally_of(const Selector& tasks, const std::string& per,
                                        std::uint32_t scope);
   [[nodiscard]] bool meets_any(const std::vector<Selector>& alternatives, std::uint32_t agent);
-  [[nodiscard]] std::optional<Veto> taint_veto(const Rules& rules, std::uint32_t agent) const;
-  [[nodiscard]] std::optional<Veto> constraint_veto(const Rules& rules, std::uint32_t agent);
-  [[nodiscard]] std::optional<Veto> look(const Rules& rules, std::uint32_t agent);
+  [[nodiscard]] std::optional<RuleViolation> taint_violation(const Rules& rules,
+                                                             std::uint32_t agent) const;
+  [[nodiscard]] std::optional<RuleViolation> constraint_violation(const Rules& rules,
+                                                                  std::uint32_t agent);
+  [[nodiscard]] std::optional<RuleViolation> look(const Rules& rules, std::uint32_t agent);
 
   Matcher matcher_;
   std::map<std::string, Column> columns_;

@@ -1,4 +1,4 @@
-#include "model/components/scenario_board.hpp"
+#include "model/components/scenario_rule_index.hpp"
 
 #include <algorithm>
 
@@ -29,7 +29,7 @@ placement::Layout layout_of(const Scenario& scenario) {
   return made;
 }
 
-placement::Board board_of(placement::Layout layout) {
+placement::RuleIndex rule_index_of(placement::Layout layout) {
   return {std::move(layout), std::make_shared<Re2Matchers>()};
 }
 

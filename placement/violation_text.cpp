@@ -1,7 +1,7 @@
-// The part of Board that puts a veto into words.
+// The part of RuleIndex that puts a violation into words.
 #include <array>
 
-#include "placement/board_tables.hpp"
+#include "placement/rule_tables.hpp"
 #include "placement/rule_text.hpp"
 
 namespace meseta::placement {
@@ -28,38 +28,39 @@ std::string_view name_of(Rule rule) {
   return kNames[static_cast<std::size_t>(rule)];
 }
 
-std::string Board::explain(Veto veto, std::uint32_t kind, std::uint32_t agent) const {
+std::string RuleIndex::explain(RuleViolation violation, std::uint32_t kind,
+                               std::uint32_t agent) const {
   const Rules& rules = layout().kinds[kind];
   const AgentTerms& terms = layout().classes[layout().agents[agent].of_class].terms;
   const auto neighbours = [](const Neighbours& one) { return describe_tasks(one.tasks, one.per); };
-  switch (veto.rule) {
+  switch (violation.rule) {
     case Rule::Gone:
     case Rule::Cordoned:
       break;
     case Rule::Taint:
-      return "taint " + to_string(terms.taints[veto.item]);
+      return "taint " + to_string(terms.taints[violation.item]);
     case Rule::Constraint:
-      return "constraint " + (veto.item < rules.constraints.size()
-                                  ? to_string(rules.constraints[veto.item])
+      return "constraint " + (violation.item < rules.constraints.size()
+                                  ? to_string(rules.constraints[violation.item])
                                   : describe_any(rules.any_of));
     case Rule::Volume:
-      return "volume only where " + describe_any(rules.volumes[veto.item].any_of);
+      return "volume only where " + describe_any(rules.volumes[violation.item].any_of);
     case Rule::TasksMax:
       return "at most " + std::to_string(terms.tasks_max.value_or(0)) + " tasks on the agent";
     case Rule::HostPort:
-      return "host port " + to_string(rules.host_ports[veto.item]);
+      return "host port " + to_string(rules.host_ports[violation.item]);
     case Rule::AntiAffinity:
-      return "anti-affinity to " + neighbours(rules.anti_affinity[veto.item]);
+      return "anti-affinity to " + neighbours(rules.anti_affinity[violation.item]);
     case Rule::OthersAntiAffinity:
       return "another task's anti-affinity to " +
-             neighbours(*tables_->tallies[tables_->kinds[kind].shunned_by[veto.item]].shun);
+             neighbours(*tables_->tallies[tables_->kinds[kind].shunned_by[violation.item]].shun);
     case Rule::Spread:
       return "spread of " +
-             describe_tasks(rules.spread[veto.item].tasks, rules.spread[veto.item].per);
+             describe_tasks(rules.spread[violation.item].tasks, rules.spread[violation.item].per);
     case Rule::Affinity:
-      return "affinity to " + neighbours(rules.affinity[veto.item]);
+      return "affinity to " + neighbours(rules.affinity[violation.item]);
   }
-  return std::string(name_of(veto.rule));
+  return std::string(name_of(violation.rule));
 }
 
 }  // namespace meseta::placement

@@ -1,4 +1,4 @@
-#include "placement/board_tables.hpp"
+#include "placement/rule_tables.hpp"
 
 #include <algorithm>
 #include <numeric>
@@ -39,11 +39,11 @@ bool tolerates(const Rules& rules, const Taint& taint) {
 
 }  // namespace
 
-bool BoardTables::Kind::is_in(std::uint32_t tally) const {
+bool RuleTables::Kind::is_in(std::uint32_t tally) const {
   return std::binary_search(member_of.begin(), member_of.end(), tally);
 }
 
-BoardTables::BoardTables(Layout of, std::shared_ptr<TextMatchers> matchers)
+RuleTables::RuleTables(Layout of, std::shared_ptr<TextMatchers> matchers)
     : layout(std::move(of)), kinds(layout.kinds.size()), matcher_(std::move(matchers)) {
   const Taint cordon{.key = std::string(kCordonTaint)};
   for (std::uint32_t kind = 0; kind < kinds.size(); ++kind) {
@@ -57,7 +57,7 @@ BoardTables::BoardTables(Layout of, std::shared_ptr<TextMatchers> matchers)
   for (Kind& kind : kinds) std::sort(kind.member_of.begin(), kind.member_of.end());
 }
 
-const BoardTables::Column& BoardTables::column(const std::string& name) {
+const RuleTables::Column& RuleTables::column(const std::string& name) {
   const auto [found, added] = columns_.try_emplace(name);
   Column& made = found->second;
   if (!added) return made;
@@ -85,12 +85,12 @@ const BoardTables::Column& BoardTables::column(const std::string& name) {
   return made;
 }
 
-const std::string* BoardTables::property(std::uint32_t agent, const std::string& name) {
+const std::string* RuleTables::property(std::uint32_t agent, const std::string& name) {
   const Column& all = column(name);
   return all.places[agent] == kAbsent ? nullptr : &all.values[all.places[agent]];
 }
 
-void BoardTables::add_filter(std::uint32_t kind) {
+void RuleTables::add_filter(std::uint32_t kind) {
   const Rules& rules = layout.kinds[kind];
   const auto [number, added] = filter_numbers_.try_emplace(
       key_of(rules.constraints, rules.any_of, rules.tolerations, rules.volumes), size_of(filters_));
@@ -108,7 +108,7 @@ void BoardTables::add_filter(std::uint32_t kind) {
   }
 }
 
-void BoardTables::add_tallies(std::uint32_t kind) {
+void RuleTables::add_tallies(std::uint32_t kind) {
   const Rules& rules = layout.kinds[kind];
   Kind& made = kinds[kind];
   Selector all;
@@ -131,7 +131,7 @@ void BoardTables::add_tallies(std::uint32_t kind) {
 }
 
 // An agent that lacks the property of one spread counts for none.
-std::uint32_t BoardTables::scope_of(std::uint32_t kind, const SpreadRule& rule) {
+std::uint32_t RuleTables::scope_of(std::uint32_t kind, const SpreadRule& rule) {
   const Rules& rules = layout.kinds[kind];
   std::string key = key_of(rule.per, rule.honors_constraints, rule.honors_taints);
   if (rule.honors_constraints) key += key_of(rules.constraints, rules.any_of);
@@ -147,8 +147,8 @@ std::uint32_t BoardTables::scope_of(std::uint32_t kind, const SpreadRule& rule) 
         layout.agents[agent].of_class != layout.agents[agent - 1].of_class) {
       const auto has = [&](const SpreadRule& one) { return property(agent, one.per) != nullptr; };
       counts = std::all_of(rules.spread.begin(), rules.spread.end(), has) &&
-               !(rule.honors_constraints && constraint_veto(rules, agent)) &&
-               !(rule.honors_taints && taint_veto(rules, agent));
+               !(rule.honors_constraints && constraint_violation(rules, agent)) &&
+               !(rule.honors_taints && taint_violation(rules, agent));
     }
     made.agents.push_back(counts);
   }
@@ -156,8 +156,8 @@ std::uint32_t BoardTables::scope_of(std::uint32_t kind, const SpreadRule& rule) 
   return number->second;
 }
 
-std::uint32_t BoardTables::tally_of(const Selector& tasks, const std::string& per,
-                                    std::uint32_t scope) {
+std::uint32_t RuleTables::tally_of(const Selector& tasks, const std::string& per,
+                                   std::uint32_t scope) {
   const auto [number, added] =
       tally_numbers_.try_emplace(key_of(tasks, per, scope), size_of(tallies));
   if (!added) return number->second;
@@ -167,7 +167,7 @@ std::uint32_t BoardTables::tally_of(const Selector& tasks, const std::string& pe
 }
 
 // It tests only the kinds that have the rarest label which the selector asks for.
-std::vector<std::uint32_t> BoardTables::kinds_of(const Selector& selector) {
+std::vector<std::uint32_t> RuleTables::kinds_of(const Selector& selector) {
   std::vector<const std::vector<std::uint32_t>*> rarest;
   std::size_t fewest = SIZE_MAX;
   for (const Condition& one : selector) {
@@ -195,7 +195,7 @@ std::vector<std::uint32_t> BoardTables::kinds_of(const Selector& selector) {
   return found;
 }
 
-bool BoardTables::meets_any(const std::vector<Selector>& alternatives, std::uint32_t agent) {
+bool RuleTables::meets_any(const std::vector<Selector>& alternatives, std::uint32_t agent) {
   for (const Selector& selector : alternatives) {
     std::size_t met = 0;
     while (met < selector.size() &&
@@ -206,40 +206,44 @@ bool BoardTables::meets_any(const std::vector<Selector>& alternatives, std::uint
   return alternatives.empty();
 }
 
-std::optional<Veto> BoardTables::taint_veto(const Rules& rules, std::uint32_t agent) const {
+std::optional<RuleViolation> RuleTables::taint_violation(const Rules& rules,
+                                                         std::uint32_t agent) const {
   const std::vector<Taint>& taints = layout.classes[layout.agents[agent].of_class].terms.taints;
   for (std::uint32_t i = 0; i < taints.size(); ++i) {
-    if (!tolerates(rules, taints[i])) return Veto{Rule::Taint, i};
+    if (!tolerates(rules, taints[i])) return RuleViolation{Rule::Taint, i};
   }
   return std::nullopt;
 }
 
 // `any_of` is the item after the last constraint.
-std::optional<Veto> BoardTables::constraint_veto(const Rules& rules, std::uint32_t agent) {
+std::optional<RuleViolation> RuleTables::constraint_violation(const Rules& rules,
+                                                              std::uint32_t agent) {
   for (std::uint32_t i = 0; i < rules.constraints.size(); ++i) {
     const Condition& one = rules.constraints[i];
-    if (!matcher_.holds_for(one, property(agent, one.property))) return Veto{Rule::Constraint, i};
+    if (!matcher_.holds_for(one, property(agent, one.property)))
+      return RuleViolation{Rule::Constraint, i};
   }
   if (meets_any(rules.any_of, agent)) return std::nullopt;
-  return Veto{Rule::Constraint, size_of(rules.constraints)};
+  return RuleViolation{Rule::Constraint, size_of(rules.constraints)};
 }
 
-std::optional<Veto> BoardTables::look(const Rules& rules, std::uint32_t agent) {
-  if (const auto veto = taint_veto(rules, agent)) return veto;
-  if (const auto veto = constraint_veto(rules, agent)) return veto;
+std::optional<RuleViolation> RuleTables::look(const Rules& rules, std::uint32_t agent) {
+  if (const auto violation = taint_violation(rules, agent)) return violation;
+  if (const auto violation = constraint_violation(rules, agent)) return violation;
   for (std::uint32_t i = 0; i < rules.volumes.size(); ++i) {
-    if (!meets_any(rules.volumes[i].any_of, agent)) return Veto{Rule::Volume, i};
+    if (!meets_any(rules.volumes[i].any_of, agent)) return RuleViolation{Rule::Volume, i};
   }
   return std::nullopt;
 }
 
-std::optional<Veto> BoardTables::lasting_veto(std::uint32_t kind, std::uint32_t agent) {
+std::optional<RuleViolation> RuleTables::lasting_violation(std::uint32_t kind,
+                                                           std::uint32_t agent) {
   Filter& filter = filters_[kinds[kind].filter];
   if (filter.by_name) return look(layout.kinds[kind], agent);
   if (filter.known.empty()) filter.known.resize(layout.classes.size());
   std::uint16_t& known = filter.known[layout.agents[agent].of_class];
   if (known == 0) {
-    const std::optional<Veto> answer = look(layout.kinds[kind], agent);
+    const std::optional<RuleViolation> answer = look(layout.kinds[kind], agent);
     const auto same = std::find(filter.answers.begin(), filter.answers.end(), answer);
     known = static_cast<std::uint16_t>(same - filter.answers.begin() + 1);
     if (same == filter.answers.end()) filter.answers.push_back(answer);

@@ -1,5 +1,5 @@
-// Board is the tasks on the agents of a cluster, as far as rules look at them. It says which rule
-// keeps one more task from an agent. It knows no resources, and it chooses nothing.
+// RuleIndex is the tasks on the agents of a cluster, as far as rules look at them. It says which
+// rule keeps one more task from an agent. It knows no resources, and it chooses nothing.
 //
 // Agents and kinds of tasks are indices, and fixed. Agents that may be added later begin as Gone.
 // The cost of a test or a change depends on the rules that concern the kind, not on the number of
@@ -15,8 +15,8 @@
 
 #include "engine/constraints/text_matchers.hpp"
 #include "engine/event/info.hpp"
-#include "placement/crowd.hpp"
 #include "placement/rules.hpp"
+#include "placement/spread_counts.hpp"
 
 namespace meseta::placement {
 
@@ -38,11 +38,11 @@ enum class Rule : std::uint8_t {
 // `cordoned`, `taint`, `host-port` and so on.
 [[nodiscard]] std::string_view name_of(Rule rule);
 
-struct Veto {
+struct RuleViolation {
   Rule rule = Rule::Gone;
   std::uint32_t item = 0;  // Which of several rules of this sort.
 
-  friend auto operator<=>(const Veto&, const Veto&) = default;
+  friend auto operator<=>(const RuleViolation&, const RuleViolation&) = default;
 };
 
 // A cordoned agent still counts as a place for `spread`. One that is gone does not.
@@ -63,11 +63,11 @@ struct Layout {
   std::vector<Rules> kinds;
 };
 
-class BoardTables;
+class RuleTables;
 
-class Board {
+class RuleIndex {
  public:
-  Board(Layout layout, std::shared_ptr<TextMatchers> matchers);
+  RuleIndex(Layout layout, std::shared_ptr<TextMatchers> matchers);
 
   [[nodiscard]] const Layout& layout() const;
 
@@ -80,15 +80,18 @@ class Board {
   [[nodiscard]] std::uint32_t tasks_on(std::uint32_t agent) const;
 
   // The first rule that forbids one more task of this kind on the agent.
-  [[nodiscard]] std::optional<Veto> veto(std::uint32_t kind, std::uint32_t agent) const;
+  [[nodiscard]] std::optional<RuleViolation> violation(std::uint32_t kind,
+                                                       std::uint32_t agent) const;
   // The same of Taint, Constraint and Volume, which never change.
-  [[nodiscard]] std::optional<Veto> lasting_veto(std::uint32_t kind, std::uint32_t agent) const;
+  [[nodiscard]] std::optional<RuleViolation> lasting_violation(std::uint32_t kind,
+                                                               std::uint32_t agent) const;
   // With its present standing the agent never gets more tasks of this kind, whatever else runs.
   [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t agent) const;
-  // As in `taint gpu=true:NoSchedule`. The arguments are those for which the veto was given.
-  [[nodiscard]] std::string explain(Veto veto, std::uint32_t kind, std::uint32_t agent) const;
+  // As in `taint gpu=true:NoSchedule`. The arguments are those for which the violation was given.
+  [[nodiscard]] std::string explain(RuleViolation violation, std::uint32_t kind,
+                                    std::uint32_t agent) const;
 
-  // Kinds with the same number have the same lasting vetoes. The numbers are dense.
+  // Kinds with the same number have the same lasting violations. The numbers are dense.
   [[nodiscard]] std::uint32_t filter_of(std::uint32_t kind) const;
   // Whether its affinity, anti-affinity or spread counts tasks of its own kind.
   [[nodiscard]] bool selects_itself(std::uint32_t kind) const;
@@ -102,16 +105,19 @@ class Board {
   void count_agent(std::uint32_t agent, int change);
   [[nodiscard]] bool counts(std::uint32_t scope, std::uint32_t agent) const;
   [[nodiscard]] std::uint32_t beside(std::uint32_t tally, std::uint32_t agent) const;
-  [[nodiscard]] std::optional<Veto> port_veto(std::uint32_t kind, std::uint32_t agent) const;
-  [[nodiscard]] std::optional<Veto> spread_veto(std::uint32_t kind, std::uint32_t agent) const;
-  [[nodiscard]] std::optional<Veto> affinity_veto(std::uint32_t kind, std::uint32_t agent) const;
+  [[nodiscard]] std::optional<RuleViolation> port_violation(std::uint32_t kind,
+                                                            std::uint32_t agent) const;
+  [[nodiscard]] std::optional<RuleViolation> spread_violation(std::uint32_t kind,
+                                                              std::uint32_t agent) const;
+  [[nodiscard]] std::optional<RuleViolation> affinity_violation(std::uint32_t kind,
+                                                                std::uint32_t agent) const;
 
-  std::shared_ptr<BoardTables> tables_;
+  std::shared_ptr<RuleTables> tables_;
   std::vector<Standing> standings_;                    // By agent, like the next two.
   std::vector<std::vector<std::uint32_t>> tasks_;      // Their kinds.
   std::vector<std::vector<std::uint32_t>> listeners_;  // The kinds of those with host ports.
-  std::vector<Crowd> tallies_;                         // Tasks by place.
-  std::vector<Crowd> scopes_;                          // Agents by place.
+  std::vector<SpreadCounts> tallies_;                  // Tasks by place.
+  std::vector<SpreadCounts> scopes_;                   // Agents by place.
 };
 
 }  // namespace meseta::placement

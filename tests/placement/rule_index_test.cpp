@@ -1,4 +1,4 @@
-#include "placement/board.hpp"
+#include "placement/rule_index.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -77,71 +77,73 @@ class Dice {
   std::mt19937 random_;
 };
 
-void change(Dice& dice, Picture& all, Board& board) {
+void change(Dice& dice, Picture& all, RuleIndex& rule_index) {
   const std::uint32_t agent = dice.below(all.standings.size());
   const std::uint32_t what = dice.below(6);
   if (what == 0) {
-    all.standings[agent] = static_cast<Standing>(dice.below(board.tasks_on(agent) == 0 ? 3 : 2));
-    board.set_standing(agent, all.standings[agent]);
+    all.standings[agent] =
+        static_cast<Standing>(dice.below(rule_index.tasks_on(agent) == 0 ? 3 : 2));
+    rule_index.set_standing(agent, all.standings[agent]);
   } else if (what == 1 && !all.tasks.empty()) {
     std::swap(all.tasks[dice.below(all.tasks.size())], all.tasks.back());
-    board.remove(all.tasks.back().kind, all.tasks.back().agent);
+    rule_index.remove(all.tasks.back().kind, all.tasks.back().agent);
     all.tasks.pop_back();
   } else if (all.standings[agent] != Standing::Gone) {
     all.tasks.push_back({dice.below(all.layout.kinds.size()), agent});
-    board.add(all.tasks.back().kind, agent);
+    rule_index.add(all.tasks.back().kind, agent);
   }
 }
 
-RC_GTEST_PROP(BoardProperty, ForbidsWhatObviousCodeForbids, ()) {
+RC_GTEST_PROP(RuleIndexProperty, ForbidsWhatObviousCodeForbids, ()) {
   Dice dice(*rc::gen::noShrink(rc::gen::resize(100, rc::gen::arbitrary<std::uint32_t>())));
   Picture all{.layout = dice.layout()};
   all.standings.resize(all.layout.agents.size());
-  Board board(all.layout, nullptr);
-  for (int step = 0; step < 25; ++step, change(dice, all, board)) {
+  RuleIndex rule_index(all.layout, nullptr);
+  for (int step = 0; step < 25; ++step, change(dice, all, rule_index)) {
     for (std::uint32_t kind = 0; kind < all.layout.kinds.size(); ++kind) {
       const std::uint32_t agent = dice.below(all.standings.size());
-      const std::optional<Veto> veto = board.veto(kind, agent);
-      RC_ASSERT(!veto == obviously_allowed(all, {kind, agent}));
+      const std::optional<RuleViolation> violation = rule_index.violation(kind, agent);
+      RC_ASSERT(!violation == obviously_allowed(all, {kind, agent}));
       const std::uint32_t there = std::count_if(
           all.tasks.begin(), all.tasks.end(),
           [&](Picture::Task task) { return task.kind == kind && task.agent == agent; });
-      const bool sound =
-          veto ? !board.explain(*veto, kind, agent).empty() : there < board.most(kind, agent);
+      const bool sound = violation ? !rule_index.explain(*violation, kind, agent).empty()
+                                   : there < rule_index.most(kind, agent);
       RC_ASSERT(sound);
     }
   }
 }
 
-TEST(Board, APortWithoutAnAddressCollidesWithEachAddress) {
+TEST(RuleIndex, APortWithoutAnAddressCollidesWithEachAddress) {
   Layout layout{.classes = {{}}, .agents = {{"a", 0}}};
   for (const char* const port : {"10.0.0.1:80", "10.0.0.2:80", "80/udp", "0.0.0.0:80"}) {
     layout.kinds.push_back({.host_ports = {*parse_host_port(port)}});
   }
-  Board board(layout, nullptr);
-  board.add(0, 0);
-  EXPECT_FALSE(board.veto(1, 0));
-  EXPECT_FALSE(board.veto(2, 0));
-  EXPECT_EQ(board.explain(board.veto(3, 0).value(), 3, 0), "host port 80");
+  RuleIndex rule_index(layout, nullptr);
+  rule_index.add(0, 0);
+  EXPECT_FALSE(rule_index.violation(1, 0));
+  EXPECT_FALSE(rule_index.violation(2, 0));
+  EXPECT_EQ(rule_index.explain(rule_index.violation(3, 0).value(), 3, 0), "host port 80");
 }
 
-TEST(Board, ACordonedAgentIsStillAPlaceOfASpread) {
+TEST(RuleIndex, ACordonedAgentIsStillAPlaceOfASpread) {
   const Rules spread{.spread = {{.per = "hostname"}}};
-  Board board({.classes = {{}}, .agents = {{"a", 0}, {"b", 0}}, .kinds = {spread}}, nullptr);
-  board.add(0, 0);
-  board.set_standing(1, Standing::Cordoned);
-  EXPECT_TRUE(board.veto(0, 0));
-  board.set_standing(1, Standing::Gone);
-  EXPECT_FALSE(board.veto(0, 0));
+  RuleIndex rule_index({.classes = {{}}, .agents = {{"a", 0}, {"b", 0}}, .kinds = {spread}},
+                       nullptr);
+  rule_index.add(0, 0);
+  rule_index.set_standing(1, Standing::Cordoned);
+  EXPECT_TRUE(rule_index.violation(0, 0));
+  rule_index.set_standing(1, Standing::Gone);
+  EXPECT_FALSE(rule_index.violation(0, 0));
 }
 
-TEST(Board, ALabelCanStandForTheNameAndHidesOtherProperties) {
+TEST(RuleIndex, ALabelCanStandForTheNameAndHidesOtherProperties) {
   const Layout::Class agents{{.domain = Text("eu/west")},
                              {.labels = {{"host", "$name"}, {"zone", "x"}}}};
-  const Board board({.classes = {agents}, .agents = {{"a", 0}, {"b", 0}}}, nullptr);
-  EXPECT_EQ(*board.property(1, "host"), "b");
-  EXPECT_EQ(*board.property(1, "zone"), "x");
-  EXPECT_EQ(*board.property(1, "region"), "eu");
+  const RuleIndex rule_index({.classes = {agents}, .agents = {{"a", 0}, {"b", 0}}}, nullptr);
+  EXPECT_EQ(*rule_index.property(1, "host"), "b");
+  EXPECT_EQ(*rule_index.property(1, "zone"), "x");
+  EXPECT_EQ(*rule_index.property(1, "region"), "eu");
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Crowd is the number of some tasks in each place, and whether a spread allows one more.
+// SpreadCounts is the number of some tasks in each place, and whether a spread allows one more.
 #pragma once
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 
 namespace meseta::placement {
 
-class Crowd {
+class SpreadCounts {
  public:
   // `change` is 1 or -1.
   void count(std::uint32_t place, int change) {

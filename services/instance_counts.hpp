@@ -1,20 +1,20 @@
-// Crowds is the number of instances of one service in each place and on each host.
+// InstanceCounts is the number of instances of one service in each place and on each host.
 #pragma once
 
 #include <map>
 #include <string>
 
-#include "placement/crowd.hpp"
+#include "placement/spread_counts.hpp"
 #include "services/rollout.hpp"
 #include "services/service_rules.hpp"
 
 namespace meseta::services {
 
-struct Crowds {
+struct InstanceCounts {
   struct Places {
     std::map<std::string, std::uint32_t> numbers;
-    placement::Crowd staying;
-    placement::Crowd all;  // With those that are being replaced.
+    placement::SpreadCounts staying;
+    placement::SpreadCounts all;  // With those that are being replaced.
 
     std::uint32_t number(const std::string& name) {
       return numbers.try_emplace(name, static_cast<std::uint32_t>(numbers.size())).first->second;
@@ -25,7 +25,7 @@ struct Crowds {
     }
   };
 
-  explicit Crowds(const Service& service) {
+  explicit InstanceCounts(const Service& service) {
     for (const DataVolume& volume : service.volumes) {
       if (volume.index >= service.terms.instances) continue;
       places.add(places.number(volume.place), true);

@@ -1,4 +1,4 @@
-// scenario_board.hpp makes the placement::Board of a scenario.
+// scenario_board.hpp makes the placement::RuleIndex of a scenario.
 #pragma once
 
 #include <cstdint>
@@ -7,16 +7,16 @@
 #include <string_view>
 
 #include "model/scenario/scenario.hpp"
-#include "placement/board.hpp"
+#include "placement/rule_index.hpp"
 
 namespace meseta {
 
-// If not, a board would forbid nothing.
+// If not, a rule index would forbid nothing.
 [[nodiscard]] bool has_rules(const Scenario& scenario);
 
 // The agents are in the order of the scenario. Kind 0 has no rules, and Scenario::rules follow.
 [[nodiscard]] placement::Layout layout_of(const Scenario& scenario);
-[[nodiscard]] placement::Board board_of(placement::Layout layout);
+[[nodiscard]] placement::RuleIndex rule_index_of(placement::Layout layout);
 
 // The kinds of layout_of() by the names of their rules.
 class KindNames {
