@@ -9,7 +9,7 @@
 
 namespace meseta::services {
 
-// A shape has the name of its service. That of a seat goes on with this mark, and the seat.
+// A shape has the name of its service. That of a slot goes on with this mark, and the slot.
 inline constexpr char kSeatMark = '@';
 
 [[nodiscard]] DemandShape shape_of(const std::string& name, const TaskSpec& task,

@@ -108,7 +108,7 @@ void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
   agents_->tell(agents);
   rooms_->tell(agents);
   for (Service& service : state_.services) {
-    if (service.has_seats()) touch(service);
+    if (service.has_slots()) touch(service);
   }
 }
 

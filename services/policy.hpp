@@ -87,7 +87,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] bool lacks_address(Service& service, const TaskSpec& task) const;
   // Both return what still needs offers.
   [[nodiscard]] OfferRequests::Need launch_missing(Service& service, Time now);
-  [[nodiscard]] OfferRequests::Need fill_seats(Service& service, Time now);
+  [[nodiscard]] OfferRequests::Need fill_slots(Service& service, Time now);
   void launch(Service& service, const Version& version, const OfferPool::Placed& placed,
               std::uint32_t index, Time now);
 

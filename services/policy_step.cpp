@@ -9,12 +9,12 @@
 #include "services/dependency_graph.hpp"
 #include "services/image_pulls.hpp"
 #include "services/instance_launch.hpp"
+#include "services/instance_slots.hpp"
 #include "services/job_runs.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
 #include "services/port_check.hpp"
 #include "services/room_shapes.hpp"
-#include "services/seats.hpp"
 
 namespace meseta::services {
 
@@ -77,7 +77,7 @@ std::vector<Service*> ServicesPolicy::due_services(Time now) {
     if (service.watchful || service.due <= now) due.push_back(&service);
   }
   const auto rank = [](const Service* one) {
-    return std::pair(one->has_seats(), one->target.task.priority.value_or(0));
+    return std::pair(one->has_slots(), one->target.task.priority.value_or(0));
   };
   std::stable_sort(due.begin(), due.end(), [&](auto* a, auto* b) { return rank(a) > rank(b); });
   return due;
@@ -100,13 +100,13 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
     service.due = advance(service, now, calls);
     if (now < service.backoff.until()) service.due = std::min(service.due, service.backoff.until());
     OfferRequests::Need need =
-        service.has_seats() ? fill_seats(service, now) : launch_missing(service, now);
+        service.has_slots() ? fill_slots(service, now) : launch_missing(service, now);
     if (rules_) rules_->recount(service);
     const bool asks = need.missing > 0 || !need.whole.empty();
     // No event tells of the tasks of other frameworks.
     if (asks && rules_) service.due = std::min(service.due, now + kRulesReview);
     const bool more =
-        std::exchange(service.unplaced, need.missing) < need.missing && service.has_seats();
+        std::exchange(service.unplaced, need.missing) < need.missing && service.has_slots();
     needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;
     if (asks) needs.push_back(std::move(need));
     service.watchful = asks || service.stage == Service::Stage::Waiting || awaits_listings(service);
@@ -173,14 +173,14 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
       next = std::min(next, until);
     }
   }
-  if (!service.has_seats())
+  if (!service.has_slots())
     return std::min(next, advance_rollout(service, publication, now, owner_.in_cluster));
-  if (service.has_data()) return std::min(next, advance_seats(service, {}, publication, now));
+  if (service.has_data()) return std::min(next, advance_slots(service, {}, publication, now));
   if (now < agents_->complete_at() && !service.removed) {
     service.hindrance = "looks for agents";
     next = std::min(next, agents_->complete_at());
   }
-  return std::min(next, advance_seats(service, agents_->matching(service, now), publication, now));
+  return std::min(next, advance_slots(service, agents_->matching(service, now), publication, now));
 }
 
 bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const {

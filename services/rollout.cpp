@@ -156,7 +156,7 @@ bool is_complete(const Service& service) {
     ++good;
   }
   return canaries == service.canaries() &&
-         good == service.terms.instances + (service.has_seats() ? 0 : canaries);
+         good == service.terms.instances + (service.has_slots() ? 0 : canaries);
 }
 
 void note_failure(Service& service, std::uint32_t version, std::string why, Time now) {

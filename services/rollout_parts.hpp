@@ -1,4 +1,4 @@
-// The parts of a rollout are what services with and without seats have in common.
+// The parts of a rollout are what services with and without slots have in common.
 #pragma once
 
 #include "services/rollout.hpp"

@@ -202,15 +202,16 @@ void RoomShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& 
                         .preferred_for = kSamePortsFor});
 }
 
-void RoomShapes::add_seats(Need& need, std::span<const Seat> empty) {
+void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
   const Service& service = *need.service;
   std::uint32_t unnamed = 0;
   for (const DataVolume& volume : service.volumes) {
-    const auto seat = std::partition_point(
-        empty.begin(), empty.end(), [&](const Seat& one) { return one.index < volume.index; });
-    const bool wanted = seat != empty.end() && seat->index == volume.index;
+    const auto slot =
+        std::partition_point(empty.begin(), empty.end(),
+                             [&](const InstanceSlot& one) { return one.index < volume.index; });
+    const bool wanted = slot != empty.end() && slot->index == volume.index;
     if (wanted && volume.phase != DataVolume::Phase::Deleting && need.rooms.size() < kHostsMax) {
-      add_volume(need, seat->version->task, volume);
+      add_volume(need, slot->version->task, volume);
     } else if (wanted || volume.phase != DataVolume::Phase::Ready) {
       if (!told_ || agents_.contains(volume.agent)) ++unnamed;
     }
@@ -218,15 +219,15 @@ void RoomShapes::add_seats(Need& need, std::span<const Seat> empty) {
   if (!service.has_data() && !empty.empty()) {
     std::map<Text, std::size_t> hosts;
     for (const auto& [id, agent] : agents_) ++hosts[agent->hostname];
-    for (const Seat& seat : empty) {
-      const auto agent = agents_.find(seat.agent);
-      const TaskSpec& task = seat.version->task;
+    for (const InstanceSlot& slot : empty) {
+      const auto agent = agents_.find(slot.agent);
+      const TaskSpec& task = slot.version->task;
       if (agent == agents_.end() || hosts[agent->second->hostname] > 1 ||
           need.rooms.size() == kHostsMax) {
         ++unnamed;
       } else if (takes(need, task, *agent->second)) {
         DemandShape shape =
-            shape_of(service.name + kSeatMark + meseta::to_string(seat.agent), task, task.ports);
+            shape_of(service.name + kSeatMark + meseta::to_string(slot.agent), task, task.ports);
         shape.constraints = {only_host(agent->second->hostname.str())};
         need.rooms.push_back({.role = task.role, .copies = {make_ref(std::move(shape)), 1}});
       }

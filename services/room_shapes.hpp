@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "services/instance_slots.hpp"
 #include "services/policy.hpp"
-#include "services/seats.hpp"
 
 namespace meseta::services {
 
@@ -33,8 +33,8 @@ class RoomShapes {
 
   // For instances, or new volumes, that can choose their agent.
   void add_free(Need& need, const TaskSpec& task, std::uint32_t count, Time now);
-  // For the empty seats that have an agent, and for the volumes that are being deleted.
-  void add_seats(Need& need, std::span<const Seat> empty);
+  // For the empty slots that have an agent, and for the volumes that are being deleted.
+  void add_slots(Need& need, std::span<const InstanceSlot> empty);
 
  private:
   using Groups = std::vector<ConstraintGroup>;

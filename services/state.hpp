@@ -103,8 +103,9 @@ struct Service {
   std::uint64_t revision = 0;  // It gets a new one whenever it may have changed.
 
   [[nodiscard]] bool has_data() const { return !target.task.data.empty(); }
-  // Each instance belongs to a volume or to an agent, see seats.hpp.
-  [[nodiscard]] bool has_seats() const { return has_data() || terms.everywhere; }
+  // Each instance belongs to a volume or to an agent, see instance_slots.hpp.
+  [[nodiscard]] bool has_slots() const { return has_data() || terms.everywhere; }
+  [[deprecated("use has_slots")]] [[nodiscard]] bool has_seats() const { return has_slots(); }
   // The instances of the target that wait for a promotion. 0: it needs none.
   [[nodiscard]] std::uint32_t canaries() const;
   // Null if it has forgotten this version.

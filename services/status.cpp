@@ -74,7 +74,7 @@ const char* state_word(const State& state, const Service& service) {
 std::string lack_of_room(const Service& service) {
   if (service.obstacle.empty()) return "";
   const bool replaces = service.stable && service.stage == Service::Stage::Rolling &&
-                        !service.has_seats() && service.canaries() == 0 &&
+                        !service.has_slots() && service.canaries() == 0 &&
                         service.terms.update.unavailable == 0;
   const TaskSpec& task = service.target.task;
   const bool one_each = task.spread == "hostname" && task.spread_max == 1 && !service.has_data() &&
@@ -91,7 +91,7 @@ std::string moves_of(const Service& service) {
     if (one.move == Instance::Move::Stale) return "restarts for new addresses";
     if (one.move == Instance::Move::Drain)
       return "leaves " + one.hostname + ", which is being drained";
-    if (!service.has_seats()) return "leaves " + one.hostname + " before its maintenance";
+    if (!service.has_slots()) return "leaves " + one.hostname + " before its maintenance";
   }
   return "";
 }

@@ -9,14 +9,14 @@ namespace meseta {
 
 namespace {
 
-// With seats an instance stops before its successor starts.
+// With slots an instance stops before its successor starts.
 std::int64_t fewest_healthy(const services::Service& service) {
   const services::UpdateTerms& update = service.terms.update;
   return std::int64_t{service.terms.instances} -
-         std::max(update.unavailable, service.has_seats() ? update.at_once : 0);
+         std::max(update.unavailable, service.has_slots() ? update.at_once : 0);
 }
 
-// Its seat is no longer wanted, so it goes whatever the others do.
+// Its slot is no longer wanted, so it goes whatever the others do.
 bool is_surplus(const services::Service& service, const Text& task) {
   for (const services::Instance& one : service.instances) {
     if (one.task != task) continue;
@@ -153,7 +153,7 @@ std::string unconverged(const services::State& state, const std::set<Text>& runn
     const bool never_began = service.stage == Stage::Waiting && !service.stable;
     const std::uint32_t count = counts[service.name];
     const std::uint32_t wanted =
-        service.terms.instances + (service.has_seats() ? 0 : service.canaries());
+        service.terms.instances + (service.has_slots() ? 0 : service.canaries());
     if (!never_began && count != wanted) {
       return "service " + service.name + " runs " + std::to_string(count) + " instances, not " +
              std::to_string(wanted);

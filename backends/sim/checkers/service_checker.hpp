@@ -4,7 +4,7 @@
 //   2. after a launch a service has at most `instances + at_once` tasks, and a job has one;
 //   3. after the kill of a healthy task, `instances - unavailable` others are healthy.
 //
-// A canary comes on top. `instances: all` has one task on an agent, and with seats `at_once` may be
+// A canary comes on top. `instances: all` has one task on an agent, and with slots `at_once` may be
 // unavailable, too.
 //
 // It takes only these numbers from the policy. Tasks are counted from the framework's messages: a

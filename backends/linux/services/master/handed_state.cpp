@@ -95,7 +95,7 @@ const char* flaw_of(const services::Service& service) {
   if (!check_namespace(service.name)) return "the name of a service";
   if (service.stage > services::Service::Stage::Stopped) return "the stage of a service";
   if (service.history.size() > kHandedPartsMax) return "the length of a history";
-  if (service.terms.job && service.has_seats()) return "a job";
+  if (service.terms.job && service.has_slots()) return "a job";
   std::set<Text> tasks;
   for (const services::Instance& one : service.instances) {
     const services::Version* const version = service.version(one.version);

@@ -72,11 +72,11 @@ void HostedNamespace::run(services::State state) {
   tell_agents();
 }
 
-// Only services with seats ask for agents.
+// Only services with slots ask for agents.
 void HostedNamespace::tell_agents() {
   const std::vector<services::Service>& all = state().services;
   if (agents_revision_ == shared_.cluster.agents_revision() ||
-      std::none_of(all.begin(), all.end(), [](const auto& one) { return one.has_seats(); })) {
+      std::none_of(all.begin(), all.end(), [](const auto& one) { return one.has_slots(); })) {
     return;
   }
   agents_revision_ = shared_.cluster.agents_revision();

@@ -1,4 +1,4 @@
-#include "services/seats.hpp"
+#include "services/instance_slots.hpp"
 
 #include <gmock/gmock.h>
 
@@ -29,7 +29,7 @@ class DataService : public testing::Test {
   std::string stopping() {
     if (db().stage == Service::Stage::Waiting) db().stage = Service::Stage::Rolling;
     for (int i = 0; i < 3; ++i) {
-      static_cast<void>(advance_seats(db(), {}, Publication::Current, Time{} + seconds(i)));
+      static_cast<void>(advance_slots(db(), {}, Publication::Current, Time{} + seconds(i)));
     }
     std::string all;
     for (const Instance& one : db().instances) {
@@ -45,11 +45,11 @@ class DataService : public testing::Test {
 TEST_F(DataService, StopsItsLastInstanceBeforeItStartsTheSuccessor) {
   ask(Change::Kind::Restart);
   EXPECT_EQ(stopping(), "2");
-  EXPECT_TRUE(empty_seats(db(), {}).empty());
+  EXPECT_TRUE(empty_slots(db(), {}).empty());
   db().instances.pop_back();
   EXPECT_EQ(stopping(), "");
-  ASSERT_EQ(empty_seats(db(), {}).size(), 1);
-  EXPECT_EQ(empty_seats(db(), {}).front().index, 2);
+  ASSERT_EQ(empty_slots(db(), {}).size(), 1);
+  EXPECT_EQ(empty_slots(db(), {}).front().index, 2);
 }
 
 TEST_F(DataService, LeavesADrainedAgentOnlyWhileTheOthersAreHealthy) {
@@ -60,7 +60,7 @@ TEST_F(DataService, LeavesADrainedAgentOnlyWhileTheOthersAreHealthy) {
   EXPECT_EQ(stopping(), "0");
 }
 
-TEST_F(DataService, HasItsCanaryOnTheLastSeat) {
+TEST_F(DataService, HasItsCanaryInTheLastSlot) {
   db().terms.update.canary = 1;
   ask(Change::Kind::Restart);
   db().instances[2].version = 2;
@@ -88,9 +88,9 @@ TEST_F(DataService, StartsOnlyTheVersionOfItsFileAfterADown) {
   stopping();
   spec_.task.command = "other";
   bring_up(state_, {spec_});
-  EXPECT_TRUE(empty_seats(db(), {}).empty());
+  EXPECT_TRUE(empty_slots(db(), {}).empty());
   db().stage = Service::Stage::Stopped;
-  EXPECT_EQ(empty_seats(db(), {}).at(0).version->number, 3);
+  EXPECT_EQ(empty_slots(db(), {}).at(0).version->number, 3);
   EXPECT_EQ(ask(Change::Kind::Rollback), "db: rolls back to version 1\n");
 }
 
@@ -127,9 +127,9 @@ TEST(Canary, IsNotPromotedByALackOfInstances) {
   Service& web = *state.find("web");
   web.terms.everywhere = true;
   for (Instance& one : web.instances) one.phase = Instance::Phase::Lost;
-  static_cast<void>(advance_seats(web, {}, Publication::Current, {}));
+  static_cast<void>(advance_slots(web, {}, Publication::Current, {}));
   const std::vector<AgentId> agents(1);
-  static_cast<void>(advance_seats(web, agents, Publication::Current, {}));
+  static_cast<void>(advance_slots(web, agents, Publication::Current, {}));
   EXPECT_EQ(web.canaries(), 1);
 }
 

@@ -1,20 +1,20 @@
-// How the policy launches the instances of a service that has seats.
+// How the policy launches the instances of a service that has slots.
 #include <algorithm>
 #include <map>
 
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
 #include "services/data_offers.hpp"
+#include "services/instance_slots.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
 #include "services/room_shapes.hpp"
-#include "services/seats.hpp"
 
 namespace meseta::services {
 
 namespace {
 
-constexpr Duration kSeatReview = seconds(5);  // Waits for volumes and agents end without an event.
+constexpr Duration kSlotReview = seconds(5);  // Waits for volumes and agents end without an event.
 
 // It may use a volume that this state does not know. A new one would start the service empty.
 const Text* stray_of(const State& state, const Service& service) {
@@ -37,7 +37,8 @@ std::string wait_for(const DataVolume& volume, const AgentRoster& agents) {
   return (volume.refusal.empty() ? verb + "s " : "cannot " + verb + " ") + name + why;
 }
 
-std::string wait_of(Service& service, const std::vector<Seat>& empty, const AgentRoster& agents) {
+std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
+                    const AgentRoster& agents) {
   for (const DataVolume& volume : service.volumes) {
     if (volume.phase != DataVolume::Phase::Ready) return wait_for(volume, agents);
   }
@@ -52,7 +53,7 @@ std::string wait_of(Service& service, const std::vector<Seat>& empty, const Agen
 
 }  // namespace
 
-OfferRequests::Need ServicesPolicy::fill_seats(Service& service, Time now) {
+OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   const auto agents =
       service.terms.everywhere ? agents_->matching(service, now) : std::vector<AgentId>();
   std::map<std::uint32_t, DataOffers::Offered> volumes;
@@ -61,33 +62,33 @@ OfferRequests::Need ServicesPolicy::fill_seats(Service& service, Time now) {
   for (std::size_t i = 0; !agents.empty() && i < offers_.size(); ++i)
     offered.emplace(offers_.at(i).agent, i);
 
-  const auto take = [&](const Seat& seat, std::size_t offer, DataVolume* volume) {
+  const auto take = [&](const InstanceSlot& slot, std::size_t offer, DataVolume* volume) {
     const auto ports = volume != nullptr ? volume->ports : std::vector<Port>();
-    auto placed = offers_.place_on(offer, service, seat.version->task, ports, state_.launches);
+    auto placed = offers_.place_on(offer, service, slot.version->task, ports, state_.launches);
     if (!placed) return false;
     if (volume != nullptr) {
-      placed->share.resources += volumes[seat.index].volume;
+      placed->share.resources += volumes[slot.index].volume;
       volume->ports = placed->share.ports;
       volume->refusal.clear();
       std::erase_if(service.instances,
-                    [&](const Instance& lost) { return lost.index == seat.index; });
+                    [&](const Instance& lost) { return lost.index == slot.index; });
     }
-    launch(service, *seat.version, *placed, seat.index, now);
+    launch(service, *slot.version, *placed, slot.index, now);
     return true;
   };
-  std::vector<Seat> empty;
-  if (now >= service.backoff.until()) empty = empty_seats(service, agents);
+  std::vector<InstanceSlot> empty;
+  if (now >= service.backoff.until()) empty = empty_slots(service, agents);
   std::vector<std::uint32_t> without_volume;
-  std::erase_if(empty, [&](const Seat& seat) {
-    if (lacks_address(service, seat.version->task)) return true;
-    if (const auto found = volumes.find(seat.index); found != volumes.end()) {
-      return take(seat, found->second.offer, volume_of(service, seat.index));
+  std::erase_if(empty, [&](const InstanceSlot& slot) {
+    if (lacks_address(service, slot.version->task)) return true;
+    if (const auto found = volumes.find(slot.index); found != volumes.end()) {
+      return take(slot, found->second.offer, volume_of(service, slot.index));
     }
-    if (service.has_data() && volume_of(service, seat.index) == nullptr)
-      without_volume.push_back(seat.index);
-    const auto [first, last] = offered.equal_range(seat.agent);
+    if (service.has_data() && volume_of(service, slot.index) == nullptr)
+      without_volume.push_back(slot.index);
+    const auto [first, last] = offered.equal_range(slot.agent);
     return std::any_of(first, last,
-                       [&](const auto& one) { return take(seat, one.second, nullptr); });
+                       [&](const auto& one) { return take(slot, one.second, nullptr); });
   });
   const Text* const stray =
       service.has_data() && !empty.empty() ? stray_of(state_, service) : nullptr;
@@ -106,10 +107,10 @@ OfferRequests::Need ServicesPolicy::fill_seats(Service& service, Time now) {
   if (wait.empty() && empty.empty() && !searches) return need;
   need.whole = {service.target.task.role};
   if (service.stable && !service.has_data()) need.whole.push_back(service.stable->task.role);
-  service.due = std::min(service.due, now + kSeatReview);
+  service.due = std::min(service.due, now + kSlotReview);
   if (!host_->master_preempts()) return need;
   if (service.unplaced == 0) service.compares_from = now + OfferRequests::kPatience;
-  rooms_->add_seats(need, empty);
+  rooms_->add_slots(need, empty);
   std::erase_if(without_volume, [&](auto index) { return volume_of(service, index) != nullptr; });
   if (stray == nullptr && !without_volume.empty()) {
     const auto count = static_cast<std::uint32_t>(without_volume.size());

@@ -1,0 +1,33 @@
+// An InstanceSlot is the place of one instance of a service with `data` or with `instances: all`: a
+// volume, or an agent. So the rollout of such a service has other rules:
+//
+//  1. An instance is launched only when the one before it in its slot has ended.
+//  2. A healthy instance is stopped for a new one only while fewer than `at_once` or `unavailable`
+//     other slots lack a healthy one. The last slot is the first, and the last ones are the canary.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "services/rollout.hpp"
+
+namespace meseta::services {
+
+struct InstanceSlot {
+  std::uint32_t index = 0;           // Of a volume.
+  AgentId agent;                     // Without a volume.
+  const Version* version = nullptr;  // Of its next instance. Null: there may be none.
+};
+
+// `agents`: sorted, for `instances: all`.
+[[nodiscard]] std::vector<InstanceSlot> slots_of(const Service& service,
+                                                 std::span<const AgentId> agents);
+// Those that need an instance, and have none that is known to run.
+[[nodiscard]] std::vector<InstanceSlot> empty_slots(const Service& service,
+                                                    std::span<const AgentId> agents);
+// As advance_rollout().
+[[nodiscard]] Time advance_slots(Service& service, std::span<const AgentId> agents,
+                                 Publication publication, Time now);
+
+}  // namespace meseta::services
