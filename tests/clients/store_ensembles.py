@@ -53,7 +53,7 @@ class Ensemble:
         """OSError if it does not serve."""
         raise NotImplementedError
 
-    def remove_first_seat(self) -> None:
+    def remove_first_election_entry(self) -> None:
         raise NotImplementedError
 
     def fill(self) -> None:
@@ -116,7 +116,7 @@ class ZooKeepers(Ensemble):
             raise OSError("it does not serve")
         return b"Mode: leader" in answer
 
-    def remove_first_seat(self) -> None:
+    def remove_first_election_entry(self) -> None:
         client = [*JAVA, "org.apache.zookeeper.ZooKeeperMain", "-server", self.addresses]
         first = min(re.findall(r"json\.info_\d+", subprocess.check_output([*client, "ls", "/meseta"], text=True)))
         subprocess.check_output([*client, "delete", f"/meseta/{first}"])
@@ -161,7 +161,7 @@ class Etcds(Ensemble):
         return subprocess.run(["etcdctl", "--endpoints", self.addresses, "--command-timeout", "30s", *arguments], input=text,
                               env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
 
-    def remove_first_seat(self) -> None:
+    def remove_first_election_entry(self) -> None:
         first = self.etcdctl("get", "--prefix", "/meseta/masters/", "--keys-only", "--sort-by", "CREATE").stdout.split()[0]
         self.etcdctl("del", first).check_returncode()
 

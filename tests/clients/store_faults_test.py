@@ -186,7 +186,7 @@ class Faults(Site):
         self.assertEqual(len({write.term for write in self.writes.confirmed if write.term}), 1, self.logs())
         self.check_ledger()
 
-    def test_a_leader_whose_seat_ends_before_its_lease_cannot_write(self) -> None:
+    def test_a_leader_whose_election_entry_ends_before_its_lease_cannot_write(self) -> None:
         """It hangs meanwhile, and goes on with a request that has waited. Only the fence stops it."""
         self.begin("120s")
         for _ in range(3):
@@ -195,7 +195,7 @@ class Faults(Site):
                 connection.request("GET", "/leaderz")
                 connection.getresponse().read()
                 old.process.send_signal(signal.SIGSTOP)
-                self.store.remove_first_seat()
+                self.store.remove_first_election_entry()
                 self.await_write()
                 connection.request("PUT", "/weights", '[{"role": "too-late", "weight": 2}]')
                 old.process.send_signal(signal.SIGCONT)

@@ -1,4 +1,4 @@
-// What only ZooKeeper and etcd have: seats, parts, and commits whose outcome is unknown.
+// What only ZooKeeper and etcd have: election entries, parts, and commits whose outcome is unknown.
 #include "tests/stores/store_fixture.hpp"
 
 namespace meseta {
@@ -26,7 +26,9 @@ class TappedClient final : public Coordinator {
   }
   Result<bool> renew(const std::string& report) override { return real->renew(report); }
   void leave() override { real->leave(); }
-  Result<std::vector<Seat>> seats() override { return real->seats(); }
+  Result<std::vector<ElectionEntry>> election_entries() override {
+    return real->election_entries();
+  }
   Result<std::vector<std::string>> master_infos() override { return real->master_infos(); }
 
   std::shared_ptr<Coordinator> real;
@@ -52,26 +54,28 @@ class RemoteStore : public StoreFixture {
   const std::shared_ptr<TappedClient> tap_ = std::make_shared<TappedClient>(client());
 };
 
-TEST_F(RemoteStore, SeatsHaveTheOrderOfTheirArrivalAndTheirReports) {
+TEST_F(RemoteStore, ElectionEntriesHaveTheOrderOfTheirArrivalAndTheirReports) {
   const auto other = client();
   ASSERT_TRUE(tap_->stand("z", "first"));
   ASSERT_TRUE(other->stand("a", "second"));
   EXPECT_EQ(tap_->renew("well"), true);
-  const auto seats = other->seats().value();
-  ASSERT_EQ(seats.size(), 2U);
-  EXPECT_EQ(seats[0].token + " " + seats[0].info + " " + seats[0].report, "z first well");
+  const auto election_entries = other->election_entries().value();
+  ASSERT_EQ(election_entries.size(), 2U);
+  EXPECT_EQ(
+      election_entries[0].token + " " + election_entries[0].info + " " + election_entries[0].report,
+      "z first well");
   tap_->leave();
   EXPECT_EQ(tap_->renew(""), false);
   ASSERT_TRUE(tap_->stand("y", "third"));
   EXPECT_EQ(other->master_infos(), (std::vector<std::string>{"second", "third"}));
 }
 
-TEST_F(RemoteStore, AMasterWithoutItsSeatNeitherWritesNorClaims) {
+TEST_F(RemoteStore, AMasterWithoutItsElectionEntryNeitherWritesNorClaims) {
   ASSERT_TRUE(tap_->stand("mine", {}));
-  const auto leader = claimed({.seat = "mine"});
+  const auto leader = claimed({.election_entry = "mine"});
   tap_->leave();
   EXPECT_FALSE(leader->append(weight("a", 1), {}));
-  EXPECT_FALSE(RemoteRegistry(tap_, {.seat = "mine"}).claim({}));
+  EXPECT_FALSE(RemoteRegistry(tap_, {.election_entry = "mine"}).claim({}));
 }
 
 TEST_F(RemoteStore, ACommitIsAppliedOnceWhetherItsRequestOrItsAnswerIsLost) {

@@ -36,14 +36,15 @@ Result<StoreUrl> url_of_place(const std::string& text) {
   return refuse((text.starts_with("file://") ? text : "the URL") + ": " + url.error().message);
 }
 
-std::string seated_masters(const std::vector<Coordinator::Seat>& seats) {
+std::string running_masters(const std::vector<Coordinator::ElectionEntry>& election_entries) {
   std::string names;
-  for (const Coordinator::Seat& seat : seats) {
-    const std::size_t pid = seat.info.find("master@");
+  for (const Coordinator::ElectionEntry& election_entry : election_entries) {
+    const std::size_t pid = election_entry.info.find("master@");
     if (pid == std::string::npos) continue;
-    names += (names.empty() ? "" : ", ") + seat.info.substr(pid, seat.info.find('"', pid) - pid);
+    names += (names.empty() ? "" : ", ") +
+             election_entry.info.substr(pid, election_entry.info.find('"', pid) - pid);
   }
-  return names.empty() ? counted(seats.size(), "node") : names;
+  return names.empty() ? counted(election_entries.size(), "node") : names;
 }
 
 // The files have the mode 0600, so a master of another user could not open those that root makes.
@@ -131,10 +132,10 @@ Result<void> RegistryPlace::lock_folder() {
 
 Result<void> RegistryPlace::exclude_masters() {
   if (is_folder()) return lock_folder();
-  const auto seats = client_->seats();
-  if (!seats) return failure(seats.error().message);
-  if (seats->empty()) return {};
-  return failure("masters run there (" + seated_masters(*seats) +
+  const auto election_entries = client_->election_entries();
+  if (!election_entries) return failure(election_entries.error().message);
+  if (election_entries->empty()) return {};
+  return failure("masters run there (" + running_masters(*election_entries) +
                  "); stop all of them first, which ends no task. One that was killed counts for "
                  "its session timeout");
 }

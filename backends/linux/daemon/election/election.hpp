@@ -28,7 +28,7 @@ class Election {
     // In a folder: the number of leaders so far that were replaced while they hung. Each may still
     // have files open.
     std::uint32_t replaced = 0;
-    std::string seat;  // In ZooKeeper and etcd.
+    std::string election_entry;  // In ZooKeeper and etcd.
     std::weak_ptr<const void>
         lock;  // In a folder. While it exists, no other master opens the same files.
   };

@@ -1,5 +1,5 @@
-// LeaderProbe is how a standby notices that the process of the leader has ended, before its seat in
-// the store ends: its address has answered, and now refuses connections.
+// LeaderProbe is how a standby notices that the process of the leader has ended, before its
+// election entry in the store ends: its address has answered, and now refuses connections.
 //
 // Silence proves nothing, as masters need not reach each other.
 #pragma once

@@ -27,15 +27,15 @@ void StoreElection::watch_lease() {
 void StoreElection::take_sight() {
   if (auto sight = keeper_.take()) {
     token_ = sight->token;
-    if (sight->seats) {
-      seats_ = *std::move(sight->seats);
+    if (sight->election_entries) {
+      election_entries_ = *std::move(sight->election_entries);
       valid_until_ = sight->valid_until;
       read_reports();
     }
     set_trouble(sight->trouble);
   }
-  if (!seats_.empty() && lease_clock() >= valid_until_) {
-    seats_.clear();
+  if (!election_entries_.empty() && lease_clock() >= valid_until_) {
+    election_entries_.clear();
     first_.clear();
     for (CandidateReport& other : others_) other.current = false;
     if (trouble_.empty()) set_trouble("no answer within the session timeout");
@@ -43,23 +43,23 @@ void StoreElection::take_sight() {
   act();
 }
 
-// Of two seats with one address, the earlier is that of a process that has ended.
+// Of two entries with one address, the earlier is that of a process that has ended.
 void StoreElection::read_reports() {
-  const bool known = !seats_.empty() && !seats_.front().token.empty();
-  first_ = known ? api::address_in_master_info(seats_.front().info) : "";
+  const bool known = !election_entries_.empty() && !election_entries_.front().token.empty();
+  first_ = known ? api::address_in_master_info(election_entries_.front().info) : "";
   others_.clear();
-  for (const Coordinator::Seat& seat : seats_) {
-    auto report = parse_candidate_report(seat.report);
+  for (const Coordinator::ElectionEntry& election_entry : election_entries_) {
+    auto report = parse_candidate_report(election_entry.report);
     if (!report || report->address == address_) continue;
-    report->leads = report->leads && &seat == &seats_.front();
+    report->leads = report->leads && &election_entry == &election_entries_.front();
     std::erase_if(others_, [&](const auto& other) { return other.address == report->address; });
     others_.push_back(*std::move(report));
   }
 }
 
 bool StoreElection::is_first() const {
-  return !token_.empty() && !seats_.empty() && seats_.front().token == token_ &&
-         lease_clock() < valid_until_;
+  return !token_.empty() && !election_entries_.empty() &&
+         election_entries_.front().token == token_ && lease_clock() < valid_until_;
 }
 
 bool StoreElection::holds() const {
@@ -68,7 +68,7 @@ bool StoreElection::holds() const {
 
 void StoreElection::act() {
   if (!holds()) resign();
-  // A seat with its own address can also be that of its process before.
+  // An entry with its own address can also be that of its process before.
   const std::string other = first_ == address_ || !is_address(first_) ? "" : first_;
   probe_.follow(other);
   set_leader(probe_.has_ended() ? "" : other);
@@ -80,7 +80,8 @@ void StoreElection::act() {
 
 void StoreElection::prepare() {
   role_ = Role::Preparing;
-  reactor_.run_in_background(Reactor::BackgroundQueue::Store, callbacks_.prepare({.seat = token_}),
+  reactor_.run_in_background(Reactor::BackgroundQueue::Store,
+                             callbacks_.prepare({.election_entry = token_}),
                              [this] { prepared(); });
 }
 
@@ -120,8 +121,9 @@ void StoreElection::set_trouble(const std::string& trouble) {
 
 std::string StoreElection::obstacle() const {
   if (!trouble_.empty()) return options_.place + ": " + trouble_;
-  const bool was_own = first_ == address_ && !seats_.empty() && seats_.front().token != token_ &&
-                       seats_.front().token != used_token_;
+  const bool was_own = first_ == address_ && !election_entries_.empty() &&
+                       election_entries_.front().token != token_ &&
+                       election_entries_.front().token != used_token_;
   if (probe_.has_ended() || was_own) {
     return "the master at " + first_ + " has ended, and its session has not timed out yet";
   }

@@ -1,6 +1,6 @@
-// StoreElection elects the master that has the first seat in ZooKeeper or etcd.
+// StoreElection elects the master that has the first entry in ZooKeeper or etcd.
 //
-// A master leads at most once with each seat, as clients of Mesos take only a new node for a new
+// A master leads at most once with each entry, as clients of Mesos take only a new node for a new
 // leader. The lease limits how long a deposed leader answers. What keeps it from writing is the
 // fence of the registry.
 #pragma once
@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "backends/linux/daemon/election/election.hpp"
+#include "backends/linux/daemon/election/election_keeper.hpp"
 #include "backends/linux/daemon/election/leader_probe.hpp"
-#include "backends/linux/daemon/election/seat_keeper.hpp"
 #include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 
@@ -24,11 +24,11 @@ class StoreElection final : public Election {
   struct Options {
     std::string place;  // For messages.
     std::string info;
-    SeatKeeper::Objection objection;
+    ElectionKeeper::Objection objection;
     std::shared_ptr<const Tls> tls;  // For the other masters.
   };
 
-  StoreElection(Reactor& reactor, EventLog& log, SeatKeeper& keeper, Options options)
+  StoreElection(Reactor& reactor, EventLog& log, ElectionKeeper& keeper, Options options)
       : reactor_(reactor), log_(log), keeper_(keeper), options_(std::move(options)) {}
 
   [[nodiscard]] Result<void> run(std::string address, Callbacks callbacks) override;
@@ -54,19 +54,19 @@ class StoreElection final : public Election {
 
   Reactor& reactor_;
   EventLog& log_;
-  SeatKeeper& keeper_;
+  ElectionKeeper& keeper_;
   Options options_;
   LeaderProbe probe_{reactor_, options_.tls};
   std::string address_;
   Callbacks callbacks_;
 
   Role role_ = Role::Standby;
-  std::string token_;       // Of its present seat,
+  std::string token_;       // Of its present entry,
   std::string used_token_;  // and of the latest with which it has had its turn.
-  std::string first_;       // The address of the first seat.
+  std::string first_;       // The address of the first entry.
   std::vector<CandidateReport> others_;
-  std::vector<Coordinator::Seat> seats_;
-  Time valid_until_;          // Of the seats.
+  std::vector<Coordinator::ElectionEntry> election_entries_;
+  Time valid_until_;          // Of the entries.
   std::string leader_;        // Another master; empty: unknown.
   std::string trouble_;       // With the store.
   std::string latest_error_;  // Why this master could not lead.

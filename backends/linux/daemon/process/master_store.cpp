@@ -62,7 +62,7 @@ class MasterInFolder final : public MasterStore {
 class MasterInStore final : public MasterStore {
  public:
   MasterInStore(Reactor& reactor, EventLog& log, const DaemonOptions& options, FileLock lock,
-                std::unique_ptr<SeatKeeper> keeper)
+                std::unique_ptr<ElectionKeeper> keeper)
       : reactor_(reactor),
         log_(log),
         options_(options),
@@ -86,7 +86,7 @@ class MasterInStore final : public MasterStore {
                keeper_->store(),
                RemoteRegistry::Options{
                    .place = place_,
-                   .seat = mandate.seat,
+                   .election_entry = mandate.election_entry,
                    .patience = options_.store.session_timeout,
                    .convert = options_.upgrade_registry,
                    .limits = {.removed_frameworks_max = options_.policy.completed_frameworks_max,
@@ -111,7 +111,7 @@ class MasterInStore final : public MasterStore {
   FileLock lock_;
   std::string place_;
   StoreGuard guard_;
-  std::unique_ptr<SeatKeeper> keeper_;
+  std::unique_ptr<ElectionKeeper> keeper_;
   std::optional<StoreElection> election_;
   std::shared_ptr<RemoteRegistry> registry_;  // The latest.
 };
@@ -129,7 +129,7 @@ Result<std::unique_ptr<MasterStore>> MasterStore::open(Reactor& reactor, EventLo
   }
   StoreAccess access = options.store;
   if (options.v0.enabled) access.protobuf_info = api::master_info_as_protobuf;
-  auto keeper = SeatKeeper::of(access);
+  auto keeper = ElectionKeeper::of(access);
   if (!keeper) return refuse("--store: " + keeper.error().message);
   auto lock = lock_work(options.work);
   TRY(lock);

@@ -1,14 +1,15 @@
 // Coordinator is a client of ZooKeeper or etcd, reduced to what masters need of both.
 //
-//     seats    one for each master that runs, in the order of their arrival. The first leads.
+//     election an entry for each master that runs, in the order of their arrival. The first leads.
 //     head     a small value. Each commit compares its version and replaces it.
 //     parts    values by name, which only commits create and remove.
 //
 // Each implementation must obey these rules:
 //   1. A commit is applied whole or not at all, and only if the head has the expected version and
-//      the writer still has its seat.
+//      the writer still has its election entry.
 //   2. A read shows all that this client has written, and all that has made its commits fail.
-//   3. A seat ends with leave(), or a session timeout after its process has ended or was cut off.
+//   3. An election entry ends with leave(), or a session timeout after its process has ended or was
+//   cut off.
 //   4. Each call blocks, for a time that the session timeout bounds, and tries no commit twice.
 //
 // It is thread-safe, but only one thread may stand, renew and leave.
@@ -34,7 +35,8 @@ struct StoreAccess {
   StoreUrl url;
   std::shared_ptr<const Tls> tls;  // Null: plain connections.
   Duration session_timeout = seconds(10);
-  // Turns the `info` of a seat into protobuf, for old clients of ZooKeeper. Null: they get none.
+  // Turns the `info` of an election entry into protobuf, for old clients of ZooKeeper. Null: they
+  // get none.
   std::string (*protobuf_info)(const std::string& info) = nullptr;
 };
 
@@ -52,9 +54,9 @@ class Coordinator {
     std::string bytes;
   };
   struct Change {
-    Head head;                         // The new text, and the expected version.
-    std::string seat;                  // The token of the writer. Empty: it needs no seat.
-    std::optional<Part> created;       // It must not exist.
+    Head head;                    // The new text, and the expected version.
+    std::string election_entry;   // The token of the writer. Empty: it needs no election entry.
+    std::optional<Part> created;  // It must not exist.
     std::vector<std::string> removed;  // They must exist.
   };
   struct Outcome {
@@ -68,14 +70,15 @@ class Coordinator {
     std::int64_t version = 0;  // Of the head, if it is done.
     std::string why;
   };
-  struct Seat {
+  struct ElectionEntry {
     std::string token;  // Empty: it is a master of Mesos.
     std::string info;   // MasterInfo as JSON.
     std::string report;
   };
 
-  // Does not connect yet. `changed` is called from any thread when the seats may have changed since
-  // they were read. That is a hint, which can be lost. An error if this build lacks the client.
+  // Does not connect yet. `changed` is called from any thread when the election entries may have
+  // changed since they were read. That is a hint, which can be lost. An error if this build lacks
+  // the client.
   [[nodiscard]] static Result<std::shared_ptr<Coordinator>> of(const StoreAccess& access,
                                                                std::function<void()> changed = {});
   Coordinator() = default;
@@ -91,15 +94,15 @@ class Coordinator {
       std::span<const std::string> names) = 0;
   [[nodiscard]] virtual Outcome commit(const Change& change) = 0;
 
-  // Takes the last seat. Returns the session timeout that the store has granted. After an error the
-  // seat may exist until leave().
+  // Takes the last election entry. Returns the session timeout that the store has granted. After an
+  // error the election entry may exist until leave().
   [[nodiscard]] virtual Result<Duration> stand(const std::string& token,
                                                const std::string& info) = 0;
-  // False: the seat has ended.
+  // False: the election entry has ended.
   [[nodiscard]] virtual Result<bool> renew(const std::string& report) = 0;
   virtual void leave() = 0;
-  [[nodiscard]] virtual Result<std::vector<Seat>> seats() = 0;
-  // The `info` of each seat. It needs no right to read the registry.
+  [[nodiscard]] virtual Result<std::vector<ElectionEntry>> election_entries() = 0;
+  // The `info` of each election entry. It needs no right to read the registry.
   [[nodiscard]] virtual Result<std::vector<std::string>> master_infos() = 0;
 };
 

@@ -31,7 +31,7 @@ Result<std::vector<std::string>> master_addresses(Coordinator& store) {
   std::vector<std::string> addresses;
   for (const std::string& info : *infos) {
     std::string address = api::address_in_master_info(info);
-    // A master that was killed and started again has two seats for a while.
+    // A master that was killed and started again has two election entries for a while.
     if (!is_address(address) || std::count(addresses.begin(), addresses.end(), address) > 0)
       continue;
     if (addresses.size() < kAddressesMax) addresses.push_back(std::move(address));

@@ -96,7 +96,7 @@ Result<void> RemoteRegistry::commit(RegistryHead next, Coordinator::Change chang
   next.writer = writer_;
   next.commits = ++commits_;
   change.head = {to_string(next), version_};
-  change.seat = options_.seat;
+  change.election_entry = options_.election_entry;
   bool may_be_applied = false;
   const auto known = patiently([&]() -> Result<Outcome> {
     Outcome outcome = store_->commit(change);

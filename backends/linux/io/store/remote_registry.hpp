@@ -31,7 +31,7 @@ class RemoteRegistry final : public RegistryStore {
  public:
   struct Options {
     std::string place;                // For messages.
-    std::string seat;                 // The token of the master. Empty for commands.
+    std::string election_entry;       // The token of the master. Empty for commands.
     Duration patience = seconds(10);  // So long a call of the store is tried again.
     bool convert = false;             // Converts records of an earlier encoding.
     Registry::Options limits;

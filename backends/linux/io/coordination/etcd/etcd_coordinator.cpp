@@ -97,8 +97,8 @@ class EtcdCoordinator final : public Coordinator {
   Outcome commit(const Change& change) override {
     std::vector<std::string> fence{
         etcd_comparison(head_, "EQUAL", change.head.version.value_or(0))};
-    if (!change.seat.empty())
-      fence.push_back(etcd_comparison(masters_ + change.seat, "GREATER", 0));
+    if (!change.election_entry.empty())
+      fence.push_back(etcd_comparison(masters_ + change.election_entry, "GREATER", 0));
     std::vector<std::string> steps{etcd_put(head_, change.head.text)};
     if (change.created) {
       steps.push_back(etcd_put(parts_ + change.created->name, change.created->bytes));
@@ -155,19 +155,20 @@ class EtcdCoordinator final : public Coordinator {
     lease_ = 0;
   }
 
-  Result<std::vector<Seat>> seats() override {
+  Result<std::vector<ElectionEntry>> election_entries() override {
     const auto keys = masters();
     TRY(keys);
     const auto reports = range(reports_, end_of(reports_));
     TRY(reports);
-    std::vector<Seat> seats;
+    std::vector<ElectionEntry> election_entries;
     for (const Key& key : *keys) {
-      Seat& seat = seats.emplace_back(Seat{.token = key.name, .info = key.value});
+      ElectionEntry& election_entry =
+          election_entries.emplace_back(ElectionEntry{.token = key.name, .info = key.value});
       for (const Key& report : *reports) {
-        if (report.name == key.name) seat.report = report.value;
+        if (report.name == key.name) election_entry.report = report.value;
       }
     }
-    return seats;
+    return election_entries;
   }
 
   Result<std::vector<std::string>> master_infos() override {
@@ -272,7 +273,7 @@ class EtcdCoordinator final : public Coordinator {
   const std::string reports_;
   const std::string parts_;
   const std::string head_;
-  std::int64_t lease_ = 0;  // 0: it has no seat.
+  std::int64_t lease_ = 0;  // 0: it has no election entry.
   std::string token_;
   std::optional<std::string> report_;  // As it is stored; none: not known.
   std::optional<EtcdWatch> watch_;

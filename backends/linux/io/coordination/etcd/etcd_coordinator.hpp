@@ -1,4 +1,4 @@
-// The coordinator of etcd is a Coordinator whose seats are keys with a lease.
+// The coordinator of etcd is a Coordinator whose election entries are keys with a lease.
 //
 //     PATH/masters/TOKEN           MasterInfo as JSON. The key that was created first leads.
 //     PATH/meseta/reports/TOKEN    the report of that master

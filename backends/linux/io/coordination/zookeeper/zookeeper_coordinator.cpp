@@ -65,7 +65,8 @@ class ZooKeeperCoordinator final : public Coordinator {
     }
     const std::string parts = own_ + "/parts/";
     std::vector<Session::Step> steps;
-    if (!change.seat.empty()) steps.push_back({Kind::Check, own_ + "/reports/" + change.seat});
+    if (!change.election_entry.empty())
+      steps.push_back({Kind::Check, own_ + "/reports/" + change.election_entry});
     for (const std::string& name : change.removed) steps.push_back({Kind::Remove, parts + name});
     if (change.created) {
       steps.push_back({Kind::Create, parts + change.created->name, change.created->bytes});
@@ -87,7 +88,7 @@ class ZooKeeperCoordinator final : public Coordinator {
                                     .ephemeral = true,
                                     .numbered = true,
                                     .for_all_readers = true};
-    seated_in_ = *session;
+    entered_in_ = *session;
     report_path_ = own_ + "/reports/" + token;
     std::vector<Session::Step> steps{
         for_clients, {.kind = Kind::Create, .path = report_path_, .ephemeral = true}};
@@ -107,7 +108,7 @@ class ZooKeeperCoordinator final : public Coordinator {
 
   // It is a write, as a server that is cut off from the others still answers pings and reads.
   Result<bool> renew(const std::string& report) override {
-    const auto session = seated_in_.lock();
+    const auto session = entered_in_.lock();
     if (!session || session->ended()) return false;
     TRY(session->await_connection());
     const Outcome outcome = session->apply({{Kind::Set, report_path_, report}});
@@ -117,14 +118,14 @@ class ZooKeeperCoordinator final : public Coordinator {
   }
 
   void leave() override {
-    const auto ending = std::exchange(seated_in_, {}).lock();
+    const auto ending = std::exchange(entered_in_, {}).lock();
     const std::lock_guard lock(mutex_);
     if (session_ == ending) session_.reset();
   }
 
   // The reports are read between the list of the masters and their nodes. So a node that exists at
   // the end and has no report is not that of a master that has just come or gone.
-  Result<std::vector<Seat>> seats() override {
+  Result<std::vector<ElectionEntry>> election_entries() override {
     const auto session = connected();
     TRY(session);
     const auto names = master_names(**session);
@@ -133,21 +134,21 @@ class ZooKeeperCoordinator final : public Coordinator {
     TRY(tokens);
     const auto reports = (*session)->nodes(own_ + "/reports", *tokens);
     TRY(reports);
-    std::map<std::int64_t, Seat> ours;
+    std::map<std::int64_t, ElectionEntry> ours;
     for (std::size_t i = 0; i < tokens->size(); ++i) {
       ours[(*reports)[i].created_by] = {.token = (*tokens)[i], .report = (*reports)[i].bytes};
     }
     const auto nodes = (*session)->nodes(access_.url.path, *names);
     TRY(nodes);
-    std::vector<Seat> seats;
+    std::vector<ElectionEntry> election_entries;
     for (std::size_t i = 0; i < names->size(); ++i) {
       const Session::Node& node = (*nodes)[i];
       if (!node.exists) continue;
-      Seat seat = ours[node.created_by];
-      if ((*names)[i].starts_with(kJsonInfoLabel)) seat.info = node.bytes;
-      seats.push_back(std::move(seat));
+      ElectionEntry election_entry = ours[node.created_by];
+      if ((*names)[i].starts_with(kJsonInfoLabel)) election_entry.info = node.bytes;
+      election_entries.push_back(std::move(election_entry));
     }
-    return seats;
+    return election_entries;
   }
 
   Result<std::vector<std::string>> master_infos() override {
@@ -227,7 +228,7 @@ class ZooKeeperCoordinator final : public Coordinator {
   const std::function<void()> changed_;
   const std::string own_;  // The folder that clients of Mesos ignore.
   const std::string old_clients_;
-  std::weak_ptr<Session> seated_in_;
+  std::weak_ptr<Session> entered_in_;
   std::string report_path_;
   std::mutex mutex_;
   std::shared_ptr<Session> session_;

@@ -11,7 +11,7 @@
 namespace meseta {
 namespace {
 
-TEST(SeatHints, AReaderThatDoesNotPollHearsOfEachChange) {
+TEST(ElectionHints, AReaderThatDoesNotPollHearsOfEachChange) {
   const char* const url = std::getenv("STORE_URL");
   if (url == nullptr) GTEST_SKIP() << "needs STORE_URL";
   const StoreAccess access{.url = parse_store_url(url + ("/" + new_secret())).value(),

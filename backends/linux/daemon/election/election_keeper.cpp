@@ -1,4 +1,4 @@
-#include "backends/linux/daemon/election/seat_keeper.hpp"
+#include "backends/linux/daemon/election/election_keeper.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -15,26 +15,29 @@ namespace {
 constexpr std::int64_t kRoundsInTimeout = 10;
 constexpr Duration kRoundIntervalMax = seconds(1);
 constexpr Duration kPauseAfterError = milliseconds(100);
-constexpr Duration kPauseWithoutSeat = seconds(1);  // So that no master is elected in a busy loop.
+constexpr Duration kPauseWithoutEntry = seconds(1);  // So that no master is elected in a busy loop.
 
 constexpr const char* kMastersOfMesos =
     "masters of Mesos use this path, and have a registry of their own; stop them, or use another "
     "path";
 
-bool has_seat(const std::vector<Coordinator::Seat>& seats, const std::string& token) {
-  return std::any_of(seats.begin(), seats.end(),
-                     [&](const Coordinator::Seat& seat) { return seat.token == token; });
+bool has_entry(const std::vector<Coordinator::ElectionEntry>& election_entries,
+               const std::string& token) {
+  return std::any_of(election_entries.begin(), election_entries.end(),
+                     [&](const Coordinator::ElectionEntry& election_entry) {
+                       return election_entry.token == token;
+                     });
 }
 
 }  // namespace
 
-void SeatKeeper::Desk::ring() {
+void ElectionKeeper::Desk::ring() {
   rung = true;
   bell.notify_all();
 }
 
-Result<std::unique_ptr<SeatKeeper>> SeatKeeper::of(const StoreAccess& access) {
-  std::unique_ptr<SeatKeeper> keeper(new SeatKeeper(access.session_timeout));
+Result<std::unique_ptr<ElectionKeeper>> ElectionKeeper::of(const StoreAccess& access) {
+  std::unique_ptr<ElectionKeeper> keeper(new ElectionKeeper(access.session_timeout));
   auto store = Coordinator::of(access, [desk = keeper->desk_] {
     const std::lock_guard lock(desk->mutex);
     desk->ring();
@@ -44,8 +47,8 @@ Result<std::unique_ptr<SeatKeeper>> SeatKeeper::of(const StoreAccess& access) {
   return keeper;
 }
 
-Result<void> SeatKeeper::start(std::string info, Objection objection,
-                               std::function<void()> has_seen) {
+Result<void> ElectionKeeper::start(std::string info, Objection objection,
+                                   std::function<void()> has_seen) {
   info_ = std::move(info);
   objection_ = std::move(objection);
   const Sight first = round();
@@ -54,25 +57,25 @@ Result<void> SeatKeeper::start(std::string info, Objection objection,
   return {};
 }
 
-std::optional<SeatKeeper::Sight> SeatKeeper::take() {
+std::optional<ElectionKeeper::Sight> ElectionKeeper::take() {
   const std::lock_guard lock(desk_->mutex);
   return std::exchange(desk_->untaken, std::nullopt);
 }
 
-void SeatKeeper::set_report(std::string report) {
+void ElectionKeeper::set_report(std::string report) {
   const std::lock_guard lock(desk_->mutex);
   if (desk_->report == report) return;
   desk_->report = std::move(report);
   desk_->ring();
 }
 
-void SeatKeeper::give_up(const std::string& token) {
+void ElectionKeeper::give_up(const std::string& token) {
   const std::lock_guard lock(desk_->mutex);
   desk_->given_up = token;
   desk_->ring();
 }
 
-void SeatKeeper::stop() {
+void ElectionKeeper::stop() {
   if (!thread_.joinable()) return;
   std::unique_lock lock(desk_->mutex);
   desk_->stopping = true;
@@ -81,9 +84,9 @@ void SeatKeeper::stop() {
   thread_.join();
 }
 
-void SeatKeeper::keep(Sight sight, const std::function<void()>& has_seen) {
+void ElectionKeeper::keep(Sight sight, const std::function<void()>& has_seen) {
   for (;; sight = round()) {
-    const bool urgent = !sight.seats && !token_.empty();
+    const bool urgent = !sight.election_entries && !token_.empty();
     const Duration pause =
         urgent ? kPauseAfterError : std::min(timeout_ / kRoundsInTimeout, kRoundIntervalMax);
     std::unique_lock lock(desk_->mutex);
@@ -92,15 +95,16 @@ void SeatKeeper::keep(Sight sight, const std::function<void()>& has_seen) {
       has_seen();
     }
     // A new session is a hint too, so after an error hints would cause a busy loop.
-    desk_->bell.wait_for(lock, std::chrono::nanoseconds(pause.ns),
-                         [&] { return desk_->stopping || (desk_->rung && sight.seats); });
+    desk_->bell.wait_for(lock, std::chrono::nanoseconds(pause.ns), [&] {
+      return desk_->stopping || (desk_->rung && sight.election_entries);
+    });
     desk_->rung = false;
     if (desk_->stopping) break;
   }
-  get_up();
+  leave_election();
 }
 
-SeatKeeper::Sight SeatKeeper::round() {
+ElectionKeeper::Sight ElectionKeeper::round() {
   const Time now = lease_clock();
   const Duration lease = timeout_ - timeout_ / kRoundsInTimeout;
   std::unique_lock lock(desk_->mutex);
@@ -108,19 +112,19 @@ SeatKeeper::Sight SeatKeeper::round() {
   const bool hangs = desk_->untaken && now - desk_->untaken_since > lease;
   const bool given_up = !token_.empty() && desk_->given_up == token_;
   lock.unlock();
-  if (hangs || given_up) pause_ends_at_ = now + kPauseWithoutSeat;
-  if (hangs || given_up || now - confirmed_at_ > timeout_) get_up();
+  if (hangs || given_up) pause_ends_at_ = now + kPauseWithoutEntry;
+  if (hangs || given_up || now - confirmed_at_ > timeout_) leave_election();
 
   Sight sight;
   if (auto looked = look(sight, report); !looked) sight.trouble = looked.error().message;
-  if (sight.barred) get_up();
+  if (sight.barred) leave_election();
   sight.token = token_;
   sight.valid_until = confirmed_at_ + timeout_ - timeout_ / kRoundsInTimeout;
   return sight;
 }
 
 // A renewal counts only with the read after it: a server of etcd that is cut off can still renew.
-Result<void> SeatKeeper::look(Sight& sight, const std::string& report) {
+Result<void> ElectionKeeper::look(Sight& sight, const std::string& report) {
   const auto head = store_->head();
   TRY(head);
   if (auto admitted = objection_(*head); !admitted) {
@@ -128,40 +132,40 @@ Result<void> SeatKeeper::look(Sight& sight, const std::string& report) {
     return admitted;
   }
   if (token_.empty() && lease_clock() >= pause_ends_at_) {
-    TRY(sit_down(sight));
+    TRY(enter_election(sight));
   }
   const Time begun = lease_clock();
   if (!token_.empty()) {
     const auto renewed = store_->renew(report);
     TRY(renewed);
-    if (!*renewed) get_up();
+    if (!*renewed) leave_election();
   }
-  auto seats = store_->seats();
-  TRY(seats);
-  if (!has_seat(*seats, token_)) get_up();
+  auto election_entries = store_->election_entries();
+  TRY(election_entries);
+  if (!has_entry(*election_entries, token_)) leave_election();
   confirmed_at_ = begun;
   // To leave now would make one of them the leader.
-  if (has_seat(*seats, "")) sight.trouble = kMastersOfMesos;
-  sight.seats = *std::move(seats);
+  if (has_entry(*election_entries, "")) sight.trouble = kMastersOfMesos;
+  sight.election_entries = *std::move(election_entries);
   return {};
 }
 
-Result<void> SeatKeeper::sit_down(Sight& sight) {
-  const auto seats = store_->seats();
-  TRY(seats);
-  sight.barred = has_seat(*seats, "");
+Result<void> ElectionKeeper::enter_election(Sight& sight) {
+  const auto election_entries = store_->election_entries();
+  TRY(election_entries);
+  sight.barred = has_entry(*election_entries, "");
   if (sight.barred) return refuse(kMastersOfMesos);
   token_ = new_secret();
   const Time begun = lease_clock();
   const auto granted = store_->stand(token_, info_);
-  if (!granted) get_up();
+  if (!granted) leave_election();
   TRY(granted);
   timeout_ = *granted;
   confirmed_at_ = begun;
   return {};
 }
 
-void SeatKeeper::get_up() {
+void ElectionKeeper::leave_election() {
   if (!std::exchange(token_, "").empty()) store_->leave();
 }
 

@@ -1,7 +1,8 @@
-// SeatKeeper is the thread that keeps a master's seat in ZooKeeper or etcd, and reads all seats.
+// ElectionKeeper is the thread that keeps a master's entry in ZooKeeper or etcd, and reads all
+// entries.
 //
 // It does a round ten times in each session timeout, and whenever the store hints at a change. If
-// nobody takes what it has seen for a session timeout, the master hangs, and it leaves the seat:
+// nobody takes what it has seen for a session timeout, the master hangs, and it leaves the entry:
 // ZooKeeper's client would keep the session alive.
 #pragma once
 
@@ -18,22 +19,23 @@
 
 namespace meseta {
 
-class SeatKeeper {
+class ElectionKeeper {
  public:
   struct Sight {
-    std::string token;  // Of this master's seat. Empty: it has none.
-    Time valid_until;   // By lease_clock(). The seat does not end before.
-    std::optional<std::vector<Coordinator::Seat>> seats;  // None: they were not read.
+    std::string token;  // Of this master's entry. Empty: it has none.
+    Time valid_until;   // By lease_clock(). The entry does not end before.
+    std::optional<std::vector<Coordinator::ElectionEntry>>
+        election_entries;  // None: they were not read.
     std::string trouble;
     bool barred = false;  // The trouble is not an error of the store, but what the store holds.
   };
   // Why the master must not take part, given the head of the registry. Called in each round.
   using Objection = std::function<Result<void>(const Coordinator::Head&)>;
 
-  [[nodiscard]] static Result<std::unique_ptr<SeatKeeper>> of(const StoreAccess& access);
-  ~SeatKeeper() { stop(); }
-  SeatKeeper(const SeatKeeper&) = delete;
-  SeatKeeper& operator=(const SeatKeeper&) = delete;
+  [[nodiscard]] static Result<std::unique_ptr<ElectionKeeper>> of(const StoreAccess& access);
+  ~ElectionKeeper() { stop(); }
+  ElectionKeeper(const ElectionKeeper&) = delete;
+  ElectionKeeper& operator=(const ElectionKeeper&) = delete;
 
   // Does the first round at once. An error if the master is barred; a store that is down is none.
   // `has_seen` is called when there is something to take().
@@ -41,9 +43,9 @@ class SeatKeeper {
                                    std::function<void()> has_seen);
   [[nodiscard]] std::optional<Sight> take();
   void set_report(std::string report);
-  // Leaves this seat, and takes the last one after a pause.
+  // Leaves this entry, and takes the last one after a pause.
   void give_up(const std::string& token);
-  void stop();  // Leaves the seat.
+  void stop();  // Leaves the entry.
 
   [[nodiscard]] const std::shared_ptr<Coordinator>& store() const { return store_; }
 
@@ -62,13 +64,13 @@ class SeatKeeper {
     void ring();
   };
 
-  explicit SeatKeeper(Duration timeout) : timeout_(timeout) {}
+  explicit ElectionKeeper(Duration timeout) : timeout_(timeout) {}
 
   void keep(Sight sight, const std::function<void()>& has_seen);
   [[nodiscard]] Sight round();
   [[nodiscard]] Result<void> look(Sight& sight, const std::string& report);
-  [[nodiscard]] Result<void> sit_down(Sight& sight);
-  void get_up();
+  [[nodiscard]] Result<void> enter_election(Sight& sight);
+  void leave_election();
 
   const std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
   std::shared_ptr<Coordinator> store_;
@@ -76,7 +78,7 @@ class SeatKeeper {
   Objection objection_;
   Duration timeout_;  // As the store has granted it.
   std::string token_;
-  Time confirmed_at_;  // When the latest round without an error began to renew the seat.
+  Time confirmed_at_;  // When the latest round without an error began to renew the entry.
   Time pause_ends_at_;
   std::thread thread_;
 };
