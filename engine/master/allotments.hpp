@@ -1,4 +1,4 @@
-// Allotments is the room that frameworks use without tasks, see
+// Allotments are the room that frameworks use without tasks, see
 // engine/event/allotment_messages.hpp.
 //
 // For the allocator it is used, like that of tasks. It is in no registry, so it ends with the

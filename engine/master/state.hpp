@@ -91,7 +91,8 @@ struct Peer {
   Slot slot = kNoSlot;
 };
 
-struct Allotments;
+struct JobAllocations;
+using Allotments [[deprecated("use JobAllocations")]] = JobAllocations;
 struct Preemption;
 
 struct State {
@@ -154,7 +155,7 @@ struct State {
 
   std::shared_ptr<Preemption>
       preemption;  // Null if it is off. See preemption/preemption_state.hpp.
-  std::shared_ptr<Allotments> allotments;  // Null before the first. See lots.hpp.
+  std::shared_ptr<JobAllocations> allotments;  // Null before the first. See job_parts.hpp.
 };
 
 }  // namespace meseta::master

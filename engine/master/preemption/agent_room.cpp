@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/demand/copy.hpp"
-#include "engine/master/lots.hpp"
+#include "engine/master/job_parts.hpp"
 
 namespace meseta::master {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/master/lots.hpp"
+#include "engine/master/job_parts.hpp"
 
 namespace meseta::master {
 

@@ -5,7 +5,7 @@
 
 #include "engine/base/int128.hpp"
 #include "engine/event/messages.hpp"
-#include "engine/master/lots.hpp"
+#include "engine/master/job_parts.hpp"
 #include "engine/master/preemption/preemption_state.hpp"
 
 namespace meseta::master {
@@ -113,7 +113,7 @@ void preempt(State& m, Slot task, PreemptionCause cause, const Turn& turn) {
   if (cause.loan) ++m.stats.tasks_preempted_for_loans;
   m.stats.lost_cpu_ms += work_lost(record.info->resources->cpus(), cause.run_time);
   m.stats.lost_gpu_ms += work_lost(record.info->resources->gpus(), cause.run_time);
-  if (is_lot(task)) return note_victim(m, task & ~kLotBit, make_ref(std::move(cause)));
+  if (is_job_part(task)) return note_victim(m, task & ~kJobPartBit, make_ref(std::move(cause)));
   m.tasks[task].kill_wanted = true;
   const Ref<PreemptionCause> kept = m.preemption->causes[task] = make_ref(std::move(cause));
   turn.out.send(m.agents[record.agent].session,
@@ -151,7 +151,7 @@ void rank_occupants(State& m, Slot framework) {
     m.preemption->occupants.add(record.agent, std::move(occupant));
   };
   m.tasks.for_each(m.frameworks[framework].tasks, rank);
-  for (const Slot lot : lots_of(m, framework)) rank(lot | kLotBit);
+  for (const Slot part : job_parts_of(m, framework)) rank(part | kJobPartBit);
 }
 
 Ref<PreemptionCause> preemption_of(const State& m, Slot task) {

@@ -27,7 +27,7 @@ namespace meseta::master {
 struct Occupant {
   enum class Standing : std::uint8_t { Staying, Leaving, Overdue };
 
-  Slot task = kNoSlot;    // Or a lot, see record_of().
+  Slot task = kNoSlot;    // Or a job part, see record_of().
   Priority priority = 0;  // The effective one.
   Text role;
   Time launched;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/master/lots.hpp"
+#include "engine/master/job_parts.hpp"
 
 namespace meseta::master {
 

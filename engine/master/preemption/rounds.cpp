@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "engine/master/lots.hpp"
+#include "engine/master/job_parts.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/preemption/held_over.hpp"
 #include "engine/master/preemption/room_maker.hpp"
