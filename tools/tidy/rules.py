@@ -27,7 +27,7 @@ _LINUX = [
 ]
 _LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "rehearsal", "calibrate"]
-_SERVING = ["witness", "tasks", "world", "faults", "front", "judge", "trials"]
+_SERVING = ["observer", "tasks", "world", "faults", "front", "judge", "trials"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
