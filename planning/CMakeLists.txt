@@ -21,6 +21,6 @@ meseta_bundle_report("${PROJECT_SOURCE_DIR}/web" "${CMAKE_CURRENT_BINARY_DIR}/re
 meseta_embed(planning report_files "${CMAKE_CURRENT_BINARY_DIR}/report_files" "icon.svg=${PROJECT_SOURCE_DIR}/web/assets/icon.svg")
 
 if(MESETA_WITH_LINUX)
-  add_subdirectory(rehearsal)
+  add_subdirectory(dry_run)
   add_subdirectory(calibrate)
 endif()

@@ -26,7 +26,7 @@ _LINUX = [
     "libprocess", "endpoints", "web", "services", "namespaces", "usage", "daemon", "scenario",
 ]
 _LIBMESOS = ["drivers", "state", "jni"]
-_PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "rehearsal", "calibrate"]
+_PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "dry_run", "calibrate"]
 _SERVING = ["observer", "tasks", "world", "faults", "front", "judge", "trials"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",

@@ -6,8 +6,8 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/dry_run_report.hpp"
 #include "cli/linux/services/progress_lines.hpp"
-#include "cli/linux/services/rehearsal_report.hpp"
 #include "engine/base/try.hpp"
 #include "text/utc_time.hpp"
 
@@ -78,14 +78,14 @@ std::vector<Flag> dry_run_flags() {
            .standard = kUsualSimulationTime}};
 }
 
-using RequiredAnswer = RehearsalReport::Answer RehearsalReport::*;
+using RequiredAnswer = DryRunReport::Answer DryRunReport::*;
 
 Result<std::vector<RequiredAnswer>> required_answers(const Flags& flags) {
-  const std::map<std::string, RequiredAnswer> known{{"fit", &RehearsalReport::fits},
-                                                    {"no-preemption", &RehearsalReport::spares},
-                                                    {"survival", &RehearsalReport::survives},
-                                                    {"full-view", &RehearsalReport::sees_all}};
-  std::vector<RequiredAnswer> all{&RehearsalReport::fits};
+  const std::map<std::string, RequiredAnswer> known{{"fit", &DryRunReport::fits},
+                                                    {"no-preemption", &DryRunReport::spares},
+                                                    {"survival", &DryRunReport::survives},
+                                                    {"full-view", &DryRunReport::sees_all}};
+  std::vector<RequiredAnswer> all{&DryRunReport::fits};
   std::istringstream names(flags.get("require").value_or("fit") + ",");
   for (std::string name; std::getline(names, name, ',');) {
     if (!known.contains(name))
@@ -95,9 +95,8 @@ Result<std::vector<RequiredAnswer>> required_answers(const Flags& flags) {
   return all;
 }
 
-Result<RehearsalReport> simulate_change(const Flags& flags, SchedulerLink& link,
-                                        const ChangePreview& preview,
-                                        planning::RehearsedChange change) {
+Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
+                                     const ChangePreview& preview, planning::DryRunChange change) {
   if (!preview.after) return refuse("the master is of a later version than this program");
   auto master = flags.has("master") || preview.masters.empty()
                     ? MasterQuery::of(flags)
@@ -112,15 +111,15 @@ Result<RehearsalReport> simulate_change(const Flags& flags, SchedulerLink& link,
                   .in_cluster = view && !view->space.empty()};
   if (change.owner.in_cluster) change.owner.name = view->space;
   if (view) change.framework_id = view->framework_id;
-  const auto cluster = planning::read_present_cluster(
+  const auto cluster = planning::read_cluster_image(
       [&](const std::string& what) {
         return what.starts_with('/') ? master->get(what) : master->read(what);
       },
       Time{utc_now()});
   TRY(cluster);
-  const auto rehearsal = planning::rehearse(*cluster, std::move(change));
-  TRY(rehearsal);
-  return report_of(*rehearsal, *cluster);
+  const auto outcome = planning::try_change(*cluster, std::move(change));
+  TRY(outcome);
+  return report_of(*outcome, *cluster);
 }
 
 }  // namespace
@@ -148,13 +147,13 @@ Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& 
   const auto preview = link.preview(asked);
   TRY(preview);
   if (print_out(previewed_lines(*preview) + "\n", Met) != Met) return BadInput;
-  planning::RehearsedChange change{.domain_kind = flags.get("failure-domain").value_or(""),
-                                   .time_max = *time_max};
+  planning::DryRunChange change{.domain_kind = flags.get("failure-domain").value_or(""),
+                                .time_max = *time_max};
   for (const services::ServiceSpec& spec : asked.change.stack.services)
     change.named.insert(spec.name);
   auto report = simulate_change(flags, link, *preview, std::move(change));
-  if (!report) report = RehearsalReport{report_line("Not simulated: " + report.error().message)};
-  auto worst = RehearsalReport::Answer::Yes;
+  if (!report) report = DryRunReport{report_line("Not simulated: " + report.error().message)};
+  auto worst = DryRunReport::Answer::Yes;
   for (const RequiredAnswer answer : *required) worst = std::max(worst, (*report).*answer);
   constexpr std::array kStatuses{Met, Uncovered, Missed};
   return print_out(report->text + "This was a dry run: nothing has changed.\n",

@@ -1,4 +1,4 @@
-// A PresentCluster is a real cluster in the terms of the engine: what a new leader would find in
+// A ClusterImage is a real cluster in the terms of the engine: what a new leader would find in
 // its registry, and what the agents would tell it.
 //
 // Unlike a scenario it has the ports, reservations and volumes of each task.
@@ -32,7 +32,7 @@ struct PresentFramework {
   bool pauses_lending = false;
 };
 
-struct PresentCluster {
+struct ClusterImage {
   Time now;
   MasterOptions options;
   Duration drain_delay = minutes(10);
@@ -46,6 +46,6 @@ struct PresentCluster {
 // Gets a path, or makes a call of the operator API. An answer is valid until the next one.
 using AskMaster = std::function<Result<Json>(const std::string& what)>;
 
-[[nodiscard]] Result<PresentCluster> read_present_cluster(const AskMaster& ask, Time now);
+[[nodiscard]] Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now);
 
 }  // namespace meseta::planning

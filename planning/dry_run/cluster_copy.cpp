@@ -1,4 +1,4 @@
-#include "planning/rehearsal/cluster_copy.hpp"
+#include "planning/dry_run/cluster_copy.hpp"
 
 #include <algorithm>
 
@@ -50,7 +50,7 @@ Ref<FrameworkInfo> lasting_info(const PresentFramework& framework) {
 
 }  // namespace
 
-ClusterCopy::ClusterCopy(const PresentCluster& cluster, FrameworkId own, services::State state,
+ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services::State state,
                          const services::Owner& owner)
     : cluster_(cluster),
       clock_(cluster.now),
@@ -67,7 +67,7 @@ ClusterCopy::ClusterCopy(const PresentCluster& cluster, FrameworkId own, service
   std::vector<Record> registry;
   for (const PresentAgent& agent : cluster.agents) {
     registry.emplace_back(AgentAdmitted{agent.registration.agent, agent.registration.info});
-    const NodeId node = loop_.add(agents_.emplace_back(agent.registration, deeds_));
+    const NodeId node = loop_.add(agents_.emplace_back(agent.registration, activity_));
     sessions_.push_back(ports_.connect(node, leader));
   }
   for (FrameworkId id{kPresentEpoch, 0}; id.number < cluster.frameworks.size(); ++id.number) {
@@ -140,7 +140,7 @@ Duration ClusterCopy::patience() const {
 }
 
 bool ClusterCopy::run(const std::function<bool()>& reached, const std::function<bool()>& late) {
-  deeds_.latest = clock_.now();
+  activity_.latest = clock_.now();
   Time stuck_at;
   for (Time look = clock_.now() + kShortestRun;; look = look + seconds(2)) {
     while (loop_.next() <= look) {
@@ -150,7 +150,7 @@ bool ClusterCopy::run(const std::function<bool()>& reached, const std::function<
     }
     clock_.advance(look);
     promote_canaries();
-    stuck_at = std::max(stuck_at, deeds_.latest + patience());
+    stuck_at = std::max(stuck_at, activity_.latest + patience());
     if (reached() || look >= stuck_at) return true;
     if (late()) return false;
   }

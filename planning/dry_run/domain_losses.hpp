@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "planning/rehearsal/cluster_copy.hpp"
-#include "planning/rehearsal/rehearsal.hpp"
+#include "planning/dry_run/cluster_copy.hpp"
+#include "planning/dry_run/dry_run.hpp"
 
 namespace meseta::planning {
 
@@ -16,7 +16,7 @@ struct PresentDomains {
 };
 
 // An agent that lacks the property `kind` is a domain of its own.
-[[nodiscard]] Result<PresentDomains> present_domains(const PresentCluster& cluster,
+[[nodiscard]] Result<PresentDomains> present_domains(const ClusterImage& cluster,
                                                      const std::string& kind);
 
 // Each loss has a process of its own, so `copy` stays as it is.

@@ -1,4 +1,4 @@
-#include "cli/linux/services/rehearsal_report.hpp"
+#include "cli/linux/services/dry_run_report.hpp"
 
 #include "cli/linux/cluster/master_command.hpp"
 #include "model/results/measure.hpp"
@@ -8,7 +8,7 @@ namespace meseta::cli {
 
 namespace {
 
-using RehearsedAnswer = RehearsalReport::Answer;
+using DryRunAnswer = DryRunReport::Answer;
 
 std::vector<std::string> first_findings(std::vector<std::string> all, std::size_t most) {
   if (all.size() <= most) return all;
@@ -24,35 +24,35 @@ std::string findings_text(const std::string& head, const std::vector<std::string
   return text;
 }
 
-void report_fit(const planning::Rehearsal& rehearsal, bool hides_victims, RehearsalReport& to) {
+void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunReport& to) {
   std::string word = "unknown; the time is over, see --simulation-timeout";
-  if (rehearsal.finished && rehearsal.misfits.empty()) {
-    to.fits = RehearsedAnswer::Yes;
+  if (dry_run.finished && dry_run.misfits.empty()) {
+    to.fits = DryRunAnswer::Yes;
     word = "yes";
-  } else if (rehearsal.finished && hides_victims) {
+  } else if (dry_run.finished && hides_victims) {
     word = "unknown; only if the master preempts more than you can see";
-  } else if (rehearsal.finished) {
-    to.fits = RehearsedAnswer::No;
+  } else if (dry_run.finished) {
+    to.fits = DryRunAnswer::No;
     word = "no";
   }
-  to.text += findings_text("Fits: " + word, rehearsal.misfits);
-  if (rehearsal.unrelated.empty()) return;
-  to.text += findings_text("Incomplete already, and not in the file:", rehearsal.unrelated);
+  to.text += findings_text("Fits: " + word, dry_run.misfits);
+  if (dry_run.unrelated.empty()) return;
+  to.text += findings_text("Incomplete already, and not in the file:", dry_run.unrelated);
 }
 
-void report_victims(const std::vector<std::string>& victims, RehearsalReport& to) {
-  const bool known = to.fits != RehearsedAnswer::Unknown;
+void report_victims(const std::vector<std::string>& victims, DryRunReport& to) {
+  const bool known = to.fits != DryRunAnswer::Unknown;
   std::string word = known ? "nothing" : "unknown";
-  if (known) to.spares = RehearsedAnswer::Yes;
+  if (known) to.spares = DryRunAnswer::Yes;
   if (!victims.empty()) {
-    to.spares = RehearsedAnswer::No;
+    to.spares = DryRunAnswer::No;
     word = (known ? "" : "at least ") + counted(victims.size(), "task");
   }
   to.text += findings_text("Preempts: " + word, victims);
 }
 
-void report_losses(const planning::DomainLosses& losses, RehearsalReport& to) {
-  if (to.fits != RehearsedAnswer::Yes) {
+void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
+  if (to.fits != DryRunAnswer::Yes) {
     to.survives = to.fits;
     to.text += findings_text("Survives a loss: not simulated, as it must fit first");
     return;
@@ -64,11 +64,11 @@ void report_losses(const planning::DomainLosses& losses, RehearsalReport& to) {
   }
   std::string word = "unknown";
   if (!lines.empty()) {
-    to.survives = RehearsedAnswer::No;
+    to.survives = DryRunAnswer::No;
     word = "no, not that of " + with_separators(losses.harms.size()) + " of " +
            with_separators(losses.domains);
   } else if (losses.left_out.empty()) {
-    to.survives = RehearsedAnswer::Yes;
+    to.survives = DryRunAnswer::Yes;
     word = "yes";
   }
   to.text += findings_text("Survives the loss of any one " + losses.noun + ": " + word, lines);
@@ -82,22 +82,21 @@ void report_losses(const planning::DomainLosses& losses, RehearsalReport& to) {
 
 }  // namespace
 
-RehearsalReport report_of(const planning::Rehearsal& rehearsal,
-                          const planning::PresentCluster& cluster) {
+DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterImage& cluster) {
   std::size_t tasks = 0;
   for (const planning::PresentAgent& agent : cluster.agents)
     tasks += agent.registration.tasks.size();
-  RehearsalReport made{.text = "Simulated on " + counted(cluster.agents.size(), "agent") +
-                               " with " + counted(tasks, "task") + ".\n"};
-  report_fit(rehearsal, cluster.hides_victims, made);
-  report_victims(rehearsal.victims, made);
-  report_losses(rehearsal.losses, made);
+  DryRunReport made{.text = "Simulated on " + counted(cluster.agents.size(), "agent") + " with " +
+                            counted(tasks, "task") + ".\n"};
+  report_fit(dry_run, cluster.hides_victims, made);
+  report_victims(dry_run.victims, made);
+  report_losses(dry_run.losses, made);
   for (const std::string& gap : cluster.gaps) made.text += findings_text("Left out: " + gap);
-  if (cluster.gaps.empty()) made.sees_all = RehearsedAnswer::Yes;
+  if (cluster.gaps.empty()) made.sees_all = DryRunAnswer::Yes;
   made.text +=
       "Assumed: programs work, jobs finish, canaries are promoted, other frameworks launch "
       "nothing";
-  made.text += rehearsal.victims.empty() ? ".\n" : " and set no limit of tasks away.\n";
+  made.text += dry_run.victims.empty() ? ".\n" : " and set no limit of tasks away.\n";
   return made;
 }
 

@@ -1,4 +1,4 @@
-// A ClusterCopy is a PresentCluster that goes on in simulated time, as after a failover.
+// A ClusterCopy is a ClusterImage that goes on in simulated time, as after a failover.
 //
 //     IdealAgents --reregister--> Master <--resubscribes-- Driver with the ServicesPolicy
 //
@@ -12,9 +12,9 @@
 #include "backends/sim/sim_clock.hpp"
 #include "engine/master/master.hpp"
 #include "engine/scheduler/driver.hpp"
-#include "planning/rehearsal/ideal_agent.hpp"
-#include "planning/rehearsal/ideal_ports.hpp"
-#include "planning/rehearsal/present_cluster.hpp"
+#include "planning/dry_run/cluster_image.hpp"
+#include "planning/dry_run/ideal_agent.hpp"
+#include "planning/dry_run/ideal_ports.hpp"
 #include "services/policy.hpp"
 
 namespace meseta::planning {
@@ -22,7 +22,7 @@ namespace meseta::planning {
 class ClusterCopy final : private Component {
  public:
   // The cluster must outlive it. `state` has its ids of agents, and `own` is one of its frameworks.
-  ClusterCopy(const PresentCluster& cluster, FrameworkId own, services::State state,
+  ClusterCopy(const ClusterImage& cluster, FrameworkId own, services::State state,
               const services::Owner& owner);
 
   // Runs until `reached`, or until nothing moves any more. False: it was `late` before.
@@ -32,8 +32,8 @@ class ClusterCopy final : private Component {
 
   [[nodiscard]] const services::State& state() const { return policy_.state(); }
   [[nodiscard]] const Master& master() const { return master_; }
-  [[nodiscard]] std::vector<AgentDeeds::Victim> take_victims() {
-    return std::exchange(deeds_.victims, {});
+  [[nodiscard]] std::vector<AgentActivity::Victim> take_victims() {
+    return std::exchange(activity_.victims, {});
   }
 
  private:
@@ -47,12 +47,12 @@ class ClusterCopy final : private Component {
   void promote_canaries();
   [[nodiscard]] Duration patience() const;
 
-  const PresentCluster& cluster_;
+  const ClusterImage& cluster_;
   SimClock clock_;
   Loop loop_{clock_};
   IdealPorts ports_{loop_, clock_};
   Master master_;
-  AgentDeeds deeds_;
+  AgentActivity activity_;
   std::deque<IdealAgent> agents_;
   std::vector<SessionId> sessions_;  // Of the agents. Invalid: it is lost.
   Bystander others_;

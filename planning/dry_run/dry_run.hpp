@@ -1,4 +1,4 @@
-// A Rehearsal is what a change of services does to a copy of the present cluster: whether it fits,
+// A DryRun is what a change of services does to a copy of the present cluster: whether it fits,
 // what it preempts, and what the loss of each failure domain would do afterwards.
 #pragma once
 
@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "planning/rehearsal/present_cluster.hpp"
+#include "planning/dry_run/cluster_image.hpp"
 #include "services/host.hpp"
 
 namespace meseta::planning {
 
-struct RehearsedChange {
+struct DryRunChange {
   services::State state;        // With the change made.
   std::set<std::string> named;  // The services and jobs of the file.
   services::Owner owner;        // Name and principal count only if it has no framework yet.
@@ -34,7 +34,7 @@ struct DomainLosses {
   std::string failure;                // Why, if not for lack of time.
 };
 
-struct Rehearsal {
+struct DryRun {
   bool finished = false;               // The change came to an end or a standstill in time.
   std::vector<std::string> misfits;    // A line for each service that does not become complete.
   std::vector<std::string> unrelated;  // The same for others that lack instances already.
@@ -42,6 +42,6 @@ struct Rehearsal {
   DomainLosses losses;  // Only if it fits.
 };
 
-[[nodiscard]] Result<Rehearsal> rehearse(PresentCluster cluster, RehearsedChange change);
+[[nodiscard]] Result<DryRun> try_change(ClusterImage cluster, DryRunChange change);
 
 }  // namespace meseta::planning

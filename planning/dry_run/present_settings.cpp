@@ -1,4 +1,4 @@
-#include "planning/rehearsal/present_settings.hpp"
+#include "planning/dry_run/present_settings.hpp"
 
 #include <charconv>
 
@@ -29,7 +29,7 @@ std::vector<Quantities::Amount> quota_amounts(const std::map<std::string, std::i
 
 }  // namespace
 
-void read_present_flags(Json state, PresentCluster& into) {
+void read_present_flags(Json state, ClusterImage& into) {
   PreemptionOptions& preemption = into.options.preemption;
   AllocatorOptions& allocator = into.options.allocator;
   if (members_in(state, "flags").empty()) {
@@ -60,7 +60,7 @@ void read_present_flags(Json state, PresentCluster& into) {
   }
 }
 
-Result<void> read_present_roles(Json roles, PresentCluster& into) {
+Result<void> read_present_roles(Json roles, ClusterImage& into) {
   ClusterSnapshot seen;
   read_master_roles(roles, seen);
   if (seen.error) return refuse(seen.error->message);
@@ -99,7 +99,7 @@ Result<void> read_present_roles(Json roles, PresentCluster& into) {
   return {};
 }
 
-void read_present_maintenance(Json schedule, PresentCluster& into) {
+void read_present_maintenance(Json schedule, ClusterImage& into) {
   MaintenanceScheduled record;
   for (const Json window : list_in(schedule, "windows")) {
     MaintenanceWindow& made = record.windows.emplace_back();

@@ -1,4 +1,4 @@
-#include "planning/rehearsal/ideal_agent.hpp"
+#include "planning/dry_run/ideal_agent.hpp"
 
 #include <algorithm>
 
@@ -58,12 +58,12 @@ void IdealAgent::keep(FrameworkId framework, const Ref<TaskInfo>& task, Time now
 
 void IdealAgent::tell(const TaskId& task, TaskState state, StatusReason reason, Time now,
                       Outbox& out) {
-  deeds_.latest = now;
+  activity_.latest = now;
   out.send(session_,
            Update{{.framework = task.framework,
                    .agent = registration_.agent,
                    .task = task.name,
-                   .uuid = {0, ++deeds_.updates},
+                   .uuid = {0, ++activity_.updates},
                    .timestamp = now,
                    .state = state,
                    .latest_state = state,
@@ -90,7 +90,7 @@ void IdealAgent::kill(const KillTask& order, Time now, Outbox& out) {
   const TaskId task{order.framework, order.task};
   if (!tasks_.contains(task)) return;
   if (!order.preemption) return end(task, TaskState::Killed, StatusReason::None, now, out);
-  deeds_.victims.push_back({order.framework, tasks_[task], order.preemption});
+  activity_.victims.push_back({order.framework, tasks_[task], order.preemption});
   end(task, TaskState::Gone, StatusReason::ContainerPreempted, now, out);
 }
 

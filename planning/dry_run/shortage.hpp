@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "planning/rehearsal/cluster_copy.hpp"
+#include "planning/dry_run/cluster_copy.hpp"
 
 namespace meseta::planning {
 

@@ -15,7 +15,7 @@ inline constexpr const char* kIdealStep = "step";
 inline constexpr const char* kIdealJob = "job";
 
 // What all agents have done.
-struct AgentDeeds {
+struct AgentActivity {
   struct Victim {
     FrameworkId framework;
     Ref<TaskInfo> task;
@@ -30,8 +30,8 @@ struct AgentDeeds {
 class IdealAgent final : public Component {
  public:
   // Both must outlive it. It registers on SessionOpened.
-  IdealAgent(const RegisterAgent& registration, AgentDeeds& deeds)
-      : registration_(registration), deeds_(deeds) {}
+  IdealAgent(const RegisterAgent& registration, AgentActivity& activity)
+      : registration_(registration), activity_(activity) {}
 
   void handle(const Event& event, Time now, Outbox& out) override;
 
@@ -44,7 +44,7 @@ class IdealAgent final : public Component {
   void drain(const Drain& order, Time now, Outbox& out);
 
   const RegisterAgent& registration_;
-  AgentDeeds& deeds_;
+  AgentActivity& activity_;
   SessionId session_;
   std::map<TaskId, Ref<TaskInfo>> tasks_;
   std::vector<TaskId> finishing_;  // By the owner of their alarm.

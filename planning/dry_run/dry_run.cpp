@@ -1,11 +1,11 @@
-#include "planning/rehearsal/rehearsal.hpp"
+#include "planning/dry_run/dry_run.hpp"
 
 #include <algorithm>
 
 #include "api/framework_codec.hpp"
 #include "engine/base/try.hpp"
-#include "planning/rehearsal/domain_losses.hpp"
-#include "planning/rehearsal/shortage.hpp"
+#include "planning/dry_run/domain_losses.hpp"
+#include "planning/dry_run/shortage.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "services/job_runs.hpp"
 #include "services/status.hpp"
@@ -16,7 +16,7 @@ namespace {
 
 using ServiceStage = services::Service::Stage;
 
-FrameworkId enroll_owner(PresentCluster& cluster, RehearsedChange& change) {
+FrameworkId enroll_owner(ClusterImage& cluster, DryRunChange& change) {
   auto& all = cluster.frameworks;
   auto own = std::find_if(all.begin(), all.end(), [&](const PresentFramework& one) {
     return !one.id.empty() && one.id == change.framework_id;
@@ -37,7 +37,7 @@ FrameworkId enroll_owner(PresentCluster& cluster, RehearsedChange& change) {
 }
 
 // Agents that are not there get numbers beyond the list.
-void renumber_agents(const PresentCluster& cluster, services::State& state) {
+void renumber_agents(const ClusterImage& cluster, services::State& state) {
   std::map<AgentId, AgentId> ids;
   for (const PresentAgent& agent : cluster.agents) {
     ids[api::FrameworkCodec::agent_id_of(agent.id)] = agent.registration.agent;
@@ -53,7 +53,7 @@ void renumber_agents(const PresentCluster& cluster, services::State& state) {
 }
 
 // An instance that is hidden would be launched again beside itself.
-Result<void> check_visible(const PresentCluster& cluster, FrameworkId own,
+Result<void> check_visible(const ClusterImage& cluster, FrameworkId own,
                            const services::Service& service) {
   for (const services::Instance& instance : service.instances) {
     if (!instance.listed() || instance.agent.number >= cluster.agents.size()) continue;
@@ -76,7 +76,7 @@ Result<void> check_visible(const PresentCluster& cluster, FrameworkId own,
 }
 
 // Runs that are under way finish. A job of the file that has a schedule runs once, now.
-void prepare_jobs(PresentCluster& cluster, FrameworkId own, RehearsedChange& change) {
+void prepare_jobs(ClusterImage& cluster, FrameworkId own, DryRunChange& change) {
   for (services::Service& job : change.state.services) {
     if (!job.terms.job || !services::recurs(job)) continue;
     job.terms.schedule.clear();
@@ -96,7 +96,7 @@ void prepare_jobs(PresentCluster& cluster, FrameworkId own, RehearsedChange& cha
   }
 }
 
-std::string victim_line(const PresentCluster& cluster, const AgentDeeds::Victim& victim) {
+std::string victim_line(const ClusterImage& cluster, const AgentActivity::Victim& victim) {
   const TaskInfo& task = *victim.task;
   return task.name.str() + " of " + cluster.frameworks[victim.framework.number].info.name.str() +
          " on " + cluster.agents[task.agent.number].registration.info->hostname.str() + ", role " +
@@ -106,7 +106,7 @@ std::string victim_line(const PresentCluster& cluster, const AgentDeeds::Victim&
 
 }  // namespace
 
-Result<Rehearsal> rehearse(PresentCluster cluster, RehearsedChange change) {
+Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
   const Stopwatch watch;
   const auto domains = present_domains(cluster, change.domain_kind);
   TRY(domains);
@@ -128,7 +128,7 @@ Result<Rehearsal> rehearse(PresentCluster cluster, RehearsedChange change) {
     return services::is_settled(copy.state(), service) && service.stage != ServiceStage::Rolling &&
            (service.stage == ServiceStage::Done || !judged.contains(service.name));
   };
-  Rehearsal made;
+  DryRun made;
   made.finished = copy.run([&] { return std::all_of(all.begin(), all.end(), is_done); },
                            [&] { return watch.elapsed() >= change.time_max; });
   for (const auto& victim : copy.take_victims())

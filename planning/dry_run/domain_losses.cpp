@@ -1,10 +1,10 @@
-#include "planning/rehearsal/domain_losses.hpp"
+#include "planning/dry_run/domain_losses.hpp"
 
 #include <algorithm>
 #include <sstream>
 #include <thread>
 
-#include "planning/rehearsal/shortage.hpp"
+#include "planning/dry_run/shortage.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "services/agent_filter.hpp"
@@ -108,7 +108,7 @@ std::string simulated_harm(ClusterCopy& copy, const std::set<AgentId>& agents,
 
 }  // namespace
 
-Result<PresentDomains> present_domains(const PresentCluster& cluster, const std::string& kind) {
+Result<PresentDomains> present_domains(const ClusterImage& cluster, const std::string& kind) {
   std::set<Text> known;
   std::map<Text, std::size_t> hosts;
   for (const PresentAgent& agent : cluster.agents) {

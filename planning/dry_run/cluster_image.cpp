@@ -1,4 +1,4 @@
-#include "planning/rehearsal/present_cluster.hpp"
+#include "planning/dry_run/cluster_image.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/json_form.hpp"
 #include "engine/resources/text_form.hpp"
-#include "planning/rehearsal/present_settings.hpp"
+#include "planning/dry_run/present_settings.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -37,7 +37,7 @@ AgentInfo present_info(Json agent) {
 // Only /state has priorities and flags, and only GET_STATE has the exact resources of tasks.
 class PresentReader {
  public:
-  explicit PresentReader(PresentCluster& into) : into_(into) {}
+  explicit PresentReader(ClusterImage& into) : into_(into) {}
 
   void read_page(Json state) {
     absent_ = list_in(state, "recovered_slaves").size();
@@ -221,7 +221,7 @@ class PresentReader {
     return {};
   }
 
-  PresentCluster& into_;
+  ClusterImage& into_;
   std::size_t absent_ = 0;
   std::map<std::string, AgentInfo> infos_;
   std::map<std::string, std::size_t> agents_;
@@ -250,8 +250,8 @@ void form_groups(RegisterAgent& agent) {
 
 }  // namespace
 
-Result<PresentCluster> read_present_cluster(const AskMaster& ask, Time now) {
-  PresentCluster cluster{.now = now};
+Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now) {
+  ClusterImage cluster{.now = now};
   PresentReader reader(cluster);
   const auto page = ask("/state");
   TRY(page);

@@ -1,4 +1,4 @@
-#include "planning/rehearsal/shortage.hpp"
+#include "planning/dry_run/shortage.hpp"
 
 #include <algorithm>
 

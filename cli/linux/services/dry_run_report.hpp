@@ -1,13 +1,13 @@
-// A RehearsalReport is the answers of a dry run, for people and for the exit status.
+// A DryRunReport is the answers of a dry run, for people and for the exit status.
 #pragma once
 
 #include <string>
 
-#include "planning/rehearsal/rehearsal.hpp"
+#include "planning/dry_run/dry_run.hpp"
 
 namespace meseta::cli {
 
-struct RehearsalReport {
+struct DryRunReport {
   enum class Answer : std::uint8_t { Yes, Unknown, No };  // A later one is worse.
 
   std::string text;
@@ -17,7 +17,7 @@ struct RehearsalReport {
   Answer sees_all = Answer::Unknown;
 };
 
-[[nodiscard]] RehearsalReport report_of(const planning::Rehearsal& rehearsal,
-                                        const planning::PresentCluster& cluster);
+[[nodiscard]] DryRunReport report_of(const planning::DryRun& dry_run,
+                                     const planning::ClusterImage& cluster);
 
 }  // namespace meseta::cli

@@ -1,0 +1,1 @@
+meseta_library(planning_dry_run DEPS planning api COLD *)

@@ -1,1 +1,0 @@
-meseta_library(planning_rehearsal DEPS planning api COLD *)
