@@ -16,11 +16,11 @@ constexpr std::int64_t kProofStepsMax = 3'000'000;
 
 // What it takes to leave agents without room for a task: so many other tasks, and so much of all
 // that they need together. The second is a sum over resources.
-struct Toughness {
+struct Slack {
   std::int64_t tasks = 0;
   double volume = 0;
 
-  void operator+=(const Toughness& other) {
+  void operator+=(const Slack& other) {
     tasks += other.tasks;
     volume += other.volume;
   }
@@ -51,7 +51,7 @@ class PlaceProof {
     for (const placement::Neighbours& near : rules.affinity) {
       if (others_in(near.tasks, kind) > 0) return false;
     }
-    Threats threats = threats_to(kind);
+    Conflicts conflicts = conflicts_of(kind);
     const AgentFinder::Places* levelled = nullptr;
     for (const placement::SpreadRule& rule : rules.spread) {
       const std::int64_t others = others_in(rule.tasks, kind);
@@ -60,15 +60,15 @@ class PlaceProof {
       const bool levels = rules.spread.size() == 1 && rules.affinity.empty() && !places.single &&
                           rule.tasks_max == 0 && rule.places_min <= 1;
       if (others > 0 && levels) levelled = &places;
-      add_threat(threats, rule.per, others);
+      add_conflict(conflicts, rule.per, others);
     }
     if (home != kNowhere) {
-      return threats.empty() && !cluster_.violation(shape, home) &&
-             outlasts(toughness(shape, home));
+      return conflicts.empty() && !cluster_.violation(shape, home) &&
+             outlasts(slack_of(shape, home));
     }
     std::vector<std::uint32_t> agents(cluster_.finder().agents().rbegin(),
                                       cluster_.finder().agents().rend());
-    if (some_agent_is_left(shape, agents, threats, false)) return true;
+    if (some_agent_is_left(shape, agents, conflicts, false)) return true;
     if (levelled == nullptr) return false;
     std::map<std::uint32_t, std::vector<std::uint32_t>> by_place;
     for (const std::uint32_t agent : agents) {
@@ -76,14 +76,14 @@ class PlaceProof {
     }
     by_place.erase(0);
     return std::ranges::all_of(by_place, [&](const auto& place) {
-      return some_agent_is_left(shape, place.second, threats_to(kind), true);
+      return some_agent_is_left(shape, place.second, conflicts_of(kind), true);
     });
   }
 
  private:
   // The number of other tasks that can each forbid a whole place, by its property. The key for
   // single agents is empty.
-  using Threats = std::map<std::string, std::int64_t>;
+  using Conflicts = std::map<std::string, std::int64_t>;
 
   void add_rivals(const ClusterState::Shape& shape, std::int64_t count) {
     const placement::Rules& rules = state_.rules(shape.kind);
@@ -98,13 +98,13 @@ class PlaceProof {
     for (const placement::Neighbours& apart : rules.anti_affinity) {
       for (const std::uint32_t kind : cluster_.rule_index().kinds_of(apart.tasks)) {
         // Among tasks of one kind, the rule counts as the task's own.
-        if (--steps_ > 0 && kind != shape.kind) add_threat(repelled_[kind], apart.per, count);
+        if (--steps_ > 0 && kind != shape.kind) add_conflict(repelled_[kind], apart.per, count);
       }
     }
   }
 
-  void add_threat(Threats& threats, const std::string& per, std::int64_t tasks) {
-    if (tasks > 0) threats[cluster_.finder().places(per).single ? "" : per] += tasks;
+  void add_conflict(Conflicts& conflicts, const std::string& per, std::int64_t tasks) {
+    if (tasks > 0) conflicts[cluster_.finder().places(per).single ? "" : per] += tasks;
   }
 
   [[nodiscard]] std::int64_t others_in(const placement::Selector& tasks, std::uint32_t own) {
@@ -118,18 +118,18 @@ class PlaceProof {
   }
 
   // Without those by `spread`.
-  [[nodiscard]] Threats threats_to(std::uint32_t kind) {
+  [[nodiscard]] Conflicts conflicts_of(std::uint32_t kind) {
     const placement::Rules& rules = state_.rules(kind);
-    Threats threats = repelled_[kind];
-    if (!rules.host_ports.empty() && listeners_ > 1) threats[""] += listeners_ - 1;
+    Conflicts conflicts = repelled_[kind];
+    if (!rules.host_ports.empty() && listeners_ > 1) conflicts[""] += listeners_ - 1;
     for (const placement::Neighbours& apart : rules.anti_affinity) {
-      add_threat(threats, apart.per, others_in(apart.tasks, kind));
+      add_conflict(conflicts, apart.per, others_in(apart.tasks, kind));
     }
-    return threats;
+    return conflicts;
   }
 
   // Whatever the rules say.
-  [[nodiscard]] Toughness toughness(std::uint32_t shape, std::uint32_t agent) const {
+  [[nodiscard]] Slack slack_of(std::uint32_t shape, std::uint32_t agent) const {
     const ClusterState::Shape& wanted = state_.shapes[shape];
     if (!cluster_.open(agent) || !state_.suits(wanted, agent) || !cluster_.cut(shape, agent)) {
       return {};
@@ -145,7 +145,7 @@ class PlaceProof {
     has.set(KnownName::Gpus, Quantity::whole(whole));
 
     const std::int64_t slots = cluster_.slots(agent).value_or(UINT32_MAX);
-    Toughness least{slots, static_cast<double>(slots) / static_cast<double>(tasks_)};
+    Slack least{slots, static_cast<double>(slots) / static_cast<double>(tasks_)};
     spoiled_by(wanted.needs).for_each([&](const ResourceName& name, Quantity need) {
       const std::int64_t slack = has.get(name).milli - need.milli;
       const double all = sums_.at(name);
@@ -158,48 +158,48 @@ class PlaceProof {
   }
 
   // The number of tasks counts as one more resource.
-  [[nodiscard]] bool outlasts(const Toughness& sum) const {
+  [[nodiscard]] bool outlasts(const Slack& sum) const {
     return steps_ > 0 &&
            (sum.tasks >= tasks_ || sum.volume > static_cast<double>(sums_.size() + 1));
   }
 
-  // What remains if each threat takes the best place.
-  [[nodiscard]] Toughness after(const Threats& threats, std::span<const std::uint32_t> agents,
-                                const std::vector<Toughness>& values) {
-    Toughness left;
-    for (const Toughness& one : values) left += one;
+  // What remains if each conflict takes the best place.
+  [[nodiscard]] Slack after(const Conflicts& conflicts, std::span<const std::uint32_t> agents,
+                            const std::vector<Slack>& values) {
+    Slack left;
+    for (const Slack& one : values) left += one;
     std::int64_t spent = 0;
-    for (const auto& [per, count] : threats) {
+    for (const auto& [per, count] : conflicts) {
       const auto* const places = per.empty() ? nullptr : &cluster_.finder().places(per);
-      std::vector<Toughness> sums(places == nullptr ? values.size() : places->count);
+      std::vector<Slack> sums(places == nullptr ? values.size() : places->count);
       for (std::size_t i = 0; i < values.size(); ++i) {
         sums[places == nullptr ? i : places->of_agent[agents[i]]] += values[i];
       }
       const std::size_t taken = std::min(sums.size(), static_cast<std::size_t>(count));
-      std::ranges::sort(sums, std::greater<>(), &Toughness::volume);
+      std::ranges::sort(sums, std::greater<>(), &Slack::volume);
       for (std::size_t i = 0; i < taken; ++i) left.volume -= sums[i].volume;
-      std::ranges::sort(sums, std::greater<>(), &Toughness::tasks);
+      std::ranges::sort(sums, std::greater<>(), &Slack::tasks);
       for (std::size_t i = 0; i < taken; ++i) left.tasks -= sums[i].tasks;
       spent = std::ranges::count_if(std::span(sums).first(taken),
-                                    [](const Toughness& one) { return one.tasks > 0; });
+                                    [](const Slack& one) { return one.tasks > 0; });
     }
     // A task that takes a place cannot fill another one.
-    if (threats.size() == 1) left.tasks += spent;
+    if (conflicts.size() == 1) left.tasks += spent;
     return left;
   }
 
   bool some_agent_is_left(std::uint32_t shape, std::span<const std::uint32_t> agents,
-                          const Threats& threats, bool despite_spread) {
-    std::vector<Toughness> values;
+                          const Conflicts& conflicts, bool despite_spread) {
+    std::vector<Slack> values;
     for (std::size_t next = 16; values.size() < agents.size() && steps_ > 0; next *= 4) {
       for (; values.size() < std::min(next, agents.size()); --steps_) {
         const std::uint32_t agent = agents[values.size()];
         const auto violation = cluster_.violation(shape, agent);
         const bool allowed =
             !violation || (despite_spread && violation->rule == placement::Rule::Spread);
-        values.push_back(allowed ? toughness(shape, agent) : Toughness{});
+        values.push_back(allowed ? slack_of(shape, agent) : Slack{});
       }
-      if (outlasts(after(threats, agents, values))) return true;
+      if (outlasts(after(conflicts, agents, values))) return true;
     }
     return false;
   }
@@ -213,7 +213,7 @@ class PlaceProof {
   Quantities largest_;
   std::map<ResourceName, double> sums_;
   std::map<std::uint32_t, std::int64_t> kinds_;
-  std::map<std::uint32_t, Threats> repelled_;  // By kind.
+  std::map<std::uint32_t, Conflicts> repelled_;  // By kind.
 };
 
 // Whether a quota could stop a task, if all of them counted for its role.

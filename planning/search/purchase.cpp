@@ -194,12 +194,12 @@ class Buyer {
     });
   }
 
-  void quick(Tryout& tryout) {
-    if (!add_chosen(tryout.chosen()))
-      return tryout.fail("a quota or a rule stops a task that must run on every agent");
-    Moves moves = tryout.pack(tasks_);
-    if (tryout.mend(unplaced_tasks(moves))) tryout.try_losses();
-    if (tryout.good()) found_.moves = std::move(moves.all);
+  void quick(PackingAttempt& attempt) {
+    if (!add_chosen(attempt.chosen()))
+      return attempt.fail("a quota or a rule stops a task that must run on every agent");
+    Moves moves = attempt.pack(tasks_);
+    if (attempt.mend(unplaced_tasks(moves))) attempt.try_losses();
+    if (attempt.good()) found_.moves = std::move(moves.all);
   }
 
   bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {

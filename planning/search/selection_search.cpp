@@ -34,9 +34,9 @@ void add_in_turn(const Candidates& candidates, std::set<std::size_t> columns, st
 
 }  // namespace
 
-SelectionSearch::SelectionSearch(const Ground& ground, Options options)
-    : ground_(ground),
-      candidates_(ground.candidates),
+SelectionSearch::SelectionSearch(const SearchInput& input, Options options)
+    : input_(input),
+      candidates_(input.candidates),
       options_(std::move(options)),
       algebra_{kAlgebraSteps},
       failures_(candidates_.fixed.size()) {}
@@ -51,7 +51,7 @@ std::vector<double> SelectionSearch::surpluses(const Selection& chosen) const {
   std::vector<double> all;
   all.reserve(candidates_.supplies.size());
   for (const Supply& supply : candidates_.supplies)
-    all.push_back(supply.surplus(chosen, ground_.survival));
+    all.push_back(supply.surplus(chosen, input_.survival));
   return all;
 }
 
@@ -64,16 +64,17 @@ const Supply* SelectionSearch::lack_without(std::uint32_t agent,
     // The agent can be in the domain that does not count.
     Selection rest = *best_;
     rest[agent] = false;
-    if (supply.surplus(rest, ground_.survival) < 0) return &supply;
+    if (supply.surplus(rest, input_.survival) < 0) return &supply;
   }
   return nullptr;
 }
 
-Tryout SelectionSearch::try_out(const Selection& chosen, const std::vector<double>& reluctance) {
-  const Arrangement::Mark mark = ground_.cluster.mark();
-  Tryout made(ground_, chosen, reluctance, effort_);
+PackingAttempt SelectionSearch::attempt_packing(const Selection& chosen,
+                                                const std::vector<double>& cost) {
+  const Arrangement::Mark mark = input_.cluster.mark();
+  PackingAttempt made(input_, chosen, cost, effort_);
   options_.quick(made);
-  ground_.cluster.roll_back(mark);
+  input_.cluster.roll_back(mark);
   if (made.good()) best_ = chosen;
   return made;
 }
@@ -81,25 +82,25 @@ Tryout SelectionSearch::try_out(const Selection& chosen, const std::vector<doubl
 void SelectionSearch::start_within(const MixRange& range) {
   const Covering::Relaxed relaxed = candidates_.covering.relax(range, algebra_);
   Mix mix;
-  std::vector<double> reluctance;
+  std::vector<double> cost;
   for (std::size_t j = 0; j < range.most.size(); ++j) {
     mix.push_back(static_cast<std::uint32_t>(std::llround(relaxed.mix[j])));
     const auto price = static_cast<double>(candidates_.covering.prices[j]);
-    reluctance.push_back(range.most[j] == 0 ? Tryout::kNever
-                                            : relaxed.overprices[j] / std::max(price, 1.0));
+    cost.push_back(range.most[j] == 0 ? PackingAttempt::kNever
+                                      : relaxed.overprices[j] / std::max(price, 1.0));
   }
-  if (reluctance_.empty()) {
-    reluctance_ = reluctance;
+  if (cost_.empty()) {
+    cost_ = cost;
     bound_ = relaxed.bound;
   }
-  settle(candidates_.selection_of(mix), reluctance);
+  settle(candidates_.selection_of(mix), cost);
 }
 
-void SelectionSearch::settle(Selection chosen, const std::vector<double>& reluctance) {
+void SelectionSearch::settle(Selection chosen, const std::vector<double>& cost) {
   // Tasks are placed differently in each round, so only a growing margin is sure to end this.
   std::size_t margin = chosen.size() / 1000;
   for (std::size_t round = 0; price_of(chosen) < price() && !(best_ && effort_.spent()); ++round) {
-    const Tryout made = try_out(chosen, reluctance);
+    const PackingAttempt made = attempt_packing(chosen, cost);
     if (made.good()) return;
     failure_ = made.why();
     const Selection before = chosen;
@@ -111,8 +112,8 @@ void SelectionSearch::settle(Selection chosen, const std::vector<double>& reluct
     const bool blind = columns.empty() || round >= 12;
     if (blind || round >= 4 || (round > 0 && effort_.spent()))
       margin = std::min(2 * margin + 1, chosen.size());
-    for (std::size_t j = 0; blind && j < reluctance.size(); ++j) columns.insert(j);
-    std::erase_if(columns, [&](std::size_t j) { return reluctance[j] >= Tryout::kNever; });
+    for (std::size_t j = 0; blind && j < cost.size(); ++j) columns.insert(j);
+    std::erase_if(columns, [&](std::size_t j) { return cost[j] >= PackingAttempt::kNever; });
     add_in_turn(candidates_, std::move(columns), margin, chosen);
     if (chosen == before) return;
   }
@@ -143,7 +144,7 @@ void SelectionSearch::trim() {
       dropped.push_back(agent);
     }
     if (dropped.empty()) return;
-    const Tryout made = try_out(chosen, {});
+    const PackingAttempt made = attempt_packing(chosen, {});
     batch = made.good() ? 2 * dropped.size() : (dropped.size() + 3) / 4;
     if (made.good() || dropped.size() > 1) continue;
     failures_[dropped.front()] = made.why();
@@ -163,15 +164,15 @@ void SelectionSearch::replace() {
     const std::vector<std::uint32_t>& column = candidates_.columns[j];
     if (price() <= bound_ || std::ranges::none_of(column, is_chosen)) continue;
     MixRange others = covering.range;
-    std::vector<double> cheaper = reluctance_;
+    std::vector<double> cheaper = cost_;
     for (std::size_t i = 0; i < cheaper.size(); ++i) {
       if (covering.prices[i] == covering.prices[j]) others.most[i] = 0;
-      if (covering.prices[i] >= covering.prices[j]) cheaper[i] = Tryout::kNever;
+      if (covering.prices[i] >= covering.prices[j]) cheaper[i] = PackingAttempt::kNever;
     }
     if (tried.insert(covering.prices[j]).second && covering.unmet_by(others.most) == nullptr) {
       start_within(others);
     }
-    if (std::ranges::min(cheaper) >= Tryout::kNever) continue;
+    if (std::ranges::min(cheaper) >= PackingAttempt::kNever) continue;
     for (Int128 before = kBeyondAllPrices; std::exchange(before, price()) > price();) {
       const auto last = std::find_if(column.rbegin(), column.rend(), is_chosen);
       if (last == column.rend()) break;
@@ -194,10 +195,10 @@ void SelectionSearch::ascend() {
     const std::int64_t steps = effort_.left / (doubt == kBeyondAllPrices ? 3 : 50);
     Exhaustion::Proof proof{{steps}, !options_.equal_agents || candidates_.mix_of(chosen) != *mix};
     if (std::ranges::all_of(surplus, [](double one) { return one >= 0; }) &&
-        !try_out(chosen, {}).good()) {
-      const Arrangement::Mark mark = ground_.cluster.mark();
+        !attempt_packing(chosen, {}).good()) {
+      const Arrangement::Mark mark = input_.cluster.mark();
       if (options_.thorough(chosen, proof)) best_ = chosen;
-      ground_.cluster.roll_back(mark);
+      input_.cluster.roll_back(mark);
       effort_.left -= steps - proof.effort.left;
     }
     if (!proof.holds()) doubt = std::min(doubt, candidates_.covering.price_of(*mix));
@@ -210,12 +211,12 @@ void SelectionSearch::run() {
   const Covering& covering = candidates_.covering;
   if (covering.unmet_by(covering.range.most) != nullptr) {
     bound_ = kBeyondAllPrices;
-    failure_ = try_out(candidates_.selection_of(covering.range.most), {}).why();
+    failure_ = attempt_packing(candidates_.selection_of(covering.range.most), {}).why();
     return;
   }
   const std::int64_t steps =
       std::min(kSearchStepsMax,
-               kSearchStepsMin + kSearchStepsOfTask * std::ssize(ground_.cluster.state().tasks)) /
+               kSearchStepsMin + kSearchStepsOfTask * std::ssize(input_.cluster.state().tasks)) /
       100 * options_.effort_percent;
   // What one phase leaves or overdraws goes to the next.
   effort_.left = steps / 2;
@@ -231,7 +232,7 @@ void SelectionSearch::run() {
   trim();
 }
 
-void SelectionSearch::confirm() { settle(*std::exchange(best_, std::nullopt), reluctance_); }
+void SelectionSearch::confirm() { settle(*std::exchange(best_, std::nullopt), cost_); }
 
 std::vector<SelectionSearch::Reason> SelectionSearch::reasons() const {
   std::vector<Reason> all(failures_.size());

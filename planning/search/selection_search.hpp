@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "planning/search/mix_queue.hpp"
-#include "planning/search/tryout.hpp"
+#include "planning/search/packing_attempt.hpp"
 
 namespace meseta::planning {
 
@@ -21,7 +21,7 @@ class SelectionSearch {
   // The search undoes what both tests do to the cluster. The last one that passed is that of
   // best().
   struct Options {
-    std::function<void(Tryout&)> quick;
+    std::function<void(PackingAttempt&)> quick;
     std::function<bool(const Selection&, Exhaustion::Proof&)> thorough;
     bool equal_agents = false;  // It makes no difference which agents of a column are chosen.
     std::uint32_t effort_percent = 100;
@@ -32,7 +32,7 @@ class SelectionSearch {
     std::string failure = {};
   };
 
-  SelectionSearch(const Ground& ground, Options options);
+  SelectionSearch(const SearchInput& input, Options options);
 
   void run();
   // After the quick test has become stricter: adds agents until it passes again.
@@ -52,19 +52,19 @@ class SelectionSearch {
   [[nodiscard]] std::vector<double> surpluses(const Selection& chosen) const;
   [[nodiscard]] const Supply* lack_without(std::uint32_t agent,
                                            const std::vector<double>& surplus) const;
-  Tryout try_out(const Selection& chosen, const std::vector<double>& reluctance);
+  PackingAttempt attempt_packing(const Selection& chosen, const std::vector<double>& cost);
   void start_within(const MixRange& range);
-  void settle(Selection chosen, const std::vector<double>& reluctance);
+  void settle(Selection chosen, const std::vector<double>& cost);
   void trim();
   void replace();
   void ascend();
 
-  Ground ground_;
+  SearchInput input_;
   const Candidates& candidates_;
   Options options_;
   Effort effort_;
   Effort algebra_;  // For linear programs.
-  std::vector<double> reluctance_;
+  std::vector<double> cost_;
   std::optional<Selection> best_;
   Int128 bound_ = 0;
   std::string failure_;

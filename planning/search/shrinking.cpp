@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kSingleColumnsMax = 48;
 constexpr std::size_t kExhaustedDrainsMax = 32;
-// Tasks that are moved to try losses between the steps: in each tryout, and for the final plan.
+// Tasks that are moved to try losses between the steps: in each attempt, and for the final plan.
 constexpr std::size_t kEarlyStepCheckMoves = 2'000;
 constexpr std::size_t kFinalStepCheckMoves = 600'000;
 
@@ -70,8 +70,8 @@ ClusterState with_headroom(ClusterState state, std::uint64_t per_million) {
 // The two tests of a selection. Each that passes writes its steps into the plan.
 class DrainTests {
  public:
-  DrainTests(const Ground& ground, Shrinking& plan)
-      : ground_(ground), cluster_(ground.cluster), plan_(plan) {
+  DrainTests(const SearchInput& input, Shrinking& plan)
+      : input_(input), cluster_(input.cluster), plan_(plan) {
     const ClusterState& state = cluster_.state();
     order_matters_ = cluster_.books().any() ||
                      std::ranges::any_of(state.tasks, [&](const ClusterState::Task& task) {
@@ -81,24 +81,24 @@ class DrainTests {
 
   void check_more(std::uint32_t percent) { check_moves_ = kFinalStepCheckMoves / 100 * percent; }
 
-  void quick(Tryout& tryout) {
-    const std::vector<std::uint32_t> leaving = cordon_others(tryout.chosen());
+  void quick(PackingAttempt& attempt) {
+    const std::vector<std::uint32_t> leaving = cordon_others(attempt.chosen());
     // Without rules about other agents, the places for the last step serve each earlier one too.
     const std::size_t between =
-        order_matters_ && !ground_.survival.domains.empty() && !leaving.empty() ? leaving.size() - 1
-                                                                                : 0;
+        order_matters_ && !input_.survival.domains.empty() && !leaving.empty() ? leaving.size() - 1
+                                                                               : 0;
     const std::size_t checks =
         std::min(between, check_moves_ / (1 + cluster_.state().tasks.size()));
     std::vector<Shrinking::Step> steps;
-    for (std::size_t i = 0; i < leaving.size() && !tryout.over(); ++i) {
-      steps.push_back({leaving[i], take_step(tryout, leaving[i])});
+    for (std::size_t i = 0; i < leaving.size() && !attempt.over(); ++i) {
+      steps.push_back({leaving[i], take_step(attempt, leaving[i])});
       const bool due =
           i < between && (i + 1) * (checks + 1) / (between + 1) > i * (checks + 1) / (between + 1);
-      if (due && tryout.good() && !tryout.try_losses() && tryout.wanted().empty())
-        tryout.want(leaving[i]);
+      if (due && attempt.good() && !attempt.try_losses() && attempt.wanted().empty())
+        attempt.want(leaving[i]);
     }
-    if (!leaving.empty()) tryout.try_losses();
-    if (!tryout.good()) return;
+    if (!leaving.empty()) attempt.try_losses();
+    if (!attempt.good()) return;
     plan_.steps = std::move(steps);
     plan_.unchecked_steps = between - checks;
   }
@@ -111,7 +111,7 @@ class DrainTests {
       proof.gaps = true;
       return false;
     }
-    Exhaustion all(cluster_, ground_.survival.excused, proof);
+    Exhaustion all(cluster_, input_.survival.excused, proof);
     if (!drain_somehow(leaving, all, proof)) return false;
     plan_.unchecked_steps = 0;
     return true;
@@ -120,25 +120,25 @@ class DrainTests {
  private:
   // The fullest go first, while the others still have large gaps.
   std::vector<std::uint32_t> cordon_others(const Selection& chosen) {
-    std::vector<std::uint32_t> leaving = ground_.candidates.optional;
+    std::vector<std::uint32_t> leaving = input_.candidates.optional;
     std::erase_if(leaving, [&](std::uint32_t agent) { return chosen[agent]; });
     for (const std::uint32_t agent : leaving) cluster_.cordon(agent);
     return leaving;
   }
 
-  std::vector<Move> take_step(Tryout& tryout, std::uint32_t agent) {
+  std::vector<Move> take_step(PackingAttempt& attempt, std::uint32_t agent) {
     const Arrangement::Mark mark = cluster_.mark();
     const std::vector<std::uint32_t> tasks = tasks_to_move(cluster_, agent);
-    Moves moves = tryout.pack(tasks);
+    Moves moves = attempt.pack(tasks);
     if (moves.unplaced == 0) {
       cluster_.remove(agent);
       return std::move(moves.all);
     }
     const std::vector<std::uint32_t> left = unplaced_tasks(moves);
-    tryout.fail(left.front());
+    attempt.fail(left.front());
     cluster_.roll_back(mark);
     // It comes back with its tasks, so that later steps can use its room.
-    tryout.want(agent);
+    attempt.want(agent);
     cluster_.remove(agent);
     cluster_.add(agent);
     if (!std::ranges::all_of(tasks,
@@ -157,7 +157,7 @@ class DrainTests {
       const auto go_on = [&](const std::vector<Move>& moves) {
         cluster_.remove(agent);
         proof.effort.spend(10 * leaving.size());
-        if (!ground_.survival.holds_somehow(cluster_, proof) || !drain_somehow(rest, all, proof))
+        if (!input_.survival.holds_somehow(cluster_, proof) || !drain_somehow(rest, all, proof))
           return false;
         plan_.steps.insert(plan_.steps.begin(), {agent, moves});
         return true;
@@ -168,7 +168,7 @@ class DrainTests {
     return leaving.empty();
   }
 
-  Ground ground_;
+  SearchInput input_;
   Arrangement& cluster_;
   Shrinking& plan_;
   bool order_matters_;
@@ -202,11 +202,11 @@ void search_steps(Arrangement& cluster, const Reach& reach, const Survival& surv
                   const Shrinking::Options& options, Shrinking& plan) {
   const Candidates::Options choice = shrink_choice(cluster, reach, options.kept, plan);
   const Candidates candidates(cluster, reach, survival, choice);
-  const Ground ground{cluster, reach, survival, candidates};
-  DrainTests tests(ground, plan);
-  SelectionSearch search(ground, {std::bind_front(&DrainTests::quick, &tests),
-                                  std::bind_front(&DrainTests::thorough, &tests), choice.singly,
-                                  options.effort_percent});
+  const SearchInput input{cluster, reach, survival, candidates};
+  DrainTests tests(input, plan);
+  SelectionSearch search(input, {std::bind_front(&DrainTests::quick, &tests),
+                                 std::bind_front(&DrainTests::thorough, &tests), choice.singly,
+                                 options.effort_percent});
   search.run();
   tests.check_more(options.effort_percent);
   if (plan.unchecked_steps > 0) search.confirm();

@@ -18,14 +18,14 @@ constexpr std::size_t kSecondOpinionTasksMax = 100;
 
 double part_of_amount(Quantity some, double all) { return static_cast<double>(some.milli) / all; }
 
-// An earmark gets a margin, as small gaps on many agents are of no use.
-double harm_to_earmark(double earmark, double left) {
-  const double lack = 1.3 * earmark + std::min(0.1, 3 * earmark) - left;
-  return lack > 1e-9 ? std::min(2.0, 100 * earmark) + 10 * lack : 0;
+// A headroom gets a margin, as small gaps on many agents are of no use.
+double harm_to_headroom(double headroom, double left) {
+  const double lack = 1.3 * headroom + std::min(0.1, 3 * headroom) - left;
+  return lack > 1e-9 ? std::min(2.0, 100 * headroom) + 10 * lack : 0;
 }
 
 std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint32_t task,
-                            std::span<const Earmark> earmarks) {
+                            std::span<const Headroom> headrooms) {
   const std::uint32_t shape = cluster.shape_of(task);
   const Resources& needs = cluster.state().shapes[shape].needs.resources;
   const std::vector<std::uint32_t>& agents = reach.agents_of(shape);
@@ -62,10 +62,10 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
                        std::min(free_cpus, free_mem) / (*slots + 1) - std::max(own_cpus, own_mem)) *
               20;
     }
-    if (!earmarks.empty()) {
-      const Earmark& kept = earmarks[agent];
-      harm += std::max(harm_to_earmark(kept.cpus / total.cpus, free_cpus - own_cpus),
-                       harm_to_earmark(kept.mem / total.mem, free_mem - own_mem));
+    if (!headrooms.empty()) {
+      const Headroom& kept = headrooms[agent];
+      harm += std::max(harm_to_headroom(kept.cpus / total.cpus, free_cpus - own_cpus),
+                       harm_to_headroom(kept.mem / total.mem, free_mem - own_mem));
     }
     if (harm < best.first && !cluster.admits(shape, agent)) continue;
     ++fits;
@@ -103,7 +103,7 @@ std::vector<Move> hardest_first(const Arrangement& cluster, const Reach& reach,
 }
 
 Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
-                  std::span<const Earmark> earmarks) {
+                  std::span<const Headroom> headrooms) {
   std::vector<Move> left = hardest_first(cluster, reach, tasks);
   Moves moves;
   moves.all.reserve(left.size());
@@ -113,7 +113,7 @@ Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std:
     for (Move& move : left) {
       if (cluster.agent_of(move.task) != kNowhere || cluster.shape_of(move.task) == failed)
         continue;
-      move.to = evenest_agent(cluster, reach, move.task, earmarks);
+      move.to = evenest_agent(cluster, reach, move.task, headrooms);
       if (move.to == kNowhere) {
         failed = cluster.shape_of(move.task);
         continue;
@@ -151,16 +151,16 @@ bool evict_within_budgets(Arrangement& cluster, std::span<Move> moves, std::size
 }
 
 Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
-                   std::span<const Earmark> earmarks) {
+                   std::span<const Headroom> headrooms) {
   const Arrangement::Mark mark = cluster.mark();
-  Moves even = pack_evenly(cluster, reach, tasks, earmarks);
+  Moves even = pack_evenly(cluster, reach, tasks, headrooms);
   if (even.unplaced == 0 || tasks.size() > kSecondOpinionTasksMax) return even;
   cluster.roll_back(mark);
   const std::uint32_t from = cluster.agent_of(tasks.front());
   Moves other = from == kNowhere ? place(cluster, tasks) : drain(cluster, {&from, 1});
   if (other.unplaced == 0) return other;
   cluster.roll_back(mark);
-  return pack_evenly(cluster, reach, tasks, earmarks);
+  return pack_evenly(cluster, reach, tasks, headrooms);
 }
 
 }  // namespace meseta::planning

@@ -13,7 +13,7 @@
 namespace meseta::planning {
 
 // What an agent should keep free for later tasks that have few agents to choose from.
-struct Earmark {
+struct Headroom {
   double cpus = 0;  // Both in thousandths.
   double mem = 0;
 };
@@ -21,8 +21,8 @@ struct Earmark {
 // Evicts the tasks that have not moved yet, before the move `next`. False if a budget holds one.
 bool evict_within_budgets(Arrangement& cluster, std::span<Move> moves, std::size_t next);
 
-// The tasks have no agent, or are all that must leave one cordoned agent. `earmarks` are by agent.
+// The tasks have no agent, or are all that must leave one cordoned agent. `headrooms` are by agent.
 Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
-                   std::span<const Earmark> earmarks = {});
+                   std::span<const Headroom> headrooms = {});
 
 }  // namespace meseta::planning

@@ -1,6 +1,6 @@
-// Tryout is one quick try to give all tasks a place on a selection of agents.
+// PackingAttempt is one quick try to give all tasks a place on a selection of agents.
 //
-// A strict tryout ends at the first task without a place. One that mends goes on with more agents,
+// A strict attempt ends at the first task without a place. One that mends goes on with more agents,
 // and so learns which ones the next selection should have.
 #pragma once
 
@@ -15,23 +15,24 @@
 namespace meseta::planning {
 
 // What a search works on.
-struct Ground {
+struct SearchInput {
   Arrangement& cluster;
   const Reach& reach;
   const Survival& survival;
   const Candidates& candidates;
 };
 
-class Tryout {
+class PackingAttempt {
  public:
   static constexpr double kNever = 1e30;
 
-  // `reluctance` says for each column how late its agents are added. Empty: the tryout is strict.
-  Tryout(const Ground& ground, Selection chosen, std::vector<double> reluctance, Effort& effort);
+  // `cost` says for each column how late its agents are added. Empty: the attempt is strict.
+  PackingAttempt(const SearchInput& input, Selection chosen, std::vector<double> cost,
+                 Effort& effort);
 
   [[nodiscard]] const Selection& chosen() const { return chosen_; }
   [[nodiscard]] bool good() const { return why_.empty(); }
-  [[nodiscard]] bool over() const { return !good() && reluctance_.empty(); }
+  [[nodiscard]] bool over() const { return !good() && cost_.empty(); }
   // The first failure.
   [[nodiscard]] const std::string& why() const { return why_; }
   [[nodiscard]] const std::vector<std::uint32_t>& wanted() const { return wanted_; }
@@ -48,15 +49,15 @@ class Tryout {
   bool try_losses();
 
  private:
-  void earmark();
+  void plan_headrooms();
   void count(const Moves& moves);
   bool add_agent_for(std::uint32_t task, std::uint32_t lost);
 
-  Ground ground_;
+  SearchInput input_;
   Selection chosen_;
   Selection taken_;  // Chosen or wanted.
-  std::vector<double> reluctance_;
-  std::vector<Earmark> earmarks_;
+  std::vector<double> cost_;
+  std::vector<Headroom> headrooms_;
   Effort& effort_;
   std::string why_;
   std::vector<std::uint32_t> wanted_;
