@@ -58,8 +58,8 @@ void on(State& m, const Alarm& alarm, const Turn& turn) {
       return election_overdue(m, turn);
     case AlarmKind::Agent:
       return agent_overdue(m, AgentId::from_word(alarm.owner), turn);
-    case AlarmKind::Doubt:
-      return doubt_due(m, AgentId::from_word(alarm.owner), turn);
+    case AlarmKind::Suspect:
+      return suspect_due(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Drain:
       return drain_delay_over(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Framework:

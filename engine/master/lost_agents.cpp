@@ -22,7 +22,7 @@ void give_up(State& m, Slot slot, Time since, const Turn& turn) {
 }
 
 // A single master would give the agent up at `due`. This one looks at the other agents at `look`.
-void doubt(State& m, Slot slot, Time since, Time due, Time look, const Turn& turn) {
+void suspect(State& m, Slot slot, Time since, Time due, Time look, const Turn& turn) {
   if (m.options.handover_grace == Duration{}) return give_up(m, slot, since, turn);
   const AgentRecord& agent = m.agents[slot];
   if (agent.state == AgentState::Condemned || agent.lost != 0) return;
@@ -31,11 +31,11 @@ void doubt(State& m, Slot slot, Time since, Time due, Time look, const Turn& tur
   if (earlier != m.lost.doubts.end() && earlier->second.until <= until) return;
   m.lost.doubts[agent.id] = {since, until};
   count_reached(m, slot);
-  turn.arm(AlarmKind::Doubt, agent.id.word(), std::min(look, until));
+  turn.arm(AlarmKind::Suspect, agent.id.word(), std::min(look, until));
 }
 
-void doubt_overdue(State& m, Slot slot, const Turn& turn) {
-  doubt(m, slot, turn.now - m.options.agent_reregister_timeout, turn.now, turn.now, turn);
+void suspect_overdue(State& m, Slot slot, const Turn& turn) {
+  suspect(m, slot, turn.now - m.options.agent_reregister_timeout, turn.now, turn.now, turn);
 }
 
 bool too_many_missing(const State& m, std::size_t missing) {
@@ -72,7 +72,7 @@ void on(State& m, const PeerSilent& report, const Turn& turn) {
   if (found == nullptr || !m.agents[*found].watched) return;
   const Time next_ping = turn.now + m.options.agent_ping_interval;
   const bool early = pings_until_silent(m.options) < m.options.agent_pings_missed_max;
-  doubt(m, *found, report.since, early ? next_ping : turn.now, next_ping, turn);
+  suspect(m, *found, report.since, early ? next_ping : turn.now, next_ping, turn);
 }
 
 void on(State& m, const PeerBack& report, const Turn& turn) {
@@ -87,7 +87,7 @@ void agent_overdue(State& m, AgentId id, const Turn& turn) {
   const Slot slot = m.agents.find(id);
   if (slot == kNoSlot) return;
   m.agents[slot].armed = false;
-  doubt_overdue(m, slot, turn);
+  suspect_overdue(m, slot, turn);
 }
 
 void election_overdue(State& m, const Turn& turn) {
@@ -102,7 +102,7 @@ void election_overdue(State& m, const Turn& turn) {
     ++m.stats.recoveries_given_up;
     return resign(m, turn);
   }
-  for (const Slot slot : missing) doubt_overdue(m, slot, turn);
+  for (const Slot slot : missing) suspect_overdue(m, slot, turn);
 }
 
 void stop_awaiting(State& m, const Turn& turn) {
@@ -111,12 +111,12 @@ void stop_awaiting(State& m, const Turn& turn) {
   turn.disarm(AlarmKind::Election, 0);
 }
 
-void doubt_due(State& m, AgentId id, const Turn& turn) {
+void suspect_due(State& m, AgentId id, const Turn& turn) {
   const auto found = m.lost.doubts.find(id);
   if (found == m.lost.doubts.end()) return;
   const auto [since, until] = found->second;
   if (turn.now < until && 2 * m.lost.reached < agents_known(m)) {
-    return turn.arm(AlarmKind::Doubt, id.word(), until);
+    return turn.arm(AlarmKind::Suspect, id.word(), until);
   }
   m.lost.doubts.erase(found);
   give_up(m, m.agents.find(id), since, turn);
@@ -137,7 +137,7 @@ void removal_due(State& m, const Turn& turn) {
 void spare(State& m, Slot slot, const Turn& turn) {
   const std::uint32_t lost = std::exchange(m.agents[slot].lost, 0);
   const AgentId id = m.agents[slot].id;
-  if (m.lost.doubts.erase(id) > 0) turn.disarm(AlarmKind::Doubt, id.word());
+  if (m.lost.doubts.erase(id) > 0) turn.disarm(AlarmKind::Suspect, id.word());
   count_reached(m, slot);
   if (lost == 0) return;
   m.lost.queue.erase(lost);

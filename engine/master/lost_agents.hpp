@@ -7,9 +7,9 @@
 // `agent_removal_interval` is the time between two removals, for all three cases together. If too
 // many agents are missing after an election, none is removed and the master resigns.
 //
-// With `handover_grace` an agent is in doubt before it enters the queue, and stays so for that time
-// if most agents are lost. Agents are pinged at different instants, so doubt begins one ping early:
-// when the first agent is due, the master knows of all that fell silent together with it.
+// With `handover_grace` an agent is suspect before it enters the queue, and stays so for that time
+// if most agents are lost. Agents are pinged at different instants, so suspicion begins one ping
+// early: when the first agent is due, the master knows of all that fell silent together with it.
 #pragma once
 
 #include "engine/event/reports.hpp"
@@ -33,11 +33,11 @@ void election_overdue(State& m, const Turn& turn);
 // Cancels that timeout if all agents have reregistered.
 void stop_awaiting(State& m, const Turn& turn);
 
-// Called when the alarm of an agent in doubt fires.
-void doubt_due(State& m, AgentId id, const Turn& turn);
+// Called when the alarm of a suspect agent fires.
+void suspect_due(State& m, AgentId id, const Turn& turn);
 // Called when the next agent in the queue is to be marked unreachable.
 void removal_due(State& m, const Turn& turn);
-// Removes the agent from the queue, and ends any doubt.
+// Removes the agent from the queue, and ends any suspicion.
 void spare(State& m, Slot agent, const Turn& turn);
 
 }  // namespace meseta::master

@@ -51,10 +51,11 @@ enum class AlarmKind : std::uint32_t {
   Recovery,    // The pause for quota recovery times out.
   Calls,       // The next queued call is due.
   LostAgent,   // The next lost agent is to be marked unreachable.
-  Doubt,       // An agent in doubt may be lost now. The owner is its id.
+  Suspect,     // A suspect agent may be lost now. The owner is its id.
   Preemption,  // The next round of preemption is due.
   Drain,       // A drain spares a framework no longer. The owner is the id of the agent.
-  Removal [[deprecated("use LostAgent")]] = LostAgent
+  Removal [[deprecated("use LostAgent")]] = LostAgent,
+  Doubt [[deprecated("use Suspect")]] = Suspect,
 };
 
 // An operator call that waits for the store or an agent.

@@ -4,7 +4,8 @@
 // The group has a size from its latest preemption. A task that starts first replaces those that
 // have failed since, and then a preempted one. So a new master needs only the figures of that
 // preemption and the tasks that run. It cannot tell a task that is away from one that was replaced
-// in a group that has shrunk since. So it doubts these figures, and forgets them in time.
+// in a group that has shrunk since. So it takes these figures as unconfirmed, and forgets them in
+// time.
 #pragma once
 
 #include <algorithm>
@@ -25,7 +26,7 @@ class AwayGroup {
   void add_running() {
     ++running_;
     away_ = away();
-    doubted_ = std::min(doubted_, away_);
+    unconfirmed_away_ = std::min(unconfirmed_away_, away_);
   }
   // `wanted`: it has finished or its framework kills it, so none will run in its place.
   void remove_running(bool wanted) {
@@ -45,19 +46,19 @@ class AwayGroup {
     latest_ = cause.at;
     size_ = cause.group_size;
     away_ = cause.group_away;
-    doubted_ = away_ = away();
+    unconfirmed_away_ = away_ = away();
   }
-  void forget_doubted(std::uint32_t most) {
-    const std::uint32_t forgotten = std::min({most, doubted_, away_});
+  void forget_unconfirmed_away(std::uint32_t most) {
+    const std::uint32_t forgotten = std::min({most, unconfirmed_away_, away_});
     away_ -= forgotten;
-    doubted_ -= forgotten;
+    unconfirmed_away_ -= forgotten;
   }
 
  private:
   std::uint32_t running_ = 0;
   std::uint32_t size_ = 0;
   std::uint32_t away_ = 0;
-  std::uint32_t doubted_ = 0;  // The part of `away_` from an earlier master.
+  std::uint32_t unconfirmed_away_ = 0;  // The part of `away_` from an earlier master.
   Time latest_;
 };
 

@@ -11,14 +11,14 @@ namespace meseta::master {
 
 namespace {
 
-constexpr Duration kDoubtSpan = days(1);
+constexpr Duration kUnconfirmedAwaySpan = days(1);
 
 void learn_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaited, Time now) {
   const Slot framework = m.frameworks.find(victim.framework);
   if (framework == kNoSlot) return;
   if (awaited && !victim.cause->group.empty()) {
     m.preemption->frameworks[framework].groups[victim.cause->group].remember(*victim.cause);
-    m.preemption->doubts_end = now + kDoubtSpan;
+    m.preemption->unconfirmed_away_end = now + kUnconfirmedAwaySpan;
   }
   const Slot task = victim.ended ? kNoSlot : m.tasks.find(framework, victim.task);
   if (task == kNoSlot || m.tasks[task].agent != agent || is_terminal(m.tasks[task].state)) return;
@@ -82,14 +82,14 @@ void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool 
   });
 }
 
-Time end_doubts(State& m, Time now) {
+Time end_unconfirmed_away(State& m, Time now) {
   Preemption& p = *m.preemption;
-  if (now < p.doubts_end) return p.doubts_end;
+  if (now < p.unconfirmed_away_end) return p.unconfirmed_away_end;
   for (auto& [slot, framework] : p.frameworks) {
-    for (auto& [name, group] : framework.groups) group.forget_doubted(UINT32_MAX);
+    for (auto& [name, group] : framework.groups) group.forget_unconfirmed_away(UINT32_MAX);
   }
   ++p.events;
-  return p.doubts_end = kTimeMax;
+  return p.unconfirmed_away_end = kTimeMax;
 }
 
 Time hand_over_room(State& m, const Turn& turn) {

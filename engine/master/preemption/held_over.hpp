@@ -14,7 +14,7 @@ namespace meseta::master {
 void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited, Time now);
 
 // Forgets the tasks that were away under earlier masters, if it is time. Else returns that time.
-Time end_doubts(State& m, Time now);
+Time end_unconfirmed_away(State& m, Time now);
 
 // Gives the room to the demands that are back, and opens the agents that wait for no other.
 // Returns the time at which the next wait ends.

@@ -127,7 +127,8 @@ void remove_occupant(State& m, Slot task) {
   if (!record.info->away) return;
   AwayGroup& group = away_group_of(m, record);
   if (occupant.present) group.remove_running(record.state == TaskState::Finished);
-  if (record.state == TaskState::Finished) group.forget_doubted(1);  // Such a group does shrink.
+  // Such a group does shrink.
+  if (record.state == TaskState::Finished) group.forget_unconfirmed_away(1);
   if (--group.tasks == 0)
     m.preemption->frameworks[record.framework].groups.erase(record.info->away->group);
 }

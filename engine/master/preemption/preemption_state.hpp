@@ -66,7 +66,7 @@ struct Preemption {
   std::map<std::tuple<FrameworkId, Text, Text>, Attempt> attempts;  // With role and shape.
   std::map<AgentId, std::vector<HeldOver>> held_over;
   Time elected;
-  Time doubts_end = kTimeMax;  // See AwayGroup.
+  Time unconfirmed_away_end = kTimeMax;  // See AwayGroup.
 
   std::uint64_t events = 0;       // Rounds count only if they change something.
   std::uint64_t events_seen = 0;  // By the latest round.

@@ -154,7 +154,7 @@ void make_round(State& m, const Turn& turn) {
   ++p.rounds;
   p.occupants.expire(turn.now);
   p.wake = rooms.paused() ? kTimeMax : hand_over_room(m, turn);
-  p.wake = std::min(p.wake, end_doubts(m, turn.now));
+  p.wake = std::min(p.wake, end_unconfirmed_away(m, turn.now));
   if (rooms.take_lending_stopped()) rescind_for_guarantees(m, rooms.lenders(), turn);
   const AllocatorStats before = m.allocator->stats();
   // Demands without a claim wait for the usual runs.

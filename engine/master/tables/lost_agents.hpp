@@ -21,12 +21,13 @@ struct LostAgents {
   std::map<std::uint32_t, Lost> queue;  // By AgentRecord::lost.
   std::uint32_t numbers = 0;            // The last number used in the queue.
 
-  struct Doubt {
+  struct Suspect {
     Time since;
     Time until;  // Then it enters the queue, even if most agents are lost.
   };
-  std::map<AgentId, Doubt> doubts;  // Only with MasterOptions::handover_grace.
-  std::uint32_t reached = 0;  // The registered agents that are neither in doubt nor in the queue.
+  using Doubt [[deprecated("use Suspect")]] = Suspect;
+  std::map<AgentId, Suspect> doubts;  // Only with MasterOptions::handover_grace.
+  std::uint32_t reached = 0;  // The registered agents that are neither suspect nor in the queue.
 };
 
 }  // namespace meseta
