@@ -64,7 +64,7 @@ class Cluster {
              .task = make_ref(TaskInfo{.name = name, .agent = agent(i), .resources = resources}),
              .state = TaskState::Running});
         for (const TaskState state : {TaskState::Staging, TaskState::Running}) {
-          pages_.chronicle().handled(
+          pages_.master_history().handled(
               {.now = clock.now(),
                .event = {.body = bodies_.make(Update{{.framework = owner,
                                                       .task = name,

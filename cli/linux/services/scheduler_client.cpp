@@ -65,7 +65,7 @@ Result<StateFolder> state_folder_in(const Flags& flags, bool create) {
   const auto name = flags.get("framework");
   auto folder = create ? StateFolder::create(path) : StateFolder::open(path);
   if (!folder || !name) return folder;
-  const Enrollment known = folder->report().value_or(ServicesReport()).framework;
+  const FrameworkRegistration known = folder->report().value_or(ServicesReport()).framework;
   const bool in_use = !known.id.empty() || folder->has_scheduler();
   if (!in_use || known.name.empty() || known.name == *name) return folder;
   return refuse(path + " has the services of the framework '" + known.name + "', not of '" + *name +

@@ -60,7 +60,7 @@ const CommandLine kUpLine{
          .standard = kUsualLease}}};
 
 // Services must not reach another cluster than the one in which they run.
-Result<void> check_same_cluster(const StateFolder& folder, const Enrollment& known,
+Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegistration& known,
                                 MasterQuery& masters) {
   const std::string given = masters.finder()->shown();
   if (share_a_master(known.masters, given)) return {};
@@ -92,7 +92,7 @@ bool is_unused(const StoredServices& stored) {
 Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFolder& folder) {
   const auto stored = folder.load();
   TRY(stored);
-  const Enrollment& known = stored->framework;
+  const FrameworkRegistration& known = stored->framework;
   const bool is_bound = !known.masters.empty() && (!known.id.empty() || folder.has_scheduler());
   if (is_bound || !stored->state.services.empty()) {
     TRY(flags.add({.name = "framework", .value = "NAME"}, known.name, folder.path()));

@@ -11,8 +11,8 @@ namespace meseta {
 namespace {
 
 constexpr Duration kReviewInterval = milliseconds(100);
-constexpr Duration kKnockLifeMin = milliseconds(1'500);  // Agents knock each second.
-constexpr Duration kKnockLifeMax = seconds(6);
+constexpr Duration kAgentProbeLifeMin = milliseconds(1'500);  // Agents ask each second.
+constexpr Duration kAgentProbeLifeMax = seconds(6);
 constexpr std::int64_t kDeferredTimeoutsMax = 4;
 
 MasterFitness fitness_in(const CandidateReport& report) {
@@ -41,8 +41,8 @@ MasterCandidate::MasterCandidate(Reactor& reactor, EventLog& log, const Master& 
   }
 }
 
-void MasterCandidate::knock(const std::string& process) {
-  if (!alone()) knocks_.add(process, lease_clock());
+void MasterCandidate::note_agent_probe(const std::string& process) {
+  if (!alone()) agent_probes_.add(process, lease_clock());
 }
 
 CandidateReport MasterCandidate::own() const {
@@ -61,8 +61,8 @@ CandidateReport MasterCandidate::own() const {
 void MasterCandidate::review() {
   reactor_.after(kReviewInterval, [this] { review(); });
   if (!election_.holds()) election_.resign();
-  agents_asking_ = knocks_.count_since(
-      lease_clock() - std::clamp(options_.timeout / 2, kKnockLifeMin, kKnockLifeMax));
+  agents_asking_ = agent_probes_.count_since(
+      lease_clock() - std::clamp(options_.timeout / 2, kAgentProbeLifeMin, kAgentProbeLifeMax));
   const CandidateReport report = own();
   election_.report(report);
   if (!leader().empty()) defers_since_.reset();

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/daemon/election/agent_knocks.hpp"
+#include "backends/linux/daemon/election/agent_probes.hpp"
 #include "backends/linux/daemon/election/election.hpp"
 #include "backends/linux/daemon/election/write_watch.hpp"
 #include "backends/linux/daemon/log/event_log.hpp"
@@ -34,7 +34,7 @@ class MasterCandidate {
                   Options options);
 
   void set_leader(const std::string& other) { other_ = other; }
-  void knock(const std::string& process);
+  void note_agent_probe(const std::string& process);
   [[nodiscard]] bool alone() const { return options_.alone; }
   [[nodiscard]] const std::shared_ptr<WriteWatch>& writes() const { return writes_; }
   [[nodiscard]] bool defers();
@@ -61,7 +61,7 @@ class MasterCandidate {
   Epoch epoch_;  // The latest of which handover_ knows.
   std::optional<Time> defers_since_;
   Time no_reason_at_;  // When it last had no reason to hand over.
-  AgentKnocks knocks_;
+  AgentProbes agent_probes_;
   std::uint32_t agents_asking_ = 0;
   std::string other_;
 };

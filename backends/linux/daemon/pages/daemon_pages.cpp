@@ -100,7 +100,7 @@ HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback
 Observer& DaemonPages::add_master(Observer& next) {
   files_.add_master();
   return master_.emplace(observed_, reactor_.clock(), info_, next, reactor_.loop_clock())
-      .chronicle();
+      .master_history();
 }
 
 void DaemonPages::show(const HttpRequest& request, const Subject& reader,

@@ -68,7 +68,9 @@ class DaemonPages {
     agents_->add_agent(node);
   }
 
-  [[nodiscard]] Chronicle& chronicle() { return master_->chronicle(); }  // After add_master().
+  [[nodiscard]] MasterHistory& master_history() {
+    return master_->master_history();
+  }  // After add_master().
   void follow_services(ServiceSource source) { master_->follow(reactor_, std::move(source)); }
 
   void show(const HttpRequest& request, const Subject& reader,

@@ -119,7 +119,7 @@ void write_frameworks(const Page& page) {
 
 void write_completed_frameworks(const Page& page) {
   begin_list(page, "completed_frameworks");
-  walk_completed_frameworks(page, [&page](const Chronicle::CompletedFramework& ended) {
+  walk_completed_frameworks(page, [&page](const MasterHistory::CompletedFramework& ended) {
     const api::FrameworkDescription shown = MasterReader::framework(ended);
     if (!page.wants("framework_id", shown.id)) return;
     page.json.open_object();

@@ -49,13 +49,13 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .registry_bytes = status.registry_bytes,
                          .subscribers = status.subscribers,
                          .pages_shared = shared_.joined(),
-                         .tasks_unreachable = chronicle_.removed().in_state_unreachable(),
+                         .tasks_unreachable = master_history_.removed().in_state_unreachable(),
                          .knows_leader = status.knows_leader,
                          .reaches_store = status.reaches_store,
                          .v0_authentications = status.v0_authentications,
                          .security = info_.security_metrics,
                          .statuses = std::move(statuses)},
-                        chronicle_.removed(), *format, reader, clock_);
+                        master_history_.removed(), *format, reader, clock_);
   }
   if (path == "/readyz" || path == "/leaderz") {
     const MasterStatus status = info_.master_status();
@@ -79,7 +79,7 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
 
 void MasterPages::follow(Reactor& reactor, ServiceSource source) {
   source_ = std::move(source);
-  timeline_ = std::make_shared<ClusterTimeline>(master_, chronicle_.removed(), source_);
+  timeline_ = std::make_shared<ClusterTimeline>(master_, master_history_.removed(), source_);
   timeline_->keep(reactor);
 }
 
@@ -101,7 +101,7 @@ HttpResponse MasterPages::own_page(std::string_view path, const HttpRequest& req
     return refused(503, "Too many pages are being written: at most " + std::to_string(kPagesMax) +
                             " at the same time");
   const auto writer =
-      std::make_shared<PageWriter>(master_, chronicle_, clock_, info_, request, reader);
+      std::make_shared<PageWriter>(master_, master_history_, clock_, info_, request, reader);
   const auto open = std::make_shared<OpenPage>(OpenPage{writer, clock_.now()});
   writers_.push_back(open);
   add_steps(path, writer->page());
@@ -168,7 +168,7 @@ void MasterPages::write_master(const Page& page) const {
   json.key("hostname").text(info_.hostname);
   if (!info_.cluster.empty()) json.key("cluster").text(info_.cluster);
   write_time("start_time", since_, json);
-  write_time("elected_time", chronicle_.elected(), json);
+  write_time("elected_time", master_history_.elected(), json);
   write_leader(json);
   write_capabilities(json);
   write_domain(info_.domain, json);

@@ -30,8 +30,8 @@
 
 #include "backends/linux/daemon/metrics/master_counters.hpp"
 #include "backends/linux/daemon/metrics/service_metrics.hpp"
-#include "backends/linux/daemon/pages/chronicle.hpp"
 #include "backends/linux/daemon/pages/daemon_info.hpp"
+#include "backends/linux/daemon/pages/master_history.hpp"
 #include "backends/linux/daemon/pages/page_writer.hpp"
 #include "backends/linux/daemon/pages/shared_answers.hpp"
 #include "backends/linux/io/net/http_message.hpp"
@@ -48,7 +48,7 @@ class MasterPages {
   // Agents and tasks. With fewer a page is cheap, so each reader gets the very latest state.
   static constexpr std::size_t kSharedFrom = 1'000;
 
-  // chronicle() must observe the master. It passes all that it observes on to `next`.
+  // master_history() must observe the master. It passes all that it observes on to `next`.
   MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next)
       : MasterPages(master, clock, std::move(info), next, clock) {}
   // Pages are written by `clock`, and show the time of `loop_clock`.
@@ -60,14 +60,14 @@ class MasterPages {
         since_(loop_clock.now()),
         info_(std::move(info)),
         counters_(master, loop_clock, next),
-        chronicle_(master, counters_,
-                   [this](const StatusUpdate& end) { counters_.task_ended(end); }) {}
+        master_history_(master, counters_,
+                        [this](const StatusUpdate& end) { counters_.task_ended(end); }) {}
 
   // None if the page is unknown.
   [[nodiscard]] std::optional<HttpResponse> get(std::string_view path, const HttpRequest& request,
                                                 const Subject& reader);
 
-  [[nodiscard]] Chronicle& chronicle() { return chronicle_; }
+  [[nodiscard]] MasterHistory& master_history() { return master_history_; }
   // Begins the timeline, and adds the services to it and to the metrics.
   void follow(Reactor& reactor, ServiceSource source);
 
@@ -93,7 +93,7 @@ class MasterPages {
   Time since_;
   DaemonInfo info_;
   MasterCounters counters_;
-  Chronicle chronicle_;
+  MasterHistory master_history_;
   SharedAnswers shared_{clock_, {}};
   std::vector<std::weak_ptr<OpenPage>> writers_;
   ServiceSource source_;

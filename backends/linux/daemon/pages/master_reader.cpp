@@ -6,7 +6,7 @@ namespace meseta {
 
 namespace {
 
-api::RegistrationTimes times_of(const Chronicle::Registration* registration) {
+api::RegistrationTimes times_of(const MasterHistory::Registration* registration) {
   if (registration == nullptr) return {};
   return {.first = registration->first, .latest = registration->latest};
 }
@@ -31,14 +31,14 @@ api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info
       .info = info,
       .pid =
           info_.agent_pid(id, info->ip.str() + (info->port.empty() ? "" : ":") + info->port.str()),
-      .times = times_of(chronicle_.agent(id)),
+      .times = times_of(master_history_.agent(id)),
       .configured = view_.visible(info->resources)};
   if (const Registry::Agent* const known = master_.registry().agent(id)) {
     to.deactivated = known->deactivated;
     to.drained = known->drained;
     to.drain = known->drain;
   }
-  if (const auto* const noted = chronicle_.agent(id)) to.draining_since = noted->draining;
+  if (const auto* const noted = master_history_.agent(id)) to.draining_since = noted->draining;
   to.total = to.configured;
   const Slot slot = master_.agents().find(id);
   if (slot == kNoSlot) return to;
@@ -61,10 +61,10 @@ api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
   api::FrameworkDescription to{.id = known_as(known.id, known.info),
                                .info = known.info,
                                .connected = connected,
-                               .times = times_of(chronicle_.framework(known.id))};
+                               .times = times_of(master_history_.framework(known.id))};
   to.served = known.served();
   to.recovered =
-      known.state == FrameworkState::Disconnected && chronicle_.framework(known.id) == nullptr;
+      known.state == FrameworkState::Disconnected && master_history_.framework(known.id) == nullptr;
   const Slot slot = master_.frameworks().find(known.id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) return to;
   to.deactivated = master_.frameworks()[slot].deactivated;
@@ -75,7 +75,7 @@ api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
   return to;
 }
 
-api::FrameworkDescription MasterReader::framework(const Chronicle::CompletedFramework& ended) {
+api::FrameworkDescription MasterReader::framework(const MasterHistory::CompletedFramework& ended) {
   return {.id = known_as(ended.framework.id, ended.framework.info),
           .info = ended.framework.info,
           .times = {ended.registration.first, ended.registration.latest, ended.at}};

@@ -5,8 +5,8 @@
 
 #include "api/master/policy_responses.hpp"
 #include "api/master/state.hpp"
-#include "backends/linux/daemon/pages/chronicle.hpp"
 #include "backends/linux/daemon/pages/daemon_info.hpp"
+#include "backends/linux/daemon/pages/master_history.hpp"
 #include "engine/master/view.hpp"
 
 namespace meseta {
@@ -15,10 +15,10 @@ class MasterReader {
  public:
   using Roles = std::map<Text, api::RoleDescription>;
 
-  MasterReader(const Master& master, const Chronicle& chronicle, const DaemonInfo& info,
+  MasterReader(const Master& master, const MasterHistory& master_history, const DaemonInfo& info,
                const Subject& client)
       : master_(master),
-        chronicle_(chronicle),
+        master_history_(master_history),
         info_(info),
         client_(client),
         view_(master, client) {}
@@ -30,7 +30,7 @@ class MasterReader {
   [[nodiscard]] api::FrameworkDescription framework(const FrameworkRecord& known,
                                                     bool connected) const;
   [[nodiscard]] static api::FrameworkDescription framework(
-      const Chronicle::CompletedFramework& ended);
+      const MasterHistory::CompletedFramework& ended);
   [[nodiscard]] static api::TaskDescription task(const FrameworkRecord& owner, const TaskInfo& info,
                                                  TaskState state);
 
@@ -47,7 +47,7 @@ class MasterReader {
 
  private:
   const Master& master_;
-  const Chronicle& chronicle_;
+  const MasterHistory& master_history_;
   const DaemonInfo& info_;
   Subject client_;
   View view_;

@@ -7,7 +7,7 @@ namespace meseta {
 
 struct MasterSources {
   const Master& master;
-  Chronicle& chronicle;  // Also the source of events.
+  MasterHistory& master_history;  // Also the source of events.
   const DaemonInfo& info;
   api::MasterAddress address;
   Time started;
@@ -15,7 +15,7 @@ struct MasterSources {
   Duration stalled_max;  // Of a subscriber that does not read. Checked with each heartbeat.
 
   [[nodiscard]] MasterReader read_as(const Subject& client) const {
-    return {master, chronicle, info, client};
+    return {master, master_history, info, client};
   }
 };
 

@@ -22,7 +22,7 @@ namespace meseta {
 // Its address stays the same until all steps are done.
 struct Page {
   const Master& master;
-  const Chronicle& chronicle;
+  const MasterHistory& master_history;
   const MasterReader& state;  // As the reader may see it at this step.
   const View& view;           // The view of `state`.
   const Subject& reader;
@@ -57,7 +57,7 @@ struct ShownTask {
   const TaskInfo& info;
   const Text& role;
   TaskState state;
-  const TaskHistory* history;  // Null for a task that has ended: the chronicle has it.
+  const TaskHistory* history;  // Null for a task that has ended: the master's history has it.
   Roster::Entry place;         // In the master's task table, for a task that has not ended.
   // Set for a task that was removed with its agent.
   const RemovedTask* removed = nullptr;

@@ -18,7 +18,7 @@ namespace meseta {
 class PageWriter {
  public:
   // The master must be the leader. All arguments must outlive the last call of write().
-  PageWriter(const Master& master, const Chronicle& chronicle, const Clock& clock,
+  PageWriter(const Master& master, const MasterHistory& master_history, const Clock& clock,
              const DaemonInfo& info, HttpRequest request, Subject reader);
   PageWriter(const PageWriter&) = delete;
   PageWriter& operator=(const PageWriter&) = delete;

@@ -27,7 +27,7 @@ struct RemovedTask {
   FrameworkId framework;
   AgentId agent;
   Ref<TaskInfo> info;
-  std::uint32_t launch = 0;               // See Chronicle::launch_of().
+  std::uint32_t launch = 0;               // See MasterHistory::launch_of().
   std::vector<api::StateChange> changes;  // Never empty.
 
   [[nodiscard]] TaskState state() const { return changes.back().state; }

@@ -51,14 +51,14 @@ class TaskList {
     const FrameworkRecord* const framework = find_framework(page_, id);
     if (framework == nullptr || window_.limit == 0) return;
     if (!page_.wants("framework_id", known_as(id, framework->info))) return;
-    const CompletedTasks completed = page_.chronicle.completed_tasks(*framework);
+    const CompletedTasks completed = page_.master_history.completed_tasks(*framework);
     add_running({.framework = id,
                  .launch = order_ == Order::NewestFirst ? kLaunchMax : 0,
                  .last = framework->tasks.entries().empty()
                              ? 0
                              : framework->tasks.entries().back().generation});
     add_unreachable(id);
-    frameworks_.push_back({id, completed.added(), page_.chronicle.removed().next_key()});
+    frameworks_.push_back({id, completed.added(), page_.master_history.removed().next_key()});
     page_.steps.add(
         [this, id, next = completed.added() - completed.size(), end = completed.added()]() mutable {
           if (next < end) add_completed(id, next++);
@@ -97,7 +97,7 @@ class TaskList {
  private:
   struct Candidate {
     FrameworkId framework;
-    std::uint32_t launch = 0;  // See Chronicle::launch_of().
+    std::uint32_t launch = 0;  // See MasterHistory::launch_of().
     bool running = true;       // The task has not ended. It has
     Slot slot = 0;             // this slot, and
     std::uint32_t last = 0;    // the launches of its framework's list end here.
@@ -148,15 +148,15 @@ class TaskList {
   void add_completed(FrameworkId id, std::uint64_t number) {
     const FrameworkRecord* const framework = find_framework(page_, id);
     if (framework == nullptr) return;
-    const CompletedTasks::Entry task = page_.chronicle.completed_tasks(*framework).nth(number);
+    const CompletedTasks::Entry task = page_.master_history.completed_tasks(*framework).nth(number);
     if (!task.info || (!name_.empty() && task.info->name != name_)) return;
     const std::uint32_t launch =
-        task.removed ? task.removed->launch : page_.chronicle.launch_of(id, task.info->name);
+        task.removed ? task.removed->launch : page_.master_history.launch_of(id, task.info->name);
     queue_.push({.framework = id, .launch = launch, .running = false, .number = number});
   }
 
   void add_unreachable(FrameworkId id) {
-    for (const auto& [key, task] : page_.chronicle.removed().of(id).unreachable) {
+    for (const auto& [key, task] : page_.master_history.removed().of(id).unreachable) {
       if (!name_.empty() && task->info->name != name_) continue;
       queue_.push({.framework = id,
                    .launch = task->launch,
@@ -182,7 +182,8 @@ class TaskList {
 // From the oldest to the newest.
 std::vector<FrameworkId> frameworks_known(const Page& page) {
   std::vector<FrameworkId> ids;
-  const Recent<Chronicle::CompletedFramework>& ended = page.chronicle.completed_frameworks();
+  const Recent<MasterHistory::CompletedFramework>& ended =
+      page.master_history.completed_frameworks();
   for (std::uint64_t n = ended.added() - ended.size(); n < ended.added(); ++n) {
     const FrameworkId id = ended.nth(n)->framework.id;
     if (page.master.frameworks().find(id) == kNoSlot) ids.push_back(id);

@@ -6,10 +6,10 @@
 
 namespace meseta {
 
-TaskRank::TaskRank(const Master& leader, const Chronicle& chronicle, const FrameworkRecord& owner,
-                   const TaskInfo& task, TaskState state)
+TaskRank::TaskRank(const Master& leader, const MasterHistory& master_history,
+                   const FrameworkRecord& owner, const TaskInfo& task, TaskState state)
     : role(task.role.empty() ? owner.default_role() : task.role),
-      preemption(chronicle.preemption(owner.id, task.name, state)) {
+      preemption(master_history.preemption(owner.id, task.name, state)) {
   const RolePriorities of_role = leader.allocator()->quotas().priorities(role);
   asked = of_role.asked(task.priority, owner.info->priority);
   priority = preemption ? preemption->victim_priority : std::min(asked, of_role.highest);

@@ -13,30 +13,31 @@ namespace {
 // The past of a task, for a page.
 struct Past {
   TaskHistory states;
-  std::vector<Chronicle::StateChange> reported;  // By the agent, of a task of an earlier master.
-  std::span<const Chronicle::StateChange> changes;
+  std::vector<MasterHistory::StateChange>
+      reported;  // By the agent, of a task of an earlier master.
+  std::span<const MasterHistory::StateChange> changes;
 };
 
 Past past_of(const Page& page, const ShownTask& task) {
   const FrameworkId framework = task.framework.id;
   const Text& name = task.info.name;
-  Past past{.states = {}, .reported = {}, .changes = page.chronicle.changes(framework, name)};
+  Past past{.states = {}, .reported = {}, .changes = page.master_history.changes(framework, name)};
   if (task.removed != nullptr) {
     past.changes = task.removed->changes;
-    for (const Chronicle::StateChange& change : past.changes) past.states.add(change.state);
+    for (const MasterHistory::StateChange& change : past.changes) past.states.add(change.state);
     return past;
   }
   if (task.history != nullptr) {
     past.states = *task.history;
     return past;
   }
-  past.states = page.chronicle.history(framework, name, task.state);
+  past.states = page.master_history.history(framework, name, task.state);
   // A later task may have the same name.
   if (!past.changes.empty() && past.changes.back().state == task.state) return past;
   past.reported = api::changes_in(task.info.payload);
   if (past.reported.empty()) return past;
   past.states = {};
-  for (const Chronicle::StateChange& change : past.reported) past.states.add(change.state);
+  for (const MasterHistory::StateChange& change : past.reported) past.states.add(change.state);
   past.changes = past.reported;
   return past;
 }
@@ -88,7 +89,7 @@ void write_task(const Page& page, const ShownTask& task) {
   write_statuses(states, past.changes, json);
   json.key("role").text(task.role.view());
   json.key("user").text(shown.user.view());
-  TaskRank(page.master, page.chronicle, task.framework, task.info, task.state).write(json);
+  TaskRank(page.master, page.master_history, task.framework, task.info, task.state).write(json);
   json.close();
 }
 

@@ -36,7 +36,8 @@ void end(const Page& page) {
 const FrameworkRecord* find_framework(const Page& page, FrameworkId id) {
   const Slot slot = page.master.frameworks().find(id);
   if (slot != kNoSlot) return &page.master.frameworks()[slot];
-  const Recent<Chronicle::CompletedFramework>& ended = page.chronicle.completed_frameworks();
+  const Recent<MasterHistory::CompletedFramework>& ended =
+      page.master_history.completed_frameworks();
   for (std::uint64_t n = ended.added(); n-- > ended.added() - ended.size();) {
     if (ended.nth(n)->framework.id == id) return &ended.nth(n)->framework;
   }
@@ -88,7 +89,7 @@ void visit_task(const Page& page, Roster::Entry place, const VisitTask& visit) {
 void walk_unreachable(const Page& page, FrameworkId of, VisitTask visit, Order order,
                       std::uint64_t from) {
   page.steps.once([&page, of, visit = std::move(visit), order, from] {
-    const auto& all = page.chronicle.removed().of(of).unreachable;
+    const auto& all = page.master_history.removed().of(of).unreachable;
     std::vector<std::uint64_t> keys;
     for (auto one = all.lower_bound(from); one != all.end(); ++one) keys.push_back(one->first);
     walk(page, std::move(keys), order,
@@ -99,7 +100,7 @@ void walk_unreachable(const Page& page, FrameworkId of, VisitTask visit, Order o
 void visit_unreachable(const Page& page, FrameworkId of, std::uint64_t key,
                        const VisitTask& visit) {
   const FrameworkRecord* const owner = find_framework(page, of);
-  const auto& all = page.chronicle.removed().of(of).unreachable;
+  const auto& all = page.master_history.removed().of(of).unreachable;
   const auto found = all.find(key);
   if (owner == nullptr || found == all.end()) return;
   const RemovedTask& task = *found->second;
@@ -111,7 +112,7 @@ void walk_completed(const Page& page, FrameworkId of, VisitTask visit, Order ord
   page.steps.once([&page, of, visit = std::move(visit), order, which] {
     const FrameworkRecord* const framework = find_framework(page, of);
     if (framework == nullptr) return;
-    walk(page, numbers_of(page.chronicle.completed_tasks(*framework), which), order,
+    walk(page, numbers_of(page.master_history.completed_tasks(*framework), which), order,
          [&page, of, visit](std::uint64_t number) { visit_completed(page, of, number, visit); });
   });
 }
@@ -120,7 +121,7 @@ void visit_completed(const Page& page, FrameworkId of, std::uint64_t number,
                      const VisitTask& visit) {
   const FrameworkRecord* const owner = find_framework(page, of);
   if (owner == nullptr) return;
-  const CompletedTasks::Entry task = page.chronicle.completed_tasks(*owner).nth(number);
+  const CompletedTasks::Entry task = page.master_history.completed_tasks(*owner).nth(number);
   if (!task.info || !page.view.sees(*owner, *task.info)) return;
   const Text role = role_of(*owner, *task.info);
   visit({*owner, *task.info, role, task.state, nullptr, {}, task.removed.get()});
@@ -161,13 +162,13 @@ void walk_executors(const Page& page, FrameworkId of,
   });
 }
 
-void walk_completed_frameworks(const Page& page,
-                               std::function<void(const Chronicle::CompletedFramework&)> visit) {
+void walk_completed_frameworks(
+    const Page& page, std::function<void(const MasterHistory::CompletedFramework&)> visit) {
   page.steps.once([&page, visit = std::move(visit)] {
-    walk(page, numbers_of(page.chronicle.completed_frameworks()), Order::OldestFirst,
+    walk(page, numbers_of(page.master_history.completed_frameworks()), Order::OldestFirst,
          [&page, visit](std::uint64_t number) {
-           const Chronicle::CompletedFramework* const ended =
-               page.chronicle.completed_frameworks().nth(number);
+           const MasterHistory::CompletedFramework* const ended =
+               page.master_history.completed_frameworks().nth(number);
            if (ended != nullptr && page.view.sees(ended->framework)) visit(*ended);
          });
   });

@@ -78,7 +78,7 @@ void walk_executors(const Page& page, FrameworkId of,
 
 // The remembered frameworks that have completed.
 void walk_completed_frameworks(const Page& page,
-                               std::function<void(const Chronicle::CompletedFramework&)> visit);
+                               std::function<void(const MasterHistory::CompletedFramework&)> visit);
 
 // Also finds completed frameworks. Null if the framework is unknown.
 [[nodiscard]] const FrameworkRecord* find_framework(const Page& page, FrameworkId id);

@@ -80,7 +80,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
         services.reactor, services.log, master,
         UsageRecorder::Options{options.usage_dir, options.usage_bytes_max,
                                options.usage_queue_max});
-    pages.chronicle().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
+    pages.master_history().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
   }
   add_namespaces();
   if (services.messenger != nullptr) add_v0_schedulers();
@@ -227,7 +227,8 @@ bool LocalMaster::redirect(const HttpRequest& request,
   for (bool due = true; due && deposed_ && master_.leading();)
     due = services_.reactor.loop().step();
   if (master_.leading() || is_own_page(request.path)) return false;
-  if (endpoints_.agents().is_from_agent(request)) candidate_->knock(request.parameter("process"));
+  if (endpoints_.agents().is_from_agent(request))
+    candidate_->note_agent_probe(request.parameter("process"));
   exchange->answer(redirect_to_leader(request, candidate_->other(), candidate_->why_no_leader()));
   return true;
 }

@@ -28,7 +28,7 @@ MasterEndpoints::MasterEndpoints(const Parts& parts, MasterSettings::Options set
       operators_({parts.reactor, parts.master, changes_, settings_, parts.daemon_calls,
                   Login{"mesos-master-readwrite", parts.options.security.writers},
                   parts.options.security.can_authenticate()},
-                 {parts.master, parts.pages.chronicle(), parts.pages.info(),
+                 {parts.master, parts.pages.master_history(), parts.pages.info(),
                   api_address(parts.pages.info()), parts.reactor.loop_clock().now(),
                   parts.options.heartbeat_interval, parts.options.event_stream_timeout}),
       agents_(parts.reactor, parts.router, parts.log, parts.master, parts.node,
@@ -36,7 +36,7 @@ MasterEndpoints::MasterEndpoints(const Parts& parts, MasterSettings::Options set
       web_(
           parts.daemon_calls.logins().readers, WebFiles(parts.reactor, parts.options.webui_dir),
           AgentFiles(parts.reactor, parts.master, parts.pages, parts.options.security.caller.tls)) {
-  parts.pages.chronicle().follow_news(parts.master);
+  parts.pages.master_history().follow_news(parts.master);
 }
 
 HttpServer::Admission MasterEndpoints::admission(std::string_view path,

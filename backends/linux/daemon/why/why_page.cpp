@@ -18,7 +18,10 @@ constexpr std::size_t kDiagnosedMax = 16;  // Frameworks of a role. Each costs a
 class WhyPage {
  public:
   WhyPage(const MasterSources& sources, const Subject& client, Time now)
-      : master_(sources.master), chronicle_(sources.chronicle), view_(master_, client), now_(now) {}
+      : master_(sources.master),
+        master_history_(sources.master_history),
+        view_(master_, client),
+        now_(now) {}
 
   HttpResponse answer(const HttpRequest& request) {
     const std::string role = request.parameter("role");
@@ -69,7 +72,7 @@ class WhyPage {
       if (view_.sees(one) && (id.empty() || known_as(one.id, one.info) == id)) all.push_back(&one);
     };
     for (const Slot slot : master_.frameworks().ordered()) add(master_.frameworks()[slot]);
-    const auto& ended = chronicle_.completed_frameworks();
+    const auto& ended = master_history_.completed_frameworks();
     for (std::size_t back = 1; back <= ended.size(); ++back)
       add(ended.nth(ended.added() - back)->framework);
     return all;
@@ -86,7 +89,7 @@ class WhyPage {
     if (slot == kNoSlot || !view_.sees(owner, *master_.task_table()[slot].info))
       return std::nullopt;
     const TaskRecord& task = master_.task_table()[slot];
-    rank_.emplace(master_, chronicle_, owner, *task.info, task.state);
+    rank_.emplace(master_, master_history_, owner, *task.info, task.state);
     if (is_terminal(task.state)) return ended_as(task.state);
     const AgentRecord& agent = master_.agents()[task.agent];
     const std::string place = "has its resources on agent '" + agent.info->hostname.str() + "'";
@@ -99,9 +102,9 @@ class WhyPage {
 
   [[nodiscard]] std::optional<Explanation> of_unreachable_task(const FrameworkRecord& owner,
                                                                const Text& name) {
-    const SharedRemovedTask task = chronicle_.removed().unreachable(owner.id, name);
+    const SharedRemovedTask task = master_history_.removed().unreachable(owner.id, name);
     if (!task || !view_.sees(owner, *task->info)) return std::nullopt;
-    rank_.emplace(master_, chronicle_, owner, *task->info, task->state());
+    rank_.emplace(master_, master_history_, owner, *task->info, task->state());
     if (is_terminal(task->state())) return ended_as(task->state());
     const Slot agent = master_.agents().find(task->agent);
     const std::string host =
@@ -111,11 +114,11 @@ class WhyPage {
 
   [[nodiscard]] std::optional<Explanation> of_completed_task(const FrameworkRecord& owner,
                                                              const Text& name) {
-    const CompletedTasks completed = chronicle_.completed_tasks(owner);
+    const CompletedTasks completed = master_history_.completed_tasks(owner);
     for (std::size_t back = 1; back <= completed.size(); ++back) {
       const CompletedTasks::Entry one = completed.nth(completed.added() - back);
       if (one.info->name != name || !view_.sees(owner, *one.info)) continue;
-      rank_.emplace(master_, chronicle_, owner, *one.info, one.state);
+      rank_.emplace(master_, master_history_, owner, *one.info, one.state);
       return ended_as(one.state);
     }
     return std::nullopt;
@@ -251,7 +254,7 @@ class WhyPage {
   }
 
   const Master& master_;
-  const Chronicle& chronicle_;
+  const MasterHistory& master_history_;
   View view_;
   Time now_;
   const FrameworkRecord* owner_ = nullptr;  // The framework that the answer is about, if any.

@@ -45,7 +45,7 @@ class ServicesScheduler {
   struct Tenure {
     std::unique_ptr<ListingWriter> listings;
     std::unique_ptr<services::ServicesPolicy> policy;
-    Enrollment framework;
+    FrameworkRegistration framework;
     std::vector<ChangeAnswer> answers;
     Ref<FrameworkInfo> info;  // Of the subscription. Null: there is none.
     bool was_subscribed = false;

@@ -159,7 +159,7 @@ Result<ServicesReport> StateFolder::report() const {
   return report;
 }
 
-Result<void> StateFolder::store(const Enrollment& framework,
+Result<void> StateFolder::store(const FrameworkRegistration& framework,
                                 const std::vector<ChangeAnswer>& answers,
                                 const services::State& state) {
   std::string bytes = sealed(kServicesFormat3, framework, answers, state);

@@ -35,7 +35,7 @@ struct ChangeAnswer {
 };
 
 // Which framework of which cluster runs the services.
-struct Enrollment {
+struct FrameworkRegistration {
   std::string name;
   std::string masters;      // As they were given.
   std::string id;           // Empty: the masters know none.
@@ -48,7 +48,7 @@ struct Enrollment {
 };
 
 struct ServicesReport {
-  Enrollment framework;
+  FrameworkRegistration framework;
   bool listed = true;  // The listings are current.
   bool ends = false;   // The scheduler has nothing left to run, and is about to end.
   std::vector<std::string> problems;
@@ -63,7 +63,7 @@ struct ServicesReport {
 };
 
 struct StoredServices {
-  Enrollment framework;
+  FrameworkRegistration framework;
   std::vector<ChangeAnswer> answers;
   services::State state;
 };
@@ -96,7 +96,7 @@ class StateFolder {
   [[nodiscard]] Result<StoredServices> load() const;
   [[nodiscard]] Result<ServicesReport> report() const;
   // Both write nothing if it is the same as the last time, since forget().
-  [[nodiscard]] Result<void> store(const Enrollment& framework,
+  [[nodiscard]] Result<void> store(const FrameworkRegistration& framework,
                                    const std::vector<ChangeAnswer>& answers,
                                    const services::State& state);
   [[nodiscard]] Result<void> publish(const ServicesReport& report);

@@ -93,8 +93,8 @@ void EventStreams::open(const Shared& subscriber, HttpExchange& exchange) {
 
 void EventStreams::collect_news() {
   std::erase_if(all_, [](const auto& subscriber) { return subscriber.expired(); });
-  sources_.chronicle.keep_news(!all_.empty());
-  for (MasterNews& one : sources_.chronicle.take_news()) news_.push_back(std::move(one));
+  sources_.master_history.keep_news(!all_.empty());
+  for (MasterNews& one : sources_.master_history.take_news()) news_.push_back(std::move(one));
   std::uint64_t needed = news_end();
   for (const auto& subscriber : all_) needed = std::min(needed, subscriber.lock()->next);
   for (; news_begin_ < needed || news_.size() > kBehindMax; ++news_begin_) news_.pop_front();

@@ -156,7 +156,7 @@ std::string policy_answer(const MasterSources& sources, const Subject& client,
     case api::PolicyQuery::Master:
       break;
   }
-  return api::master_response({sources.address, sources.started, sources.chronicle.elected()},
+  return api::master_response({sources.address, sources.started, sources.master_history.elected()},
                               form);
 }
 

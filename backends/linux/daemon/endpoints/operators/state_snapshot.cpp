@@ -38,7 +38,7 @@ struct OperationSubject {
 StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client,
                              api::StateQuery query, api::Encoding encoding)
     : master_(sources.master),
-      chronicle_(sources.chronicle),
+      master_history_(sources.master_history),
       reader_(sources.read_as(client)),
       text_(api::begin_state(query, encoding, sources.heartbeat_interval)) {
   using Query = api::StateQuery;
@@ -83,18 +83,18 @@ void StateSnapshot::note_tasks() {
       const TaskRecord& task = master_.task_table()[slot];
       present.push_back({owner, task.info, task.state, nullptr});
     });
-    for (const auto& [key, task] : chronicle_.removed().of(framework.id).unreachable) {
+    for (const auto& [key, task] : master_history_.removed().of(framework.id).unreachable) {
       unreachable.push_back({owner, task->info, task->state(), task});
     }
-    const CompletedTasks ended = chronicle_.completed_tasks(framework);
+    const CompletedTasks ended = master_history_.completed_tasks(framework);
     for (std::uint64_t n = ended.added() - ended.size(); n < ended.added(); ++n) {
       const CompletedTasks::Entry task = ended.nth(n);
       completed.push_back({owner, task.info, task.state, task.removed});
     }
   };
   for_each_visible(master_, reader_.view(), note);
-  for_each_recent(chronicle_.completed_frameworks(), [&](const auto& ended) {
-    // The chronicle has a framework as soon as its removal begins.
+  for_each_recent(master_history_.completed_frameworks(), [&](const auto& ended) {
+    // The master's history has a framework as soon as its removal begins.
     if (master_.frameworks().find(ended.framework.id) == kNoSlot) note(ended.framework);
   });
   const auto write = [this](const Task& task) { write_task(task); };
@@ -110,7 +110,7 @@ void StateSnapshot::write_task(const Task& task) {
     shown.changes = task.removed->changes;
     return api::add_task(shown, text_);
   }
-  shown.changes = chronicle_.changes(task.owner->id, task.info->name);
+  shown.changes = master_history_.changes(task.owner->id, task.info->name);
   const auto last = std::find_if(shown.changes.begin(), shown.changes.end(),
                                  [&](const auto& change) { return change.state == task.state; });
   std::vector<api::StateChange> reported;
@@ -120,7 +120,7 @@ void StateSnapshot::write_task(const Task& task) {
     reported = api::changes_in(task.info->payload);
     shown.changes = reported;
   }
-  const auto cause = chronicle_.preemption(task.owner->id, task.info->name, task.state);
+  const auto cause = master_history_.preemption(task.owner->id, task.info->name, task.state);
   if (cause && !shown.changes.empty()) {
     reported = std::vector(shown.changes.begin(), shown.changes.end());
     reported.back().known = api::with_preemption(reported.back().known, *cause);
@@ -160,7 +160,7 @@ void StateSnapshot::note_frameworks() {
     steps_.once([this] { text_.close(); });
   });
   std::deque<api::FrameworkDescription> completed;
-  for_each_recent(chronicle_.completed_frameworks(), [&](const auto& ended) {
+  for_each_recent(master_history_.completed_frameworks(), [&](const auto& ended) {
     const FrameworkRecord& one = ended.framework;
     if (master_.frameworks().find(one.id) != kNoSlot || !reader_.view().sees(one)) return;
     completed.push_back(MasterReader::framework(ended));

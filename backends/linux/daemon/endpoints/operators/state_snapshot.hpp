@@ -46,7 +46,7 @@ class StateSnapshot {
   void write_operation(const OperationRecord& record);
 
   const Master& master_;
-  const Chronicle& chronicle_;
+  const MasterHistory& master_history_;
   MasterReader reader_;
   api::LongMessage text_;
   std::deque<FrameworkRecord> owners_;  // Copies with only id, info and session.

@@ -92,8 +92,8 @@ class ChangingCluster {
   void end(SessionId framework) {
     m_.say(framework, Teardown{});
     // The argument for observers.
-    pages_.chronicle().handled({.now = m_.now(), .event = {.body = bodies_.make(Teardown{})}},
-                               m_.wants());
+    pages_.master_history().handled({.now = m_.now(), .event = {.body = bodies_.make(Teardown{})}},
+                                    m_.wants());
     m_.store();
   }
 

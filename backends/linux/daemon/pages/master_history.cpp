@@ -1,4 +1,4 @@
-#include "backends/linux/daemon/pages/chronicle.hpp"
+#include "backends/linux/daemon/pages/master_history.hpp"
 
 #include <algorithm>
 #include <variant>
@@ -10,18 +10,18 @@ namespace meseta {
 namespace {
 
 template <class Id>
-void note_registration(std::map<Id, Chronicle::Registration>& all, Id id, Time now) {
-  all.try_emplace(id, Chronicle::Registration{now, now}).first->second.latest = now;
+void note_registration(std::map<Id, MasterHistory::Registration>& all, Id id, Time now) {
+  all.try_emplace(id, MasterHistory::Registration{now, now}).first->second.latest = now;
 }
 
 template <class Id>
-const Chronicle::Registration* registration_of(const std::map<Id, Chronicle::Registration>& all,
-                                               Id id) {
+const MasterHistory::Registration* registration_of(
+    const std::map<Id, MasterHistory::Registration>& all, Id id) {
   const auto found = all.find(id);
   return found == all.end() ? nullptr : &found->second;
 }
 
-Chronicle::StateChange change_of(TaskState state, Time at, const Ref<StatusDetails>& details) {
+MasterHistory::StateChange change_of(TaskState state, Time at, const Ref<StatusDetails>& details) {
   if (!details) return {state, at, std::nullopt, {}};
   return {state, at, details->healthy, details->known};
 }
@@ -36,33 +36,34 @@ std::uint32_t launch_in(const Master& master, const TaskId& task) {
 
 }  // namespace
 
-const Chronicle::Registration* Chronicle::agent(AgentId id) const {
+const MasterHistory::Registration* MasterHistory::agent(AgentId id) const {
   return registration_of(agents_, id);
 }
 
-const Chronicle::Registration* Chronicle::framework(FrameworkId id) const {
+const MasterHistory::Registration* MasterHistory::framework(FrameworkId id) const {
   return registration_of(frameworks_, id);
 }
 
-std::span<const Chronicle::StateChange> Chronicle::changes(FrameworkId framework,
-                                                           const Text& task) const {
+std::span<const MasterHistory::StateChange> MasterHistory::changes(FrameworkId framework,
+                                                                   const Text& task) const {
   const Known* const found = tasks_.find({framework, task});
   return found == nullptr ? std::span<const StateChange>() : found->changes;
 }
 
-std::uint32_t Chronicle::launch_of(FrameworkId framework, const Text& task) const {
+std::uint32_t MasterHistory::launch_of(FrameworkId framework, const Text& task) const {
   const Known* const found = tasks_.find({framework, task});
   return found == nullptr ? 0 : found->launch;
 }
 
-const Time* Chronicle::reached_at(FrameworkId framework, const Text& task, TaskState state) const {
+const Time* MasterHistory::reached_at(FrameworkId framework, const Text& task,
+                                      TaskState state) const {
   const std::span<const StateChange> all = changes(framework, task);
   const auto at = std::find_if(all.begin(), all.end(),
                                [&](const StateChange& one) { return one.state == state; });
   return at == all.end() ? nullptr : &at->at;
 }
 
-TaskHistory Chronicle::history(FrameworkId framework, const Text& task, TaskState end) const {
+TaskHistory MasterHistory::history(FrameworkId framework, const Text& task, TaskState end) const {
   TaskHistory history;
   const std::span<const StateChange> all = changes(framework, task);
   // A later task may have had the same name.
@@ -74,8 +75,8 @@ TaskHistory Chronicle::history(FrameworkId framework, const Text& task, TaskStat
   return history;
 }
 
-Ref<PreemptionCause> Chronicle::preemption(FrameworkId framework, const Text& task,
-                                           TaskState state) const {
+Ref<PreemptionCause> MasterHistory::preemption(FrameworkId framework, const Text& task,
+                                               TaskState state) const {
   if (!master_.options().preemption.enabled) return nullptr;
   const Known* const found = tasks_.find({framework, task});
   if (found == nullptr || !found->preemption) return nullptr;
@@ -84,7 +85,7 @@ Ref<PreemptionCause> Chronicle::preemption(FrameworkId framework, const Text& ta
 }
 
 // No status update has the cause before the victim ends, so the news get one of their own.
-void Chronicle::note_victim(const KillTask& kill, Time now) {
+void MasterHistory::note_victim(const KillTask& kill, Time now) {
   if (!kill.preemption) return;
   const Slot owner = master_.frameworks().find(kill.framework);
   const Slot slot = owner == kNoSlot ? kNoSlot : master_.task_table().find(owner, kill.task);
@@ -111,7 +112,7 @@ void Chronicle::note_victim(const KillTask& kill, Time now) {
                               .details = make_ref(std::move(details))}});
 }
 
-void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
+void MasterHistory::handled(const Handled& what, std::span<const Want> wants) {
   if (what.event.kind() == kind_of<Elected>) {
     elected_ = what.now;
     // Another master may have led meanwhile.
@@ -136,7 +137,7 @@ void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
   next_.handled(what, wants);
 }
 
-void Chronicle::note_record(const Want& want, Time now) {
+void MasterHistory::note_record(const Want& want, Time now) {
   const auto note_deleted = [this](AgentId agent) {
     agents_.erase(agent);
     note_unacknowledged(agent);
@@ -155,7 +156,7 @@ void Chronicle::note_record(const Want& want, Time now) {
   }
 }
 
-void Chronicle::note_sent(const Body& message, Time now) {
+void MasterHistory::note_sent(const Body& message, Time now) {
   switch (message.kind()) {
     case kind_of<AgentRegistered>:
       return note_registration(agents_, message.as<AgentRegistered>().agent, now);
@@ -193,7 +194,7 @@ void Chronicle::note_sent(const Body& message, Time now) {
 
 // After a failover only the agents know since when tasks run. After its upgrade an agent can know
 // more about their containers.
-void Chronicle::note_reported(const RegisterAgent& message) {
+void MasterHistory::note_reported(const RegisterAgent& message) {
   for (const RegisterAgent::Running& task : message.tasks) {
     if (!task.task || is_terminal(task.state)) continue;
     if (master_.frameworks().find(task.framework) == kNoSlot) continue;
@@ -212,7 +213,7 @@ void Chronicle::note_reported(const RegisterAgent& message) {
   }
 }
 
-void Chronicle::note_update(const StatusUpdate& status, Time at) {
+void MasterHistory::note_update(const StatusUpdate& status, Time at) {
   // A victim ends once, though an older agent calls it killed, and an older framework lost.
   const bool renamed =
       status.state == TaskState::Killed
@@ -235,7 +236,7 @@ void Chronicle::note_update(const StatusUpdate& status, Time at) {
   if (ended && !answer) ended_(status);
 }
 
-bool Chronicle::note_state(const TaskId& task, const StateChange& change) {
+bool MasterHistory::note_state(const TaskId& task, const StateChange& change) {
   const TaskState state = change.state;
   Known& its = tasks_[task];
   std::vector<StateChange>& states = its.changes;
@@ -254,7 +255,7 @@ bool Chronicle::note_state(const TaskId& task, const StateChange& change) {
   return is_terminal(state);
 }
 
-void Chronicle::forget_later(const TaskId& task) {
+void MasterHistory::forget_later(const TaskId& task) {
   ended_tasks_.push_back(task);
   if (ended_tasks_.size() <= kEndedTasksMax) return;
   const TaskId oldest = ended_tasks_.front();
@@ -264,7 +265,7 @@ void Chronicle::forget_later(const TaskId& task) {
 }
 
 // Its tasks are killed with it. Their last updates go to no framework.
-void Chronicle::note_completed(FrameworkId id, Time now) {
+void MasterHistory::note_completed(FrameworkId id, Time now) {
   const Slot slot = master_.frameworks().find(id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) return;
   const FrameworkRecord& framework = master_.frameworks()[slot];

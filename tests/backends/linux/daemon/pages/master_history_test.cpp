@@ -1,4 +1,4 @@
-#include "backends/linux/daemon/pages/chronicle.hpp"
+#include "backends/linux/daemon/pages/master_history.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@ namespace {
 
 constexpr FrameworkId kFramework{1, 0};
 
-class ChronicleTest : public testing::Test {
+class MasterHistoryTest : public testing::Test {
  protected:
   struct Nobody final : Observer {
     void handled(const Handled&, std::span<const Want>) override { ++shown; }
@@ -22,21 +22,21 @@ class ChronicleTest : public testing::Test {
     status.task = Text(task);
     status.state = state;
     status.timestamp = at;
-    chronicle_.handled({.now = at, .event = {.body = bodies_.make(Update{status})}}, {});
+    master_history_.handled({.now = at, .event = {.body = bodies_.make(Update{status})}}, {});
   }
   [[nodiscard]] const Time* reached(const std::string& task, TaskState state) const {
-    return chronicle_.reached_at(kFramework, Text(task), state);
+    return master_history_.reached_at(kFramework, Text(task), state);
   }
 
   Bodies bodies_;
   Master master_{MasterOptions{}};
   Nobody next_;
   std::vector<TaskState> ends_;
-  Chronicle chronicle_{master_, next_,
-                       [this](const StatusUpdate& end) { ends_.push_back(end.state); }};
+  MasterHistory master_history_{master_, next_,
+                                [this](const StatusUpdate& end) { ends_.push_back(end.state); }};
 };
 
-TEST_F(ChronicleTest, KnowsWhenATaskReachedAState) {
+TEST_F(MasterHistoryTest, KnowsWhenATaskReachedAState) {
   hear("a", TaskState::Running, Time{1});
   hear("a", TaskState::Finished, Time{2});
   ASSERT_NE(reached("a", TaskState::Running), nullptr);
@@ -47,14 +47,14 @@ TEST_F(ChronicleTest, KnowsWhenATaskReachedAState) {
   EXPECT_EQ(next_.shown, 2);
 }
 
-TEST_F(ChronicleTest, CountsARepeatedUpdateOnce) {
+TEST_F(MasterHistoryTest, CountsARepeatedUpdateOnce) {
   for (int i = 0; i < 3; ++i) hear("a", TaskState::Finished, Time{1});
   EXPECT_EQ(ends_, std::vector{TaskState::Finished});
 }
 
-TEST_F(ChronicleTest, ForgetsTheOldestEndedTasks) {
+TEST_F(MasterHistoryTest, ForgetsTheOldestEndedTasks) {
   hear("lives", TaskState::Running, Time{1});
-  for (std::size_t i = 0; i < Chronicle::kEndedTasksMax; ++i) {
+  for (std::size_t i = 0; i < MasterHistory::kEndedTasksMax; ++i) {
     hear(std::to_string(i), TaskState::Finished, Time{1});
   }
   EXPECT_NE(reached("0", TaskState::Finished), nullptr);

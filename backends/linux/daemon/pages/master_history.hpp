@@ -1,4 +1,4 @@
-// Chronicle is what pages show of the past of a master: when things happened, which frameworks
+// MasterHistory is what pages show of the past of a master: when things happened, which frameworks
 // have completed, and which tasks were removed with their agents.
 //
 // It observes what the master handles and what it wants done. So it knows nothing from before this
@@ -23,13 +23,13 @@
 
 namespace meseta {
 
-class Chronicle final : public Observer {
+class MasterHistory final : public Observer {
  public:
   static constexpr std::size_t kEndedTasksMax = 100'000;  // Of all frameworks.
 
   // It passes all that it observes on to `next`, and calls `ended` once for each task that ends.
   using Ended = std::function<void(const StatusUpdate&)>;
-  Chronicle(const Master& master, Observer& next, Ended ended)
+  MasterHistory(const Master& master, Observer& next, Ended ended)
       : master_(master), next_(next), ended_(std::move(ended)) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;

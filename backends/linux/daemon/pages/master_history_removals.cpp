@@ -1,8 +1,8 @@
-// The part of the Chronicle that follows the master's news, for the tasks of removed agents.
+// The part of the MasterHistory that follows the master's news, for the tasks of removed agents.
 #include <algorithm>
 #include <utility>
 
-#include "backends/linux/daemon/pages/chronicle.hpp"
+#include "backends/linux/daemon/pages/master_history.hpp"
 
 namespace meseta {
 
@@ -23,7 +23,7 @@ RemovedTask changed_to(RemovedTask task, TaskState state, Time now) {
 
 }  // namespace
 
-CompletedTasks Chronicle::completed_tasks(const FrameworkRecord& framework) const {
+CompletedTasks MasterHistory::completed_tasks(const FrameworkRecord& framework) const {
   const std::size_t max = master_.options().completed_tasks_per_framework_max;
   const Slot slot = master_.frameworks().find(framework.id);
   if (slot == kNoSlot || &master_.frameworks()[slot] != &framework) {
@@ -36,7 +36,7 @@ CompletedTasks Chronicle::completed_tasks(const FrameworkRecord& framework) cons
   return {framework.completed, removed_.of(framework.id).ended, max};
 }
 
-void Chronicle::read_news(const Handled& what, std::span<const Want> wants) {
+void MasterHistory::read_news(const Handled& what, std::span<const Want> wants) {
   if (source_ == nullptr) return;
   source_->keep_news(true);  // Each election turns it off.
   std::vector<AgentId> added;
@@ -74,7 +74,7 @@ void Chronicle::read_news(const Handled& what, std::span<const Want> wants) {
   }
 }
 
-RemovedTask Chronicle::removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const {
+RemovedTask MasterHistory::removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const {
   RemovedTask task{last.framework, last.agent, info, launch_of(last.framework, last.task), {}};
   StateChange end{last.state, last.timestamp, std::nullopt, {}};
   for (const StateChange& change : changes(last.framework, last.task)) {
@@ -87,14 +87,14 @@ RemovedTask Chronicle::removed_task(const StatusUpdate& last, const Ref<TaskInfo
   return task;
 }
 
-void Chronicle::note_task_removed(const MasterNews& news) {
+void MasterHistory::note_task_removed(const MasterNews& news) {
   RemovedTask task = removed_task(news.status, news.task);
   if (!is_terminal(task.state())) return removed_.add_unreachable(std::move(task));
   add_ended(std::move(task));
   uncounted_.push_back(news.status);
 }
 
-void Chronicle::add_ended(RemovedTask task) {
+void MasterHistory::add_ended(RemovedTask task) {
   const Slot slot = master_.frameworks().find(task.framework);
   if (slot == kNoSlot) return;
   removed_.add_ended(std::move(task), master_.frameworks()[slot].completed,
@@ -102,7 +102,7 @@ void Chronicle::add_ended(RemovedTask task) {
 }
 
 // No news tell of these tasks when they are removed, as their state stays the same.
-void Chronicle::note_unacknowledged(AgentId agent) {
+void MasterHistory::note_unacknowledged(AgentId agent) {
   const Slot slot = master_.agents().find(agent);
   if (source_ == nullptr || slot == kNoSlot) return;
   std::vector<RemovedTask>& tasks = unacknowledged_[agent];
@@ -116,7 +116,7 @@ void Chronicle::note_unacknowledged(AgentId agent) {
   });
 }
 
-void Chronicle::note_agent_removed(AgentId agent) {
+void MasterHistory::note_agent_removed(AgentId agent) {
   auto noted = unacknowledged_.extract(agent);
   if (noted.empty()) return;
   const Registry::Agent* const known = master_.registry().agent(agent);
@@ -131,7 +131,7 @@ void Chronicle::note_agent_removed(AgentId agent) {
   }
 }
 
-void Chronicle::note_framework_removed(const MasterNews& news, Time now) {
+void MasterHistory::note_framework_removed(const MasterNews& news, Time now) {
   for (const auto& [key, task] : removed_.of(news.status.framework).unreachable) {
     announce(*task, news.framework, TaskState::Killed, StatusReason::FrameworkRemoved, now);
   }
@@ -139,7 +139,7 @@ void Chronicle::note_framework_removed(const MasterNews& news, Time now) {
 }
 
 // The tasks are forgotten if the state is not terminal.
-void Chronicle::end_unreachable(AgentId agent, TaskState state, StatusReason reason, Time now) {
+void MasterHistory::end_unreachable(AgentId agent, TaskState state, StatusReason reason, Time now) {
   for (const SharedRemovedTask& task : removed_.take_unreachable(agent)) {
     const Slot owner = master_.frameworks().find(task->framework);
     if (owner == kNoSlot) continue;
@@ -149,8 +149,8 @@ void Chronicle::end_unreachable(AgentId agent, TaskState state, StatusReason rea
   }
 }
 
-void Chronicle::announce(const RemovedTask& task, const Ref<FrameworkInfo>& owner, TaskState state,
-                         StatusReason reason, Time now) {
+void MasterHistory::announce(const RemovedTask& task, const Ref<FrameworkInfo>& owner,
+                             TaskState state, StatusReason reason, Time now) {
   if (is_terminal(task.state())) return;
   const StatusUpdate status{.framework = task.framework,
                             .agent = task.agent,
@@ -168,7 +168,7 @@ void Chronicle::announce(const RemovedTask& task, const Ref<FrameworkInfo>& owne
 }
 
 // A task counts once. If its framework was told that it is lost, it has counted as that.
-void Chronicle::count_removed() {
+void MasterHistory::count_removed() {
   for (const StatusUpdate& status : std::exchange(uncounted_, {})) {
     const std::span<const StateChange> all = changes(status.framework, status.task);
     const auto ends = [](const StateChange& one) { return is_terminal(one.state); };
@@ -177,7 +177,7 @@ void Chronicle::count_removed() {
 }
 
 // The unreachable tasks are killed with the framework, like its others.
-void Chronicle::add_removed_tasks(CompletedFramework& completed) const {
+void MasterHistory::add_removed_tasks(CompletedFramework& completed) const {
   const RemovedTasks::OfFramework& its = removed_.of(completed.framework.id);
   completed.removed = its.ended;
   for (const auto& [key, task] : its.unreachable) {
