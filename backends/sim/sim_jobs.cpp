@@ -24,7 +24,8 @@ void SimJobs::meet(std::uint32_t agent, AgentId id) {
   const Slot slot = table.find(id);
   if (agent >= agents_.size()) {
     agents_.resize(agent + std::size_t{1});
-    const Room total = slot == kNoSlot ? Room{} : Room::of(table[slot].info->resources);
+    const NodeCapacity total =
+        slot == kNoSlot ? NodeCapacity{} : NodeCapacity::of(table[slot].info->resources);
     if (options_.alone) capacity_.add(total);
   }
   Agent& known = agents_[agent];

@@ -63,7 +63,7 @@ FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& 
   // A guarantee is no bound in a seed in which it is used up.
   std::map<std::string, std::vector<double>> bounds;
   for (const FitSample& sample : samples) {
-    for (const Room::Bound& bound : sample.now.bounds) {
+    for (const FitCount::Bound& bound : sample.now.bounds) {
       bounds[bound.name].push_back(static_cast<double>(bound.tasks));
     }
   }

@@ -59,7 +59,7 @@ void count_after_losses(Arrangement& cluster, CopyCounter& counter, const Failur
     loss.unplaced = lose(cluster, agents, {.preempt = true, .by_hand = true}).unplaced;
     loss.counted = counter.sums_agents() || (i < kRecountedDomainsMin && loss.unplaced == 0) ||
                    steps < kRecountStepsMax;
-    Room room = loss.counted ? counter.room() : counter.summed();
+    FitCount room = loss.counted ? counter.room() : counter.summed();
     if (!loss.counted && room.tasks > sample.now.tasks) room = sample.now;
     steps += room.tasks * (counter.preempts() ? kStepsOfPreemption : 1) + state.agents.size();
     loss.room = room.tasks;

@@ -9,7 +9,7 @@
 #include "cli/plan/state_source.hpp"
 #include "cli/plan/wanted_task.hpp"
 #include "planning/questions/failure_domains.hpp"
-#include "planning/questions/room.hpp"
+#include "planning/questions/fit_count.hpp"
 
 namespace meseta::cli::planning {
 
@@ -50,7 +50,7 @@ struct FitStep {
 
 struct FitSample {
   StateFacts facts;
-  Room now;
+  FitCount now;
   std::vector<FitLoss> losses;  // By domain.
   std::uint64_t peaceful = 0;   // Without preemption.
   std::uint64_t after_waiting = 0;

@@ -69,11 +69,11 @@ bool leaves_agent_spare(const Limits& limits, const AgentClass& agents, const Tr
   const Need need{.cpus = job.cpus_milli,
                   .mem = Quantity::whole(job.mem_mib).milli,
                   .disk = Quantity::whole(job.disk_mib).milli};
-  const Room allowed{.cpus = limits.get(KnownName::Cpus).milli,
-                     .mem = limits.get(KnownName::Mem).milli,
-                     .disk = limits.get(KnownName::Disk).milli};
+  const NodeCapacity allowed{.cpus = limits.get(KnownName::Cpus).milli,
+                             .mem = limits.get(KnownName::Mem).milli,
+                             .disk = limits.get(KnownName::Disk).milli};
   const std::uint64_t each =
-      Room::of(unwrap(parse_resources(agents.resources))).copies(need, UINT32_MAX);
+      NodeCapacity::of(unwrap(parse_resources(agents.resources))).copies(need, UINT32_MAX);
   return allowed.copies(need, UINT32_MAX) + each <= each * agents.count;
 }
 

@@ -13,7 +13,7 @@ std::uint32_t AgentBlocks::index_from(std::uint32_t agent) const {
                                     blocks_.begin());
 }
 
-void AgentBlocks::add(std::uint32_t agent, const Room& room, const Text& model) {
+void AgentBlocks::add(std::uint32_t agent, const NodeCapacity& room, const Text& model) {
   CHECK(agent < edges_.size());
   if (agent + 1 == edges_.size()) {
     blocks_.push_back({.model = model, .first = agent});
@@ -22,7 +22,7 @@ void AgentBlocks::add(std::uint32_t agent, const Room& room, const Text& model) 
   release(agent, 1, room);
 }
 
-void AgentBlocks::release(std::uint32_t first, std::uint32_t agents, const Room& room) {
+void AgentBlocks::release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& room) {
   cut(first);
   cut(first + agents);
   for (auto [block, end] = under({.agent = first, .agents = agents}); block < end; ++block) {
@@ -73,7 +73,7 @@ void AgentBlocks::take(const JobQueue::Share& share) {
   ++edges_[share.agent];
   ++edges_[share.agent + share.agents];
   for (auto [block, end] = under(share); block < end; ++block) {
-    Room& free = blocks_[block].free;
+    NodeCapacity& free = blocks_[block].free;
     free.subtract(share.room);
     CHECK(free.cpus >= 0 && free.mem >= 0 && free.disk >= 0);
   }

@@ -22,7 +22,7 @@ namespace meseta {
 class AgentBlocks {
  public:
   // More room on a known agent, or on the one with the next number.
-  void add(std::uint32_t agent, const Room& room, const Text& model);
+  void add(std::uint32_t agent, const NodeCapacity& room, const Text& model);
 
   // Makes the agent the first of a block. If that is a new one, returns its index.
   std::optional<std::uint32_t> cut(std::uint32_t agent);
@@ -34,7 +34,7 @@ class AgentBlocks {
   // Its room does not return by this, as its tasks can end at different times, or be lost.
   void drop(const JobQueue::Share& share);
   // More room on each of so many agents from `first` on.
-  void release(std::uint32_t first, std::uint32_t agents, const Room& room);
+  void release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& room);
   // The agent has no free room any more.
   void clear(std::uint32_t agent);
 

@@ -21,13 +21,13 @@ std::uint32_t HeldOffers::add(const Offer& offer) {
   }
   Book& book = books_[agent];
   if (!book.id.valid()) {
-    const Room total = Room::of(offer.info->resources);
+    const NodeCapacity total = NodeCapacity::of(offer.info->resources);
     book = {.id = offer.agent, .agent_class = agent_class, .total = {total.cpus, total.mem}};
     book.expected = book.total;
     rooms_[agent].model = classes_.model(agent_class);
     if (classes_.rules() != nullptr) rooms_[agent].site = classes_.rules()->site(offer.agent);
   }
-  book.offers.push_back({offer.id, Room::of(offer.resources)});
+  book.offers.push_back({offer.id, NodeCapacity::of(offer.resources)});
   list({offer.id, agent});
   rooms_[agent].free.add(book.offers.back().room);
   rooms_[agent].spare = {};
@@ -113,7 +113,7 @@ void HeldOffers::write_off() {
 
 void HeldOffers::review(std::uint32_t agent) {
   Book& book = books_[agent];
-  const Room& free = rooms_[agent].free;
+  const NodeCapacity& free = rooms_[agent].free;
   const Amounts has{free.cpus + book.used.cpus, free.mem + book.used.mem};
   book.expected = {std::clamp(has.cpus, book.expected.cpus, book.total.cpus),
                    std::clamp(has.mem, book.expected.mem, book.total.mem)};

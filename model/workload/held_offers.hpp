@@ -50,7 +50,7 @@ class HeldOffers {
  private:
   struct Held {
     OfferId id;
-    Room room;
+    NodeCapacity room;
   };
   struct Listed {
     OfferId id;

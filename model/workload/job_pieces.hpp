@@ -21,7 +21,7 @@ class JobPieces {
     std::uint32_t agents = 1;
     std::uint32_t each = 1;  // Number of tasks on one agent.
     std::uint32_t task = 0;  // Index of its first task in the job.
-    Room room;               // Of the tasks on one agent.
+    NodeCapacity room;       // Of the tasks on one agent.
 
     [[nodiscard]] std::uint32_t tasks() const { return agents * each; }
   };

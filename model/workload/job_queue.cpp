@@ -23,7 +23,7 @@ std::vector<std::uint32_t> open_agents(std::span<const JobQueue::Agent> agents,
                                        bool fullest_first) {
   std::vector<std::uint32_t> open;
   for (std::uint32_t i = 0; i < agents.size(); ++i) {
-    const Room& free = agents[i].free;
+    const NodeCapacity& free = agents[i].free;
     if (free.cpus > 0 || free.mem > 0 || free.disk > 0 || !free.cards.empty()) open.push_back(i);
   }
   if (!fullest_first) return open;
@@ -127,7 +127,8 @@ JobQueue::Known& JobQueue::known(std::uint32_t need) {
   return its;
 }
 
-std::uint64_t JobQueue::copies(const Need& need, std::uint32_t agent, const Room& in) const {
+std::uint64_t JobQueue::copies(const Need& need, std::uint32_t agent,
+                               const NodeCapacity& in) const {
   if (!need.accepts(agents_[agent].model)) return 0;
   const RuleBook* const rules = options_.rules;
   const Agent& on = agents_[agent];
@@ -145,7 +146,7 @@ void JobQueue::cut_blocks(const std::vector<Share>& shares) {
   for (const Share& share : shares) {
     for (const std::uint32_t agent : {share.agent, share.agent + share.agents}) {
       const std::optional<std::uint32_t> added = options_.blocks->cut(agent);
-      if (added) future_.insert(future_.begin() + *added, Room(future_[*added - 1]));
+      if (added) future_.insert(future_.begin() + *added, NodeCapacity(future_[*added - 1]));
     }
   }
   if (future_.size() == agents_.size()) return;
@@ -153,7 +154,8 @@ void JobQueue::cut_blocks(const std::vector<Share>& shares) {
   open_ = open_agents(agents_, options_.fullest_first);
 }
 
-std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent, const Room& in) const {
+std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent,
+                                      const NodeCapacity& in) const {
   return blockers_.empty() || blockers_[agent] == 0 ? copies(need, agent, in) : 0;
 }
 
@@ -187,7 +189,7 @@ std::vector<JobQueue::Share> JobQueue::place_by_rules(const Job& job) const {
   for (std::size_t i = 0; i < open_.size(); ++i) {
     if (tasks[i] == 0) continue;
     Share& share = shares.emplace_back(Share{.agent = open_[i], .tasks = tasks[i]});
-    share.room = Room(agents_[share.agent].free).take(need, share.tasks, share.cards);
+    share.room = NodeCapacity(agents_[share.agent].free).take(need, share.tasks, share.cards);
   }
   if (left > 0) unbook(job.need, std::exchange(shares, {}));
   return shares;
@@ -220,7 +222,7 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
     if (!fits) made.at = std::max(made.at, end);
     for (const Share& share : shares) {
       for (auto [agent, after] = under(share); agent < after; ++agent) {
-        Room& room = future_[agent];
+        NodeCapacity& room = future_[agent];
         made.copies -= future_copies(need, agent, room);
         room.add(share.room);
         if (!blockers_.empty() && blockers_[agent] > 0) --blockers_[agent];
@@ -258,7 +260,7 @@ std::vector<JobQueue::Share> JobQueue::place(const Job& job) const {
         shares.back().agents += share.agents;
         continue;
       }
-      share.room = Room(on.free).take(need, share.tasks, share.cards);
+      share.room = NodeCapacity(on.free).take(need, share.tasks, share.cards);
       shares.push_back(std::move(share));
     }
   }
@@ -274,7 +276,7 @@ bool JobQueue::leaves_room(const std::vector<Share>& shares, Reservation& reserv
   std::uint64_t left = reservation.copies;
   for (const Share& share : shares) {
     for (auto [agent, after] = under(share); agent < after; ++agent) {
-      Room room = future_[agent];
+      NodeCapacity room = future_[agent];
       left -= future_copies(need, agent, room);
       room.subtract(share.room);
       if (!blocks(share)) left += future_copies(need, agent, room);

@@ -28,7 +28,7 @@
 
 #include "engine/base/time.hpp"
 #include "engine/resources/priority.hpp"
-#include "model/workload/room.hpp"
+#include "model/workload/node_capacity.hpp"
 
 namespace meseta {
 
@@ -46,8 +46,8 @@ class JobQueue {
     AgentBlocks* blocks = nullptr;
   };
   struct Agent {
-    Room free;
-    Room spare;               // Not in use, but it can be had only when a task on the agent ends.
+    NodeCapacity free;
+    NodeCapacity spare;       // Not in use, but it can be had only when a task on the agent ends.
     Text model;               // Of its GPU cards.
     std::uint32_t site = 0;   // In the RuleBook.
     std::uint32_t first = 0;  // In AgentBlocks it stands for `count` agents from this one on.
@@ -65,7 +65,7 @@ class JobQueue {
   struct Share {
     std::uint32_t agent = 0;
     std::uint32_t tasks = 0;
-    Room room;
+    NodeCapacity room;
     std::vector<Cards> cards;  // Of each task. Empty without cards.
     std::uint32_t agents = 1;  // With AgentBlocks: so many from `agent` on have the same.
   };
@@ -106,7 +106,8 @@ class JobQueue {
   };
 
   [[nodiscard]] Known& known(std::uint32_t need);
-  [[nodiscard]] std::uint64_t copies(const Need& need, std::uint32_t agent, const Room& in) const;
+  [[nodiscard]] std::uint64_t copies(const Need& need, std::uint32_t agent,
+                                     const NodeCapacity& in) const;
   [[nodiscard]] std::optional<Reservation> reserve(const Job& job, Time now);
   [[nodiscard]] std::vector<Share> place(const Job& job) const;
   void cut_blocks(const std::vector<Share>& shares);
@@ -117,7 +118,7 @@ class JobQueue {
   void unbook(std::uint32_t need, const std::vector<Share>& shares) const;
   void find_blockers(const Need& need);
   [[nodiscard]] std::uint64_t future_copies(const Need& need, std::uint32_t agent,
-                                            const Room& in) const;
+                                            const NodeCapacity& in) const;
   [[nodiscard]] bool leaves_room(const std::vector<Share>& shares, Reservation& reservation);
   void run(const Job& job, const std::vector<Share>& shares, Time end);
 
@@ -133,7 +134,7 @@ class JobQueue {
   // Valid during start().
   std::span<Agent> agents_;
   std::vector<std::uint32_t> open_;      // The agents with something free, in the order of filling.
-  std::vector<Room> future_;             // By agent: what is free at the time of the reservation.
+  std::vector<NodeCapacity> future_;     // By agent: what is free at the time of the reservation.
   std::vector<std::uint32_t> blockers_;  // By agent, with rules: the jobs that must end first.
 };
 

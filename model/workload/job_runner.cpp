@@ -42,7 +42,7 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
              needs_of_demands(replay_.demands(), placer())),
       held_(classes) {
   for (const AgentClasses::Class& agents : classes.classes()) {
-    class_rooms_.push_back(Room::of(agents.info.resources));
+    class_rooms_.push_back(NodeCapacity::of(agents.info.resources));
   }
   if (replay_.demands().empty()) return;
   if (terms_.on_demand) {

@@ -219,7 +219,7 @@ class JobRunner final : public LoadFollower {
   std::vector<Job> jobs_;
   std::vector<std::uint32_t> agent_of_;     // By task, once it is launched.
   std::vector<std::uint32_t> unexplained_;  // Jobs that have not missed an opportunity yet.
-  std::vector<Room> class_rooms_;
+  std::vector<NodeCapacity> class_rooms_;
   Quantities used_;             // By the jobs that have started and not ended.
   std::uint32_t running_ = 0;   // Number of these jobs.
   std::uint32_t ending_ = 0;    // Number of those of which some tasks have ended by themselves.
@@ -237,7 +237,7 @@ class JobRunner final : public LoadFollower {
   // If it is alone under a limit.
   struct {
     bool asked = false;
-    bool released = false;  // Room, since the last look.
+    bool released = false;  // Capacity, since the last look.
     bool listens = false;
     bool idles = false;  // It sleeps through its turns, from `turn_begins_` on.
   } limited_;

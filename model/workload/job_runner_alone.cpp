@@ -9,7 +9,7 @@ namespace meseta {
 void JobRunner::own(std::uint32_t agent, const Offer& offer, Calls& calls) {
   lose_silent_tasks(agent, calls);
   first_try_ = true;
-  blocks_->add(agent, Room::of(offer.resources), held_.agents()[agent].model);
+  blocks_->add(agent, NodeCapacity::of(offer.resources), held_.agents()[agent].model);
   const std::uint32_t of = held_.agent_class(agent);
   if (of >= agents_of_class_.size()) agents_of_class_.resize(of + std::size_t{1});
   std::vector<std::uint32_t>& agents = agents_of_class_[of];

@@ -29,9 +29,10 @@ constexpr Duration kStepMin = milliseconds(1);
 std::vector<JobQueue::Share> one_share_for_each_task(std::span<const JobQueue::Share> shares) {
   std::vector<JobQueue::Share> single;
   for (const JobQueue::Share& share : shares) {
-    const Room& all = share.room;
+    const NodeCapacity& all = share.room;
     for (const Cards& cards : share.cards) {
-      const Room own{all.cpus / share.tasks, all.mem / share.tasks, all.disk / share.tasks, cards};
+      const NodeCapacity own{all.cpus / share.tasks, all.mem / share.tasks, all.disk / share.tasks,
+                             cards};
       single.push_back({.agent = share.agent, .tasks = 1, .room = own, .cards = {cards}});
     }
   }

@@ -163,7 +163,7 @@ void CopyCounter::count_resources(std::uint32_t agent, Counts& counts) const {
 }
 
 // Reservations count for a quota whether they are used or not, so tasks get them in addition.
-void CopyCounter::add_quota_bounds(const Counts& sums, Room& room) const {
+void CopyCounter::add_quota_bounds(const Counts& sums, FitCount& room) const {
   const QuotaBooks::Allowance allowed = cluster_.books().allowance(shape_.tenant);
   const auto add = [&](const char* name, const Limits& limits, bool for_each_task) {
     std::optional<std::int64_t> least;
@@ -182,13 +182,13 @@ void CopyCounter::add_quota_bounds(const Counts& sums, Room& room) const {
   add("max-offer", cluster_.max_offer(), true);
 }
 
-Room CopyCounter::summed() {
+FitCount CopyCounter::summed() {
   Counts sums = sums_;
   for (const std::uint32_t agent : cluster_.changed_since(start_)) {
     const Counts counts = count(agent);
     for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += counts[i] - of_agent_[agent][i];
   }
-  Room room{.tasks = static_cast<std::uint64_t>(sums[Fitting])};
+  FitCount room{.tasks = static_cast<std::uint64_t>(sums[Fitting])};
   for (std::size_t i = 0; i < needs_.size(); ++i) {
     room.bounds.push_back({std::string(needs_[i].name.view()),
                            static_cast<std::uint64_t>(sums[Resourcewise + 2 * i])});
@@ -197,14 +197,15 @@ Room CopyCounter::summed() {
   if (sums[LargeEnough] > 0 && sums[Unlimited] == 0) {
     room.bounds.push_back({slots, static_cast<std::uint64_t>(sums[Slots])});
   }
-  room.limit =
-      room.bounds.empty() ? "nothing" : std::ranges::min(room.bounds, {}, &Room::Bound::tasks).name;
+  room.limit = room.bounds.empty()
+                   ? "nothing"
+                   : std::ranges::min(room.bounds, {}, &FitCount::Bound::tasks).name;
   const auto rules = sums.begin() + Rulewise;
   if (const auto worst = std::max_element(rules, rules + kRules); *worst > 0) {
     room.limit = name_of(static_cast<placement::Rule>(worst - rules));
   }
   add_quota_bounds(sums, room);
-  for (const Room::Bound& bound : room.bounds) {
+  for (const FitCount::Bound& bound : room.bounds) {
     if (bound.tasks >= room.tasks) continue;
     room.tasks = bound.tasks;
     room.limit = bound.name;
@@ -213,8 +214,8 @@ Room CopyCounter::summed() {
   return room;
 }
 
-Room CopyCounter::room() {
-  Room room = summed();
+FitCount CopyCounter::room() {
+  FitCount room = summed();
   if (sums_agents_) return room;
   const Arrangement::Mark before = cluster_.mark();
   room.tasks = place_copies(cluster_, index_, preempt_).count;
@@ -232,7 +233,8 @@ Room CopyCounter::room() {
   }
   cluster_.roll_back(before);
   // Quotas were read before victims had given back their part.
-  std::erase_if(room.bounds, [&](const Room::Bound& bound) { return bound.tasks < room.tasks; });
+  std::erase_if(room.bounds,
+                [&](const FitCount::Bound& bound) { return bound.tasks < room.tasks; });
   return room;
 }
 

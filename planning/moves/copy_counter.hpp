@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "planning/moves/arrangement.hpp"
-#include "planning/questions/room.hpp"
+#include "planning/questions/fit_count.hpp"
 
 namespace meseta::planning {
 
@@ -42,9 +42,9 @@ class CopyCounter {
   [[nodiscard]] bool order_decides() const { return order_decides_; }
   [[nodiscard]] bool preempts() const { return preempt_; }
 
-  [[nodiscard]] Room room();
+  [[nodiscard]] FitCount room();
   // The sum over the agents. Unless sums_agents(), it leaves out rules between tasks.
-  [[nodiscard]] Room summed();
+  [[nodiscard]] FitCount summed();
 
  private:
   // Suitable agents, agents that are large enough, tasks that fit, those that `tasks_max` allows,
@@ -67,7 +67,7 @@ class CopyCounter {
   void count_resources(std::uint32_t agent, Counts& counts) const;
   void count_rules(std::uint32_t agent, Counts& counts);
   [[nodiscard]] std::int64_t copies(const Resource& need, const Resources& free) const;
-  void add_quota_bounds(const Counts& sums, Room& room) const;
+  void add_quota_bounds(const Counts& sums, FitCount& room) const;
 
   Arrangement& cluster_;
   const ClusterState& state_;

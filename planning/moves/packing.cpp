@@ -3,7 +3,7 @@
 
 #include "planning/moves/copy_counter.hpp"
 #include "planning/moves/moves.hpp"
-#include "planning/questions/room.hpp"
+#include "planning/questions/fit_count.hpp"
 
 namespace meseta::planning {
 
@@ -43,6 +43,6 @@ const Limits& Packing::max_offer() const { return cluster_->max_offer(); }
 RoomCounter::RoomCounter(const ClusterState& /*state*/, const Packing& packing, std::uint32_t shape)
     : counter_(std::make_shared<CopyCounter>(*packing.cluster_, shape, false)) {}
 
-Room RoomCounter::room() const { return counter_->room(); }
+FitCount RoomCounter::room() const { return counter_->room(); }
 
 }  // namespace meseta::planning

@@ -6,7 +6,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "model/components/workloads.hpp"
-#include "model/workload/room.hpp"
+#include "model/workload/node_capacity.hpp"
 
 namespace meseta::planning {
 
@@ -29,10 +29,12 @@ class EmptyCluster {
   }
 
  private:
-  static Room whole_room(const Resources& resources) { return Room::of(resources.to_unreserved()); }
+  static NodeCapacity whole_room(const Resources& resources) {
+    return NodeCapacity::of(resources.to_unreserved());
+  }
 
   const std::vector<AgentClass>& classes_;
-  std::vector<Room> rooms_;  // Of the classes that were needed so far.
+  std::vector<NodeCapacity> rooms_;  // Of the classes that were needed so far.
 };
 
 }  // namespace

@@ -5,7 +5,7 @@
 
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
-#include "planning/questions/room.hpp"
+#include "planning/questions/fit_count.hpp"
 
 namespace meseta::planning {
 namespace {
@@ -128,7 +128,7 @@ TEST(RoomForTasks, IsNoneForATaskLargerThanEachAgent) {
   const std::uint32_t shape = cluster.shape("cpus:9;mem:1024");
   const Packing packing(cluster.state);
 
-  const Room room = RoomCounter(cluster.state, packing, shape).room();
+  const FitCount room = RoomCounter(cluster.state, packing, shape).room();
 
   EXPECT_EQ(room.tasks, 0U);
   EXPECT_EQ(room.limit, "too-large");

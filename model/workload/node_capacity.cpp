@@ -1,4 +1,4 @@
-#include "model/workload/room.hpp"
+#include "model/workload/node_capacity.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -21,26 +21,26 @@ bool Need::accepts(const Text& model) const {
   return cards == 0 || models.empty() || std::binary_search(models.begin(), models.end(), model);
 }
 
-Room Room::of(const Resources& resources) {
+NodeCapacity NodeCapacity::of(const Resources& resources) {
   const Resources plain = resources.simple() ? resources : resources.unreserved().non_revocable();
   return {plain.cpus().milli, plain.mem().milli, plain.disk().milli, plain.cards()};
 }
 
-void Room::add(const Room& other) {
+void NodeCapacity::add(const NodeCapacity& other) {
   cpus += other.cpus;
   mem += other.mem;
   disk += other.disk;
   cards.add(other.cards);
 }
 
-void Room::subtract(const Room& other) {
+void NodeCapacity::subtract(const NodeCapacity& other) {
   cpus -= other.cpus;
   mem -= other.mem;
   disk -= other.disk;
   cards.subtract(other.cards);
 }
 
-std::uint32_t Room::copies(const Need& need, std::uint32_t most) const {
+std::uint32_t NodeCapacity::copies(const Need& need, std::uint32_t most) const {
   if (cpus < need.cpus || mem < need.mem || disk < need.disk) return 0;
   std::int64_t count = most;
   if (need.cpus > 0) count = std::min(count, cpus / need.cpus);
@@ -56,8 +56,8 @@ std::uint32_t Room::copies(const Need& need, std::uint32_t most) const {
   return found;
 }
 
-Room Room::take(const Need& need, std::uint32_t tasks, std::vector<Cards>& each) {
-  Room taken{.cpus = need.cpus * tasks, .mem = need.mem * tasks, .disk = need.disk * tasks};
+NodeCapacity NodeCapacity::take(const Need& need, std::uint32_t tasks, std::vector<Cards>& each) {
+  NodeCapacity taken{.cpus = need.cpus * tasks, .mem = need.mem * tasks, .disk = need.disk * tasks};
   subtract(taken);
   for (std::uint32_t task = 0; need.cards > 0 && task < tasks; ++task) {
     const std::optional<Cards> its = cards.tightest(need.cards, need.card_milli);
@@ -69,7 +69,7 @@ Room Room::take(const Need& need, std::uint32_t tasks, std::vector<Cards>& each)
   return taken;
 }
 
-Obstacle Room::lack(const Need& need) const {
+Obstacle NodeCapacity::lack(const Need& need) const {
   const std::int64_t tasks = std::int64_t{copies(need, UINT32_MAX)} + 1;
   if (need.cpus > 0 && cpus / need.cpus < tasks) return Obstacle::NoCpus;
   if (need.mem > 0 && mem / need.mem < tasks) return Obstacle::NoMem;

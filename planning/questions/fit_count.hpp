@@ -1,4 +1,4 @@
-// Room is the number of tasks of one shape that fit into a packing, and what limits it.
+// FitCount is the number of tasks of one shape that fit into a packing, and what limits it.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace meseta::planning {
 
-struct Room {
+struct FitCount {
   // The number of tasks that would fit if nothing else counted.
   struct Bound {
     std::string name;  // Of a resource, or `quota-limit`, `quota-guarantee` or `max-offer`.
@@ -43,7 +43,7 @@ class RoomCounter {
   RoomCounter(const ClusterState& state, const Packing& packing, std::uint32_t shape);
 
   // After the latest removal.
-  [[nodiscard]] Room room() const;
+  [[nodiscard]] FitCount room() const;
 
  private:
   std::shared_ptr<CopyCounter> counter_;

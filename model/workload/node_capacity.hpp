@@ -1,5 +1,5 @@
-// Room is the part of an agent that tasks of a trace can use, and Need is what one task takes of
-// it. Unlike Resources they are cheap to copy, and say at once how many equal tasks fit.
+// NodeCapacity is the part of an agent that tasks of a trace can use, and Need is what one task
+// takes of it. Unlike Resources they are cheap to copy, and say at once how many equal tasks fit.
 #pragma once
 
 #include <cstdint>
@@ -27,24 +27,24 @@ struct Need {
   [[nodiscard]] bool accepts(const Text& model) const;
 };
 
-struct Room {
+struct NodeCapacity {
   std::int64_t cpus = 0;
   std::int64_t mem = 0;
   std::int64_t disk = 0;
   Cards cards;
 
   // Without reserved and revocable resources.
-  [[nodiscard]] static Room of(const Resources& resources);
+  [[nodiscard]] static NodeCapacity of(const Resources& resources);
 
-  friend bool operator==(const Room&, const Room&) = default;
-  void add(const Room& other);
-  void subtract(const Room& other);
+  friend bool operator==(const NodeCapacity&, const NodeCapacity&) = default;
+  void add(const NodeCapacity& other);
+  void subtract(const NodeCapacity& other);
 
   // The number of tasks that fit, but at most `most`.
   [[nodiscard]] std::uint32_t copies(const Need& need, std::uint32_t most) const;
   // Takes the room of so many tasks, which must fit, and returns it. `each` gets the cards of each
   // task, if it needs any.
-  Room take(const Need& need, std::uint32_t tasks, std::vector<Cards>& each);
+  NodeCapacity take(const Need& need, std::uint32_t tasks, std::vector<Cards>& each);
   // What is missing for one more task than fits.
   [[nodiscard]] Obstacle lack(const Need& need) const;
 };
