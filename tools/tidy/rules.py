@@ -20,14 +20,15 @@ _BELOW_PLANNING = _SIM + ["api", "backends"]
 
 # The rooms of larger folders, the lowest first: each may include those before it.
 _MODEL = ["traces", "workload", "scenario", "components"]
-_LINUX = [
-    "os", "reactor", "net", "coordination", "client", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
-    "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport",
-    "libprocess", "endpoints", "web", "services", "namespaces", "usage", "daemon", "scenario",
-]
+_IO = [f"io/{room}" for room in ("os", "reactor", "net", "coordination", "client", "store")]
+_CONTAINERS = [f"containers/{room}" for room in ("netlink", "common", "fetch", "pull", "volumes", "secrets", "devices", "isolators", "init",
+                                                 "containerizers", "hooks", "launcher")]
+_DAEMON = [f"daemon/{room}" for room in ("log", "election", "metrics", "pages", "why", "transport", "libprocess", "endpoints", "web", "usage")]
+# The last two put all parts together, those of services too.
+_LINUX = _IO + _CONTAINERS + _DAEMON + ["services/common", "services/folder", "services/master", "daemon/process", "daemon/scenario"]
 _LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "dry_run", "calibrate"]
-_SERVING = ["observer", "tasks", "world", "faults", "front", "judge", "trials"]
+_EXTERNAL = ["observer", "tasks", "world", "faults", "front", "judge", "trials"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
@@ -63,13 +64,14 @@ LAYERS: dict[str, list[str]] = {
     "api": _ENGINE + ["text", "placement", "services"],
     **_floors("model", _MODEL, _BELOW_MODEL),
     "model/reader": _BELOW_MODEL + ["api", "model/traces", "model/workload", "model/scenario", "model/components"],
+    "model/convert": _BELOW_MODEL + ["model/reader"],
     "model/results": _ENGINE + ["text"],
     "backends/sim": _SIM,
     "backends/linux": [],  # Each file belongs in a room.
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
-    **_floors("libmesos", _LIBMESOS, _ENGINE + ["text", "api"] + [f"backends/linux/{room}" for room in _LINUX[:_LINUX.index("store")]]),
+    **_floors("libmesos", _LIBMESOS, _ENGINE + ["text", "api"] + [f"backends/linux/{room}" for room in _IO[:-1]]),
     **_floors("planning", _PLANNING, _BELOW_PLANNING),
-    **_floors("external", _SERVING, _BELOW_PLANNING + ["planning"]),
+    **_floors("external", _EXTERNAL, _BELOW_PLANNING + ["planning"]),
     "cli": _BELOW_PLANNING + ["planning", "external", "cli"],  # main() and the list of subcommands.
     **_floors("cli", _CLI, _BELOW_PLANNING + ["planning", "external"]),
     "bench": _BELOW_PLANNING + ["planning"],
@@ -95,7 +97,7 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "backends/linux/containers/netlink/libnl.hpp": (["backends/linux/containers/netlink"], "another header of that folder"),
     **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
     "zookeeper": (["backends/linux/io/coordination"], "backends/linux/io/coordination/coordinator.hpp"),
-    "kainjow": (["backends/linux/services"], "backends/linux/services/common/listing_text.hpp"),
+    "kainjow": (["backends/linux/services/common"], "backends/linux/services/common/listing_text.hpp"),
     "spdlog": (["backends/linux/daemon/log"], "backends/linux/daemon/log/event_log.hpp"),
 }
 
