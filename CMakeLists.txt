@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(meseta VERSION 0.2.0 DESCRIPTION "A deterministic cluster scheduler core" LANGUAGES CXX)
+project(meseta VERSION 0.3.0 DESCRIPTION "A deterministic cluster scheduler core" LANGUAGES CXX)
 
 option(BUILD_TESTING "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(BUILD_BENCHMARKS "Build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
