@@ -13,6 +13,7 @@ from typing import Any
 from cluster import MESETA, RESOURCES, Daemon, started
 from docker_engine import Engine, Registry, enter_own_network, need_engine
 from images import DockerRegistry, Image, digest, shell
+from releases import Has, Release, for_each_release
 from service_case import QUICK_MASTER, Json, ServiceCase, service
 
 LOGIN = base64.b64encode(b"ann:secret").decode()
@@ -161,14 +162,15 @@ class Images(ServiceCase):
             self.up(web(self.name, "$(id -u)", **more))
             self.assertEqual(self.said(), [uid, uid], more)
 
-    def test_services_of_a_released_scheduler_keep_their_users_until_their_image_changes(self) -> None:
+    @for_each_release(having=Has.SERVICES, lacking=Has.IMAGE_USERS)
+    def test_services_of_a_released_scheduler_keep_their_users_until_their_image_changes(self, release: Release) -> None:
         def both(name: str) -> list[Json]:
             return [web(name, "$(id -u)"), web(name, "$(id -u)", user="root") | {"name": "admin"}]
 
         def users() -> list[list[str]]:
             return [sorted(self.said(name)) for name in ("web", "admin")]
 
-        self.as_nobody(self.released())
+        self.as_nobody(release.program)
         self.push("1")
         self.cluster()
         older = self.scheduler()

@@ -11,6 +11,7 @@ import unittest.mock
 from typing import Any
 
 from hosted_case import SECRET, HostedCase, database
+from releases import Has, Release, for_each_release
 from service_case import service
 
 TWO = {"services": [{"name": "web", "instances": 2}]}
@@ -199,8 +200,9 @@ class OneMaster(HostedCase):
 
 
 class Upgrade(HostedCase):
-    def test_a_released_master_leads_in_between(self) -> None:
-        with unittest.mock.patch("cluster.MESETA", self.released()):
+    @for_each_release(having=Has.NEWER_AGENTS, lacking=Has.NAMESPACES)
+    def test_a_released_master_leads_in_between(self, release: Release) -> None:
+        with unittest.mock.patch("cluster.MESETA", release.program):
             older = self.master("--standby")
         self.until(lambda: "master_elected" in self.log())
         newer = self.master("--standby", beside=older)

@@ -1,15 +1,9 @@
 #!/usr/bin/env python3
-"""Tests the identity of clusters, agents and frameworks: mistaken addresses, lost data and upgrades.
+"""Tests the identity of clusters, agents and frameworks: mistaken addresses, lost data and upgrades."""
 
-MESETA_RELEASED is the path of the previous release's program. Without it, and without an archive of that release beside the checkout, the
-tests of upgrades are skipped.
-"""
-
-import atexit
 import glob
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 import unittest
@@ -17,27 +11,14 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, RESOURCES, Daemon, leads, meseta, wait_until
+from releases import Has, Release, for_each_release
 
-ARCHIVES = "../shared/released/*.tar.xz"
 LAST = {"refuse_seconds": 3600}  # The rest of the offer is for other frameworks.
-
-
-def released_program():
-    """The path of the previous release's program, or None."""
-    archives = sorted(glob.glob(ARCHIVES))
-    if "MESETA_RELEASED" in os.environ or not archives:
-        return os.environ.get("MESETA_RELEASED")
-    folder = tempfile.mkdtemp(prefix="meseta-")
-    atexit.register(shutil.rmtree, folder, ignore_errors=True)
-    subprocess.run(["tar", "-xf", archives[-1], "-C", folder], check=True)
-    return os.path.join(folder, "meseta")
-
-
-RELEASED = released_program()
+QUICK = ("--allocation-interval", "20ms")
 
 
 class Program(Daemon):
-    """A daemon of one of the two releases, whose log can be read."""
+    """A daemon of this program or of a release, whose log can be read."""
 
     def __init__(self, test, kind, *flags, program=MESETA, **more):
         self.program = program
@@ -85,7 +66,7 @@ class Identity(unittest.TestCase):
         addresses = ",".join(f"127.0.0.1:{master.port}" for master in masters)
         # Its tasks end soon after the test.
         agent = Program(self, "agent", "--master", addresses, "--recovery-timeout", "60secs",
-                        *RESOURCES, **more)
+                        "--registration-backoff-factor", "20ms", *RESOURCES, **more)
         wait_until(lambda: agents(masters[0]))
         return agent
 
@@ -124,8 +105,8 @@ class Identity(unittest.TestCase):
 
 class Clusters(Identity):
     def test_an_agent_with_the_address_of_another_cluster_is_refused(self):
-        ours = Program(self, "master")
-        theirs = Program(self, "master")
+        ours = Program(self, "master", *QUICK)
+        theirs = Program(self, "master", *QUICK)
         agent = self.agent(ours)
         other = self.agent(theirs)
         mine = self.running(ours)
@@ -143,7 +124,7 @@ class Clusters(Identity):
         self.assertTrue(self.runs(mine, ours))
 
     def test_the_copy_of_a_connected_agent_is_refused(self):
-        master = Program(self, "master")
+        master = Program(self, "master", *QUICK)
         agent = self.agent(master)
         framework = self.running(master)
         copy = Program(self, "agent", *agent.command[6:])
@@ -157,7 +138,7 @@ class Clusters(Identity):
         self.assertFalse(agent.logged("master_lost"))
 
     def test_tasks_survive_the_loss_of_the_registry(self):
-        master = Program(self, "master")
+        master = Program(self, "master", *QUICK)
         self.agent(master)
         framework = self.running(master)
         before = agents(master)
@@ -170,7 +151,7 @@ class Clusters(Identity):
         self.assertNotEqual(self.subscribed(master).info["id"], framework.info["id"])
 
     def test_tasks_survive_the_loss_of_the_masters_folder(self):
-        master = Program(self, "master")
+        master = Program(self, "master", *QUICK)
         agent = self.agent(master)
         framework = self.running(master)
         cluster = agents(master)[0][:8]
@@ -182,7 +163,7 @@ class Clusters(Identity):
         self.assertTrue(self.runs(framework, master))
 
     def test_a_framework_keeps_the_id_that_it_has_chosen(self):
-        master = Program(self, "master")
+        master = Program(self, "master", *QUICK)
         agent = self.agent(master)
         framework = self.running(master, "says", "echo $MESOS_FRAMEWORK_ID; sleep 1000",
                                  id={"value": "my shop"})
@@ -199,7 +180,7 @@ class Clusters(Identity):
         def since():
             return master.page("/tasks")["tasks"][0]["statuses"][-1].get("timestamp")
 
-        master = Program(self, "master")
+        master = Program(self, "master", *QUICK)
         agent = self.agent(master)
         framework = self.running(master)
         before = since()
@@ -217,7 +198,7 @@ class Clusters(Identity):
         def end():
             return master.page("/tasks")["tasks"][0]["statuses"][-1]
 
-        master = Program(self, "master")
+        master = Program(self, "master", *QUICK)
         self.agent(master)
         framework = self.running(master, "ends", "sleep 0.1")
         framework.state_of("ends", "TASK_FINISHED")
@@ -229,11 +210,11 @@ class Clusters(Identity):
         self.assertAlmostEqual(after["timestamp"], before["timestamp"], 3)
 
 
-@unittest.skipUnless(RELEASED, "needs MESETA_RELEASED (optional)")
 class Upgrades(Identity):
-    def test_of_a_master_and_then_of_its_agent_while_tasks_run(self):
-        master = Program(self, "master", program=RELEASED)
-        agent = self.agent(master, program=RELEASED)
+    @for_each_release()
+    def test_of_a_master_and_then_of_its_agent_while_tasks_run(self, release: Release) -> None:
+        master = Program(self, "master", *QUICK, program=release.program)
+        agent = self.agent(master, program=release.program)
         framework = self.running(master)
         before = agents(master)
 
@@ -248,14 +229,15 @@ class Upgrades(Identity):
             self.assertTrue(self.runs(one, master, name))
         self.assertEqual(agents(master), before)
 
-    def test_a_released_standby_takes_over_until_the_upgrade_is_confirmed(self):
-        released = Program(self, "master", "--standby", program=RELEASED)
-        upgraded = Program(self, "master", "--standby", beside=released)
-        self.agent(released, upgraded, program=RELEASED)
+    @for_each_release()
+    def test_a_released_standby_takes_over_until_the_upgrade_is_confirmed(self, release: Release) -> None:
+        released = Program(self, "master", "--standby", *QUICK, program=release.program)
+        upgraded = Program(self, "master", "--standby", *QUICK, beside=released)
+        self.agent(released, upgraded, program=release.program)
         framework = self.running(released)
         released.stop()
         self.assertTrue(self.runs(framework, upgraded))
-        self.assertTrue(upgraded.logged("registry_of_earlier_release"))
+        self.assertEqual(upgraded.logged("registry_of_earlier_release"), not release.has(Has.PRESENT_REGISTRY))
 
         released.start()
         upgraded.stop()
@@ -268,9 +250,10 @@ class Upgrades(Identity):
         self.assertTrue(self.runs(framework, released))
         self.assertFalse(released.logged("registry_of_earlier_release"))
 
-    def test_tasks_of_a_released_agent_survive_the_loss_of_the_registry(self):
-        master = Program(self, "master")
-        self.agent(master, program=RELEASED)
+    @for_each_release()
+    def test_tasks_of_a_released_agent_survive_the_loss_of_the_registry(self, release: Release) -> None:
+        master = Program(self, "master", *QUICK)
+        self.agent(master, program=release.program)
         framework = self.running(master)
         master.lose("registry.db*")
         master.start()

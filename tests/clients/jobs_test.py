@@ -10,6 +10,7 @@ import zoneinfo
 from typing import Any
 
 from cluster import RESOURCES, Daemon, started
+from releases import Has, Release, for_each_release
 from service_case import QUICK_MASTER, Json, ServiceCase
 
 NEVER = "0 0 29 2 */7"  # A leap day that is a Sunday.
@@ -62,12 +63,13 @@ class Jobs(ServiceCase):
         self.meseta("drain", self.ps("r")["instances"][0]["hostname"])
         self.assertEqual((up.wait(120), self.ran()), (0, ["r0", "r0"]), self.log())
 
-    def test_a_run_of_a_released_scheduler_goes_on(self) -> None:
-        program = self.released()
+    @for_each_release(having=Has.SERVICES)
+    def test_a_run_of_a_released_scheduler_goes_on(self, release: Release) -> None:
         self.cluster("a")
         del self.variables["MESETA_NAMESPACE"]
         file = self.file(jobs=[self.job("r", "until [ -e go ]; do sleep 0.1; done"), self.job("j", depends_on=["r"])])
-        with subprocess.Popen([program, "up", file], env=self.environment(), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as old:
+        with subprocess.Popen([release.program, "up", file], env=self.environment(), stdout=subprocess.DEVNULL,
+                              stderr=subprocess.DEVNULL) as old:
             try:
                 self.until(self.ran)
             finally:
@@ -75,7 +77,7 @@ class Jobs(ServiceCase):
         self.scheduler()
         (self.folder / "go").touch()
         self.until(lambda: self.ps("j")["state"] == "finished")
-        self.assertEqual((self.ran(), len(self.ps("r")["runs"])), (["r", "j0"], 1))
+        self.assertEqual((self.ran(), len(self.ps("r")["runs"])), (["r0" if release.has(Has.JOB_INDEXES) else "r", "j0"], 1))
 
     @unittest.skipUnless(os.path.exists("/usr/share/zoneinfo/UTC"), "needs tzdata")
     def test_times_are_those_of_zoneinfo(self) -> None:

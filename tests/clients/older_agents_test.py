@@ -1,15 +1,13 @@
 """Volumes and secrets in a cluster whose master and agent have different versions."""
 
-import glob
-import subprocess
 import unittest
-from collections.abc import Iterator
 
-from cluster import MESETA
+from cluster import MESETA, wait_until
 from docker_tasks import Tasks, docker
 from field_case import SMALL
-from identity_test import ARCHIVES
+from identity_test import agents
 from master_client import Json
+from releases import Has, Release, for_each_release
 from volume_life import ROLE, VolumeLife, operation, space, volume_on
 
 SECRET = {"type": "VALUE", "value": {"data": "c2VzYW1l"}}
@@ -30,15 +28,7 @@ REFUSED: dict[str, Json] = {
 }
 
 
-@unittest.skipUnless(glob.glob(ARCHIVES), "needs the released programs (optional)")
 class MixedVersions(VolumeLife):
-    def releases(self) -> Iterator[str]:
-        for archive in glob.glob(ARCHIVES):
-            folder = self.plain_disk()
-            subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
-            yield str(folder / "meseta")
-            self.doCleanups()
-
     def end_of(self, launch: Json) -> Json:
         framework = self.accept(launch)
         status = framework.state_of("t", "TASK_FINISHED", "TASK_FAILED", "TASK_ERROR", "TASK_LOST")
@@ -50,44 +40,60 @@ class MixedVersions(VolumeLife):
         self.assertEqual(status["state"], "TASK_FINISHED", status)
         self.assertEqual((self.folder(VOLUME) / "secret").read_text(), "sesame")
 
-    def test_the_master_refuses_what_an_older_agent_would_ignore(self) -> None:
-        for program in self.releases():
-            self.start(program=program)
-            self.change("CREATE_VOLUMES", volumes=[VOLUME])
-            tasks = Tasks(self, self.master, role=ROLE)
-            for field, more in REFUSED.items():
-                tasks.start(field, **{"command": "true", **more})
-                state, message, _ = tasks.end(field)
-                self.assertEqual(state, "TASK_ERROR", field)
-                self.assertIn(f": {field}: needs an agent of 0.2.0", message)
-            tasks.start("plain", {**READS_SECRET, "environment": {"variables": [{"name": "A", "type": "SECRET", "value": "sesame"}]}})
-            self.assertEqual(tasks.end("plain")[0], "TASK_FINISHED")
-            tasks.start("docker", "true", container=docker(volumes=[NAMED]))
-            tasks.end("docker")  # This agent has no Docker, but it is asked.
-            self.assertNotEqual(tasks.updates["docker"][-1]["source"], "SOURCE_MASTER")
+    @for_each_release(lacking=Has.VOLUME_DATA | Has.SECRETS)
+    def test_the_master_refuses_what_an_older_agent_would_ignore_until_it_is_upgraded(self, release: Release) -> None:
+        self.start(program=release.program)
+        self.change("CREATE_VOLUMES", volumes=[VOLUME])
+        tasks = Tasks(self, self.master, role=ROLE)
+        for field, more in REFUSED.items():
+            tasks.start(field, **{"command": "true", **more})
+            state, message, _ = tasks.end(field)
+            self.assertEqual(state, "TASK_ERROR", field)
+            self.assertIn(f": {field}: needs an agent of 0.2.0", message)
+        tasks.start("plain", {**READS_SECRET, "environment": {"variables": [{"name": "A", "type": "SECRET", "value": "sesame"}]}})
+        self.assertEqual(tasks.end("plain")[0], "TASK_FINISHED")
+        tasks.start("docker", "true", container=docker(volumes=[NAMED]))
+        tasks.end("docker")  # This agent has no Docker, but it is asked.
+        self.assertNotEqual(tasks.updates["docker"][-1]["source"], "SOURCE_MASTER")
+        tasks.disconnect()  # The next frameworks get its offers.
 
-    def test_the_refusal_ends_with_the_upgrade(self) -> None:
-        for program in self.releases():
-            self.start(program=program)
-            self.change("CREATE_VOLUMES", volumes=[VOLUME])
-            group = operation("launch_group", task_group={"tasks": self.launch(space(1), "true")["launch"]["task_infos"]},
-                              executor={"type": "DEFAULT", "executor_id": {"value": "e"}, "resources": [*SMALL, VOLUME]})
-            self.assertIn("executor.resources.disk.persistence: needs an agent of 0.2.0", self.end_of(group).get("message", ""))
-            self.agent.program = MESETA
-            self.restart()
-            self.assert_applied()
+        group = operation("launch_group", task_group={"tasks": self.launch(space(1), "true")["launch"]["task_infos"]},
+                          executor={"type": "DEFAULT", "executor_id": {"value": "e"}, "resources": [*SMALL, VOLUME]})
+        self.assertIn("executor.resources.disk.persistence: needs an agent of 0.2.0", self.end_of(group).get("message", ""))
+        self.agent.program = MESETA
+        self.restart()
+        self.assert_applied()
+        tasks.subscribe()  # For its teardown.
+        tasks.next("SUBSCRIBED")
 
-    def test_an_agent_applies_them_under_an_older_master(self) -> None:
-        for program in self.releases():
-            if "histories of version 7" in subprocess.check_output([program, "version"], text=True):
-                continue  # It accepts no newer agent.
-            self.start(master=program)
-            self.filled(space(10))
-            self.assert_applied()
-            self.restart()
-            self.assert_kept(VOLUME)
-            self.change("DESTROY_VOLUMES", volumes=[VOLUME])
-            self.assertFalse(self.folder(VOLUME).exists())
+    @for_each_release(having=Has.NEWER_AGENTS)
+    def test_an_agent_applies_them_under_an_older_master(self, release: Release) -> None:
+        self.start(master=release.program)
+        self.filled(space(10))
+        self.assert_applied()
+        self.restart()
+        self.assert_kept(VOLUME)
+        self.change("DESTROY_VOLUMES", volumes=[VOLUME])
+        self.assertFalse(self.folder(VOLUME).exists())
+
+    @for_each_release(having=Has.VOLUME_DATA | Has.SECRETS)
+    def test_a_volume_stays_in_use_through_the_upgrade_of_master_and_agent(self, release: Release) -> None:
+        self.start(master=release.program, program=release.program)
+        self.filled(space(10))
+        self.master.restart(program=MESETA)
+        wait_until(lambda: agents(self.master))
+        self.assert_applied()
+        framework = self.accept(self.launch(VOLUME, "until test -e data/go; do sleep 0.02; done; cp data/rows data/copy"))
+        framework.state_of("t", "TASK_RUNNING")
+        self.agent.program = MESETA
+        self.restart()
+        self.assert_kept(VOLUME)
+        (self.folder(VOLUME) / "go").touch()
+        self.assertEqual(framework.state_of("t", "TASK_FINISHED", "TASK_FAILED", "TASK_LOST")["state"], "TASK_FINISHED")
+        self.assertEqual((self.folder(VOLUME) / "copy").read_text(), "kept")
+        framework.call("TEARDOWN")
+        self.change("DESTROY_VOLUMES", volumes=[VOLUME])
+        self.assertFalse(self.folder(VOLUME).exists())
 
 
 if __name__ == "__main__":

@@ -1,19 +1,24 @@
 #!/usr/bin/env python3
 """Histories that the released programs have recorded replay to their digests."""
 
-import glob
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
 from cluster import MESETA
+from releases import ROOT, Has, Release, for_each_release
 
 SCENARIO = """
 name: log
 cluster: [{name: node, count: 8, resources: "cpus:1;mem:4096"}]
 traces: [{format: swf, jobs: log.swf}]
 frameworks: [{name: hpc, trace: {}}]
+"""
+REAL_TASKS = """
+name: real
+cluster: [{name: node, count: 2, resources: "cpus:2;mem:1024"}]
+frameworks: [{name: builds, batch: {tasks: 6, task: {resources: "cpus:1;mem:64"}, duration: 50ms, fail: 30%}}]
 """
 
 
@@ -24,28 +29,46 @@ def log_of_four_days() -> str:
 
 
 class OlderHistories(unittest.TestCase):
-    def last_line(self, folder: Path, *command: str) -> str:
-        ran = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "log.yaml").write_text(SCENARIO)
+        (self.folder / "log.swf").write_text(log_of_four_days())
+
+    def last_line(self, *command: str) -> str:
+        ran = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
         self.assertEqual(ran.returncode, 0, ran.stderr)
         return ran.stdout.splitlines()[-1]
 
-    def test_a_log_of_jobs_and_its_model(self) -> None:
-        archives = sorted(glob.glob("../shared/released/*.tar.xz"))
-        if not archives:
-            self.skipTest("needs the archives of the releases (optional)")
-        for archive in archives:
-            folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-            subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
-            (folder / "log.yaml").write_text(SCENARIO)
-            (folder / "log.swf").write_text(log_of_four_days())
-            settings: list[list[str]] = [[]]
-            if "history format" in self.last_line(folder, "./meseta", "version"):
-                settings += [["--set", "traces.use=model", "--set", f"traces.scale={scale}"] for scale in (1, 2.5)]
-            for flags in settings:
-                with self.subTest(archive=archive, flags=flags):
-                    (folder / "history").unlink(missing_ok=True)
-                    recorded = self.last_line(folder, "./meseta", "run", "log.yaml", "--history", "history", *flags)
-                    self.assertEqual(self.last_line(folder, str(Path(MESETA).resolve()), "replay", "history"), recorded)
+    def assert_replays(self, release: Release, *arguments: str) -> None:
+        (self.folder / "history").unlink(missing_ok=True)
+        recorded = self.last_line(release.program, "run", *arguments, "--history", "history")
+        self.assertRegex(recorded, "digest")
+        self.assertEqual(self.last_line(str(Path(MESETA).resolve()), "replay", "history"), recorded, arguments)
+
+    @for_each_release()
+    def test_a_log_of_jobs(self, release: Release) -> None:
+        self.assert_replays(release, "log.yaml")
+
+    @for_each_release(having=Has.TRACE_MODELS)
+    def test_the_model_of_a_log(self, release: Release) -> None:
+        for scale in (1, 2.5):
+            self.assert_replays(release, "log.yaml", "--set", "traces.use=model", "--set", f"traces.scale={scale}")
+
+    @for_each_release()
+    def test_real_daemons_and_tasks(self, release: Release) -> None:
+        (self.folder / "real.yaml").write_text(REAL_TASKS)
+        self.assert_replays(release, "real.yaml", "--backend", "linux")
+
+    @for_each_release(having=Has.DETAILS)
+    def test_each_detail(self, release: Release) -> None:
+        self.assert_replays(release, "log.yaml", "--set", "detail=placement")
+        for detail in ("full", "placement"):
+            self.assert_replays(release, str(ROOT / "scenarios/lending.yaml"), "--set", f"detail={detail}", "--set", "goals=[]")
+
+    @for_each_release(having=Has.NAMESPACES | Has.PRIORITIES)
+    def test_services_and_preemption_under_faults(self, release: Release) -> None:
+        for name in ("services", "shop", "swarm-tiny", "preemption-swarm"):
+            self.assert_replays(release, str(ROOT / f"scenarios/{name}.yaml"), "--set", "goals=[]")
 
 
 if __name__ == "__main__":

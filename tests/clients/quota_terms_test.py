@@ -7,7 +7,7 @@ import identity_test
 from cluster import Daemon, started
 from command_case import CommandTest
 from master_client import MasterClient
-from service_case import ServiceCase
+from releases import Has, Release, for_each_release
 
 
 class Terms(CommandTest):
@@ -45,9 +45,10 @@ class Terms(CommandTest):
         self.fails("--preemption", "quota", "set", "eng", "--lend", "--guarantee", "cpus:1")
 
 
-class Released(CommandTest, ServiceCase):
-    def test_a_master_that_does_not_know_them_is_noticed(self) -> None:
-        master = identity_test.Program(self, "master", program=self.released())
+class Released(CommandTest):
+    @for_each_release(having=Has.OPERATOR_API, lacking=Has.PRIORITIES)
+    def test_a_master_that_does_not_know_them_is_noticed(self, release: Release) -> None:
+        master = identity_test.Program(self, "master", program=release.program)
         self.masters = f"127.0.0.1:{master.port}"
         self.fails("does not know priorities", "quota", "set", "eng", "--priority=1")
         self.fails("has set only the guarantee and the limit", "quota", "set", "eng", "--limit=cpus:1", "--priority=1")

@@ -1,13 +1,11 @@
 """Test cases with `meseta registry`."""
 
-import glob
-import os
 import subprocess
 import tempfile
 from pathlib import Path
 
 from cluster import free_port, meseta
-from identity_test import ARCHIVES, Identity, Program
+from identity_test import Identity, Program
 from master_client import Json, MasterClient, credentials
 
 ADMIN = (*credentials("admin"), "--acl-admins", "admin")
@@ -43,16 +41,3 @@ class RegistryCase(Identity):
 
     def assert_denied(self, master: Program, user: str) -> None:
         self.assertEqual(MasterClient(master, "admin").page("/acls"), denied(user))
-
-    def releases(self) -> list[str]:
-        """The paths of the released programs."""
-        if "MESETA_RELEASED" in os.environ:
-            return [os.environ["MESETA_RELEASED"]]
-        programs = []
-        for archive in sorted(glob.glob(ARCHIVES)):
-            folder = tempfile.mkdtemp(dir=self.folder)
-            subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
-            programs.append(f"{folder}/meseta")
-        if not programs:
-            self.skipTest("needs MESETA_RELEASED (optional)")
-        return programs

@@ -2,7 +2,6 @@
 
 import os
 import signal
-import subprocess
 import unittest
 from pathlib import Path
 
@@ -10,6 +9,7 @@ from cluster import MESETA, leads
 from identity_test import Program
 from master_client import MasterClient
 from registry_case import ADMIN, RegistryCase
+from releases import Has, Release, for_each_release
 from waiting import wait_until
 
 
@@ -145,46 +145,43 @@ class Backups(RegistryCase):
 
 
 class EarlierReleases(RegistryCase):
-    def test_they_take_over_a_compacted_registry_and_a_restored_one(self) -> None:
-        for program in self.releases():
-            master = Program(self, "master", "--standby", program=program)
-            self.agent(master, program=program)
-            framework = self.running(master)
-            self.assertIn("(1 agent, 1 framework)", self.registry("backup", master.folder.name, self.file))
-            master.restart(program=MESETA)
-            self.subscribed(master).call("TEARDOWN")
-            weights = [{"role": f"{number:0200}", "weight": 2} for number in range(500)]
-            for _ in range(12):
-                self.assertEqual(MasterClient(master).send("PUT", "/weights", weights).status, 200)
-            self.assertIn(int(master.page("/metrics/snapshot")["registrar/registry_size_bytes"]), range(100_000, 500_000))
-            master.restart(program=program)
-            self.assertTrue(self.runs(framework, master))
-            master.stop()
-            self.registry("copy", master.folder.name, self.folder / str(master.port))
-            self.does_not_start("not a database", *master.command)
-            self.registry("restore", self.file, master.folder.name, "--replace")
-            master.start()
-            self.assertTrue(self.runs(framework, master))
+    @for_each_release()
+    def test_they_take_over_a_compacted_registry_and_a_restored_one(self, release: Release) -> None:
+        master = Program(self, "master", "--standby", program=release.program)
+        self.agent(master, program=release.program)
+        framework = self.running(master)
+        self.assertIn("(1 agent, 1 framework)", self.registry("backup", master.folder.name, self.file))
+        master.restart(program=MESETA)
+        self.subscribed(master).call("TEARDOWN")
+        weights = [{"role": f"{number:0200}", "weight": 2} for number in range(500)]
+        for _ in range(12):
+            self.assertEqual(MasterClient(master).send("PUT", "/weights", weights).status, 200)
+        self.assertIn(int(master.page("/metrics/snapshot")["registrar/registry_size_bytes"]), range(100_000, 500_000))
+        master.restart(program=release.program)
+        self.assertTrue(self.runs(framework, master))
+        master.stop()
+        self.registry("copy", master.folder.name, self.folder / str(master.port))
+        self.does_not_start("has moved to" if release.has(Has.STORES) else "not a database", *master.command)
+        self.registry("restore", self.file, master.folder.name, "--replace")
+        master.start()
+        self.assertTrue(self.runs(framework, master))
 
-    def test_no_takeover_brings_back_a_permission(self) -> None:
-        programs = [one for one in self.releases() if b"acl-admins" in subprocess.check_output([one, "help", "master"])]
-        if not programs:
-            self.skipTest("needs a release that saves ACLs (optional)")
-        for program in programs:
-            master = Program(self, "master", *ADMIN, "--standby", "--leader-timeout", "10mins", program=program)
-            for number, successor in enumerate((MESETA, program, MESETA)):
-                self.deny(master, f"user{number}")
-                self.registry("backup", master.folder.name, self.file)
-                self.assertIn(f"user{number}".encode(), self.file.read_bytes())
-                master.stop(signal.SIGKILL)
-                master.restart(program=successor)
-                self.assert_denied(master, f"user{number}")
-            self.assertEqual(MasterClient(master).send("PUT", "/whitelist", ["a"]).status, 200)  # It is written after the import.
-            master.lose("*.saved")
-            for successor in (MESETA, program):
-                master.restart(program=successor)
-                self.assert_denied(master, "user2")
-                self.assertEqual(master.page("/whitelist"), ["a"])
+    @for_each_release(having=Has.SAVED_ACLS)
+    def test_no_takeover_brings_back_a_permission(self, release: Release) -> None:
+        master = Program(self, "master", *ADMIN, "--standby", "--leader-timeout", "10mins", program=release.program)
+        for number, successor in enumerate((MESETA, release.program, MESETA)):
+            self.deny(master, f"user{number}")
+            self.registry("backup", master.folder.name, self.file)
+            self.assertIn(f"user{number}".encode(), self.file.read_bytes())
+            master.stop(signal.SIGKILL)
+            master.restart(program=successor)
+            self.assert_denied(master, f"user{number}")
+        self.assertEqual(MasterClient(master).send("PUT", "/whitelist", ["a"]).status, 200)  # It is written after the import.
+        master.lose("*.saved")
+        for successor in (MESETA, release.program):
+            master.restart(program=successor)
+            self.assert_denied(master, "user2")
+            self.assertEqual(master.page("/whitelist"), ["a"])
 
 
 if __name__ == "__main__":

@@ -1,6 +1,5 @@
 """A test case with a folder for services files, and schedulers of services that end with the test."""
 
-import glob
 import json
 import math
 import os
@@ -57,20 +56,6 @@ class ServiceCase(unittest.TestCase):
         self.addCleanup(lambda: process.poll() is None and self.meseta("down", "--wait", "30s", status=None))
         self.until(lambda: self.log().count(" scheduler_") > before)
         return process
-
-    def released(self) -> str:
-        """A released program that has services."""
-        programs = [os.environ["MESETA_RELEASED"]] if "MESETA_RELEASED" in os.environ else []
-        for archive in () if programs else sorted(glob.glob("../shared/released/*.tar.xz")):
-            folder = self.folder / os.path.basename(archive)
-            folder.mkdir()
-            subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
-            programs.append(str(folder / "meseta"))
-        for program in programs:
-            text = subprocess.run([program, "help", "up"], capture_output=True, text=True, check=False).stdout
-            if "--standby" in text and "--pull" not in text:
-                return program
-        raise unittest.SkipTest("needs MESETA_RELEASED (optional)")
 
     def log(self) -> str:
         log = self.folder / "log"

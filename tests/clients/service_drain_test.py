@@ -1,4 +1,4 @@
-"""Drains and maintenance of agents that have instances of a namespace. MESETA_RELEASED is as in identity_test.py."""
+"""Drains and maintenance of agents that have instances of a namespace."""
 
 import concurrent.futures
 import sys
@@ -8,6 +8,7 @@ import urllib.request
 
 from cluster import MESETA, free_port
 from identity_test import Program, agents
+from releases import Has, Release, for_each_release
 from service_case import QUICK_MASTER, ServiceCase, service
 
 OLD_PORT, NEW_PORT = free_port(), free_port()
@@ -86,8 +87,9 @@ class Drains(DrainCase):
         self.begin()
         self.assert_no_request_fails()
 
-    def test_nor_on_a_released_agent(self) -> None:
-        self.begin(program=self.released())
+    @for_each_release(having=Has.SERVICES, lacking=Has.NAMESPACES)
+    def test_nor_on_a_released_agent(self, release: Release) -> None:
+        self.begin(program=release.program)
         self.assert_no_request_fails()
 
     def test_an_instance_that_cannot_move_is_killed_after_the_timeout(self) -> None:

@@ -9,6 +9,7 @@ import unittest
 
 from cluster import MESETA
 from hosted_case import database
+from releases import Has, Release, for_each_release
 from service_case import service
 from services_api import ApiCase
 
@@ -24,7 +25,7 @@ class Handover(ApiCase):
         self.addCleanup(process.kill)
         return process
 
-    def hand_over_from(self, program: str) -> None:
+    def hand_over_from(self, program: str, has_namespaces: bool = True) -> None:
         self.begin()
         schedulers = [self.run_program(program, "up", "--standby") for _ in range(2)]
         self.until(lambda: self.log().count(" scheduler_") >= 2)
@@ -43,7 +44,7 @@ class Handover(ApiCase):
         self.assertNotIn("starts", self.meseta("up", file))
         self.assertEqual(self.settled()["version"], 1)
         self.run_program(program, "up", "--standby").wait(100)  # As a unit of systemd would.
-        self.assertEqual(self.run_program(program, "up", file).wait(100), 0 if program == MESETA else 2)
+        self.assertEqual(self.run_program(program, "up", file).wait(100), 0 if has_namespaces else 2)
         self.assertEqual(self.running(), before)
         self.assertEqual([one["name"] for one in self.cluster.page("/frameworks")["frameworks"]], ["shop"])
         self.assertFalse([path for path in (self.folder / "state").rglob("*") if path.is_file() and b"hush" in path.read_bytes()])
@@ -54,8 +55,9 @@ class Handover(ApiCase):
     def test_no_instance_is_restarted(self) -> None:
         self.hand_over_from(MESETA)
 
-    def test_no_instance_of_a_released_scheduler_is_restarted(self) -> None:
-        self.hand_over_from(self.released())
+    @for_each_release(having=Has.SERVICES)
+    def test_no_instance_of_a_released_scheduler_is_restarted(self, release: Release) -> None:
+        self.hand_over_from(release.program, release.has(Has.NAMESPACES))
 
     def test_data_are_kept_under_another_name(self) -> None:
         self.begin()

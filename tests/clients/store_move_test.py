@@ -9,6 +9,7 @@ from identity_test import Program
 from master_client import subscribed, with_task
 from migrating_test import MesosDaemon
 from registry_case import ADMIN, RegistryCase
+from releases import Release, for_each_release
 from store_case import leader_of
 from store_servers import Etcd, ZooKeeper
 
@@ -78,10 +79,11 @@ class Moves(RegistryCase):
             self.assertEqual(leader_of(master).page("/flags")["flags"]["store"], store)
             master.stop()
 
-    def test_registries_of_earlier_releases_move_with_their_tasks(self) -> None:
-        for program, server in itertools.product(self.releases(), (self.zookeeper, self.etcd)):
-            master = Program(self, "master", program=program)
-            self.agent(master, program=program)
+    @for_each_release()
+    def test_registries_of_earlier_releases_move_with_their_tasks(self, release: Release) -> None:
+        for server in (self.zookeeper, self.etcd):
+            master = Program(self, "master", program=release.program)
+            self.agent(master, program=release.program)
             framework = self.running(master)
             master.stop()
             url = server.new_url()

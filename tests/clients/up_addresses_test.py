@@ -8,6 +8,7 @@ import unittest
 import unittest.mock
 import urllib.request
 
+from releases import Has, Release, for_each_release
 from service_case import service
 from stack_case import StackCase
 
@@ -99,9 +100,10 @@ class InFolder(StackCase):
         self.says("web", "sesame-1 sesame-2")
         self.assertNotIn("sesame", json.dumps([self.master.page("/state"), self.agents["a"].page("/state"), self.ps()]))
 
-    def test_a_released_agent_gets_secrets_and_templates(self) -> None:
+    @for_each_release(having=Has.SERVICES, lacking=Has.SECRETS)
+    def test_a_released_agent_gets_secrets_and_templates(self, release: Release) -> None:
         self.cluster(agents="")
-        with unittest.mock.patch("cluster.MESETA", self.released()):
+        with unittest.mock.patch("cluster.MESETA", release.program):
             self.add_agent("a")
         (self.folder / "token").write_text("sesame")
         self.up(service(command="echo $TOKEN $(cat token); exec sleep 600", secrets={"TOKEN": "token"}, templates=["token"]))

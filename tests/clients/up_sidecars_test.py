@@ -12,6 +12,7 @@ import urllib.request
 import cluster
 import cni_test
 from images import DockerRegistry, Image, layer, shell
+from releases import Has, Release, for_each_release
 from service_case import service
 from stack_case import StackCase
 
@@ -93,9 +94,10 @@ class Plain(SidecarCase):
                                                      "sidecars": [{"name": "side", "command": "touch made" + SLEEP}]}])
         self.assertTrue((self.folder / "made").exists())
 
-    def test_a_released_agent_runs_nothing(self) -> None:
+    @for_each_release(having=Has.TASK_GROUPS, lacking=Has.SIDECARS)
+    def test_a_released_agent_runs_nothing(self, release: Release) -> None:
         self.cluster(agents="")
-        with unittest.mock.patch("cluster.MESETA", self.released()):
+        with unittest.mock.patch("cluster.MESETA", release.program):
             self.add_agent("a")
         never = f"touch {self.folder}/ran"
         self.assertIn("sidecars and steps need a newer agent than that of a",

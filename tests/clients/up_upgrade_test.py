@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""Services of a released scheduler go on under this one. MESETA_RELEASED is as in identity_test.py."""
+"""Services of a released scheduler go on under this one."""
 
 import base64
 import unittest
 import unittest.mock
 
 from cluster import Cluster, started
+from releases import Has, Release, for_each_release
 from service_case import QUICK_MASTER, ServiceCase, service
 
 # No release writes format 2. This is `web` without instances, whose versions print `one` and `two`.
@@ -40,8 +41,9 @@ class Upgrade(ServiceCase):
         self.meseta("scale", "web=1")
         self.assertEqual(self.output(), ["one"])
 
-    def test_state_of_format_1(self) -> None:
-        older = unittest.mock.patch("service_case.MESETA", self.released())
+    @for_each_release(having=Has.SERVICES, lacking=Has.NAMESPACES)
+    def test_state_of_format_1(self, release: Release) -> None:
+        older = unittest.mock.patch("service_case.MESETA", release.program)
         cluster = started(self, Cluster(*QUICK_MASTER))
         self.masters = f"127.0.0.1:{cluster.port}"
         (self.folder / "in").write_text("{{#web}}{{task}} {{/web}}")

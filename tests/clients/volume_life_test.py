@@ -1,6 +1,5 @@
 """The data of persistent volumes: what makes and removes them, and what they survive."""
 
-import glob
 import json
 import os
 import shutil
@@ -12,8 +11,8 @@ from pathlib import Path
 from cluster import MESETA, meseta, wait_until
 from disk import Disk, Ext4Disk, alone, mount
 from fault_points import arm
-from identity_test import ARCHIVES
 from master_client import Json, MasterClient
+from releases import Has, Release, for_each_release
 from volume_life import ROLE, VolumeLife, operation, space, volume_on
 
 
@@ -203,21 +202,18 @@ class OnTheRootDisk(VolumeLife):
         self.restart()
         self.assertEqual(MasterClient(self.agent).send("GET", "/volumes").status, 403)
 
-    @unittest.skipUnless(glob.glob(ARCHIVES), "needs the released programs (optional)")
-    def test_volumes_of_released_agents_get_folders(self) -> None:
-        for archive in glob.glob(ARCHIVES):
-            release = self.plain_disk()
-            subprocess.run(["tar", "-xf", archive, "-C", release], check=True)
-            used = space(10, "MOUNT", self.plain_disk())
-            self.start(used, program=str(release / "meseta"))
-            volume, foreign = volume_on(space(10)), volume_on(used, "foreign")
-            (self.folder(foreign) / "theirs").touch()
-            self.change("CREATE_VOLUMES", volumes=[volume, foreign])
-            self.agent.program = MESETA
-            self.restart()
-            self.assertEqual(self.states(), {"data": "ready", "foreign": "missing"})
-            self.assertIn("data may be left", self.refusal("DESTROY_VOLUMES", foreign))
-            self.assertEqual(os.listdir(self.folder(foreign)), ["theirs"])
+    @for_each_release(lacking=Has.VOLUME_DATA)
+    def test_volumes_of_released_agents_get_folders(self, release: Release) -> None:
+        used = space(10, "MOUNT", self.plain_disk())
+        self.start(used, program=release.program)
+        volume, foreign = volume_on(space(10)), volume_on(used, "foreign")
+        (self.folder(foreign) / "theirs").touch()
+        self.change("CREATE_VOLUMES", volumes=[volume, foreign])
+        self.agent.program = MESETA
+        self.restart()
+        self.assertEqual(self.states(), {"data": "ready", "foreign": "missing"})
+        self.assertIn("data may be left", self.refusal("DESTROY_VOLUMES", foreign))
+        self.assertEqual(os.listdir(self.folder(foreign)), ["theirs"])
 
 
 class OnDisksThatFail(VolumeLife):

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from commands import make_packages, run
 from debian_system import DebianSystem
-from previous_package import make_previous, releases
+from previous_package import make_previous, previous_releases
 
 BUILD = Path(sys.argv[1]).resolve()
 CLONE = "/srv/meseta"
@@ -59,8 +59,8 @@ class CleanDebian(unittest.TestCase):
         folder.mkdir(parents=True)
         for file in packages.values():
             shutil.copy(file, folder)
-        cls.previous = [make_previous(packages["meseta"], archive, scratch / f"previous{n}", cls.system.root / f"srv/previous{n}.deb")
-                        for n, archive in enumerate(releases())]
+        cls.previous = [make_previous(packages["meseta"], release, scratch / f"previous{n}", cls.system.root / f"srv/previous{n}.deb")
+                        for n, release in enumerate(previous_releases())]
         make_stand_in(packages["meseta-dev"], scratch / "stand-in", cls.system.root / "srv/stand-in.deb")
         # The booted system has no network, so what the packages depend on stays. The simulation shows that Debian has all of it.
         cls.system.chroot(f"""apt-get install --simulate {PACKAGES}/*.deb

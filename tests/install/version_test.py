@@ -4,7 +4,6 @@
     tests/install/version_test.py BUILD VERSION
 """
 
-import json
 import re
 import shutil
 import sys
@@ -13,7 +12,6 @@ import unittest
 from pathlib import Path
 
 from commands import require_program, run, succeeds
-from previous_package import releases
 
 BUILD, VERSION = Path(sys.argv[1]).resolve(), sys.argv[2]
 SCRIPT = "cmake/MesetaBuildInfo.cmake"
@@ -79,30 +77,6 @@ class Version(WithFolder):
             script = self.folder / "find.cmake"
             script.write_text(f'find_package(meseta {asked} REQUIRED CONFIG PATHS "{self.folder}" NO_DEFAULT_PATH)\n', encoding="utf-8")
             self.assertEqual(succeeds("cmake", "-P", script), found, asked)
-
-    def test_the_modules_of_each_release_load_and_its_lua_module_decides_the_same(self) -> None:
-        (self.folder / "key").write_text("k" * 32, encoding="utf-8")
-        parameters = {"meseta_jwt": ("key_file", self.folder / "key"), "meseta_log_hook": ("file", self.folder / "log"),
-                      "meseta_lua": ("script", Path("modules/policies/best_fit.lua"))}
-        for archive in filter(None, releases()):
-            (self.folder / Path(archive).name).mkdir()
-            succeeds("tar", "-xf", archive, "-C", self.folder / Path(archive).name, "--wildcards", "*modules/*")  # The oldest has none.
-        # Those of another system need its libraries.
-        files = [file for file in self.folder.glob("*/modules/lib*.so") if "not found" not in run("ldd", file)]
-        if not files:
-            self.skipTest("needs the modules of a release (optional)")
-
-        def loading(file: Path, name: str) -> list[str]:
-            module = {"name": name, "parameters": [{"key": parameters[name][0], "value": str(parameters[name][1])}]}
-            return ["--modules", json.dumps({"libraries": [{"file": str(file), "modules": [module]}]})]
-
-        for file in files:
-            name, present = file.stem.removeprefix("lib"), BUILD / "modules" / file.name
-            self.assertIn(name, run(BUILD / "meseta", "module", *loading(file, name)))
-            if name == "meseta_lua" and present.exists():
-                old, new = (json.loads(run(BUILD / "meseta", "run", "laptop", "--json", "--set", f"policy.allocator={name}",
-                                           *loading(library, name)))["digest"] for library in (file, present))
-                self.assertEqual(old, new)
 
 
 if __name__ == "__main__":
