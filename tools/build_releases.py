@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Builds released programs from their commits, for the tests of upgrades.
 
-    tools/build_releases.py              those that are missing
-    tools/build_releases.py COMMIT...    these, even if they are there
+    tools/build_releases.py [COMMIT...]      by default all
 
 Each becomes COMMIT.tar.xz and COMMIT.headers.txt in the folder RELEASED_PROGRAMS, by default build-releases. JOBS limits parallel work.
+A release that is there is never replaced, as its programs may be the very ones that were published.
 """
 
 import os
@@ -73,16 +73,16 @@ def pack(build: Path, archive: Path, headers: Path) -> None:
 
 def build_release(release: Release) -> None:
     source = ROOT / "build-releases" / f"{release.commit}.source"
-    archive = release.find(".tar.xz") or FOLDER / f"{release.commit}.tar.xz"
+    archive = FOLDER / f"{release.commit}.tar.xz"
     try:
-        archive.parent.mkdir(parents=True, exist_ok=True)
-        tempfile.TemporaryFile(dir=archive.parent).close()
+        FOLDER.mkdir(parents=True, exist_ok=True)
+        tempfile.TemporaryFile(dir=FOLDER).close()
     except OSError as error:
-        refuse(f"cannot write to {archive.parent}: {error.strerror}; set RELEASED_PROGRAMS to another folder")
+        refuse(f"cannot write to {FOLDER}: {error.strerror}; set RELEASED_PROGRAMS to another folder")
     print(f"releases: building the {release.name} in {source}, which takes some minutes", file=sys.stderr)
     configure(release, source)
     run("cmake", "--build", source / "build", "--parallel", os.environ.get("JOBS") or str(os.cpu_count() or 1))
-    pack(source / "build", archive, release.find(".headers.txt") or archive.with_name(f"{release.commit}.headers.txt"))
+    pack(source / "build", archive, FOLDER / f"{release.commit}.headers.txt")
     shutil.rmtree(source)
     print(archive)
 
@@ -95,7 +95,7 @@ def release_of(commit: str) -> Release:
 
 
 def main(commits: list[str]) -> None:
-    wanted = [release_of(commit) for commit in commits] or [release for release in RELEASES if not release.is_complete()]
+    wanted = [release for release in dict.fromkeys(map(release_of, commits)) or RELEASES if not release.find(".tar.xz")]
     for release in wanted:
         if problem := release.source_problem():
             refuse(problem)

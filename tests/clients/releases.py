@@ -63,9 +63,6 @@ class Release:
     def find(self, suffix: str) -> Path | None:
         return min(FOLDER.rglob(self.commit + suffix), default=None)
 
-    def is_complete(self) -> bool:
-        return bool(self.find(".tar.xz") and (self.find(".headers.txt") or not self.has(Has.HEADER_LIST)))
-
     def source_problem(self) -> str:
         """Why Git cannot give its files, or nothing."""
         if subprocess.run(["git", "-C", ROOT, "cat-file", "-e", self.commit], capture_output=True, check=False).returncode == 0:
@@ -80,7 +77,7 @@ class Release:
             return f"needs the {self.name} in {FOLDER}: run ./dev releases, or set RELEASED_PROGRAMS"
         ran = subprocess.run([unpack(archive) / "meseta", "version"], capture_output=True, text=True, check=False)
         if not ran.stdout.startswith(self.version):
-            return f"needs the {self.name}, but {archive} says '{(ran.stdout or ran.stderr).strip()}': run ./dev releases {self.commit}"
+            return f"needs the {self.name}, but {archive} says '{(ran.stdout or ran.stderr).strip()}': move it away, and run ./dev releases"
         return ""
 
     @property

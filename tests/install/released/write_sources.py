@@ -32,7 +32,7 @@ def main(folder: Path) -> int:
         if listed := release.find(".headers.txt"):
             headers += listed.read_text(encoding="utf-8")
         elif release.has(Has.HEADER_LIST):
-            problems.append(f"needs the list of headers of the {release.name} in {FOLDER}: run ./dev releases, or set RELEASED_PROGRAMS")
+            problems.append(f"needs {release.commit}.headers.txt in {FOLDER}: run ./dev releases, or set RELEASED_PROGRAMS")
         if problem := release.source_problem():
             print(f"examples are skipped: {problem}", file=sys.stderr)
         else:
