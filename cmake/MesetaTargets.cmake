@@ -119,8 +119,8 @@ endfunction()
 
 # meseta_borrow(LIST FOLDER names...): adds these sources of a folder to LIST, for a program that links no library with them.
 function(meseta_borrow list folder)
-  list(TRANSFORM ARGN REPLACE "^.+$" "${PROJECT_SOURCE_DIR}/${folder}/\\0.cpp" OUTPUT_VARIABLE sources)
-  set(${list} ${${list}} ${sources} PARENT_SCOPE)
+  list(TRANSFORM ARGN REPLACE "^.+$" "${PROJECT_SOURCE_DIR}/${folder}/\\0.cpp" OUTPUT_VARIABLE paths)
+  set(${list} ${${list}} ${paths} PARENT_SCOPE)
 endfunction()
 
 # meseta_proto(NAME file.proto... [ROOT folder] [DEPS libraries...])

@@ -6,7 +6,7 @@
 
 namespace meseta {
 
-void RangeCapacity::add(const Room& total) {
+void RangeCapacity::add(const NodeCapacity& total) {
   join(free_.emplace(agents_++, Amounts{total.cpus, total.mem, total.disk}).first);
 }
 

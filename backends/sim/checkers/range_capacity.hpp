@@ -18,7 +18,7 @@ namespace meseta {
 class RangeCapacity {
  public:
   // The agent with the next number.
-  void add(const Room& total);
+  void add(const NodeCapacity& total);
 
   // Each task of the piece takes `task`. Returns the first agent that had too little, if any.
   [[nodiscard]] std::optional<std::uint32_t> take(const JobPieces::Piece& piece,
