@@ -1,6 +1,7 @@
 """Priorities with agents and registries of the released programs."""
 
 import unittest
+from pathlib import Path
 
 from cluster import MESETA, leads, wait_until
 from identity_test import QUICK, Program, agents
@@ -9,6 +10,7 @@ from releases import Has, Release, for_each_release
 from victim_case import PREEMPTING, Tenant, VictimCase, task
 
 QUICK_AGENT = ("--registration-backoff-factor", "20ms")
+SAYS_PID = "echo $$; exec sleep 600"
 
 
 def labelled(priority: int) -> Json:
@@ -77,13 +79,16 @@ class OlderRegistries(VictimCase):
     def test_a_framework_keeps_its_priority_before_it_subscribes_again(self, release: Release) -> None:
         self.start_on_registry_of(release.program)
         absent = Tenant(self, self.master, role="batch", priority=-5)
-        absent.run(task("lowest", 2))
+        absent.run(task("lowest", 2, SAYS_PID))
         self.batch = Tenant(self, self.master, role="batch")
-        self.batch.run(task("low", 2, priority=-1))
+        self.batch.run(task("low", 2, SAYS_PID, priority=-1))
         self.urgent = Tenant(self, self.master, role="web")
         self.fail_over()
+        processes = {name: Path("/proc", self.host.first_line(name)) for name in ("lowest", "low")}
         self.urgent.ask(2)
-        self.assert_room_is_used(2, "low")
+        # The master may hear of the end only after 10 s, when the agent repeats an update that nobody has acknowledged.
+        wait_until(lambda: not all(process.exists() for process in processes.values()))
+        self.assertEqual([name for name, process in processes.items() if process.exists()], ["low"])
         absent.follow(self.master)
 
 
