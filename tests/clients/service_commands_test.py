@@ -166,7 +166,7 @@ class Choice(NamespaceCase):
             self.assertIn(why, self.meseta(*line.split(), status=2))
         self.variables["MESETA_NAMESPACE"] = ""
         self.assertIn("MESETA_NAMESPACE is empty", self.meseta("down", status=2))
-        self.assertIn("--credential is not for a state folder", self.meseta("ps", "--credential", "x", status=2))
+        self.assertIn("--credential is not for a state folder", self.meseta("ps", "--state-dir", "x", "--credential", "x", status=2))
         self.assertIn("Not simulated: ", self.meseta("up", file, "--dry-run", status=4))
         self.assertFalse((self.folder / "home").exists())
 
@@ -219,7 +219,7 @@ class Choice(NamespaceCase):
         self.up(service(), namespace="blog")
         master = ("--master", self.masters)
         self.assertRegex(self.meseta("ps", *master), r"\nblog +web .*\nshop +db .*\nshop +web ")
-        self.assertIn("there are no services", self.meseta("scale", "db=2", status=2))
+        self.assertIn("has several namespaces with 'web'", self.meseta("scale", "web=2", status=2))
         self.assertIn("2/2 healthy", self.meseta("scale", "db=2", *master))
         self.assertIn("db: ready", self.meseta("why", "db"))
         for command in ("down", "logs"):

@@ -1,6 +1,8 @@
 #include "cli/linux/services/named_service.hpp"
 
 #include "cli/linux/cluster/known_task.hpp"
+#include "cli/linux/services/found_namespace.hpp"
+#include "cli/linux/services/namespace_search.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
 #include "cli/linux/services/service_tasks.hpp"
@@ -87,9 +89,10 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
     spaces.push_back(view.space);
   }
   if (spaces.empty() || flags.has("framework") || !tasks->empty()) return NamedService{*framework};
-  if (spaces.size() == 1) return named_in(master, spaces.front(), name);
-  return refuse("several namespaces have '" + name + "'; add --namespace " +
-                separated(spaces, " or "));
+  if (spaces.size() > 1)
+    return refuse("several namespaces have '" + name + "'; " + namespace_advice(spaces));
+  mention_found_namespace(master, spaces.front());
+  return named_in(master, spaces.front(), name);
 }
 
 }  // namespace meseta::cli

@@ -22,7 +22,9 @@ Result<std::vector<ServicesView>> views_to_show(const Flags& flags, bool of_clus
   const std::string& name = flags.argument();
   const Detail detail = flags.has("json") || !name.empty() ? Detail::Full : Detail::Brief;
   if (of_cluster) return views_of_cluster(flags, detail);
-  const auto link = chosen_scheduler(flags, {.services = {name}});
+  SoughtScheduler sought{.may_be_empty = name.empty()};
+  if (!name.empty()) sought.services.push_back(name);
+  const auto link = chosen_scheduler(flags, sought);
   TRY(link);
   auto view = (*link)->look(detail, name);
   TRY(view);
@@ -147,8 +149,9 @@ Command ps_command() {
        .argument = "SERVICE",
        .argument_optional = true,
        .summary = "List the services and jobs, or the instances and runs of one.",
-       .about =
-           "With --master and without a namespace, it lists all namespaces that you may see."});
+       .about = "Without a namespace it lists the state folder. If the default folder has no "
+                "services, it takes the only namespace that you may see, or the only one with "
+                "SERVICE. With --master it lists all namespaces that you may see."});
 }
 
 Command history_command() {

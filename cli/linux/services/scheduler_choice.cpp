@@ -5,7 +5,9 @@
 #include "cli/flags/empty_variables.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/master_flag.hpp"
+#include "cli/linux/services/found_namespace.hpp"
 #include "cli/linux/services/handover_mark.hpp"
+#include "cli/linux/services/namespace_search.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
 #include "engine/base/try.hpp"
 #include "text/screen.hpp"
@@ -65,19 +67,32 @@ ChosenLink chosen_folder(const Flags& flags, const SoughtScheduler& sought) {
     return refuse("--" + flag.name + " is not for a state folder; add --namespace or --master");
   }
   auto folder = names_masters(flags) ? folder_at_masters(flags) : state_folder_in(flags);
-  if (!folder && !names_folder(flags) && folder.error().message.starts_with("there are no")) {
-    const std::string masters = shown_masters(flags);
-    return refuse(folder.error().message + ". For those of the cluster add --namespace, or see " +
-                  "`meseta ps --master " + (masters.empty() ? "HOST:PORT" : masters) + "`");
-  }
   TRY(folder);
   if (sought.changes) warn_of_other_master(flags, *folder);
   return folder_link(std::move(folder));
 }
 
+ChosenLink in_place_of_unused_folder(const Flags& flags, const SoughtScheduler& sought) {
+  auto found = find_namespace(flags, sought);
+  if (found) return namespace_link(*std::move(found));
+  if (!sought.may_be_empty || !state_folder_in(flags)) return tl::unexpected(found.error());
+  complain(without_controls(found.error().message));
+  return chosen_folder(flags, sought);
+}
+
+// For a command that has --master, but names neither a namespace nor a service.
+std::string missing_namespace_text(const Flags& flags) {
+  std::vector<std::string> names;
+  for (const ServicesView& view :
+       views_of_cluster(flags, Detail::Brief).value_or(std::vector<ServicesView>())) {
+    if (!view.space.empty()) names.push_back(view.space);
+  }
+  return "--master needs --namespace here; " +
+         (names.empty() ? "`meseta ps --master` lists them" : namespace_advice(names));
+}
+
 ChosenLink only_scheduler_of(const Flags& flags, const std::vector<std::string>& names) {
-  if (names.empty())
-    return refuse("--master needs --namespace here; `meseta ps --master` lists them");
+  if (names.empty()) return refuse(missing_namespace_text(flags));
   auto views = views_of_cluster(flags, Detail::Brief);
   TRY(views);
   std::erase_if(*views, [&](const ServicesView& view) {
@@ -160,6 +175,7 @@ ChosenLink chosen_scheduler(const Flags& flags, const SoughtScheduler& sought) {
   auto client = chosen_namespace(flags, sought.of_file);
   TRY(client);
   std::optional<NamespaceClient>& space = *client;
+  if (!space && default_folder_is_unused(flags)) return in_place_of_unused_folder(flags, sought);
   if (!space) return chosen_folder(flags, sought);
   if (sought.changes) TRY(check_empty_master(flags));
   return namespace_link(*std::move(space));

@@ -23,9 +23,11 @@ namespace meseta::cli {
 [[nodiscard]] bool means_whole_cluster(const Flags& flags);
 
 struct SoughtScheduler {
-  std::vector<std::string> services;  // In a whole cluster, they tell the scheduler.
+  std::vector<std::string> services;  // They tell the scheduler, if nothing names it.
   std::string of_file;
   bool changes = false;
+  bool removes = false;       // The change removes services or data.
+  bool may_be_empty = false;  // The command succeeds in a folder that has no services.
 };
 // For all commands but `up`.
 [[nodiscard]] Result<std::unique_ptr<SchedulerLink>> chosen_scheduler(

@@ -38,6 +38,10 @@ CommandLine with_state_folder(CommandLine line) {
   return line;
 }
 
+bool is_folder_given(const Flags& flags) {
+  return flags.has("state-dir") || flags.has("framework") || !variable("MESETA_STATE_DIR").empty();
+}
+
 Result<std::string> framework_name_in(const Flags& flags) {
   const std::string name = flags.get("framework").value_or(services::kFrameworkName);
   if (is_name(name)) return name;
@@ -83,9 +87,7 @@ bool share_a_master(const std::string& some, const std::string& others) {
 }
 
 void warn_of_other_master(const Flags& flags, const StateFolder& folder) {
-  const bool named =
-      flags.has("state-dir") || flags.has("framework") || !variable("MESETA_STATE_DIR").empty();
-  if (named) return;
+  if (is_folder_given(flags)) return;
   const std::string meant =
       parse_master_flag(variable("MESETA_MASTER")).value_or(MasterFlag()).shown;
   if (meant.empty()) return;

@@ -11,6 +11,8 @@ namespace meseta::cli {
 // The line with --framework and --state-dir.
 [[nodiscard]] CommandLine with_state_folder(CommandLine line);
 
+// By --state-dir, --framework or MESETA_STATE_DIR.
+[[nodiscard]] bool is_folder_given(const Flags& flags);
 [[nodiscard]] Result<std::string> framework_name_in(const Flags& flags);
 [[nodiscard]] Result<std::string> state_path_in(const Flags& flags);
 // Refuses a folder that is in use by a framework of another name than --framework.

@@ -101,7 +101,8 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
                                   .overrides = flags.all("set"),
                                   .default_space = *space});
   TRY(stack);
-  const auto link = chosen_scheduler(flags, {.of_file = stack->space, .changes = true});
+  const auto link = chosen_scheduler(
+      flags, {.of_file = stack->space, .changes = true, .removes = true, .may_be_empty = true});
   TRY(link);
   const auto view = (*link)->look(Detail::Brief, "");
   TRY(view);
@@ -124,11 +125,11 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   auto change = change_in(flags.argument(), kind);
   TRY(change);
   TRY(add_number(flags, *change));
-  SoughtScheduler sought{.changes = true};
+  const bool of_data = kind == ChangeKind::DeleteData || kind == ChangeKind::ForgetData;
+  SoughtScheduler sought{.changes = true, .removes = of_data || kind == ChangeKind::Down};
   for (const auto& subject : change->subjects) sought.services.push_back(subject.name);
   const auto link = chosen_scheduler(flags, sought);
   TRY(link);
-  const bool of_data = kind == ChangeKind::DeleteData || kind == ChangeKind::ForgetData;
   if (of_data && !flags.has("yes")) TRY(confirm_loss_of_data(flags, **link, kind));
   if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(**link));
   AskedChange asked{*std::move(change)};

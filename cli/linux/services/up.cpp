@@ -151,6 +151,14 @@ Result<void> detach_scheduler(const StateFolder& folder, ServicesScheduler::Opti
   be_scheduler(folder, std::move(options));
 }
 
+void mention_own_scheduler(const Flags& flags, const StateFolder& folder) {
+  complain(without_controls(
+      std::string("the file has no namespace, so this command ") +
+      (flags.has("detach") ? "starts a" : "becomes the") + " scheduler, with its state in " +
+      folder.path() + ". To let the cluster keep the services, begin with `namespace: NAME` in " +
+      "the file, or move them with `meseta handover`"));
+}
+
 // A dry run makes no folder.
 Result<std::unique_ptr<SchedulerLink>> link_to_new_folder(const Flags& flags) {
   const auto masters = MasterQuery::of(flags);
@@ -172,6 +180,7 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
   TRY(options);
   return folder_link(folder, [=](const std::string& request) mutable {
     options->own_request = request;
+    mention_own_scheduler(flags, *folder);
     if (flags.has("detach")) return detach_scheduler(*folder, *std::move(options));
     if (flags.has("wait"))
       complain("warning: --wait does not end this `up`, which becomes the scheduler; add -d");

@@ -1,0 +1,67 @@
+#include "cli/linux/services/namespace_search.hpp"
+
+#include <algorithm>
+
+#include "text/page_values.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::size_t kAdvisedNamespacesMax = 10;
+
+// The names of those that have all these services. For no services that is each namespace.
+std::vector<std::string> namespaces_with(const std::vector<VisibleNamespace>& visible,
+                                         const std::vector<std::string>& services) {
+  std::vector<std::string> names;
+  for (const VisibleNamespace& space : visible) {
+    const auto is_there = [&](const std::string& service) {
+      return std::count(space.services.begin(), space.services.end(), service) > 0;
+    };
+    if (std::all_of(services.begin(), services.end(), is_there)) names.push_back(space.name);
+  }
+  return names;
+}
+
+}  // namespace
+
+Result<std::string> pick_namespace(const NamespaceSearch& search) {
+  const std::string no_services = "there are no services in " + search.folder;
+  const std::string master = "the master " + search.masters;
+  const std::string list_command = "`meseta ps --master " + search.masters + "`";
+  if (!search.visible) {
+    std::string why = search.visible.error().message;
+    if (why.starts_with(search.masters + ": ")) why.erase(0, search.masters.size() + 2);
+    return refuse(no_services + ", and asking " + master + " has failed: " + why);
+  }
+  const std::vector<std::string> all = namespaces_with(*search.visible, {});
+  if (all.empty()) {
+    return refuse(no_services + ", and " + master + " has no namespace that you may see; start " +
+                  "some with `meseta up FILE`, or see " + list_command);
+  }
+  if (search.removes) {
+    return refuse(no_services + ", and this command needs the name of a namespace of " + master +
+                  "; " + namespace_advice(all));
+  }
+  // If it lacks the service, the master says so, and suggests a similar name.
+  if (all.size() == 1) return all.front();
+  const std::vector<std::string> candidates = namespaces_with(*search.visible, search.services);
+  if (candidates.size() == 1) return candidates.front();
+  const std::string with =
+      search.services.empty() ? "" : " with '" + separated(search.services, "' and '") + "'";
+  if (candidates.empty()) {
+    return refuse(no_services + ", and " + master + " has no namespace" + with +
+                  " that you may see; see " + list_command);
+  }
+  return refuse(no_services + ", and " + master + " has several namespaces" + with + "; " +
+                namespace_advice(candidates) + ", or see " + list_command);
+}
+
+std::string namespace_advice(const std::vector<std::string>& names) {
+  if (names.size() <= kAdvisedNamespacesMax) return "add --namespace " + separated(names, " or ");
+  const std::vector<std::string> first(names.begin(), names.begin() + kAdvisedNamespacesMax);
+  return "add --namespace " + separated(first, " or ") + " or one of " +
+         std::to_string(names.size() - first.size()) + " more";
+}
+
+}  // namespace meseta::cli
