@@ -25,8 +25,8 @@ if(NOT MESETA_WITH_LINUX)
   list(APPEND files_left_out cli/help_test.cpp)
   list(APPEND tests_left_out MesetaRun.UnsupportedPartsAreRefusedAtTheirPlace MesetaRun.AnUnknownBackendIsRefusedWithTheKnownOnes)
 endif()
-if(NOT MESETA_WITH_LINUX OR NOT MESETA_WITH_LUA)
-  list(APPEND tests_left_out Readme.EachCommandInItWorks)
+if(NOT MESETA_WITH_LUA)
+  list(APPEND tests_left_out Readme.ItsLargestRunsWorkInASmallerSize)
 endif()
 
 # The mirror: tests/engine/limiter is the test of engine/limiter, and linked with it. Those of the

@@ -1,18 +1,16 @@
 // What README.md shows and claims is true. Times on the clock are not compared.
-// tests/clients/tutorial_test.py runs the commands that begin with `$`.
+// tests/clients/readme_test.py runs its examples in one shell, except the two largest.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 #include <fstream>
 #include <map>
 #include <sstream>
 #include <string>
 #include <vector>
 
-#include "engine/resources/json_value.hpp"
 #include "model/reader/reader.hpp"
 #include "tests/cli/program.hpp"
 
@@ -26,11 +24,6 @@ using Figures = std::vector<std::int64_t>;
 constexpr std::size_t kNowhere = std::string::npos;
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != kNowhere; }
-
-void replace(std::string& text, const std::string& what, const std::string& by) {
-  const std::size_t at = text.find(what);
-  if (at != kNowhere) text.replace(at, what.size(), by);
-}
 
 // What follows the first `begin`, up to `end` or the end of the text.
 std::string between(const std::string& text, const std::string& begin, const std::string& end) {
@@ -102,109 +95,37 @@ std::vector<AgentClass> hit(const std::string& name, FaultSpec::Kind kind) {
   return classes;
 }
 
-// The figures that the comment of a command may have, in their order.
-Figures true_figures(const std::string& command, const std::string& out) {
-  if (command == "run scenarios/quickstart.yaml") {
-    const Figures sizes = figures_in(split(out).at(1));
-    return {sizes.at(0), sizes.at(1), std::ssize(hit("quickstart", FaultSpec::Kind::Lose))};
-  }
-  if (command == "run scenarios/partition.yaml") {
-    return {hit("partition", FaultSpec::Kind::CutOff).at(0).count};
-  }
-  if (command == "run scenarios/policy-shootout.yaml") {
-    const Lines policies = split(split(out).at(1), ' ');
-    const auto is_lua = [](const std::string& name) { return name.ends_with(".lua"); };
-    return {1, std::ssize(policies), std::ranges::count_if(policies, is_lua)};
-  }
-  if (command == "run scenarios/c2m.yaml") {
-    std::int64_t tasks = 0;
-    for (const FrameworkSpec& framework : scenario_of("c2m").frameworks) {
-      if (framework.batch) tasks += std::int64_t{framework.count} * framework.batch->tasks;
-    }
-    return {tasks, figures_in(split(out).at(1)).at(0)};
-  }
-  if (has(command, "--backend linux")) return {figure_after(out, "submitted ")};
-  if (has(command, "--json")) return {parse_json(out) ? 1 : 0};
-  if (has(command, "echo hello; id")) return {lines_with(out, "uid=")};
-  if (command.starts_with("replay ")) return {lines_with(out, " <- ")};
-  if (command.starts_with("check ")) return {figure_after(out, ": ")};
-  if (command.starts_with("sweep ")) return {figure_after(out, "seeds 1 to ")};
-  return {};
+// The figures in the comment that follows this command.
+Figures figures_of(const std::string& command) {
+  return figures_in(between(text_of("README.md"), "    meseta " + command + " ", "\n"));
 }
 
-// The largest runs take half a minute and some seconds. Other tests have their results.
-std::string made_small(const std::string& command) {
-  if (has(command, "c2m")) return command + " --set duration=1ms --set 'goals=[]'";
-  if (!command.starts_with("sweep ")) return command;
-  return command + " --set 'frameworks.*.batch.tasks=10' --set 'goals=[violations==0]'";
+TEST(Readme, ItsFaultsAreThoseOfTheScenarios) {
+  EXPECT_EQ(figures_of("run scenarios/quickstart.yaml").at(2),
+            std::ssize(hit("quickstart", FaultSpec::Kind::Lose)));
+  EXPECT_EQ(figures_of("run scenarios/partition.yaml"),
+            Figures{hit("partition", FaultSpec::Kind::CutOff).at(0).count});
 }
 
-struct Command {
-  std::string arguments;
-  std::string comment;
-};
+// In full they take half a minute and some seconds. Other tests have their results.
+TEST(Readme, ItsLargestRunsWorkInASmallerSize) {
+  const std::string c2m = "run scenarios/c2m.yaml";
+  const Ran run = meseta(c2m + " --set duration=1ms --set 'goals=[]'");
+  ASSERT_EQ(run.status, 0) << run.err;
+  std::int64_t tasks = 0;
+  for (const FrameworkSpec& framework : scenario_of("c2m").frameworks) {
+    if (framework.batch) tasks += std::int64_t{framework.count} * framework.batch->tasks;
+  }
+  EXPECT_EQ(figures_of(c2m), (Figures{tasks, figures_in(split(run.out).at(1)).at(0)}));
 
-std::vector<Command> commands() {
-  const std::string program = "    meseta ";
-  std::vector<Command> found;
-  for (const std::string& line : split(text_of("README.md"))) {
-    if (!line.starts_with(program)) continue;
-    std::string arguments = between(line, program, " # ");
-    arguments.erase(arguments.find_last_not_of(' ') + 1);
-    found.push_back({arguments, has(line, " # ") ? between(line, " # ", "\n") : ""});
-  }
-  return found;
-}
-
-// Runs it with its files in `scratch`, and returns its output.
-std::string expect_as_commented(const Command& command, const Scratch& scratch) {
-  SCOPED_TRACE(command.arguments + " # " + command.comment);
-  std::string arguments = made_small(command.arguments);
-  replace(arguments, "--out out", "--out " + scratch.path("out"));
-  replace(arguments, "h.bin", scratch.path("h.bin"));
-  const Ran ran = meseta(arguments);
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  if (const Figures claimed = figures_in(command.comment); ran.status == 0 && !claimed.empty()) {
-    EXPECT_EQ(claimed, true_figures(command.arguments, ran.out)) << ran.out;
-  }
-  if (has(command.comment, "open ")) {
-    EXPECT_TRUE(scratch.has(between(command.comment, "open ", " ")));
-  }
-  return ran.out;
+  const std::string shootout = "sweep scenarios/policy-shootout.yaml";
+  const Ran sweep =
+      meseta(shootout + " --set 'frameworks.*.batch.tasks=10' --set 'goals=[violations==0]'");
+  ASSERT_EQ(sweep.status, 0) << sweep.err;
+  EXPECT_EQ(figures_of(shootout), Figures{figure_after(sweep.out, "seeds 1 to ")});
 }
 
 bool runs_tasks() { return meseta("help execute").status == 0; }
-
-TEST(Readme, EachCommandInItWorks) {
-  const Scratch scratch;
-  std::map<std::string, std::string> outputs;
-  for (const Command& command : commands()) {
-    if (has(command.comment, "as root")) continue;
-    outputs[command.arguments] = expect_as_commented(command, scratch);
-  }
-  EXPECT_GE(outputs.size(), 6);
-  // The same scenario and seed give the same events, and another seed gives others.
-  const std::string quickstart = "run scenarios/quickstart.yaml";
-  const std::string digest = digest_of(outputs[quickstart]);
-  for (const auto& [arguments, out] : outputs) {
-    if (!arguments.starts_with(quickstart)) continue;
-    EXPECT_EQ(has(out, digest), !has(arguments, "--seed")) << arguments;
-  }
-}
-
-TEST(Readme, ItsCommandsForRootMakeContainers) {
-  if (!runs_tasks()) GTEST_SKIP() << "needs the Linux backend";
-  if (std::system("unshare --pid --fork --mount-proc true") != 0) {
-    ASSERT_EQ(std::getenv("REQUIRE_LINUX"), nullptr) << "cannot make namespaces";
-    GTEST_SKIP() << "needs root with the right to make namespaces";
-  }
-  const Scratch scratch;
-  std::string out;
-  for (const Command& command : commands()) {
-    if (has(command.comment, "as root")) out += expect_as_commented(command, scratch);
-  }
-  EXPECT_EQ(out, "/proc/1\n/proc/2\n");
-}
 
 // With single blanks, and without the time that a simulation took.
 std::string comparable(const std::string& line) {

@@ -12,7 +12,7 @@ set(half_busy external_correct external_guide serve web_served
               docker_convert jvm_executor_faults jvm_masters jvm_executor jvm_scheduler jvm_state store_namespaces up_images v0_executor v0_scheduler)
 # The long ones start first: seconds on an idle computer.
 set(costs external_correct 180 external_mistakes 120 external_guide 90 external_commands 70
-          external_processes 30
+          external_processes 30 readme 70
           external_go 90 external_check 80 external_java 50 serve_time 40
           spark 70 service_commands 100 up_addresses 90 up_data 90 shop 80 service_drain 60 hosted_state 50 listings_client 40 jvm_masters 30
           store_faults 150 docker_faults 100 up_proxy 120 shop 70 web_page 40 docker 40 image_cases 40 cni 30 up 30 up_failover 30 traffic 30 mesos_go 20 operating 20
@@ -36,6 +36,9 @@ if(TARGET meseta)
   endif()
   if(NOT MESETA_WITH_ZOOKEEPER OR NOT MESETA_WITH_ETCD)
     list(FILTER tests EXCLUDE REGEX "^store")
+  endif()
+  if(NOT MESETA_WITH_LUA)
+    list(REMOVE_ITEM tests readme_test.py)
   endif()
   if(NOT MESETA_WITH_WEB)
     list(FILTER tests EXCLUDE REGEX "^web")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows docs/start/tutorial.md, and runs the commands that the README gives as reasons to choose Meseta."""
+"""Follows docs/start/tutorial.md."""
 
 import os
 import re
@@ -11,17 +11,13 @@ from pathlib import Path
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import free_port
-from docs_test import check_page, steps
+from docs_test import check_page
 
 TUTORIAL = "docs/start/tutorial.md"
 
 
-def text_of(page: str) -> str:
-    return Path(page).read_text(encoding="utf-8")
-
-
 def services_file(page: str) -> str:
-    return re.findall(r"```yaml\n(.*?)```", text_of(page), re.DOTALL)[0]
+    return re.findall(r"```yaml\n(.*?)```", Path(page).read_text(encoding="utf-8"), re.DOTALL)[0]
 
 
 class Tutorial(unittest.TestCase):
@@ -37,22 +33,7 @@ class Tutorial(unittest.TestCase):
 
         with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
             Path(folder, "web.yaml").write_text(services_file(TUTORIAL), encoding="utf-8")
-            check_page(self, TUTORIAL, folder, 22, adapted, patience=120)
-
-
-class Readme(unittest.TestCase):
-    def test_its_services_file_is_that_of_the_tutorial(self) -> None:
-        self.assertEqual(services_file("README.md"), services_file(TUTORIAL))
-        self.assertLessEqual(services_file("README.md").count("\n"), 10)
-
-    def test_each_command_with_its_output_is_part_of_a_page_that_is_run(self) -> None:
-        pages = (TUTORIAL, "docs/mesos/migrating.md", "docs/planning/README.md", "docs/frameworks/testing.md")
-        run = [step for page in pages for step in steps(text_of(page))]
-        shown = steps(text_of("README.md"))
-        self.assertGreaterEqual(len(shown), 5)
-        for command, output in shown:
-            with self.subTest(command):
-                self.assertTrue(any(whole.startswith(command) and output in printed for whole, printed in run))
+            check_page(self, TUTORIAL, folder, 21, adapted, patience=120)
 
 
 if __name__ == "__main__":
