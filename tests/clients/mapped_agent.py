@@ -42,7 +42,8 @@ class MappedAgent(unittest.TestCase):
         self.assertEqual(self.kernel_state(), self.idle)
 
     def kernel_state(self) -> str:
-        return self.host.run("""ip -brief link | cut -d' ' -f1; grep /run/meseta /proc/mounts || true
+        """Mounts that are older than the host's own /run are those of the real computer, and can go at any time."""
+        return self.host.run("""ip -brief link | cut -d' ' -f1; tac /proc/mounts | sed -n '\\| /run |q; \\|/run/meseta|p'
                                 tc filter show dev public ingress; tc filter show dev lo ingress""")
 
     def hear(self, events: Iterator[dict[str, Any]]) -> dict[str, Any]:
