@@ -21,9 +21,10 @@ import debian_image_test as debian
 from cluster import MESETA, Daemon, meseta, started, wait_until
 from command_case import CommandTest
 from disk import alone
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
 from docker_tasks import PATIENCE
 from images import layer
+from own_network import enter_own_network
 
 PASSWORD = "open-sesame-4711"
 START = b"""#!/bin/sh

@@ -24,12 +24,14 @@ from typing import Any
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, meseta, wait_until
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
 from docker_tasks import PATIENCE, Tasks, docker, grace
 from images import ARCHITECTURE, digest, layer
+from own_network import enter_own_network
 
 TREE = pathlib.Path(os.environ.get("DEBIAN_TREE", "build/debian/servers"))
-UNUSED = ("./dev/*", "./usr/share/doc", "./usr/share/man", "./usr/share/locale", "./usr/share/i18n", "./var/cache", "libLLVM*", "libz3*")
+UNUSED = ("./dev/*", "./usr/share/doc", "./usr/share/man", "./usr/share/locale", "./usr/share/i18n", "./var/cache", "./var/lib/dpkg",
+          "libLLVM*", "libz3*", "bitcode", "*perl*")
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 PORT = 8080  # In the test's own network.
 MEMORY = 256  # Megabytes.
@@ -92,8 +94,9 @@ def recipes() -> dict[str, tuple[bytes, dict[str, Any]]]:
 
 def save_images(path: str, named: dict[str, tuple[bytes, dict[str, Any]]]) -> None:
     """One archive as `docker save` writes it, in which the images share the layer of Debian."""
-    with tempfile.NamedTemporaryFile() as base, tarfile.open(path, "w") as archive:
-        subprocess.run(["tar", "-cf", base.name, "--numeric-owner", *(f"--exclude={part}" for part in UNUSED), "-C", TREE, "."], check=True)
+    unused = UNUSED if "java" in named else (*UNUSED, "./usr/lib/jvm")
+    with tempfile.NamedTemporaryFile() as base, tarfile.open(path, "w", copybufsize=1 << 20) as archive:
+        subprocess.run(["tar", "-cf", base.name, "--numeric-owner", *(f"--exclude={part}" for part in unused), "-C", TREE, "."], check=True)
         debian = "sha256:" + hashlib.file_digest(base, "sha256").hexdigest()
         files, images = {}, []
         for name, (own, config) in named.items():

@@ -6,8 +6,9 @@ import tempfile
 import unittest
 
 from cluster import RESOURCES, Daemon, wait_until
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
 from docker_tasks import Tasks, docker
+from own_network import enter_own_network
 
 NO_FOLDERS = json.dumps({"defaultAction": "SCMP_ACT_ALLOW",  # A seccomp profile.
                          "syscalls": [{"names": ["mkdir", "mkdirat"], "action": "SCMP_ACT_ERRNO"}]}, indent=1)

@@ -5,7 +5,8 @@ import unittest
 from typing import Any
 
 import downloads
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
+from own_network import enter_own_network
 
 
 class WithDocker(downloads.Downloads):

@@ -13,10 +13,10 @@ import socket
 import subprocess
 import tarfile
 import tempfile
-import time
 
 from images import SECRET
-from two_computers import LIBC, NEW_NETWORK, checked, need
+from two_computers import need
+from waiting import attempts
 
 BUSYBOX = "/bin/busybox"  # Of busybox-static.
 
@@ -24,12 +24,6 @@ BUSYBOX = "/bin/busybox"  # Of busybox-static.
 def need_engine(engine="dockerd"):
     """Skips all tests of the module without an engine. If REQUIRE_LINUX is set, they fail instead."""
     need(engine, "docker-registry", "iptables", "ip", BUSYBOX)
-
-
-def enter_own_network():
-    """This process and those that it starts from now on see a network with nothing but a loopback interface."""
-    checked(LIBC.unshare(NEW_NETWORK))
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
 
 def client(path: str, *arguments: str) -> "subprocess.CompletedProcess[str]":
@@ -52,12 +46,17 @@ class Connection(http.client.HTTPConnection):
 
 
 class Engine:
+    """It mounts and changes the network, so enter_own_network() comes first."""
+
     def __init__(self, *flags):
         self.flags = flags
         self.folder = tempfile.mkdtemp(prefix="meseta-docker-")
         self.socket = os.path.join(self.folder, "socket")
         self.cgroups = os.path.basename(self.folder)
         self.process = None
+        # The end of each container syncs the whole file system below its overlay. On a disk it would wait for all other tests.
+        os.mkdir(self.folder + "/data")
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=710", "none", self.folder + "/data"], check=True)
         self.start()
 
     def start(self, live_restore=True):
@@ -73,13 +72,12 @@ class Engine:
         with open(os.path.join(self.folder, "log"), "ab") as log:
             self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=self.folder,
                                             start_new_session=True, env={**os.environ, **variables})
-        for _ in range(600):
+        for _ in attempts(f"the start of {command[0]}", 120):
             with contextlib.suppress(OSError):
                 if self.ask("GET", "/_ping")[0] == 200:
                     return
             if self.process.poll() is not None:
                 break
-            time.sleep(0.1)
         with open(os.path.join(self.folder, "log"), encoding="utf-8") as log:
             raise RuntimeError(command[0] + " does not start: " + log.read()[-2000:])
 
@@ -101,7 +99,7 @@ class Engine:
         with open("/proc/mounts", encoding="utf-8") as mounts:
             paths = [line.split()[1] for line in mounts]
         for path in reversed([path for path in paths if path.startswith(self.folder)]):
-            subprocess.run(["umount", path], check=False)
+            subprocess.run(["umount", "--lazy", path], check=False)
         for folder in self.cgroup_folders():
             with contextlib.suppress(OSError):
                 os.rmdir(folder)
@@ -197,7 +195,8 @@ class Podman(Engine):
         self.serve(["podman", "--root", self.folder + "/data", "--runroot", self.folder + "/exec",
                     "--tmpdir", self.folder + "/state", "--network-config-dir", self.folder + "/networks",
                     "system", "service", "--time", "0", "unix://" + self.socket],
-                   CONTAINERS_CONF=str(settings), CONTAINERS_REGISTRIES_CONF=str(registries))
+                   CONTAINERS_CONF=str(settings), CONTAINERS_REGISTRIES_CONF=str(registries),
+                   DPKG_ADMINDIR=self.folder + "/no-packages")  # For each /version it has dpkg search all files for its helpers.
 
 
 class Registry:
@@ -217,11 +216,9 @@ class Registry:
             json.dump(config, file)  # JSON is YAML.
         self.process = subprocess.Popen(["docker-registry", "serve", file.name], stdout=subprocess.DEVNULL,
                                         stderr=subprocess.DEVNULL)
-        for _ in range(600):
+        for _ in attempts("the start of docker-registry"):
             with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", self.PORT), timeout=1):
                 return
-            time.sleep(0.1)
-        raise RuntimeError("docker-registry does not start")
 
     def close(self):
         self.process.kill()

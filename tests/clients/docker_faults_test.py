@@ -13,10 +13,11 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Daemon, started, wait_until
-from docker_engine import Engine, Registry, enter_own_network, need_engine
+from docker_engine import Engine, Registry, need_engine
 from docker_proxy import Hold, Proxy
 from docker_tasks import Tasks, docker, grace, parameters
 from fetching import Server
+from own_network import enter_own_network
 
 ENGINE = None
 REGISTRY = f"127.0.0.1:{Registry.PORT}"

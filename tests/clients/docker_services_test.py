@@ -11,8 +11,9 @@ import unittest.mock
 from typing import Any
 
 from cluster import MESETA, RESOURCES, Daemon, started
-from docker_engine import Engine, Registry, enter_own_network, need_engine
+from docker_engine import Engine, Registry, need_engine
 from images import DockerRegistry, Image, digest, shell
+from own_network import enter_own_network
 from releases import Has, Release, for_each_release
 from service_case import QUICK_MASTER, Json, ServiceCase, service
 

@@ -12,8 +12,9 @@ from typing import Any
 import cni_test
 import debian_image_test as debian
 from cluster import started
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
 from images import layer
+from own_network import enter_own_network
 from service_case import Json, service
 from stack_case import StackCase
 

@@ -13,10 +13,11 @@ from typing import Any, ClassVar
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import closed_port, started, wait_until
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
 from docker_tasks import TERMINAL, Tasks, docker, grace
 from image_cases import ACCOUNTS, MEMORY, Container, containers, link
 from images import BUSYBOX, Image, layer, shell
+from own_network import enter_own_network
 from sizes import sized
 from two_computers import need
 from wrapped_cluster import WrappedCluster, unit_capabilities

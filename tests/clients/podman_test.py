@@ -10,9 +10,10 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, started, wait_until
 from docker_case import open_folder
-from docker_engine import Podman, Registry, enter_own_network, need_engine
+from docker_engine import Podman, Registry, need_engine
 from docker_tasks import Tasks, docker, grace, parameters
 from named_volume_case import named
+from own_network import enter_own_network
 
 REGISTRY = f"127.0.0.1:{Registry.PORT}"
 LOGIN = {"username": "ann", "password": "secret", "serveraddress": REGISTRY}

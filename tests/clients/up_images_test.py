@@ -8,8 +8,9 @@ import unittest.mock
 from typing import Any
 
 from cluster import MESETA, started
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
 from images import DockerRegistry, Image, layer, shell
+from own_network import enter_own_network
 from service_case import Json, service
 from stack_case import StackCase
 

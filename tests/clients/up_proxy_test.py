@@ -19,8 +19,9 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 import docs_test
 from cluster import Cluster, Daemon, closed_port, leads, started
-from docker_engine import Engine, enter_own_network, need_engine
+from docker_engine import Engine, need_engine
 from images import Image, shell
+from own_network import enter_own_network
 from service_case import QUICK_MASTER, Json, ServiceCase, service
 from sizes import sized
 from two_computers import need
