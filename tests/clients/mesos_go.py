@@ -1,6 +1,7 @@
 """Builds programs with mesos-go, as Debian packages it, and controls the framework in mesos_go_v0.go."""
 
 import atexit
+import fcntl
 import functools
 import json
 import os
@@ -52,9 +53,12 @@ def go_program(source: str) -> str:
     need_package(shutil.which("go"), "golang-go")
     need_package(os.path.isdir(GOPATH + "/src/github.com/mesos/mesos-go"), "golang-github-mesos-mesos-go-dev")
     program = f"{scratch()}/{Path(source).stem}"
-    subprocess.run(["go", "build", *QUICKLY, "-o", program, source], check=True,
-                   env={"GOGC": "400", **os.environ, "GOCACHE": go_cache(), "GOPATH": GOPATH, "GO111MODULE": "off",
-                        "GOFLAGS": go_flags()})
+    os.makedirs(go_cache(), exist_ok=True)
+    with open(go_cache() + "/lock", "wb") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # Tests that start together would each compile all of mesos-go.
+        subprocess.run(["go", "build", *QUICKLY, "-o", program, source], check=True,
+                       env={"GOGC": "400", **os.environ, "GOCACHE": go_cache(), "GOPATH": GOPATH, "GO111MODULE": "off",
+                            "GOFLAGS": go_flags()})
     return program
 
 
