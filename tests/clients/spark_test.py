@@ -90,28 +90,19 @@ class Spark(unittest.TestCase):
         self.assertEqual(self.process.wait(PATIENCE), 0, self.logs())
         self.assertCountEqual([task["state"] for task in framework["completed_tasks"]], states, self.logs())
 
-    def test_a_job_with_credentials_runs_on_both_agents(self) -> None:
-        credentials = self.folder / "credentials"
-        credentials.touch(0o600)
-        credentials.write_text(json.dumps({"credentials": [{"principal": "analyst", "secret": "sesame"}]}))
-        master = started(self, Daemon("master", "--credentials", str(credentials), "--authenticate-frameworks"))
-        self.add_agents(f"127.0.0.1:{master.port}")
-        self.process = self.submit(f"127.0.0.1:{master.port}", "mesos.principal=analyst", "mesos.secret=sesame", "mesos.role=reports")
-        self.await_executors(2)
-        framework = self.finish(master)
-        self.assertEqual((framework["name"], framework["principal"], framework["role"]), ("squares", "analyst", "reports"))
-        self.expect_end(framework, "TASK_FINISHED", "TASK_FINISHED")
-        self.assertNotIn("sesame", (self.folder / "log").read_text())
-
-    def test_a_job_outlives_the_leader_and_then_an_executor(self) -> None:
+    def test_a_job_with_credentials_outlives_the_leader_and_then_an_executor(self) -> None:
         """With Spark's failover timeout of 0. Only the new leader can tell of the executor's end, and offer room for the next."""
         server = ZooKeeper()
         self.addCleanup(server.close)
         url = server.new_url()
-        leader = leader_of(started(self, Daemon("master", "--store", url, "--session-timeout", "10s")))
-        standby = started(self, Daemon("master", "--store", url, "--session-timeout", "60s"))
+        credentials = self.folder / "credentials"
+        credentials.touch(0o600)
+        credentials.write_text(json.dumps({"credentials": [{"principal": "analyst", "secret": "sesame"}]}))
+        flags = ("--store", url, "--credentials", str(credentials), "--authenticate-frameworks")
+        leader = leader_of(started(self, Daemon("master", *flags, "--session-timeout", "10s")))
+        standby = started(self, Daemon("master", *flags, "--session-timeout", "60s"))
         self.add_agents(url)
-        self.process = self.submit(url)
+        self.process = self.submit(url, "mesos.principal=analyst", "mesos.secret=sesame", "mesos.role=reports")
         victim, _ = self.await_executors(2)
         before, = leader.page("/frameworks")["frameworks"]
         self.assertEqual(before["failover_timeout"], 0)
@@ -123,7 +114,10 @@ class Spark(unittest.TestCase):
         os.kill(victim, signal.SIGKILL)
         self.killed += 1
         self.await_executors(3)
-        self.expect_end(self.finish(standby), "TASK_FAILED", "TASK_FINISHED", "TASK_FINISHED")
+        framework = self.finish(standby)
+        self.assertEqual((framework["name"], framework["principal"], framework["role"]), ("squares", "analyst", "reports"))
+        self.expect_end(framework, "TASK_FAILED", "TASK_FINISHED", "TASK_FINISHED")
+        self.assertNotIn("sesame", (self.folder / "log").read_text())
 
     @full_size
     def test_in_fine_grained_mode_the_executors_load_the_library_of_their_agents(self) -> None:
