@@ -1,7 +1,8 @@
 """Three masters on three servers of ZooKeeper or etcd, under load and faults.
 
 No confirmed write is lost, no deposed leader writes, and no task is lost or started twice. ROUNDS is the number of faults
-for each store, by default one of each kind, and SEED chooses their order and their victims.
+for each store, by default one of each kind, and SEED chooses their order and their victims. FULL_SIZE=1 adds load, and the
+kinds that stores_test.py has with one server.
 """
 
 import contextlib
@@ -17,6 +18,7 @@ from collections.abc import Callable, Iterator
 
 from cluster import MESETA, RESOURCES, meseta, started
 from routed_machines import Machine, become_router, drop_no_packets, drop_packets
+from sizes import sized
 from store_ensembles import Ensemble, Etcds, Program, ZooKeepers
 from store_ledger import Tasks, Write, Writes, ask, page
 from waiting import attempts, wait_until
@@ -143,17 +145,20 @@ class Faults(Site):
         self.store.start()
 
     def faults(self) -> dict[str, Callable[[], None]]:
-        return {
+        also_with_one_server = {
             "kill -9 of the leader": lambda: self.kill(self.leader()),
             "SIGSTOP of the leader": lambda: self.suspend(self.leader()),
+            "kill -9 of all servers": self.kill_store,
+            "a wiped store": self.wipe_store,
+        }
+        return {
             "the leader's requests do not reach the store": lambda: self.cut(self.leader(), self.store.servers, "out"),
             "the store's answers do not reach the leader": lambda: self.cut(self.leader(), self.store.servers, "in"),
             "kill -9 of a server": lambda: self.kill(self.any_server()),
             "SIGSTOP of a server": lambda: self.suspend(self.any_server()),
             "a server is cut from the others": lambda: self.cut(self.any_server(), self.store.servers, self.any_directions()),
-            "kill -9 of all servers": self.kill_store,
             "a full store": self.fill_store,
-            "a wiped store": self.wipe_store,
+            **sized({}, also_with_one_server),
         }
 
     def shuffled(self, names: list[str]) -> Iterator[str]:

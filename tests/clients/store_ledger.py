@@ -12,10 +12,12 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from framework import Framework, Refused
+from sizes import sized
 
 PORT = 5050
 ROLES = 500  # For each master. A role gets its next weight long after the last one was checked.
-TASKS_AT_ONCE = 4
+TASKS_AT_ONCE = sized(2, 4)
+PAUSE = sized(0.15, 0.05)  # Seconds between two writes to a master.
 LASTING_TASKS = 3
 BROKEN = (OSError, http.client.HTTPException, ValueError)
 # A master says TASK_UNKNOWN of all that its registry does not have, and that is not final.
@@ -69,7 +71,7 @@ class Writes(Load):
     def write_to(self, ip: str) -> None:
         term = None
         count = 0
-        while not self.stopped.wait(0.05):
+        while not self.stopped.wait(PAUSE):
             role, weight, sent = f"{ip}-{count % ROLES}", 2 + count // ROLES, time.monotonic()
             if ask(ip, "/weights", [{"role": role, "weight": weight}])[0] != 200:
                 continue
