@@ -43,6 +43,6 @@ def make_packages(build: Path, folder: Path) -> dict[str, Path]:
     if "MESETA_PACKAGES" in os.environ:
         folder = Path(os.environ["MESETA_PACKAGES"])
     else:
-        # The umask of the packager must not matter.
-        run("cpack", "--config", build / "CPackConfig.cmake", "-B", folder, umask=0o077)
+        # The umask of the packager must not matter. They are not compressed, as the tests unpack them dozens of times.
+        run("cpack", "--config", build / "CPackConfig.cmake", "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=none", "-B", folder, umask=0o077)
     return {run("dpkg-deb", "--field", file, "Package").strip(): file for file in folder.glob("*.deb")}
