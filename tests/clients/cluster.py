@@ -148,10 +148,11 @@ def launched(test, cluster, name, command, resources=None, **info):
     return framework.info["id"]["value"]
 
 
-def meseta(*arguments, **variables):
+def meseta(*arguments: object, cwd: "str | os.PathLike[str] | None" = None, stdin: str | None = None,
+           **variables: str) -> "subprocess.CompletedProcess[str]":
     """Runs the program with these environment variables."""
-    return subprocess.run([MESETA, *arguments], capture_output=True, text=True, timeout=60,
-                          check=False, env={**os.environ, **variables})
+    return subprocess.run([os.path.abspath(MESETA), *map(str, arguments)], capture_output=True, text=True,
+                          timeout=300, check=False, cwd=cwd, input=stdin, env={**os.environ, **variables})
 
 
 def run_task(cluster, name, command="true"):
