@@ -192,10 +192,29 @@ function(meseta_test folder)
     list(JOIN arg_EXCEPT_TESTS ":" patterns)
     set(filter TEST_FILTER "-${patterns}")
   endif()
+  # Some of those that start processes take long, so they come before the other programs' tests.
+  set(cost)
+  if(arg_LABEL STREQUAL "linux" OR folder STREQUAL "cli")
+    set(cost COST 5)
+  endif()
   gtest_discover_tests(${name} ${filter}
     DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
-    PROPERTIES LABELS ${arg_LABEL} TIMEOUT 300 PROCESSORS 2)
+    PROPERTIES LABELS ${arg_LABEL} TIMEOUT 300 PROCESSORS 2 ${cost})
+endfunction()
+
+# meseta_schedule_test(NAME SECONDS LOAD): when ctest starts a test that takes about so long. LOAD is 2 if it keeps a processor
+# busy, 1 if it does so for half of its time, and 0 if it mostly waits.
+#
+# `./dev test` gives ctest three units of the resource `load` for each processor. Tests that need some get each free slot
+# first, so the processors work while the other tests wait. With PROCESSORS they would start last, as ctest gives each single
+# slot that becomes free to a smaller test. Among equals the longest starts first.
+function(meseta_schedule_test name seconds load)
+  if(load GREATER 0)
+    math(EXPR seconds "${seconds} + 1000")
+    set_tests_properties(${name} PROPERTIES RESOURCE_GROUPS load:${load})
+  endif()
+  set_tests_properties(${name} PROPERTIES COST ${seconds})
 endfunction()
 
 # How the program allocates memory: see cli/memory.cpp.

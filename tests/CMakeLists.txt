@@ -122,6 +122,14 @@ if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
   set_tests_properties(cold_units PROPERTIES LABELS tidy)
 endif()
 
+# The system's Python, if it is new enough. It has the packages that tests need, and starts in a fraction of the time that
+# one behind a launcher such as pyenv takes.
+set(python /usr/bin/python3)
+execute_process(COMMAND ${python} -c "import sys; sys.exit(sys.version_info < (3, 11))" RESULT_VARIABLE unfit)
+if(unfit)
+  set(python python3)
+endif()
+
 add_subdirectory(clients)
 add_subdirectory(determinism)
 if(MESETA_WITH_LINUX)

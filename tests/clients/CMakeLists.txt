@@ -1,28 +1,26 @@
 # Frameworks as their authors write them, against the program. The limits are many times what a test needs, so that other
 # work beside the tests does no harm.
 #
-# ctest is run with three slots for each core. A test that keeps a core busy takes three, one that mostly waits takes one.
-set(busy agent_access agent_api bounded_memory calibrate database database_image debian_image docker docker_up_postgres image_cases large_tasks master_events mesos_go mesos_go_v0 models
-         parallel_jobs plan plan_search port_mapping shared_pages spark store_mesos_go sweep trace web_degraded web_page web_planning web_preemption web_report web_scale
-         docker_up_postgres shop web_services check_rules detail wide_jobs job_chains kubernetes_answers plan_mix web_kubernetes)
+# The lists are for meseta_schedule_test(). These tests keep a core busy.
+set(busy bounded_memory calibrate check_rules database_image debian_image detail docker docker_up_postgres image_cases job_chains
+         kubernetes_answers large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages spark
+         store_mesos_go sweep trace web_degraded web_kubernetes web_page web_planning web_preemption web_report web_scale web_services
+         wide_jobs)
 # These do so for half of their time, or have short timers that a crowded computer would miss.
-set(half_busy external_correct external_guide serve web_served
-              external_check external_java cni docker_downloads docker_faults docker_parameters docker_pull docker_rights downloads exec full_disk podman store_faults traffic
-              docker_disk docker_secrets docker_services docker_volume_crash docker_volume_mounts volume_mounts shop up_pacing up_proxy field_effects docker_field_effects
-              docker_convert jvm_executor_faults jvm_masters jvm_executor jvm_scheduler jvm_state store_namespaces up_images v0_executor v0_scheduler)
-# The long ones start first: seconds on an idle computer.
-set(costs external_correct 180 external_mistakes 120 external_guide 90 external_commands 70
-          external_processes 30 readme 70
-          external_go 90 external_check 80 external_java 50 serve_time 40
-          spark 70 service_commands 100 up_addresses 90 up_data 90 shop 80 service_drain 60 hosted_state 50 listings_client 40 jvm_masters 30
-          store_faults 150 docker_faults 100 up_proxy 120 shop 70 web_page 40 docker 40 image_cases 40 cni 30 up 30 up_failover 30 traffic 30 mesos_go 20 operating 20
-          database_image 40 docker_volume_crash 40 priorities_upgrade 40 stores 30 debian_image 40 survival 20 master_events 20 exec 20 port_mapping 15 podman 15 bounded_memory 15 sweep 15 tutorial 15)
-
-# The program behind a launcher such as that of pyenv, which takes longer than Python to start.
-execute_process(COMMAND python3 -c "import sys; print(sys.executable)" OUTPUT_VARIABLE python OUTPUT_STRIP_TRAILING_WHITESPACE)
-if(NOT python)
-  set(python python3)
-endif()
+set(half_busy agent_access agent_api cni database docker_downloads docker_faults docker_field_effects docker_parameters docker_pull
+              docker_rights docker_secrets docker_services docker_volume_crash docker_volume_mounts downloads external_check
+              external_correct external_guide external_java field_effects full_disk jvm_executor jvm_executor_faults jvm_masters
+              jvm_scheduler jvm_state master_events port_mapping serve shop store_faults store_namespaces up_images up_pacing up_proxy
+              v0_executor v0_scheduler volume_mounts web_served)
+# Seconds on an idle computer, for those that take more than 10.
+set(costs bounded_memory 15 cni 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 90
+          docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 100 dry_run 20
+          external_check 80 external_commands 70 external_correct 180 external_go 90 external_guide 90 external_java 50
+          external_mistakes 120 external_processes 30 fetch 20 hosted_state 50 identity 20 image_cases 50 jvm_masters 30 listings_client 35
+          master_events 70 mesos_go 20 operating 20 passing_errors 35 port_mapping 15 priorities_upgrade 55 readme 70 registry 20 serve_time 40
+          service_commands 100 service_drain 60 shop 70 spark 40 store_faults 100 store_finding 20 store_guide 20 store_handover 55
+          stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 30 up_addresses 90 up_data 90 up_failover 30 up_proxy 120 usage 30
+          web_page 40 web_planning 20 web_report 30 web_services 20)
 
 if(TARGET meseta)
   file(GLOB tests RELATIVE "${PROJECT_SOURCE_DIR}/tests/clients" CONFIGURE_DEPENDS *_test.py)
@@ -54,20 +52,22 @@ if(TARGET meseta)
     elseif(test STREQUAL "modules" AND NOT MESETA_WITH_LINUX)
       set(classes Flags Simulations)
     endif()
-    set(processors 1)
+    set(load 0)
     if(test IN_LIST busy)
-      set(processors 3)
+      set(load 2)
     elseif(test IN_LIST half_busy)
-      set(processors 2)
+      set(load 1)
     endif()
     add_test(NAME clients.${test}
              COMMAND "${python}" tests/runner.py --own-network --case-timeout=500 tests/clients/${file} ${classes}
              WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-    set_tests_properties(clients.${test} PROPERTIES LABELS linux TIMEOUT 1200 SKIP_RETURN_CODE 77 PROCESSORS ${processors}
+    set_tests_properties(clients.${test} PROPERTIES LABELS linux TIMEOUT 1200 SKIP_RETURN_CODE 77
                          ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+    set(seconds 10)
     if(";${costs};" MATCHES ";${test};([0-9]+);")
-      set_tests_properties(clients.${test} PROPERTIES COST ${CMAKE_MATCH_1})
+      set(seconds ${CMAKE_MATCH_1})
     endif()
+    meseta_schedule_test(clients.${test} ${seconds} ${load})
   endforeach()
 endif()
 

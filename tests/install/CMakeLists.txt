@@ -21,12 +21,12 @@ function(meseta_install_script name file)
   if(NOT arg_TIMEOUT)
     set(arg_TIMEOUT 600)
   endif()
-  add_test(NAME install.${name} COMMAND python3 ${runner} tests/install/${file} ${arg_UNPARSED_ARGUMENTS}
+  add_test(NAME install.${name} COMMAND "${python}" ${runner} tests/install/${file} ${arg_UNPARSED_ARGUMENTS}
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(install.${name} PROPERTIES LABELS install TIMEOUT ${arg_TIMEOUT} SKIP_RETURN_CODE 77
                        ENVIRONMENT "${arg_ENVIRONMENT}")
   if(arg_BUSY)
-    set_tests_properties(install.${name} PROPERTIES PROCESSORS 3 COST ${arg_BUSY})
+    meseta_schedule_test(install.${name} ${arg_BUSY} 2)
   endif()
 endfunction()
 
@@ -37,14 +37,14 @@ function(meseta_install_test name folder)
     "-Dwork=${CMAKE_CURRENT_BINARY_DIR}/${folder}" "-Dgenerator=${CMAKE_GENERATOR}" "-Dcomponents=${ARGN}"
     "-Dcompiler=${CMAKE_CXX_COMPILER}" "-Dflags=${flags}"
     -P "${CMAKE_CURRENT_SOURCE_DIR}/install_test.cmake")
-  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 600 PROCESSORS 3)
+  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 600)
+  meseta_schedule_test(${name} 15 2)
 endfunction()
 
 meseta_install_test(install consumer engine)
 # Programs that were written for earlier releases still compile.
 if(TARGET cli)
   meseta_install_test(install.released released engine cli)
-  set_tests_properties(install.released PROPERTIES COST 15)
 endif()
 
 # What docs/frameworks/policies.md says: installs everything, builds a framework against it and finds its
@@ -54,7 +54,8 @@ if(TARGET cli)
     COMMAND python3 tests/install/tutorial.py "${PROJECT_BINARY_DIR}"
             "${CMAKE_CURRENT_BINARY_DIR}/tutorial"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.tutorial PROPERTIES LABELS install TIMEOUT 600 PROCESSORS 3 COST 25 ENVIRONMENT "${building}")
+  set_tests_properties(install.tutorial PROPERTIES LABELS install TIMEOUT 600 ENVIRONMENT "${building}")
+  meseta_schedule_test(install.tutorial 25 2)
 endif()
 
 # What docs/modules/README.md says, with only the installed package.
@@ -68,7 +69,7 @@ if(TARGET cli_linux)
   meseta_install_script(capabilities_page capabilities_test.py Capabilities.test_the_page_names_each)
   meseta_install_script(capabilities capabilities_test.py Capabilities.test_they_are_enough_for_the_isolators
                         ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
-  set_tests_properties(install.capabilities PROPERTIES COST 60)
+  meseta_schedule_test(install.capabilities 30 0)
 endif()
 
 if(TARGET meseta)
@@ -101,9 +102,9 @@ if(NOT left_out AND PROJECT_IS_TOP_LEVEL)
   meseta_install_script(make_packages make_packages.py "${PROJECT_BINARY_DIR}" "${packages}" BUSY 200)  # The longest waits for it.
   meseta_install_script(packages packages_test.py "${PROJECT_BINARY_DIR}" Packages BUSY 15
                         ENVIRONMENT "MESETA_PACKAGES=${packages}" ${building})
-  meseta_install_script(lintian packages_test.py "${PROJECT_BINARY_DIR}" Lintian BUSY 60 ENVIRONMENT "MESETA_PACKAGES=${packages}")
+  meseta_install_script(lintian packages_test.py "${PROJECT_BINARY_DIR}" Lintian BUSY 20 ENVIRONMENT "MESETA_PACKAGES=${packages}")
   meseta_install_script(chroot chroot_test.py "${PROJECT_BINARY_DIR}" BUSY 180 TIMEOUT 1800 ENVIRONMENT "MESETA_PACKAGES=${packages}")
-  meseta_install_script(guides guides_test.py "${PROJECT_BINARY_DIR}" OWN_NETWORK BUSY 60 TIMEOUT 1200
+  meseta_install_script(guides guides_test.py "${PROJECT_BINARY_DIR}" OWN_NETWORK BUSY 40 TIMEOUT 1200
                         ENVIRONMENT "MESETA_PACKAGES=${packages}" "MESETA=$<TARGET_FILE:meseta>")
   set_tests_properties(install.make_packages PROPERTIES FIXTURES_SETUP packages)
   set_tests_properties(install.packages install.lintian install.chroot install.guides PROPERTIES FIXTURES_REQUIRED packages)
