@@ -164,7 +164,9 @@ class Lintian(unittest.TestCase):
         # It needs more than a minute for the symbols of the static libraries.
         if not os.environ.get("FULL_SIZE"):
             del packages["meseta-dev"]
-        run("lintian", "--fail-on", "error", "--check-part", ",".join(sorted(checks)), *packages.values())
+        # Only those of `./dev package` are compressed.
+        expected = () if os.environ.get("TUNED") else ("--suppress-tags", "uses-no-compression-for-data-tarball")
+        run("lintian", "--fail-on", "error", *expected, "--check-part", ",".join(sorted(checks)), *packages.values())
 
 
 if __name__ == "__main__":
