@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/error_texts.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::libmesos {
@@ -98,7 +99,7 @@ ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
     const HttpResponse& head = (*events)->head();
     if (head.status == 200) return ApiStream::Opened{*std::move(events), agent};
     attempt.refused = head.status < 500;
-    if (head.body.starts_with("This port uses TLS"))
+    if (api::classify_error(head.body) == ErrorKind::NeedsTls)
       return refuse("it uses TLS; set LIBPROCESS_SSL_ENABLED in the executor's environment");
     return refuse("status " + std::to_string(head.status) + ": " +
                   head.body.substr(0, head.body.find('\n')));

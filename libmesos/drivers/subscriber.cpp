@@ -4,6 +4,7 @@
 #include <exception>
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "engine/base/try.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
 
@@ -12,7 +13,7 @@ namespace meseta::libmesos {
 namespace {
 
 bool names_another_stream(const HttpResponse& answer) {
-  return answer.status == 400 && answer.body.starts_with("The Mesos-Stream-Id does not match");
+  return answer.status == 400 && api::classify_error(answer.body) == ErrorKind::Replaced;
 }
 
 // Daemons and the HTTP client give advice for commands.
@@ -28,8 +29,9 @@ std::string reason_in(const HttpResponse& answer) {
 }
 
 bool blames_call(const HttpResponse& answer) {
-  if (answer.status == 403) return answer.body.starts_with("Not authorized");
-  if (names_another_stream(answer) || answer.body.starts_with("Unknown framework")) return false;
+  const ErrorKind kind = api::classify_error(answer.body);
+  if (answer.status == 403) return kind == ErrorKind::Denied;
+  if (kind == ErrorKind::Replaced || kind == ErrorKind::NotFound) return false;
   return answer.status == 400 || answer.status == 413;
 }
 

@@ -30,8 +30,8 @@ bool names_terminal_state(const std::string& name) {
   return false;
 }
 
-Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
-                            const std::string& framework) {
+ErrorOr<KnownTask> find_task(MasterQuery& master, const std::string& name,
+                             const std::string& framework) {
   const auto page = master.get("/tasks", "limit=1&task_id=" + percent_encoded(name) +
                                              "&framework_id=" + percent_encoded(framework));
   TRY(page);
@@ -41,7 +41,8 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
     TRY(id);
     if (*id != framework) return find_task(master, name, *id);
   }
-  if (tasks.empty()) return refuse("unknown task '" + name + "'; see `meseta tasks --all`");
+  if (tasks.empty())
+    return refuse_as(ErrorKind::NotFound, "unknown task '" + name + "'; see `meseta tasks --all`");
   const Json task = tasks.front();
   const std::string state = text_in(task, "state");
   if (state == "TASK_UNREACHABLE")

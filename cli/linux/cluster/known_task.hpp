@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/linux/cluster/master_query.hpp"
+#include "engine/base/error.hpp"
 
 namespace meseta::cli {
 
@@ -22,8 +23,9 @@ struct KnownTask {
 [[nodiscard]] bool names_terminal_state(const std::string& name);
 
 // The newest task with this id. `framework`: the id of its framework. Empty: any framework.
-[[nodiscard]] Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
-                                          const std::string& framework);
+// NotFound: the master has answered, and knows no such task.
+[[nodiscard]] ErrorOr<KnownTask> find_task(MasterQuery& master, const std::string& name,
+                                           const std::string& framework);
 
 // --framework
 [[nodiscard]] Flag framework_flag();

@@ -101,7 +101,7 @@ Result<KnownTask> task_to_enter(MasterQuery& master, const Flags& flags) {
   const auto framework = framework_of_task(master, flags);
   TRY(framework);
   auto task = find_task(master, name, *framework);
-  if (task || !task.error().message.starts_with("unknown task")) return task;
+  if (!failed_as(task, ErrorKind::NotFound)) return task;
   const auto service = find_service(master, flags);
   TRY(service);
   const auto tasks = service_tasks(master, service->framework, name);

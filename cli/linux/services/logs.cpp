@@ -68,7 +68,7 @@ Result<void> print_logs(const Flags& flags) {
   TRY(framework);
   auto task = find_task(*master, name, *framework);
   const auto file = flags.has("stderr") ? TaskOutput::File::Stderr : TaskOutput::File::Stdout;
-  if (!task && task.error().message.starts_with("unknown task")) {
+  if (failed_as(task, ErrorKind::NotFound)) {
     const auto found = print_logs_of_service(
         *master, flags,
         {.service = name, .file = file, .follow = flags.has("follow"), .tail = tail});

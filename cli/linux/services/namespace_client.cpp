@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <thread>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/io/coordination/master_finder.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "model/reader/services_file.hpp"
@@ -31,7 +32,7 @@ Result<NamedNamespace> namespace_in(const Flags& flags) {
   return named;
 }
 
-Result<Json> NamespaceClient::get(const std::string& service, const std::string& query) {
+ErrorOr<Json> NamespaceClient::get(const std::string& service, const std::string& query) {
   return ask({.method = "GET", .query = query}, service);
 }
 
@@ -40,7 +41,7 @@ Result<Json> NamespaceClient::post(const std::string& action, const std::string&
              action);
 }
 
-Result<Json> NamespaceClient::ask(HttpRequest request, const std::string& last) {
+ErrorOr<Json> NamespaceClient::ask(HttpRequest request, const std::string& last) {
   constexpr std::chrono::milliseconds kPause{200};
   request.path = "/services";
   for (const std::string& part : {space_, last}) {
@@ -52,11 +53,11 @@ Result<Json> NamespaceClient::ask(HttpRequest request, const std::string& last) 
     if (unanswered() && reached_ && watch.elapsed() < timeout) continue;
     reached_ = reached_ || !unanswered();
     const bool missing = master_.status() == 404;
-    unknown_ = missing && (answer.error().message.starts_with("unknown namespace") ||
-                           answer.error().message.starts_with("unknown service"));
+    unknown_ = missing && api::classify_error(answer.error().message) == ErrorKind::NotFound;
     if (!missing || unknown_) return answer;
-    return refuse("the master at " + master_.finder()->shown() +
-                  " has no namespaces; with Mesos or an earlier Meseta, use a state folder");
+    return refuse_as(ErrorKind::Unsupported,
+                     "the master at " + master_.finder()->shown() +
+                         " has no namespaces; with Mesos or an earlier Meseta, use a state folder");
   }
 }
 

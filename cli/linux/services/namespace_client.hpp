@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "cli/linux/cluster/master_query.hpp"
+#include "engine/base/error.hpp"
 
 namespace meseta::cli {
 
@@ -30,7 +31,8 @@ class NamespaceClient {
   [[nodiscard]] const std::string& space() const { return space_; }
   [[nodiscard]] MasterQuery& master() { return master_; }
 
-  [[nodiscard]] Result<Json> get(const std::string& service = "", const std::string& query = "");
+  // Unsupported: the master has no namespaces.
+  [[nodiscard]] ErrorOr<Json> get(const std::string& service = "", const std::string& query = "");
   // `action`: the last part of the route, such as `scale`.
   [[nodiscard]] Result<Json> post(const std::string& action, const std::string& json);
 
@@ -39,7 +41,7 @@ class NamespaceClient {
   [[nodiscard]] bool unknown() const { return unknown_; }  // The namespace, or the service.
 
  private:
-  [[nodiscard]] Result<Json> ask(HttpRequest request, const std::string& last);
+  [[nodiscard]] ErrorOr<Json> ask(HttpRequest request, const std::string& last);
 
   MasterQuery master_;
   std::string space_;

@@ -188,8 +188,7 @@ Result<std::vector<ServicesView>> views_of_cluster(const Flags& flags, Detail de
   if (mark_in(flags).value_or(std::nullopt)) return views;  // Its last report is out of date.
   auto own = folder_link(folder_at_masters(flags))->look(detail, "");
   if (!own || own->services.empty()) return views;
-  if (!views && views.error().message.find("has no namespaces") != std::string::npos)
-    views.emplace();
+  if (failed_as(views, ErrorKind::Unsupported)) views.emplace();
   if (views) views->push_back(*std::move(own));
   return views;
 }

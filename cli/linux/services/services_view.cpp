@@ -62,7 +62,7 @@ void write_view(const ServicesView& view, JsonWriter& json) {
   json.close();
 }
 
-Result<std::vector<ServicesView>> all_namespaces(const MasterQuery& master, Detail detail) {
+ErrorOr<std::vector<ServicesView>> all_namespaces(const MasterQuery& master, Detail detail) {
   NamespaceClient client(master.copy(), "");
   const auto page = client.get("", detail == Detail::Brief ? "instances=false" : "");
   TRY(page);

@@ -38,7 +38,7 @@ enum class Detail : std::uint8_t { Brief, Full };
 [[nodiscard]] ServicesView view_from(Json space);
 void write_view(const ServicesView& view, JsonWriter& json);
 // Those that the caller may see.
-[[nodiscard]] Result<std::vector<ServicesView>> all_namespaces(const MasterQuery& master,
-                                                               Detail detail);
+[[nodiscard]] ErrorOr<std::vector<ServicesView>> all_namespaces(const MasterQuery& master,
+                                                                Detail detail);
 
 }  // namespace meseta::cli

@@ -94,7 +94,7 @@ Result<std::string> explain(MasterQuery& master, const Flags& flags) {
     query.push_back("framework_id=" + percent_encoded(*id));
   }
   const auto answer = master.get("/why", separated(query, "&"));
-  if (!answer && answer.error().message.starts_with("Unknown task")) {
+  if (master.status() == 404 && !role && framework->empty()) {  // Only the task can be unknown.
     return refuse(answer.error().message + services_hint(master));
   }
   TRY(answer);

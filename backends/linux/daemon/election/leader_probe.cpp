@@ -1,7 +1,6 @@
 #include "backends/linux/daemon/election/leader_probe.hpp"
 
-#include <cerrno>
-#include <cstring>
+#include <utility>
 
 #include "backends/linux/io/net/async_request.hpp"
 
@@ -20,10 +19,10 @@ void LeaderProbe::ask() {
                          .caller = caller_,
                          .body_bytes_max = 4'096,
                          .timeout = seconds(2)};
-  async_get(reactor_, request, [this, followed = followed_](const Result<HttpResponse>& answer) {
+  async_get(reactor_, request, [this, followed = followed_](const ErrorOr<HttpResponse>& answer) {
     if (followed != followed_) return;
     answered_ = answered_ || answer;
-    ended_ = answered_ && !answer && answer.error().message.ends_with(std::strerror(ECONNREFUSED));
+    ended_ = answered_ && failed_as(answer, ErrorKind::ConnectionRefused);
     reactor_.after(milliseconds(500), [this, followed] {
       if (followed == followed_) ask();
     });

@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "api/error_texts.hpp"
 #include "api/preemption_notice.hpp"
 #include "api/record_io.hpp"
 #include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
@@ -14,9 +15,6 @@
 namespace meseta {
 
 namespace {
-
-constexpr const char* kOtherStream =
-    "The Mesos-Stream-Id does not match the framework's current stream";
 
 // The master has not yet authorized the framework, which must learn nothing of others' roles.
 void add_preemption_notice(const Master& master, const FrameworkInfo& info, HttpHeaders& headers) {
@@ -245,21 +243,24 @@ void SchedulerEndpoint::subscribe(api::SchedulerCall call,
 tl::expected<SchedulerEndpoint::Subscription*, HttpResponse> SchedulerEndpoint::caller_of(
     FrameworkId framework, std::string_view stream_id,
     const std::optional<std::string>& principal) const {
-  const auto refusal = [](unsigned status, const char* why) {
+  const auto refusal = [](unsigned status, const std::string& why) {
     return tl::unexpected(refused(status, why));
+  };
+  const auto other_stream = [&] {
+    return refusal(400, std::string(api::kOtherStreamText) + " the framework's current stream");
   };
   Subscription* const caller = framework.valid() ? find(framework) : nullptr;
   if (caller == nullptr) {
-    if (gate_.has_scheduler(framework)) return refusal(400, kOtherStream);  // That one speaks v0.
+    if (gate_.has_scheduler(framework)) return other_stream();  // That one speaks v0.
     const bool known = framework.valid() && master_.registry().framework(framework);
     return known ? refusal(403, "The framework is not subscribed")
-                 : refusal(400, "Unknown framework");
+                 : refusal(400, api::kUnknownFrameworkText);
   }
   if (principal && caller->info().principal.view() != *principal) {
     return refusal(400, "The framework belongs to another principal");
   }
   if (stream_id.empty()) return refusal(400, "The header Mesos-Stream-Id is missing");
-  if (stream_id != caller->id()) return refusal(400, kOtherStream);
+  if (stream_id != caller->id()) return other_stream();
   return caller;
 }
 

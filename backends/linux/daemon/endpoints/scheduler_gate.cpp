@@ -2,6 +2,7 @@
 
 #include <variant>
 
+#include "api/error_texts.hpp"
 #include "api/fields/older_agents.hpp"
 #include "api/status_executor.hpp"
 #include "backends/linux/containers/hooks/task_hooks.hpp"
@@ -78,7 +79,7 @@ std::optional<SchedulerGate::Objection> SchedulerGate::check_origin(const Subscr
 std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscribe& update) const {
   const Ref<FrameworkInfo> known = options_.master.registry().framework(update.framework);
   const FrameworkInfo& info = *update.info;
-  if (!known) return Objection{"Unknown framework"};
+  if (!known) return Objection{api::kUnknownFrameworkText};
   if (info.principal != known->principal || info.user != known->user ||
       info.checkpoint != known->checkpoint) {
     return Objection{"The principal, user and checkpoint of a framework cannot be changed"};
@@ -92,8 +93,9 @@ std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscr
       options_.master.authorizer().approver(subject, Action::RegisterFrameworks);
   for (const Text& role : info.roles) {
     if (approver.permits({.value = role, .container = {}})) continue;
-    return Objection{.message = "Not authorized to use role '" + role.str() + "'",
-                     .forbidden = true};
+    return Objection{
+        .message = std::string(api::kNotAuthorizedText) + " to use role '" + role.str() + "'",
+        .forbidden = true};
   }
   return std::nullopt;
 }

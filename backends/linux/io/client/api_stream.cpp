@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/io/net/request_pipeline.hpp"
 
 namespace meseta {
@@ -22,7 +23,8 @@ bool is_transient(const HttpResponse& answer) {
 bool may_have_arrived(const RequestPipeline::Outcome& outcome, std::size_t call) {
   if (call >= outcome.answers.size()) return outcome.others_sent;
   const HttpResponse& answer = outcome.answers[call];
-  if (answer.status == 503 && answer.body.starts_with("Too many ")) return false;  // A busy daemon.
+  if (answer.status == 503 && api::classify_error(answer.body) == ErrorKind::Unavailable)
+    return false;
   // A proxy can fail after it has passed the call on.
   return answer.status / 100 == 2 || answer.status >= 500;
 }

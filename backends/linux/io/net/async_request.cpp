@@ -12,7 +12,7 @@ namespace meseta {
 namespace {
 
 void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
-               std::function<void(Result<HttpResponse>)> done) {
+               std::function<void(ErrorOr<HttpResponse>)> done) {
   message.path = request.target;
   message.headers.emplace_back("Connection", "close");
   const auto connection = std::make_shared<ClientConnection>(
@@ -21,7 +21,8 @@ void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
   const auto pending = std::make_shared<decltype(done)>(std::move(done));
   const auto finish = [connection, pending](const Result<void>& read) {
     connection->socket()->cut();
-    if (!read) return (*pending)(tl::unexpected(read.error()));
+    if (!read)
+      return (*pending)(refuse_as(connection->socket()->error_kind(), read.error().message));
     (*pending)(
         HttpResponse{.status = connection->head().status, .body = std::move(connection->body())});
   };
@@ -39,12 +40,12 @@ void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
 }  // namespace
 
 void async_get(Reactor& reactor, const AsyncGet& request,
-               std::function<void(Result<HttpResponse>)> done) {
+               std::function<void(ErrorOr<HttpResponse>)> done) {
   async_ask(reactor, request, {.method = "GET"}, std::move(done));
 }
 
 void async_post(Reactor& reactor, const AsyncGet& request, HttpHeaders headers, std::string body,
-                std::function<void(Result<HttpResponse>)> done) {
+                std::function<void(ErrorOr<HttpResponse>)> done) {
   async_ask(reactor, request,
             {.method = "POST", .headers = std::move(headers), .body = std::move(body)},
             std::move(done));

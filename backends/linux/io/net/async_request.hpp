@@ -10,7 +10,7 @@
 #include "backends/linux/io/net/caller.hpp"
 #include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
-#include "engine/base/result.hpp"
+#include "engine/base/error.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {
@@ -24,10 +24,10 @@ struct AsyncGet {
 };
 
 // Calls `done` once, later, with the status and the body. Errors are those of the network and of
-// the limits.
+// the limits. Their kinds are ConnectionRefused, TimedOut and Other.
 void async_get(Reactor& reactor, const AsyncGet& request,
-               std::function<void(Result<HttpResponse>)> done);
+               std::function<void(ErrorOr<HttpResponse>)> done);
 void async_post(Reactor& reactor, const AsyncGet& request, HttpHeaders headers, std::string body,
-                std::function<void(Result<HttpResponse>)> done);
+                std::function<void(ErrorOr<HttpResponse>)> done);
 
 }  // namespace meseta

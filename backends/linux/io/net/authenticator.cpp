@@ -6,12 +6,14 @@
 #include <array>
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 
 HttpResponse too_many_logins() {
-  HttpResponse busy = refused(503, "Too many clients are authenticating; try again later");
+  HttpResponse busy =
+      refused(503, std::string(api::kTooManyText) + " clients are authenticating; try again later");
   busy.headers.emplace_back("Retry-After", "1");
   return busy;
 }

@@ -9,6 +9,7 @@
 #include <optional>
 #include <sstream>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/io/net/chunked_stream.hpp"
 #include "backends/linux/io/net/frame_stream.hpp"
 #include "backends/linux/io/net/held_answers.hpp"
@@ -65,7 +66,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     socket_->accept([self = shared_from_this()](const Result<void>& ready) {
       if (ready) return self->read();
       if (!self->socket_->peer_speaks_http()) return self->shut();
-      self->refuse_rest(refused(400, "This port uses TLS: connect with https, or --ssl-enabled"));
+      self->refuse_rest(
+          refused(400, std::string(api::kUsesTlsText) + ": connect with https, or --ssl-enabled"));
     });
   }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/io/net/socket.hpp"
 
 namespace meseta {
@@ -108,7 +109,8 @@ void RequestReader::parse(Done done) {
   }
   if (in_parts_ && !request().body.empty()) return done({});
   if (!count_bytes()) {
-    return done(refused(503, "Too many requests are being received; try again later"));
+    return done(refused(
+        503, std::string(api::kTooManyText) + " requests are being received; try again later"));
   }
   read(std::move(done));
 }

@@ -84,6 +84,11 @@ std::string Socket::reason_of(error_code error) const {
   return tls_ || host_.empty() ? closed : closed + "; if it uses TLS, add --ssl-enabled";
 }
 
+ErrorKind Socket::error_kind() const {
+  if (expired_) return ErrorKind::TimedOut;
+  return connection_refused_ ? ErrorKind::ConnectionRefused : ErrorKind::Other;
+}
+
 void Socket::connect(const std::string& address, Ready ready) {
   if (const std::string path = socket_path(address); !path.empty()) {
     tls_stream_ = nullptr;
@@ -120,6 +125,7 @@ void Socket::connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready 
   asio::async_connect(socket_, endpoints,
                       [self = shared_from_this(), ready = std::move(ready)](
                           error_code error, const Protocol::endpoint&) {
+                        self->connection_refused_ = error == asio::error::connection_refused;
                         if (error) return ready(refuse(self->reason_of(error)));
                         close_on_exec(self->socket_);  // Each endpoint has a new descriptor.
                         if (!self->tls_stream_) return ready({});

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "backends/linux/io/net/tls.hpp"
+#include "engine/base/error.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 
@@ -56,6 +57,8 @@ class Socket : public std::enable_shared_from_this<Socket> {
   void probe_peer();
   // The text for the error of an operation, which may be due to the deadline.
   [[nodiscard]] std::string reason_of(boost::system::error_code error) const;
+  // Of the operation that has failed. Only a refused connection and the deadline have a kind.
+  [[nodiscard]] ErrorKind error_kind() const;
   void close();  // Data that was written is still sent. Pending operations fail.
   void cut();    // Closes it at once.
   // The peer sees the end of the data, but can still send. With TLS this does nothing.
@@ -138,6 +141,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
   bool peer_speaks_http_ = false;
   std::string host_;
   bool closing_ = false;
+  bool connection_refused_ = false;
 };
 
 }  // namespace meseta

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/resources/text_cursor.hpp"
+#include "api/error_texts.hpp"
 
 namespace meseta {
 
@@ -37,11 +37,9 @@ void CallPacer::clear() {
 }
 
 void CallPacer::hear_error(std::string_view error) {
-  constexpr std::string_view kWords = "dropped: capacity(";
-  const std::size_t found = error.find(kWords);
-  if (found == std::string_view::npos) return;
-  error.remove_prefix(found + kWords.size());
-  const std::size_t half = read_number(error.substr(0, error.find(')'))).value_or(0) / 2;
+  const auto capacity = api::exceeded_call_capacity(error);
+  if (!capacity) return;
+  const std::size_t half = *capacity / 2;
   // Other frameworks can have the same queue.
   batch_ = half == 0 ? kBatchMax : std::min(half, kBatchMax);
   pause_ = half == 0 ? std::clamp(pause_ * 2, kCallPauseMin, kCallPauseMax) : Duration{};

@@ -2,6 +2,7 @@
 
 #include <deque>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/services/common/status_json.hpp"
 #include "backends/linux/services/master/services_request.hpp"
 
@@ -152,7 +153,8 @@ HttpResponse addresses_answer(const NamespaceView& view, const std::string& seen
 }
 
 HttpResponse unknown_namespace(const std::string& name) {
-  return refused(404, "unknown namespace '" + name + "', or the caller may not see it");
+  return refused(404, std::string(api::kUnknownNamespaceText) + " '" + name +
+                          "', or the caller may not see it");
 }
 
 HttpResponse namespaces_unavailable(const std::string& why) {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <sstream>
 
+#include "api/error_texts.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "text/known_names.hpp"
 
@@ -90,7 +91,7 @@ std::optional<HttpResponse> ReadRequests::answer_to(const Reader& reader) const 
   if (std::binary_search(names.begin(), names.end(), reader.service)) {
     return namespace_answer(*shown);
   }
-  return refused(404, "unknown service " + quote_input(reader.service) +
+  return refused(404, std::string(api::kUnknownServiceText) + " " + quote_input(reader.service) +
                           known_names(reader.service, names, "none"));
 }
 

@@ -62,12 +62,13 @@ Result<VolumePlugin> read_plugin_file(const std::string& path, const struct stat
   return plugin_at(url, plugin_field(*json, "TLSConfig"));
 }
 
-VolumePlugin::Answer plugin_answer(const Result<HttpResponse>& response) {
+VolumePlugin::Answer plugin_answer(const ErrorOr<HttpResponse>& response) {
+  if (failed_as(response, ErrorKind::TimedOut))
+    return {.failure = "no answer within --docker-volume-plugin-timeout"};
   if (!response) {
     const std::string& why = response.error().message;
     // What follows a semicolon is advice for calls of daemons.
-    return {.failure = why == "timed out" ? "no answer within --docker-volume-plugin-timeout"
-                                          : why.substr(0, why.find(';'))};
+    return {.failure = why.substr(0, why.find(';'))};
   }
   auto body = parse_json(response->body);
   std::string why = body ? plugin_field(*body, "Err").text : "";
@@ -125,7 +126,7 @@ void VolumePlugin::call(Reactor& reactor, const std::string& method, const std::
               .body_bytes_max = kJsonSizeMax,
               .timeout = timeout},
              {{"Accept", kPluginMediaType}, {"Content-Type", kPluginMediaType}}, json,
-             [method, done = std::move(done)](const Result<HttpResponse>& response) {
+             [method, done = std::move(done)](const ErrorOr<HttpResponse>& response) {
                Answer answer = plugin_answer(response);
                if (!answer.failure.empty()) answer.failure.insert(0, method + ": ");
                done(answer);

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "api/error_texts.hpp"
+
 namespace meseta {
 
 namespace {
@@ -66,7 +68,7 @@ Result<void> check_storable(const api::MasterChange& change, std::uint32_t encod
 unsigned refusal_status(const api::MasterChange& change, std::string_view error) {
   if (is_change<KillFrameworkTask>(change) || is_change<MarkAgentGone>(change)) return 404;
   if (is_change<OperateOnAgent>(change) && !error.starts_with("operation.")) return 409;
-  const bool too_high = error.find("exceeds the capacity") != std::string_view::npos;
+  const bool too_high = api::classify_error(error) == ErrorKind::Unavailable;
   return change.has_quota && too_high ? 409 : 400;
 }
 

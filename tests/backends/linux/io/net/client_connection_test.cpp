@@ -15,6 +15,7 @@
 #include "backends/linux/io/net/frame_stream.hpp"
 #include "backends/linux/io/net/http_client.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
+#include "tests/backends/linux/closed_port.hpp"
 #include "tests/backends/linux/waiting.hpp"
 
 namespace meseta {
@@ -49,7 +50,8 @@ class ClientConnectionTest : public testing::Test {
     std::optional<std::string> outcome;
     async_get(reactor_,
               {address_, "/a?b=c", {.authorization = "Basic eA=="}, body_bytes_max, timeout},
-              [&](const Result<HttpResponse>& answer) {
+              [&](const ErrorOr<HttpResponse>& answer) {
+                if (!answer) kind_ = answer.error().kind;
                 outcome = answer ? answer->body : answer.error().message;
               });
     EXPECT_TRUE(eventually(reactor_, [&] { return outcome.has_value(); }));
@@ -72,6 +74,7 @@ class ClientConnectionTest : public testing::Test {
   Descriptor listener_{::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
   std::string address_;
   std::future<std::string> request_;
+  ErrorKind kind_ = ErrorKind::Other;  // Of the latest get() that has failed.
 };
 
 TEST_F(ClientConnectionTest, AGetReadsABodyUpToItsLimitHoweverItIsFramed) {
@@ -93,7 +96,16 @@ TEST_F(ClientConnectionTest, AGetFailsIfTheAnswerIsCutOrEndlessOrLate) {
   EXPECT_EQ(get(5), "the server has closed the connection");
   serve("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1;" + std::string(200'000, 'x'));
   EXPECT_EQ(get(5), "buffer overflow");
+  EXPECT_EQ(kind_, ErrorKind::Other);
   EXPECT_EQ(get(5, milliseconds(20)), "timed out");
+  EXPECT_EQ(kind_, ErrorKind::TimedOut);
+}
+
+TEST_F(ClientConnectionTest, AGetTellsThatNoProcessListens) {
+  const ClosedPort closed;
+  address_ = "127.0.0.1:" + std::to_string(closed.port());
+  get(5);
+  EXPECT_EQ(kind_, ErrorKind::ConnectionRefused);
 }
 
 TEST_F(ClientConnectionTest, AGetKeepsOneCopyOfItsHandler) {
