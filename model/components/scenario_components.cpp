@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "model/components/simulated_services.hpp"
 #include "model/components/trace_jobs.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/components/volume_use.hpp"
@@ -23,7 +24,7 @@ namespace {
 constexpr std::size_t kViolationsMax = 100;
 
 // The component of a framework: a driver with its policy.
-struct Scheduler final : Component {
+struct Scheduler : Component {
   Scheduler(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
             std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch)
       : policy(std::move(its_policy)),
@@ -42,6 +43,24 @@ struct Scheduler final : Component {
   std::shared_ptr<PolicyCount> count;     // Null if the policy counts its tasks itself.
   std::shared_ptr<InvariantWatch> watch;  // Null unless it is a custom one with invariants.
   Driver driver;
+};
+
+// The same for the framework of services, whose host decides how it subscribes.
+struct ServicesProcess final : Scheduler {
+  ServicesProcess(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
+                  std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch,
+                  SimulatedServices& its_host)
+      : Scheduler(std::move(options), std::move(its_policy), std::move(its_count),
+                  std::move(its_watch)),
+        host(its_host) {}
+
+  void handle(const Event& event, Time now, Outbox& out) override {
+    const bool was_subscribed = driver.subscribed();
+    Scheduler::handle(event, now, out);
+    if (driver.subscribed() && !was_subscribed) host.note_subscribed(driver.id());
+  }
+
+  SimulatedServices& host;
 };
 
 // TraceReplay gives a task without resources 0.001 MB. Its recorded agent gets as much more, so
@@ -154,10 +173,7 @@ void ScenarioComponents::add_frameworks(const FrameworkSpec& spec) {
   info.roles = {Text(spec.role)};
   info.capabilities = spec.capabilities;
   if (spec.runs_services()) {
-    services::State wanted;
-    unwrap(services::make_change(spec.changes.front(), wanted));
-    info.roles = wanted.roles();
-    info.capabilities.gpu_resources = wanted.needs_gpus();
+    info = *SimulatedServices(spec.changes).subscription_info(info, {});
     constexpr Duration kDrainDelay = minutes(5);  // The default of a real master.
     if (!spec.changes.front().stack.space.empty()) info.drain_delay = kDrainDelay;
   }
@@ -247,9 +263,19 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
         fronts_[index] = front(index, policy);
         if (!spec->policy.empty()) watch_custom_policy(index);
       }
-      auto scheduler = std::make_unique<Scheduler>(
-          Driver::Options{.info = info, .reconciliation_interval = spec->reconciliation_interval},
-          fronts_[index], counts_[index], watches_[index]);
+      Driver::Options options{.info = info,
+                              .reconciliation_interval = spec->reconciliation_interval};
+      std::unique_ptr<Scheduler> scheduler;
+      if (spec->runs_services()) {
+        const auto& runs = static_cast<const services::ServicesPolicy&>(*policy);
+        auto& host = static_cast<SimulatedServices&>(runs.host());
+        options.info = host.subscription_info(*info, runs.state());
+        scheduler = std::make_unique<ServicesProcess>(std::move(options), fronts_[index],
+                                                      counts_[index], watches_[index], host);
+      } else {
+        scheduler = std::make_unique<Scheduler>(std::move(options), fronts_[index], counts_[index],
+                                                watches_[index]);
+      }
       made.driver = &scheduler->driver;
       made.component = std::move(scheduler);
       break;

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "engine/base/check.hpp"
 #include "model/components/simulated_team.hpp"
+#include "model/components/unwrap.hpp"
 #include "model/workload/task_script.hpp"
+#include "services/framework_subscription.hpp"
 
 namespace meseta {
 
@@ -28,6 +31,27 @@ SimulatedServices::SimulatedServices(std::span<const services::Change> changes, 
       preemption_(preemption),
       space_(changes.empty() ? "" : changes.front().stack.space),
       team_(std::make_shared<SimulatedTeam>()) {}
+
+// A simulated process stays ended after a refusal, so no pause depends on the time.
+Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& terms,
+                                                        const services::State& state) {
+  if (subscription_) {
+    static_cast<void>(subscription_->next(state, Time{}));
+    return subscription_->info();
+  }
+  // Real hosts make the first change before they subscribe. Here the policy makes it later.
+  services::State wanted = state;
+  unwrap(services::make_change(left_.front(), wanted));
+  subscription_ = std::make_shared<services::FrameworkSubscription>(
+      services::FrameworkSubscription::Options{.info = terms});
+  const bool subscribes = subscription_->next(wanted, Time{});
+  CHECK(subscribes);
+  return subscription_->info();
+}
+
+void SimulatedServices::note_subscribed(FrameworkId id) {
+  subscription_->note_subscribed(to_string(id));
+}
 
 Text SimulatedServices::payload(const services::Service& service, const services::TaskSpec& task,
                                 const services::Instance&) {

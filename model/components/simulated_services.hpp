@@ -10,6 +10,10 @@
 
 namespace meseta {
 
+namespace services {
+class FrameworkSubscription;
+}
+
 class SimulatedTeam;
 
 class SimulatedServices final : public services::Host {
@@ -18,6 +22,12 @@ class SimulatedServices final : public services::Host {
   explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false);
 
   [[nodiscard]] SimulatedTeam& team() { return *team_; }
+
+  // The info with which a new process of the framework subscribes: `terms`, with the roles and the
+  // capabilities that the services need. The first call comes before the first change.
+  [[nodiscard]] Ref<FrameworkInfo> subscription_info(const FrameworkInfo& terms,
+                                                     const services::State& state);
+  void note_subscribed(FrameworkId id);
 
   [[nodiscard]] Text payload(const services::Service& service, const services::TaskSpec& task,
                              const services::Instance& instance) override;
@@ -33,6 +43,7 @@ class SimulatedServices final : public services::Host {
   Time start_ = kTimeMax;
   std::string space_;
   std::shared_ptr<SimulatedTeam> team_;
+  std::shared_ptr<services::FrameworkSubscription> subscription_;  // It outlives the processes.
 };
 
 }  // namespace meseta

@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 
+#include "api/error_texts.hpp"
 #include "api/framework_codec.hpp"
 #include "backends/linux/io/client/master_stream.hpp"
 #include "backends/linux/services/common/call_pacer.hpp"
@@ -85,6 +86,7 @@ class RemoteFramework final : private Component {
   [[nodiscard]] const std::string& problem() const { return problem_; }
   // The master has refused the framework with problem(). Only start() tries again.
   [[nodiscard]] bool refused() const { return driver_ && driver_->ended(); }
+  [[nodiscard]] Error refusal() const { return {{problem_}, api::classify_error(problem_)}; }
 
  private:
   void handle(const Event& event, Time now, Outbox& out) override;

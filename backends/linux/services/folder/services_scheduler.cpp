@@ -21,17 +21,6 @@ constexpr Duration kRefusalPause = seconds(5);
 constexpr std::size_t kAnswersMax = 32;     // Half of them can be new in one poll.
 constexpr std::size_t kLoggedRunsMax = 10;  // Of more jobs, only the ends are logged.
 
-bool mentions(const std::string& text, std::string_view words) {
-  return text.find(words) != std::string::npos;
-}
-
-// Whether a subscription with `have` gets the offers that `need` asks for.
-bool covers(const FrameworkInfo& have, const FrameworkInfo& need) {
-  return std::includes(have.roles.begin(), have.roles.end(), need.roles.begin(),
-                       need.roles.end()) &&
-         (have.capabilities.gpu_resources || !need.capabilities.gpu_resources);
-}
-
 RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& masters) {
   return [masters](const HttpRequest& call, std::size_t) -> Result<MasterStream::Opened> {
     const auto leader = masters->leader(masters->options().timeout);
@@ -94,9 +83,13 @@ Result<Election::Tenure> ServicesScheduler::lead() {
     framework_.wake();
     reactor_.turn();
   });
-  tenure_->framework = std::move(stored->framework);
-  tenure_->framework.name = options_.name;
-  tenure_->framework.masters = options_.masters->shown();
+  // A user who starts a scheduler after an operator's teardown wants the services to run.
+  tenure_->subscription = services::FrameworkSubscription(
+      {.info = services::FrameworkSubscription::real_info(
+           options_.name, options_.user, options_.principal, services::kFailoverTimeout),
+       .retry_pause = kRefusalPause,
+       .earlier_removal_holds = false},
+      std::move(stored->framework.id), std::move(stored->framework.roles));
   tenure_->answers = std::move(stored->answers);
   adopt(std::move(stored->state));
   log_.write(LogLevel::Info, "scheduler_leads",
@@ -112,7 +105,7 @@ void ServicesScheduler::resign() {
 
 void ServicesScheduler::adopt(services::State state) {
   framework_.stop();
-  tenure_->info = nullptr;
+  tenure_->subscription.note_stopped();
   RealHost::Options host{
       .owner = {.name = options_.name, .principal = options_.principal},
       .publication = [this] { return tenure_->listings->publication(); },
@@ -155,8 +148,7 @@ void ServicesScheduler::answer_requests() {
   if (ids.empty()) return;
   if (auto stored = store(); !stored) return end(std::move(stored));
   for (const std::string& id : ids) folder_.remove_request(id);
-  tenure_->refused_roles.clear();
-  tenure_->retry_at = {};
+  tenure_->subscription.note_change();
   framework_.wake();
   reactor_.turn();
 }
@@ -165,20 +157,19 @@ void ServicesScheduler::answer_requests() {
 void ServicesScheduler::follow_services() {
   if (framework_.torn_down()) forget_framework();
   if (framework_.refused()) follow_refusal();
-  const bool has_services = !tenure_->policy->state().services.empty();
-  if (!has_services && tenure_->framework.id.empty()) return idle();
-  FrameworkInfo needed = needed_info();
-  const bool waits = reactor_.clock().now() < tenure_->retry_at;
-  if (!waits && (!tenure_->info || !covers(*tenure_->info, needed))) {
-    tenure_->info = make_ref(std::move(needed));
-    framework_.start(*tenure_->policy, tenure_->info, tenure_->framework.id);
+  services::FrameworkSubscription& subscription = tenure_->subscription;
+  const services::State& state = tenure_->policy->state();
+  const bool has_services = !state.services.empty();
+  if (!has_services && subscription.id().empty()) return idle();
+  if (subscription.next(state, reactor_.clock().now())) {
+    framework_.start(*tenure_->policy, subscription.info(), subscription.id());
   }
   if (!has_services) framework_.tear_down();
 }
 
 // There is neither a service nor a framework.
 void ServicesScheduler::idle() {
-  if (tenure_->info) forget_framework();
+  if (tenure_->subscription.info()) forget_framework();
   after_turn();
   if (!tenure_ || tenure_->listings->publication() == services::Publication::Pending) return;
   if (!tenure_->policy->state().listings.empty()) return adopt({});
@@ -190,94 +181,57 @@ void ServicesScheduler::idle() {
   membership_ = folder_.join().value_or(Descriptor());
 }
 
-FrameworkInfo ServicesScheduler::needed_info() const {
-  const services::State& state = tenure_->policy->state();
-  std::vector<Text> roles = state.roles();
-  const bool usable = !roles.empty() && roles != tenure_->refused_roles;
-  if (!usable && !tenure_->framework.roles.empty()) roles = tenure_->framework.roles;
-  if (roles.empty()) roles = {Text("*")};
-  return {.name = Text(options_.name),
-          .user = Text(options_.user),
-          .principal = Text(options_.principal),
-          .roles = std::move(roles),
-          .failover_timeout = services::kFailoverTimeout,
-          .checkpoint = true,
-          .capabilities = {.gpu_resources = state.needs_gpus(),
-                           .reservation_refinement = true,
-                           .region_aware = true}};
-}
-
 void ServicesScheduler::follow_refusal() {
-  const std::string why = framework_.problem();
-  if (mentions(why, "failed over")) {
-    return end(refuse("another scheduler has subscribed as the framework " + tenure_->framework.id +
+  using Refused = services::FrameworkSubscription::Refused;
+  services::FrameworkSubscription& subscription = tenure_->subscription;
+  const Refused refused = subscription.note_refusal(framework_.refusal(), reactor_.clock().now());
+  framework_.stop();
+  if (refused == Refused::Replaced) {
+    return end(refuse("another scheduler has subscribed as the framework " + subscription.id() +
                       "; is its state folder a copy of " + folder_.path() + "?"));
   }
-  if (!mentions(why, "has been removed") && !mentions(why, "subscribe without an id")) {
-    const std::vector<Text>& accepted = tenure_->framework.roles;
-    if (!accepted.empty() && accepted != tenure_->info->roles) {
-      tenure_->refused_roles = tenure_->info->roles;
-      tenure_->refusal = why;
-    } else {
-      tenure_->retry_at = reactor_.clock().now() + kRefusalPause;
-    }
-    framework_.stop();
-    tenure_->info = nullptr;
-    return;
+  if (refused != Refused::Removed) return;
+  if (!tenure_->policy->state().services.empty()) {
+    log_.write(LogLevel::Warning, "services_removed", {{"framework", subscription.id()}});
   }
-  // Its tasks are gone. An operator's teardown must hold, but a new process starts the services.
-  services::State state = tenure_->policy->state();
-  if (!state.services.empty()) {
-    log_.write(LogLevel::Warning, "services_removed", {{"framework", tenure_->framework.id}});
-  }
-  for (services::Service& service : state.services) service.instances.clear();
-  if (tenure_->was_subscribed) {
-    std::erase_if(state.services, [](const services::Service& one) { return one.volumes.empty(); });
-    for (services::Service& with_data : state.services) {
-      with_data.removed = true;
-      with_data.terms.instances = 0;
-    }
-  }
-  state.edited = true;
-  adopt(std::move(state));
-  forget_framework();
+  adopt(subscription.after_removal(tenure_->policy->state()));
 }
 
 void ServicesScheduler::forget_framework() {
   framework_.stop();
-  tenure_->info = nullptr;
-  tenure_->framework.id.clear();
-  tenure_->framework.roles.clear();
-  tenure_->was_subscribed = false;
+  tenure_->subscription.forget();
 }
 
 void ServicesScheduler::after_turn() {
   if (!tenure_ || !result_) return;
   if (!election_->holds()) return election_->resign();
-  if (framework_.subscribed()) {
-    tenure_->framework.id = framework_.id();
-    tenure_->framework.roles = tenure_->info->roles;
-    tenure_->was_subscribed = true;
-  }
+  if (framework_.subscribed()) tenure_->subscription.note_subscribed(framework_.id());
   if (auto stored = store(); !stored) return end(std::move(stored));
   framework_.flush();
   tenure_->listings->update(tenure_->policy->state());
   if (auto reported = report(); !reported) end(std::move(reported));
 }
 
+FrameworkRegistration ServicesScheduler::registration() const {
+  return {.name = options_.name,
+          .masters = options_.masters->shown(),
+          .id = tenure_->subscription.id(),
+          .roles = tenure_->subscription.accepted_roles()};
+}
+
 Result<void> ServicesScheduler::store() {
-  return folder_.store(tenure_->framework, tenure_->answers, tenure_->policy->state());
+  return folder_.store(registration(), tenure_->answers, tenure_->policy->state());
 }
 
 Result<void> ServicesScheduler::report() {
   const services::State& state = tenure_->policy->state();
   ServicesReport report{
-      .framework = tenure_->framework,
+      .framework = registration(),
       .listed = tenure_->listings->publication() == services::Publication::Current,
       .ends = state.services.empty() && !options_.standby,
       .answers = tenure_->answers};
-  if (!tenure_->refused_roles.empty()) {
-    report.problems.push_back("services in new roles get no offers: " + tenure_->refusal);
+  if (std::string problem = tenure_->subscription.roles_problem(); !problem.empty()) {
+    report.problems.push_back(std::move(problem));
   }
   if (!framework_.problem().empty() && !state.services.empty()) {
     report.problems.push_back("not subscribed to a master: " + framework_.problem());

@@ -19,6 +19,7 @@
 #include "backends/linux/services/common/remote_framework.hpp"
 #include "backends/linux/services/folder/scheduler_candidate.hpp"
 #include "backends/linux/services/folder/state_folder.hpp"
+#include "services/framework_subscription.hpp"
 #include "services/policy.hpp"
 
 namespace meseta {
@@ -45,15 +46,8 @@ class ServicesScheduler {
   struct Tenure {
     std::unique_ptr<ListingWriter> listings;
     std::unique_ptr<services::ServicesPolicy> policy;
-    FrameworkRegistration framework;
+    services::FrameworkSubscription subscription;
     std::vector<ChangeAnswer> answers;
-    Ref<FrameworkInfo> info;  // Of the subscription. Null: there is none.
-    bool was_subscribed = false;
-    Time retry_at;
-    // Roles for which the framework was refused, and why. Until the next change it keeps its
-    // earlier ones, so that the other services are still watched.
-    std::vector<Text> refused_roles;
-    std::string refusal;
   };
 
   [[nodiscard]] Result<Election::Tenure> lead();
@@ -63,10 +57,10 @@ class ServicesScheduler {
   void answer_requests();
   void follow_services();
   void idle();
-  [[nodiscard]] FrameworkInfo needed_info() const;
   void follow_refusal();
   void forget_framework();
   void after_turn();
+  [[nodiscard]] FrameworkRegistration registration() const;
   [[nodiscard]] Result<void> store();
   [[nodiscard]] Result<void> report();
   void end(Result<void> result);

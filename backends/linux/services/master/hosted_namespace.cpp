@@ -53,12 +53,19 @@ void HostedNamespace::create(NamespaceHead head, services::State state) {
     head_.framework_id = left->id;
     state.note_restored(shared_.reactor.clock().now());
   }
+  // A new leader is no user's wish to undo an operator's teardown.
+  subscription_ = services::FrameworkSubscription(
+      {.info = services::FrameworkSubscription::real_info(name_, head_.user, head_.principal,
+                                                          kNamespaceFailoverTimeout),
+       .retry_pause = kNamespaceRetryPause,
+       .earlier_removal_holds = true},
+      head_.framework_id, std::vector<Text>(head_.roles.begin(), head_.roles.end()));
   run(std::move(state));
 }
 
 void HostedNamespace::run(services::State state) {
   framework_.stop();
-  info_ = nullptr;
+  subscription_.note_stopped();
   RealHost::Options host{
       .owner = {.name = head_.volume_name, .principal = head_.principal, .in_cluster = true},
       .publication = [this] { return publication(); },
@@ -89,8 +96,7 @@ Result<std::string> HostedNamespace::change(const services::Change& change,
   auto lines = policy_->change(change, facts);
   if (!lines) return lines;
   if (change.kind == services::Change::Kind::Up) head_.lost = false;
-  refused_roles_.clear();
-  retry_at_ = {};
+  subscription_.note_change();
   touched_ = true;
   tell_agents();
   subscribe();
@@ -117,7 +123,7 @@ void HostedNamespace::hear(const ClusterNews& news) {
 
 void HostedNamespace::tick() {
   if (++ticks_ % kTicksPerClockCheck == 0) framework_.wake();
-  touched_ = touched_ || !info_ || clients_awaited_until_ != Time{};
+  touched_ = touched_ || !subscription_.info() || clients_awaited_until_ != Time{};
   if (now() >= clients_awaited_until_) clients_awaited_until_ = {};
 }
 
@@ -129,77 +135,39 @@ services::Publication HostedNamespace::publication() {
   return listings_.problem.empty() ? services::Publication::Pending : services::Publication::Failed;
 }
 
-FrameworkInfo HostedNamespace::needed_info() const {
-  std::vector<Text> roles = state().roles();
-  if ((roles.empty() || roles == refused_roles_) && !head_.roles.empty()) {
-    roles = std::vector<Text>(head_.roles.begin(), head_.roles.end());
-  }
-  if (roles.empty()) roles = {Text("*")};
-  return {.name = Text(name_),
-          .user = Text(head_.user),
-          .principal = Text(head_.principal),
-          .roles = std::move(roles),
-          .failover_timeout = kNamespaceFailoverTimeout,
-          .checkpoint = true,
-          .capabilities = {.gpu_resources = state().needs_gpus(),
-                           .reservation_refinement = true,
-                           .region_aware = true}};
+void HostedNamespace::update_head() {
+  head_.framework_id = subscription_.id();
+  head_.roles.clear();
+  for (const Text& role : subscription_.accepted_roles()) head_.roles.push_back(role.str());
 }
 
-// Again if the services need other offers.
+// Again if the services need other offers. A change can come before collect() has seen the id.
 void HostedNamespace::subscribe() {
-  if (now() < retry_at_ || (state().services.empty() && head_.framework_id.empty())) return;
-  if (info_ && !framework_.id().empty()) head_.framework_id = framework_.id();
-  if (info_ && head_.framework_id.empty()) return;  // It would become a second framework.
-  FrameworkInfo needed = needed_info();
-  if (info_ &&
-      std::includes(info_->roles.begin(), info_->roles.end(), needed.roles.begin(),
-                    needed.roles.end()) &&
-      (info_->capabilities.gpu_resources || !needed.capabilities.gpu_resources)) {
-    return;
+  if (subscription_.info() && !framework_.id().empty()) {
+    subscription_.note_id(framework_.id());
+    update_head();
   }
-  info_ = make_ref(std::move(needed));
-  framework_.start(*policy_, info_, head_.framework_id);
+  if (!subscription_.next(state(), now())) return;
+  framework_.start(*policy_, subscription_.info(), subscription_.id());
 }
 
+// No client can subscribe as a namespace, so only a late call of its own can have replaced it.
 void HostedNamespace::follow_refusal() {
-  const std::string why = framework_.problem();
-  const auto says = [&](const char* words) { return why.find(words) != std::string::npos; };
-  if (says("has been removed") || says("subscribe without an id")) return note_teardown();
-  refusal_ = why;
-  const std::vector<Text> accepted(head_.roles.begin(), head_.roles.end());
-  if (says("role") && !accepted.empty() && accepted != info_->roles) {
-    refused_roles_ = info_->roles;
-  } else {
-    refused_roles_.clear();
-    retry_at_ = now() + kNamespaceRetryPause;
-  }
+  const auto refused = subscription_.note_refusal(framework_.refusal(), now());
   framework_.stop();
-  info_ = nullptr;
+  if (refused == services::FrameworkSubscription::Refused::Removed) note_teardown();
 }
 
 void HostedNamespace::note_teardown() {
   if (!lock_.empty()) return;
-  services::State left = state();
-  // Otherwise the framework was a leftover, in which none of these services has run.
-  if (!head_.roles.empty()) {
-    std::erase_if(left.services, [](const services::Service& one) { return one.volumes.empty(); });
-    for (services::Service& with_data : left.services) {
-      with_data.instances.clear();
-      with_data.removed = true;
-      with_data.terms.instances = 0;
-    }
-  }
-  left.strays.clear();
-  left.gaps.clear();
-  shared_.cluster.note_leaving(std::exchange(head_.framework_id, {}), now());
-  head_.roles.clear();
-  run(std::move(left));
+  shared_.cluster.note_leaving(head_.framework_id, now());
+  run(subscription_.after_removal(state()));
+  update_head();
 }
 
 bool HostedNamespace::is_over() const {
   if (!state().services.empty() || !state().strays.empty()) return false;
-  if (info_ && (!framework_.subscribed() || framework_.has_unsent())) return false;
+  if (subscription_.info() && (!framework_.subscribed() || framework_.has_unsent())) return false;
   const auto all = shared_.cluster.frameworks(name_);
   return state().gaps.empty() || std::none_of(all.begin(), all.end(), [&](const auto* one) {
            return one->id == head_.framework_id && one->has_tasks;
@@ -213,13 +181,12 @@ bool HostedNamespace::collect(NamespaceBatch& batch) {
     if (framework_.refused()) follow_refusal();
     const bool is_first = framework_.subscribed() && head_.roles.empty();
     if (framework_.subscribed()) {
-      head_.framework_id = framework_.id();
-      head_.roles.clear();
-      for (const Text& role : info_->roles) head_.roles.push_back(role.str());
+      subscription_.note_subscribed(framework_.id());
+      update_head();
     }
     framework_.flush();
     if (is_over()) return false;
-    if (!info_ || is_first) subscribe();
+    if (!subscription_.info() || is_first) subscribe();
     head_.has_listing_clients = listings_.has_clients || clients_awaited_until_ != Time{};
     entries_.store(head_, state(), renewed_, batch.entries);
     views_.follow(state(), std::exchange(renewed_, false));
@@ -262,10 +229,11 @@ std::vector<std::string> HostedNamespace::problems() const {
   std::vector<std::string> all;
   if (head_.lost)
     all.emplace_back("the registry has lost its services; run `meseta up` with their files");
-  if (!refused_roles_.empty()) {
-    all.push_back("services in new roles get no offers: " + refusal_);
-  } else if (!framework_.subscribed() && !refusal_.empty() && framework_.problem() == refusal_) {
-    all.push_back("the master refuses its framework: " + refusal_);
+  const std::string& refusal = subscription_.refusal();
+  if (std::string problem = subscription_.roles_problem(); !problem.empty()) {
+    all.push_back(std::move(problem));
+  } else if (!framework_.subscribed() && !refusal.empty() && framework_.problem() == refusal) {
+    all.push_back("the master refuses its framework: " + refusal);
   }
   if (!listings_.problem.empty()) {
     all.push_back("old instances stay until the listing is written: " + listings_.problem);

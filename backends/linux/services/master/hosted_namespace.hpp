@@ -15,6 +15,7 @@
 #include "backends/linux/services/master/known_cluster.hpp"
 #include "backends/linux/services/master/namespace_entries.hpp"
 #include "backends/linux/services/master/view_maker.hpp"
+#include "services/framework_subscription.hpp"
 
 namespace meseta {
 
@@ -57,7 +58,7 @@ class HostedNamespace {
   void tell_agents();
   void subscribe();
   void follow_refusal();
-  [[nodiscard]] FrameworkInfo needed_info() const;
+  void update_head();
   [[nodiscard]] services::Publication publication();
   [[nodiscard]] bool is_over() const;
   [[nodiscard]] NamespaceView frame();
@@ -73,11 +74,7 @@ class HostedNamespace {
   std::string lock_;
   std::unique_ptr<services::ServicesPolicy> policy_;
   RemoteFramework framework_;
-  Ref<FrameworkInfo> info_;  // Of the subscription. Null: there is none.
-  Time retry_at_;
-  // It was refused with these roles. Until the next change it keeps its earlier ones.
-  std::vector<Text> refused_roles_;
-  std::string refusal_;
+  services::FrameworkSubscription subscription_;  // It has the id and the roles for head_.
   ListingProgress listings_;
   Time clients_awaited_until_;  // 0: none are.
   bool holds_back_ = false;     // The policy was told that the listings are not current.
