@@ -1,8 +1,9 @@
 # In the direction of dependencies.
 meseta_library(model_traces FOLDER traces DEPS text engine_event COLD traces/even_model
   INTERNAL drawn_days job_links odd_rows sacct sacct_row slurm_words usage_record usage_sums)
-meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_runner_demand workload/volume_churn
-  INTERNAL agent_blocks job_chains job_graph job_host rule_book whole_jobs)
+meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_demand workload/volume_churn
+  INTERNAL agent_blocks all_offers allotted_jobs imitated_turns job_chains job_demand job_graph job_host job_starter
+           offer_collector offer_turns own_offers rule_book single_tasks turn_taker whole_jobs)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD scenario/external_kinds
   INTERNAL external_kinds longest_chain price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL external_figures loss_text money_figures)

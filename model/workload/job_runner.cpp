@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/demand/validation.hpp"
-#include "model/workload/agent_blocks.hpp"
+#include "model/workload/all_offers.hpp"
+#include "model/workload/allotted_jobs.hpp"
+#include "model/workload/imitated_turns.hpp"
+#include "model/workload/job_demand.hpp"
+#include "model/workload/offer_turns.hpp"
+#include "model/workload/own_offers.hpp"
 #include "model/workload/rule_book.hpp"
-#include "model/workload/whole_jobs.hpp"
+#include "model/workload/single_tasks.hpp"
 
 namespace meseta {
 
@@ -33,34 +37,107 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
       terms_(std::move(terms)),
       replay_(static_cast<TraceReplay&>(own_load())),
       policy_(std::move(policy)),
-      blocks_(terms_.alone ? std::make_shared<AgentBlocks>() : nullptr),
+      starter_(make_starter()),
       queue_({.backfill = terms_.backfill,
               .fullest_first = options.placer.placement == Placement::BestFit,
               .slack = kEstimateSlack,
               .rules = classes.rules(),
-              .blocks = blocks_.get()},
+              .blocks = starter_->blocks()},
              needs_of_demands(replay_.demands(), placer())),
-      held_(classes) {
+      held_(classes),
+      collector_(make_collector()) {
   for (const AgentClasses::Class& agents : classes.classes()) {
     class_rooms_.push_back(NodeCapacity::of(agents.info.resources));
   }
-  if (replay_.demands().empty()) return;
-  if (terms_.on_demand) {
-    job_request_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, replay_.demands());
+}
+
+JobRunner::~JobRunner() = default;
+
+std::unique_ptr<JobRunner::JobStarter> JobRunner::make_starter() {
+  if (!terms_.whole) return std::make_unique<SingleTasks>(*this);
+  if (terms_.alone) return std::make_unique<OwnOffers>(*this, *terms_.whole);
+  return std::make_unique<AllottedJobs>(*this, *terms_.whole);
+}
+
+std::unique_ptr<JobRunner::OfferCollector> JobRunner::make_collector() {
+  const bool has_jobs = !replay_.demands().empty();  // A request needs at least one shape.
+  if (has_jobs && terms_.on_demand) return std::make_unique<JobDemand>(*this);
+  const bool limited = has_jobs && !terms_.limits.empty();
+  if (!limited && terms_.turns == 0) return std::make_unique<AllOffers>(*this);
+  if (limited && terms_.whole && terms_.alone) {
+    return std::make_unique<ImitatedTurns>(*this, static_cast<OwnOffers&>(*starter_));
   }
-  if (terms_.on_demand || terms_.limits.empty()) return;
-  terms_.turns = std::max(terms_.turns, 1U);
-  if (blocks_) return;
-  // It gives back most of what it asks for, so no task must end for that.
-  shapes_ = replay_.demands();
-  for (Demand& shape : shapes_) {
-    if (options.tasks.preemption) shape.priority = kPriorityMin;
-  }
-  requests_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, shapes_);
-  if (classes.rules() != nullptr) requests_->obey(*classes.rules(), placer(), true);
+  return std::make_unique<OfferTurns>(*this, limited);
 }
 
 std::string JobRunner::violated() const { return policy_ ? policy_->violated() : ""; }
+
+void JobRunner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
+  advance(now);
+  collector_->on_offers(offers, calls);
+  changed_ = true;
+  settle(calls);
+}
+
+void JobRunner::rescinded(std::span<const OfferId> offers, Time now, Calls& calls) {
+  advance(now);
+  for (const OfferId offer : offers) {
+    if (const std::optional<std::uint32_t> agent = held_.rescind(offer)) {
+      starter_->on_rescinded(*agent);
+    }
+  }
+  changed_ = true;
+  settle(calls);
+}
+
+void JobRunner::agent_failed(AgentId agent, Time now, Calls& calls) {
+  if (!starter_->watches(agent)) return;
+  advance(now);
+  starter_->on_agent_failed(agent, calls);
+  settle(calls);
+}
+
+void JobRunner::executor_failed(const ExecutorFailure& failure, Time, Calls&) {
+  starter_->on_computer_ended(failure.agent);
+}
+
+void JobRunner::allotted(const Allotted& answer, Time now, Calls& calls) {
+  advance(now);
+  starter_->on_allotted(answer, calls);
+  settle(calls);
+}
+
+void JobRunner::allotment_preempted(const AllotmentPreempted& message, Time now, Calls& calls) {
+  advance(now);
+  starter_->on_preempted(message);
+  settle(calls);
+}
+
+void JobRunner::on_begin() {
+  joined_ = starter_->joins_tasks();
+  if (joined_) replay_.join_tasks();
+}
+
+std::uint32_t JobRunner::copies_of(std::uint32_t task) const {
+  return joined_ ? replay_.job(replay_.job_of(task)).tasks : 1;
+}
+
+void JobRunner::on_session() {
+  (void)held_.take_all();
+  collector_->on_session();
+  idle_since_ = kTimeMax;
+  undecided_ = true;
+}
+
+LoadFollower::Outlook JobRunner::act(Calls& calls) {
+  if (!starter_->catch_up(calls)) {
+    return {.waits = !queue_.waiting().empty(), .tried = false, .next = now()};
+  }
+  const Time next = collector_->act(calls);
+  return {.waits = !queue_.waiting().empty(),
+          .tried = tried_ || !calls.subscribed(),
+          .next = std::min(next, starter_->next_end())};
+}
 
 // The tasks of a job are submitted one after the other.
 void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
@@ -75,7 +152,6 @@ void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
                                                                       : recorded.duration,
                    .priority = options().tasks.priority_of(demands()[demand])},
          .first = task});
-    agent_of_.resize(std::size_t{task} + replay_.tasks_of(recorded));
   }
   Job& job = jobs_[id];
   if (task + 1 == job.first + tasks_of(job)) enqueue(job);
@@ -93,13 +169,10 @@ void JobRunner::enqueue(Job& job) {
   if (policy_) job.entry.rank = policy_->rank(replay_.job(job.entry.id));
   job.since = now();
   job.stage = Stage::Queued;
-  first_try_ = first_try_ || queue_.waiting().empty();
   queue_.add(job.entry);
-  await_host();
+  starter_->on_queued();
+  collector_->on_queued(job.entry);
   unexplained_.push_back(job.entry.id);
-  for (std::uint32_t i = 0; requests_ && i < job.entry.tasks; ++i) {
-    requests_->submitted(job.entry.need);
-  }
   changed_ = true;
   tried_ = false;
 }
@@ -115,10 +188,15 @@ void JobRunner::on_withdrawn(std::uint32_t task) {
 
 void JobRunner::leave_queue(Job& job, Stage stage) {
   job.stage = stage;
-  set_aside_.erase(job.entry.id);
-  for (std::uint32_t i = 0; requests_ && i < job.entry.tasks; ++i) {
-    requests_->withdrawn(job.entry.need);
-  }
+  collector_->on_dequeued(job.entry);
+}
+
+void JobRunner::begin_job(Job& job) {
+  leave_queue(job, Stage::Running);
+  job.live = job.entry.tasks;
+  used_ += amounts(job.entry);
+  ++running_;
+  if (policy_) policy_->started(replay_.job(job.entry.id), now() - job.since);
 }
 
 void JobRunner::set_stage(Job& job, Stage stage) {
@@ -129,7 +207,7 @@ void JobRunner::set_stage(Job& job, Stage stage) {
 
 void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& calls) {
   Job& job = jobs_[replay_.job_of(task)];
-  held_.use(agent_of_[task], queue_.need(job.entry.need), -1);
+  starter_->on_task_ended(job, task);
   --job.live;
   follow_end(job, task, {state, preempted(task)}, calls);
   if (job.live == 0) retire(job);
@@ -148,8 +226,7 @@ void JobRunner::follow_end(Job& job, std::uint32_t task, End how, Calls& calls) 
     job.preempted = how.preempted;
     if (job.preempted) ++job.preemptions;
     queue_.stopping(job.entry.id, now());
-    if (whole_) return kill_whole(job, calls);
-    for (std::uint32_t i = 0; i < tasks_of(job); ++i) kill(job.first + i, calls);
+    starter_->kill(job, calls);
   }
 }
 
@@ -171,6 +248,54 @@ void JobRunner::retire(Job& job) {
   for (std::uint32_t other = job.first; other < end; ++other) {
     job.preempted ? hand_back_preempted(other) : hand_back(other, TaskState::Lost);
   }
+}
+
+bool JobRunner::start_jobs(bool complete, Calls& calls) {
+  changed_ = false;
+  if (queue_.waiting().empty()) return false;
+  const std::uint32_t first = queue_.waiting().front().id;
+  if (complete && now() >= end_of_patience()) passed_ = first;
+  const bool passing = complete && (terms_.backfill || passed_ == first);
+  const std::vector<JobQueue::Start> starts = queue_.start(held_.agents(), now(), passing);
+  launch_jobs(starts, complete, calls);
+  return !starts.empty();
+}
+
+bool JobRunner::start_only(const JobQueue::Job& job, Calls& calls) {
+  const std::optional<JobQueue::Start> start = queue_.start_only(job, held_.agents(), now());
+  if (start) launch_jobs({&*start, 1}, false, calls);
+  return start.has_value();
+}
+
+void JobRunner::launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls) {
+  for (const JobQueue::Start& start : starts) {
+    Job& job = jobs_[start.job];
+    begin_job(job);
+    starter_->start(job, start.shares);
+  }
+  // The calls give up offers, so the jobs that remain look at them first.
+  if (complete) {
+    explain_new_waits(true);
+    undecided_ = false;
+    tried_ = true;
+  }
+  if (!starts.empty()) starter_->send_starts(calls);
+}
+
+void JobRunner::update_undecided() {
+  undecided_ = undecided_ || changed_ || now() >= end_of_patience();
+}
+
+Time JobRunner::update_patience() {
+  const bool idle = running_ == 0 && !queue_.waiting().empty();
+  idle_since_ = idle ? std::min(idle_since_, now()) : kTimeMax;
+  return undecided_ ? kTimeMax : end_of_patience();
+}
+
+Time JobRunner::end_of_patience() const {
+  const bool blocked = !terms_.backfill && idle_since_ != kTimeMax && !queue_.waiting().empty() &&
+                       passed_ != queue_.waiting().front().id;
+  return blocked ? idle_since_ + kPatience : kTimeMax;
 }
 
 Quantities JobRunner::amounts(const JobQueue::Job& job) const {
@@ -214,34 +339,13 @@ std::optional<Obstacle> JobRunner::hopeless(const JobQueue::Job& job) const {
   return std::nullopt;
 }
 
-// Returns the number of tasks that fit.
-std::uint64_t JobRunner::look_at_offers(const JobQueue::Job& job, std::vector<Seen>& seen) {
-  // The offers for one job do not show what agents lack.
-  const auto agents = job_request_ ? std::span<JobQueue::Agent>() : held_.agents();
-  const Need& need = queue_.need(job.need);
-  std::uint64_t copies = 0;
-  for (std::uint32_t agent = 0; agent < agents.size(); ++agent) {
-    if (!held_.has(agent) || !need.accepts(agents[agent].model)) continue;
-    const JobQueue::Agent& on = agents[agent];
-    const std::uint32_t room = on.free.copies(need, job.tasks);
-    std::uint32_t most = room;
-    if (const RuleBook* const rules = classes().rules()) {
-      most = rules->allows(need.kind, on.site) ? rules->most(need.kind, on.site) : 0;
-    }
-    copies += std::min(room, most);
-    seen.push_back({held_.agent_class(agent), most < room ? Obstacle::Rule : on.free.lack(need)});
-  }
-  return copies;
-}
-
-void JobRunner::explain_new_waits() {
+void JobRunner::explain_new_waits(bool sees_agents) {
   std::vector<Seen> seen;
   for (const std::uint32_t id : std::exchange(unexplained_, {})) {
     const Job& job = jobs_[id];
     if (job.stage != Stage::Queued) continue;
     seen.clear();
-    const std::uint64_t copies =
-        blocks_ ? look_at_blocks(job.entry, seen) : look_at_offers(job.entry, seen);
+    const std::uint64_t copies = sees_agents ? starter_->look_at_room(job.entry, seen) : 0;
     Why made = why(job.entry.need, seen);
     if (copies >= job.entry.tasks) made.main = Obstacle::HeldBack;
     if (exceeds_limits(job.entry, used_)) made.main = Obstacle::QuotaLimit;
@@ -252,74 +356,6 @@ void JobRunner::explain_new_waits() {
 void JobRunner::explain_job(const Job& job, Why why) {
   const auto shared = std::make_shared<const Why>(std::move(why));
   for (std::uint32_t i = 0; i < tasks_of(job); ++i) explain(job.first + i, shared);
-}
-
-bool JobRunner::start_jobs(bool complete, Calls& calls) {
-  changed_ = false;
-  if (queue_.waiting().empty()) return false;
-  const std::uint32_t first = queue_.waiting().front().id;
-  if (complete && now() >= end_of_patience()) passed_ = first;
-  const bool passing = complete && (terms_.backfill || passed_ == first);
-  const std::vector<JobQueue::Start> starts = queue_.start(held_.agents(), now(), passing);
-  launch_jobs(starts, complete, calls);
-  return !starts.empty();
-}
-
-void JobRunner::launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls) {
-  std::map<std::uint32_t, std::vector<Ref<TaskInfo>>> by_agent;
-  std::vector<Placed> placed;
-  for (const JobQueue::Start& start : starts) {
-    Job& job = jobs_[start.job];
-    begin_job(job);
-    if (blocks_) {
-      run_whole(place_whole(job, start.shares));
-    } else if (whole_) {
-      placed.push_back(place_whole(job, start.shares));
-    } else {
-      launch_tasks(start, by_agent);
-    }
-  }
-  if (complete) {
-    explain_new_waits();
-    undecided_ = false;
-    tried_ = true;
-  }
-  ask_for_room(std::move(placed), calls);
-  for (auto& [agent, tasks] : by_agent) {
-    calls.accept(launch_on(held_.take(agent), std::move(tasks), Duration{}));
-  }
-}
-
-Ref<Resources> JobRunner::resources_of(const Job& job, const JobQueue::Share& share,
-                                       std::uint32_t nth) {
-  const Ref<Resources>& plain = placer().resources(job.entry.need);
-  return share.cards.empty() ? plain : with_cards(*plain, share.cards[nth]);
-}
-
-void JobRunner::begin_job(Job& job) {
-  leave_queue(job, Stage::Running);
-  job.live = tasks_of(job);
-  used_ += amounts(job.entry);
-  ++running_;
-  if (policy_) policy_->started(replay_.job(job.entry.id), now() - job.since);
-}
-
-void JobRunner::launch_tasks(const JobQueue::Start& start,
-                             std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent) {
-  const Job& job = jobs_[start.job];
-  // A task that names no priority would get that of the shape in whose offer it is launched.
-  const bool shapes_differ =
-      (requests_ || classes().rules() != nullptr) && options().tasks.preemption;
-  const auto priority = shapes_differ ? std::optional(job.entry.priority) : std::nullopt;
-  std::uint32_t task = job.first;
-  for (const JobQueue::Share& share : start.shares) {
-    std::vector<Ref<TaskInfo>>& tasks = by_agent[share.agent];
-    for (std::uint32_t i = 0; i < share.tasks; ++i, ++task) {
-      agent_of_[task] = share.agent;
-      tasks.push_back(launch(task, held_.id(share.agent), resources_of(job, share, i), priority));
-    }
-    held_.use(share.agent, queue_.need(job.entry.need), share.tasks);
-  }
 }
 
 }  // namespace meseta

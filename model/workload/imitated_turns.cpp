@@ -1,0 +1,86 @@
+#include "model/workload/imitated_turns.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "engine/demand/validation.hpp"
+#include "model/workload/requests.hpp"
+
+namespace meseta {
+
+Time JobRunner::ImitatedTurns::act(Calls& calls) {
+  if (!std::exchange(asked_, true)) ask_for_limit(calls);
+  if (!calls.subscribed()) return kTimeMax;
+  if (idle_turn_ != kTimeMax) {
+    skip_idle_turns();
+    plan_turn(idle_turn_);
+  }
+  return take_turns(calls);
+}
+
+void JobRunner::ImitatedTurns::on_session() {
+  TurnTaker::on_session();
+  idle_turn_ = kTimeMax;
+}
+
+// Jobs that have waited for the first offers need not wait for a turn, too.
+void JobRunner::ImitatedTurns::on_offers(std::span<const Offer> offers, Calls& calls) {
+  offers_.hold(offers, calls);
+  first_try_ = first_try_ || !offers.empty();
+}
+
+bool JobRunner::ImitatedTurns::decide(bool turn_ends, Calls& calls) {
+  const bool first_try = std::exchange(first_try_, false);
+  const bool released = offers_.take_released();
+  listens_ = listens_ || first_try;
+  const bool is_offered =
+      !waiting().empty() && listens_ && (first_try || released) && has_free_room();
+  if (is_offered) listens_ = false;
+  if (in_turn() || (is_offered && first_try)) return runner_.start_jobs(turn_ends, calls);
+  runner_.changed_ = false;
+  return is_offered && waiting().front().tasks == 1 && runner_.start_only(waiting().front(), calls);
+}
+
+void JobRunner::ImitatedTurns::on_turn(bool, Calls&) { idle_turn_ = kTimeMax; }
+
+Time JobRunner::ImitatedTurns::on_pause(Pause pause, Calls&) {
+  if (waiting().empty()) {
+    listens_ = false;
+    idle_turn_ = kTimeMax;
+  } else if (pause.turn_ended) {
+    listens_ = !has_free_room();
+    idle_turn_ = listens_ ? kTimeMax : next_turn(now() + runner_.options().refuse);
+  } else if (pause.wants_turn) {
+    idle_turn_ = kTimeMax;
+  }
+  return now();
+}
+
+void JobRunner::ImitatedTurns::ask_for_limit(Calls& calls) {
+  CHECK(runner_.demands().size() == 1);
+  RoleDemand all =
+      Requests(terms().role, kOfferCopiesMax, runner_.demands()).take().value_or(RoleDemand{});
+  all.shapes.at(0).count = kShapeCountMax;
+  calls.request(std::move(all));
+}
+
+// Moves on to the turn that it would be in now, or to the next one.
+void JobRunner::ImitatedTurns::skip_idle_turns() {
+  if (now() < idle_turn_) return;
+  const Duration period =
+      next_turn(idle_turn_ + terms().gathering + runner_.options().refuse) - idle_turn_;
+  const Duration since = (now() - idle_turn_) % period;
+  idle_turn_ = now() - since;
+  if (since >= terms().gathering) idle_turn_ = idle_turn_ + period;
+}
+
+bool JobRunner::ImitatedTurns::has_free_room() const {
+  const Need& need = runner_.queue_.need(0);
+  const auto has_room = [&](const JobQueue::Agent& block) {
+    return block.free.copies(need, 1) > 0;
+  };
+  return std::ranges::any_of(offers_.blocks()->all(), has_room);
+}
+
+}  // namespace meseta

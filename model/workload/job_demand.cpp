@@ -1,0 +1,163 @@
+#include "model/workload/job_demand.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/demand/validation.hpp"
+#include "model/workload/rule_book.hpp"
+
+namespace meseta {
+
+namespace {
+
+// A job that has lost a task frees its role's guarantee, too. If it took that back at once, it and
+// a job of higher priority could end each other for ever.
+Duration pause_after(std::uint32_t preemptions) {
+  if (preemptions == 0) return {};
+  return minutes(std::int64_t{1} << std::min(preemptions - 1, 16U));
+}
+
+}  // namespace
+
+JobRunner::JobDemand::JobDemand(JobRunner& runner)
+    : OfferCollector(runner), request_(terms().role, kOfferCopiesMax, runner.demands()) {}
+
+void JobRunner::JobDemand::on_session() {
+  request_.outdate();
+  idle_since_ = kTimeMax;
+}
+
+void JobRunner::JobDemand::on_dequeued(const JobQueue::Job& job) { set_aside_.erase(job.id); }
+
+void JobRunner::JobDemand::on_offers(std::span<const Offer> offers, Calls& calls) {
+  Decline decline{.refuse = Duration{}};
+  for (const Offer& offer : offers) {
+    const bool asked = asked_ && request_.demand_of(offer) == asked_->need;
+    if (asked) {
+      held().add(offer);
+    } else {
+      decline.offers.push_back(offer.id);
+    }
+  }
+  if (!decline.offers.empty()) calls.decline(std::move(decline));
+}
+
+std::optional<JobQueue::Job> JobRunner::JobDemand::next_job(Time& changes) const {
+  const auto before = [&](Time end) {
+    if (now() < end) changes = std::min(changes, end);
+    return now() < end;
+  };
+  if (before(rests_until_)) return std::nullopt;
+  for (const JobQueue::Job& job : waiting()) {
+    if (set_aside_.contains(job.id)) continue;
+    const Job& its = runner_.jobs_[job.id];
+    if (terms().lends && before(its.since + pause_after(its.preemptions))) continue;
+    return runner_.exceeds_limits(job, runner_.used_) ? std::nullopt : std::optional(job);
+  }
+  return std::nullopt;
+}
+
+void JobRunner::JobDemand::ask_for(std::optional<JobQueue::Job> job, Calls& calls) {
+  const bool same = job && asked_ && job->id == asked_->id;
+  if (!same) {
+    for (std::uint32_t i = 0; asked_ && i < asked_->tasks; ++i) request_.withdrawn(asked_->need);
+    for (std::uint32_t i = 0; job && i < job->tasks; ++i) request_.submitted(job->need);
+    asked_ = job;
+    idle_since_ = kTimeMax;
+  }
+  std::vector<OfferId> unwanted;
+  if (!same && !held().empty()) unwanted = held().take_all();
+  if (job && rules() != nullptr) {
+    ask_by_rules(calls);
+  } else if (auto demand = request_.take()) {
+    calls.request(*std::move(demand));
+  }
+  if (!unwanted.empty()) calls.decline({.offers = std::move(unwanted), .refuse = Duration{}});
+}
+
+void JobRunner::JobDemand::ask_by_rules(Calls& calls) {
+  const CountedShape copies = allowed_copies(*asked_);
+  if (auto demand = request_.take()) {
+    ruled_ = *std::move(demand);
+  } else if (ruled_.shapes[0].count == copies.count && *ruled_.shapes[0].shape == *copies.shape) {
+    return;
+  }
+  ruled_.shapes = {copies};
+  calls.request(ruled_);
+}
+
+// The copies that it holds, and more on the agents that would be allowed if those were launched.
+CountedShape JobRunner::JobDemand::allowed_copies(const JobQueue::Job& job) {
+  RuleBook& book = *rules();
+  const Need& need = runner_.queue_.need(job.need);
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> unused;  // Sites with numbers of copies.
+  std::uint32_t count = 0;
+  for (const JobQueue::Agent& on : held().agents()) {
+    const std::uint32_t copies = on.free.copies(need, job.tasks);
+    if (copies > 0) count += unused.emplace_back(on.site, copies).second;
+  }
+  std::vector<std::uint32_t> booked;
+  for (std::size_t before = SIZE_MAX; std::exchange(before, booked.size()) != booked.size();) {
+    for (auto& [site, copies] : unused) {
+      for (; copies > 0 && booked.size() < job.tasks && book.allows(need.kind, site); --copies) {
+        book.add(need.kind, booked.emplace_back(site));
+      }
+    }
+  }
+  std::vector<bool> open(book.sites());
+  for (std::uint32_t at = 0; at < open.size(); ++at) {
+    open[at] =
+        need.accepts(runner_.classes().model(book.class_of(at))) && book.allows(need.kind, at);
+  }
+  for (const std::uint32_t site : booked) book.remove(need.kind, site);
+
+  DemandShape shape = *request_.shape_of(job.need);
+  if (!book.rules(need.kind).preempts) shape.priority = kPriorityMin;
+  if (auto groups =
+          book.choice(open, static_cast<std::uint64_t>(now().ns / book.turn().ns)).groups) {
+    shape.constraints = *std::move(groups);
+    const std::uint32_t missing = job.tasks - static_cast<std::uint32_t>(booked.size());
+    count += book.goes_singly(need.kind) ? std::min(missing, 1U) : missing;
+  } else {
+    count = 0;
+  }
+  return {make_ref(std::move(shape)), std::min(count, kShapeCountMax)};
+}
+
+Time JobRunner::JobDemand::act(Calls& calls) {
+  const bool queued = asked_ && runner_.jobs_[asked_->id].stage == Stage::Queued;
+  // No event tells what other frameworks do, and their tasks count for rules.
+  const bool ruled = rules() != nullptr;
+  const bool looks = std::exchange(runner_.changed_, false) || ruled;
+  if (looks && queued && !held().empty() && runner_.start_only(*asked_, calls))
+    idle_since_ = kTimeMax;
+  // Frameworks that block each other give up at different times.
+  const Duration patience = kPatience + terms().gathering * 2 * terms().turn;
+  if (queued && idle_since_ <= now() - patience) {
+    set_aside_.insert(asked_->id);
+    rests_until_ = kTimeMax;
+  }
+  rests_until_ = std::min(rests_until_, now() + terms().gathering);
+  if (set_aside_.size() == waiting().size()) {
+    set_aside_.clear();
+    runner_.tried_ = true;
+  }
+  Time next = kTimeMax;
+  ask_for(next_job(next), calls);
+  runner_.want_offers(true, false, calls);
+  if (ruled && asked_) next = std::min(next, now() + RuleBook::kLook);
+
+  idle_since_ = asked_ && runner_.running_ == 0 ? std::min(idle_since_, now()) : kTimeMax;
+  if (idle_since_ != kTimeMax) next = std::min(next, idle_since_ + patience);
+  if (!runner_.unexplained_.empty()) {
+    const Time missed = runner_.jobs_[runner_.unexplained_.front()].since + terms().gathering;
+    if (missed <= now()) {
+      runner_.explain_new_waits(false);  // The offers for one job do not show what agents lack.
+    } else {
+      next = std::min(next, missed);
+    }
+  }
+  return next;
+}
+
+}  // namespace meseta

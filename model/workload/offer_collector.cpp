@@ -1,0 +1,33 @@
+#include "model/workload/offer_collector.hpp"
+
+#include <algorithm>
+
+#include "model/workload/job_starter.hpp"
+#include "model/workload/rule_book.hpp"
+
+namespace meseta {
+
+namespace {
+
+// The master offers an agent again as soon as more is free there, so the filter can be long.
+constexpr Duration kFilterBetweenTurns = minutes(5);
+
+}  // namespace
+
+void JobRunner::OfferCollector::on_offers(std::span<const Offer> offers, Calls& calls) {
+  runner_.starter_->hold(offers, calls);
+}
+
+void JobRunner::OfferCollector::give_back(Calls& calls) {
+  if (held().empty()) return;
+  // A launch elsewhere can open an agent, and frees nothing there.
+  const auto can_open = [&](const JobQueue::Job& job) {
+    return rules()->can_open(runner_.queue_.need(job.need).kind);
+  };
+  const bool soon = rules() != nullptr && std::any_of(waiting().begin(), waiting().end(), can_open);
+  calls.decline({.offers = held().take_all(),
+                 .refuse = std::max(runner_.options().refuse,
+                                    soon ? terms().gathering : kFilterBetweenTurns)});
+}
+
+}  // namespace meseta

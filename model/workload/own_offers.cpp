@@ -1,0 +1,85 @@
+#include "model/workload/own_offers.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+void JobRunner::OwnOffers::start(const Job& job, std::span<const JobQueue::Share> shares) {
+  run(place(job, shares, JobPieces(shares)));
+}
+
+void JobRunner::OwnOffers::hold(std::span<const Offer> offers, Calls& calls) {
+  for (const Offer& offer : offers) own(held().add(offer), offer, calls);
+}
+
+void JobRunner::OwnOffers::own(std::uint32_t agent, const Offer& offer, Calls& calls) {
+  lose_silent_tasks(agent, calls);
+  blocks_.add(agent, NodeCapacity::of(offer.resources), held().agents()[agent].model);
+  const std::uint32_t of = held().agent_class(agent);
+  if (of >= agents_of_class_.size()) agents_of_class_.resize(of + std::size_t{1});
+  std::vector<std::uint32_t>& agents = agents_of_class_[of];
+  const auto place = std::lower_bound(agents.begin(), agents.end(), agent);
+  if (place == agents.end() || *place != agent) agents.insert(place, agent);
+  meet(agent);
+  await_host();
+}
+
+void JobRunner::OwnOffers::on_rescinded(std::uint32_t agent) {
+  give_up(agent);
+  blocks_.clear(agent);
+  std::erase(agents_of_class_[held().agent_class(agent)], agent);
+}
+
+std::uint64_t JobRunner::OwnOffers::look_at_room(const JobQueue::Job& job,
+                                                 std::vector<Seen>& seen) {
+  const Need& need = need_of(job);
+  std::uint64_t copies = 0;
+  for (const JobQueue::Agent& block : blocks_.all()) {
+    if (!need.accepts(block.model)) continue;
+    copies += std::uint64_t{block.count} * block.free.copies(need, job.tasks);
+    const Obstacle lack = block.free.lack(need);
+    if (block.count == 1) {
+      if (held().has(block.first)) seen.push_back({held().agent_class(block.first), lack});
+      continue;
+    }
+    for (std::uint32_t of = 0; of < agents_of_class_.size(); ++of) {
+      const std::vector<std::uint32_t>& agents = agents_of_class_[of];
+      const auto from = std::lower_bound(agents.begin(), agents.end(), block.first);
+      const auto to = std::lower_bound(from, agents.end(), block.first + block.count);
+      seen.push_back({of, lack, static_cast<std::uint32_t>(to - from)});
+    }
+  }
+  return copies;
+}
+
+// A computer may have ended at this instant, or before its offer came. The host's message about it
+// must come before the next decision, so that waits for an alarm at the same instant.
+void JobRunner::OwnOffers::await_host() { awaits_host_ = runner_.terms_.loses_agents; }
+
+bool JobRunner::OwnOffers::catch_up(Calls& calls) {
+  if (std::exchange(awaits_host_, false)) return false;
+  end_due_jobs(calls);
+  return true;
+}
+
+// It has given up the agent when its offer was rescinded.
+void JobRunner::OwnOffers::on_agent_failed(AgentId agent, Calls& calls) {
+  lose_silent_tasks(number_of(agent), calls);
+}
+
+// This takes the place of the master's next offer.
+void JobRunner::OwnOffers::release(const Job&, const JobPieces& ended, const JobPieces&, TaskState,
+                                   Calls&) {
+  for (const JobPieces::Piece& piece : ended.all()) {
+    blocks_.release(piece.agent, piece.agents, piece.room);
+  }
+  runner_.changed_ = released_ = true;
+}
+
+// The agent owes their room, so no job passes another before the stopped jobs have returned.
+void JobRunner::OwnOffers::release_lost(const Job& job, const JobPieces::Piece& piece) {
+  held().use(piece.agent, need_of(job.entry), piece.tasks());
+  held().use(piece.agent, need_of(job.entry), -std::int64_t{piece.tasks()});
+}
+
+}  // namespace meseta
