@@ -1,3 +1,24 @@
+// The method: each round takes three steps.
+//
+// 1. It catches up: room that an earlier master has made goes to its demand, and offers are
+//    rescinded for a role that has stopped lending.
+// 2. It runs the allocator. That offers the holds that are full, and what fits without a victim.
+// 3. It lets RoomMaker search for each shape that still waits. RoomMaker ends victims and holds
+//    their room, which step 2 of a later round offers.
+//
+// One search through all agents is a pass. The work of a round is bounded, so a pass can take many
+// rounds, and the shape's Attempt keeps its position. A pass that has found nothing is repeated
+// only if its answer can differ: after an event, or when its obstacle ends by time.
+//
+// An example: 2,000 agents are full, and three shapes wait.
+//
+// - For the first shape a pass finds a victim, which is killed. Its room is held, and no more
+//   searches are made for that copy. The update with the victim's end is an event, so a round
+//   follows within 10 ms and offers the room.
+// - If the framework declines that offer, nothing is preempted for its role for 1 s. The next time
+//   it is 2 s, then 4 s. A launch in held room ends this penalty.
+// - For the second shape a pass looks at all agents in vain. The next begins no sooner than
+//   50 us * 2,001 * 3, about 300 ms later, however many events come.
 #include "engine/master/preemption/rounds.hpp"
 
 #include <algorithm>
@@ -14,11 +35,18 @@ namespace meseta::master {
 
 namespace {
 
+// The least time between two rounds, so that a burst of events costs one round.
 constexpr Duration kRoundInterval = milliseconds(10);
+// The bounds of the pause after a pass in vain.
 constexpr Duration kRetryMin = milliseconds(100);
 constexpr Duration kRetryMax = minutes(1);
-constexpr Duration kRetryPerAgent = microseconds(50);  // Many times what the look at one takes.
-constexpr Duration kPassAgeMax = seconds(1);           // Then lower priorities may have come.
+// That pause, for each agent of the pass and each shape that has an attempt. It is many times what
+// the look at one agent takes, so hopeless shapes together use little of the master's time.
+constexpr Duration kRetryPerAgent = microseconds(50);
+// A pass that finds room begins again after this time, as lower priorities may have come.
+constexpr Duration kPassAgeMax = seconds(1);
+// The bounds of the time without preemption after unused room. It doubles, so that a framework
+// which declines its room cannot end task after task.
 constexpr Duration kPenaltyMin = seconds(1);
 constexpr Duration kPenaltyMax = minutes(1);
 
@@ -50,12 +78,14 @@ Hindrance hindrance_of(const State& m, const WaitingShape& waiting, Time now) {
   return {PreemptionObstacle::RoomUnused, penalty->second.until};
 }
 
+// A pass that is under way goes on at once, as does a shape without a failed one.
 Time due_time(const Preemption& p, const Attempt& attempt) {
   if (attempt.pass || !attempt.failed) return {};
   return attempt.failed->events != p.events ? attempt.retry
                                             : std::max(attempt.retry, attempt.failed->wake);
 }
 
+// Continues the shape's pass, or begins one. If it ends without room, this sets the pause.
 void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attempt& attempt,
                   Time now) {
   const Preemption& p = *m.preemption;
@@ -67,7 +97,7 @@ void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attem
   if (rooms.has_room(waiting)) {
     pass.obstacle = PreemptionObstacle::HasRoom;
   } else if (maker.serve(waiting, pass)) {
-    if (rooms.due(waiting) == due) return;
+    if (rooms.due(waiting) == due) return;  // Nothing yet. The next round goes on from here.
     attempt.failed.reset();
     if (rooms.due(waiting) == 0 || now - pass.begun > kPassAgeMax) attempt.pass.reset();
     return;
@@ -107,6 +137,7 @@ Time serve_waiting(State& m, const Turn& turn) {
     next = std::min(next, due_time(p, attempt));
   }
   if (maker && its_attempt != nullptr) make_attempt(m, *maker, left_out, *its_attempt, turn.now);
+  // The other attempts belong to shapes that no longer wait, or that are hindered.
   std::erase_if(p.attempts, [&](const auto& entry) { return entry.second.round != p.rounds; });
   return next;
 }
@@ -135,6 +166,7 @@ void begin_preemption(State& m, Time now) {
 
 void arm_round(State& m, const Turn& turn) {
   Preemption& p = *m.preemption;
+  // A round is no event itself, or each one would cause the next.
   if (!std::exchange(p.in_round, false)) ++p.events;
   const bool busy = Allocator::Rooms(*m.allocator).busy() || !p.held_over.empty();
   const Time wanted = !busy ? kTimeMax : p.events != p.events_seen ? turn.now : p.wake;
