@@ -6,7 +6,7 @@ meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
   INTERNAL "(import|manifests|money|moves|search)/.*" critical_path large_jobs launch_terms figure_words job_ledger recorded_figures run_answer recommendation
   COLD sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/figure_words report/run_answer report/summary_figures search/goal_* search/missing_agents
-       import/history_reader import/master_priorities import/master_roles import/price_table import/renamed_properties
+       import/history_reader import/master_preemption import/price_table import/renamed_properties
        import/kubernetes_budgets import/slurm_features import/slurm_records manifests/* run/critical_path run/large_jobs
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)
 

@@ -1,72 +1,126 @@
 #include "planning/dry_run/cluster_image.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "engine/base/try.hpp"
-#include "engine/resources/json_form.hpp"
 #include "engine/resources/text_form.hpp"
-#include "planning/dry_run/present_settings.hpp"
+#include "planning/dry_run/image_settings.hpp"
+#include "planning/import/master_pages.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
 
 namespace {
 
-Result<Resources> exact_resources(Json object, std::string_view key) {
-  if (list_in(object, key).empty()) return Resources();
-  return parse_resources_json(value_text(object_in(object, key)));
-}
+// What an image takes from /state, as GET_STATE lacks priorities and flags.
+struct StatePage final : MasterStateHandler {
+  struct Rank {
+    Time since;
+    std::optional<Priority> priority;
+  };
 
-AgentInfo present_info(Json agent) {
-  AgentInfo info{.hostname = Text(text_in(agent, "hostname"))};
-  for (const auto& [name, value] : members_in(agent, "attributes")) {
-    const auto one = parse_attributes(name + ":" + value_text(value));
-    if (one && !one->list.empty()) info.attributes.list.push_back(one->list.front());
+  void add_flags(MasterFlags all) override { flags = std::move(all); }
+
+  void add_agent(MasterAgent agent) override {
+    if (!agent.connected) return;
+    AgentInfo info{.hostname = Text(agent.hostname)};
+    for (const auto& [name, value] : agent.attributes) {
+      const auto one = parse_attributes(name + ":" + value);
+      if (one && !one->list.empty()) info.attributes.list.push_back(one->list.front());
+    }
+    info.domain = Text(agent.region + (agent.zone.empty() ? "" : "/") + agent.zone);
+    info.ip = Text(agent.ip);
+    connected[agent.id] = std::move(info);
   }
-  const std::string zone = text_in(agent, "/domain/fault_domain/zone/name");
-  info.domain =
-      Text(text_in(agent, "/domain/fault_domain/region/name") + (zone.empty() ? "" : "/") + zone);
-  const std::string pid = text_in(agent, "pid");
-  const std::size_t ip = pid.find('@') + 1;
-  info.ip = Text(pid.substr(ip, pid.rfind(':') - ip));
-  return info;
-}
 
-// Only /state has priorities and flags, and only GET_STATE has the exact resources of tasks.
-class PresentReader {
+  void add_recovered_agent(const std::string& /*hostname*/) override { ++recovered; }
+  void add_framework(MasterFramework one) override { frameworks.push_back(std::move(one)); }
+
+  void add_task(MasterTask task) override {
+    ranks[{task.framework, task.id}] = {
+        Time{} + milliseconds(std::llround(task.since_seconds * 1000)), task.priority};
+    // Only a master that preempts shows a priority of 0 that it has not lowered to that.
+    shows_preemption = shows_preemption || (task.priority == 0 && !task.asked_other_priority);
+  }
+
+  MasterFlags flags;
+  bool shows_preemption = false;
+  std::map<std::string, AgentInfo> connected;  // By id.
+  std::size_t recovered = 0;
+  std::vector<MasterFramework> frameworks;
+  std::map<std::pair<std::string, std::string>, Rank> ranks;  // By framework and task.
+};
+
+// Makes the agents and tasks of an image from GET_STATE, which has their exact resources.
+class ImageBuilder final : public MasterStateHandler {
  public:
-  explicit PresentReader(ClusterImage& into) : into_(into) {}
-
-  void read_page(Json state) {
-    absent_ = list_in(state, "recovered_slaves").size();
-    for (const Json agent : list_in(state, "slaves")) {
-      const bool connected = json_at(agent, "connected")
-                                 ? is_set(agent, "connected")
-                                 : is_set(agent, "active") || is_set(agent, "deactivated");
-      if (connected) infos_[text_in(agent, "id")] = present_info(agent);
-    }
-    for (const Json framework : list_in(state, "frameworks")) {
-      const std::string id = text_in(framework, "id");
-      FrameworkInfo& info = into_.frameworks[framework_of(id).number].info;
-      info.name = Text(text_in(framework, "name"));
-      info.principal = Text(text_in(framework, "principal"));
-      for (const std::string& role : texts_in(framework, "roles")) info.roles.emplace_back(role);
-      for (const Json task : list_in(framework, "tasks")) {
-        Rank& rank = ranks_[{id, text_in(task, "id")}];
-        rank.since =
-            Time{} + milliseconds(std::llround(number_in(task, "/statuses/0/timestamp") * 1000));
-        if (const auto priority = integer_in(task, "priority"))
-          rank.priority = static_cast<Priority>(*priority);
-      }
+  ImageBuilder(StatePage& page, ClusterImage& into)
+      : page_(page), into_(into), absent_(page.recovered) {
+    for (const MasterFramework& framework : page.frameworks) {
+      FrameworkInfo& info = into_.frameworks[framework_of(framework.id).number].info;
+      info.name = Text(framework.name);
+      info.principal = Text(framework.principal);
+      for (const std::string& role : framework.roles) info.roles.emplace_back(role);
     }
   }
 
-  Result<void> read_answer(Json state) {
-    for (const Json agent : list_in(state, "/get_agents/agents")) TRY(add_agent(agent));
-    for (const Json one : list_in(state, "/get_executors/executors")) TRY(add_executor(one));
-    for (const Json task : list_in(state, "/get_tasks/tasks")) TRY(add_task(task));
+  void add_agent(MasterAgent agent) override {
+    const Resources total = exact(agent.resources);
+    const Resources used = exact(agent.used);
+    auto info = page_.connected.extract(agent.id);
+    if (!info || total.empty()) {
+      ++absent_;
+      return;
+    }
+    info.mapped().resources = total.non_revocable();
+    const AgentId id{kPresentEpoch, static_cast<std::uint32_t>(into_.agents.size())};
+    const bool offered = !agent.drained && !agent.deactivated;
+    if (!offered) into_.wishes.emplace_back(AgentDeactivated{id});
+    if (agent.drained) into_.wishes.emplace_back(AgentDraining{.agent = id, .since = into_.now});
+    agents_[agent.id] = id.number;
+    into_.agents.push_back(
+        {.id = agent.id,
+         .registration = {.agent = id, .info = make_ref(std::move(info.mapped())), .total = total},
+         .offered = offered,
+         .unseen = used});
+  }
+
+  void add_executor(MasterExecutor executor) override {
+    PresentAgent* const agent = find_agent(executor.agent);
+    if (agent == nullptr) return;
+    agent->registration.executors.push_back(
+        {framework_of(executor.framework, role_of(executor.resources)),
+         make_ref(ExecutorInfo{.name = Text(executor.id),
+                               .resources = take_resources(executor.resources, *agent),
+                               .custom = executor.custom})});
+  }
+
+  void add_task(MasterTask task) override {
+    PresentAgent* const agent = find_agent(task.agent);
+    if (agent == nullptr || !task.live()) return;
+    const std::string role = role_of(task.resources);
+    const FrameworkId framework = framework_of(task.framework, role);
+    TaskInfo info{.name = Text(task.id),
+                  .agent = agent->registration.agent,
+                  .resources = make_ref(take_resources(task.resources, *agent)),
+                  .role = Text(role)};
+    const StatePage::Rank rank = page_.ranks[{task.framework, task.id}];
+    info.priority = rank.priority;
+    for (const RegisterAgent::Hosted& one : agent->registration.executors) {
+      if (one.framework == framework && one.executor->name.view() == task.executor)
+        info.executor = one.executor;
+    }
+    const bool killing = task.state == MasterTask::State::Killing;
+    agent->registration.tasks.push_back({.framework = framework,
+                                         .task = make_ref(std::move(info)),
+                                         .state = killing ? TaskState::Killing : TaskState::Running,
+                                         .since = rank.since});
+  }
+
+  // After the last task.
+  Result<void> finish() {
+    if (error_) return refuse(error_->message);
     if (absent_ > 0) {
       into_.gaps.push_back(counted(absent_, "agent") +
                            " without a connection, or without resources that you may see");
@@ -76,13 +130,10 @@ class PresentReader {
 
   // Unseen tasks become executors of their own, which no master preempts. Quotas must count them,
   // so each role gets as much of them as it uses beyond its visible tasks.
-  void add_unseen(Json roles) {
+  void add_unseen(const MasterRoles& roles) {
     std::map<std::string, Quantities> owed;
-    for (const Json role : list_in(roles, "roles")) {
-      for (const auto& [name, amount] : members_in(role, "allocated")) {
-        owed[text_in(role, "name")].set(ResourceName(name),
-                                        Quantity{std::llround(number_in(amount, "") * 1000)});
-      }
+    for (const auto& [role, amounts] : roles.allocated) {
+      for (const auto& [name, milli] : amounts) owed[role].set(ResourceName(name), Quantity{milli});
     }
     for (auto& [role, amounts] : owed) amounts -= used_[role];
     Quantities all;
@@ -109,11 +160,6 @@ class PresentReader {
   }
 
  private:
-  struct Rank {
-    Time since;
-    std::optional<Priority> priority;
-  };
-
   FrameworkId framework_of(const std::string& id, const std::string& role = "") {
     const auto [found, fresh] =
         frameworks_.try_emplace({id, id.empty() ? role : ""}, into_.frameworks.size());
@@ -124,24 +170,28 @@ class PresentReader {
     return {kPresentEpoch, static_cast<std::uint32_t>(found->second)};
   }
 
-  static std::string role_in(Json user) {
-    const std::string role = text_in(user, "/resources/0/allocation_info/role");
-    return role.empty() ? "*" : role;
+  static std::string role_of(const MasterResources& held) {
+    return held.role.empty() ? "*" : held.role;
   }
 
-  PresentAgent* agent_in(Json object) {
-    const auto found = agents_.find(text_in(object, "/agent_id/value"));
+  PresentAgent* find_agent(const std::string& id) {
+    const auto found = agents_.find(id);
     return found == agents_.end() ? nullptr : &into_.agents[found->second];
   }
 
-  Result<Resources> take_resources(Json user, PresentAgent& agent) {
-    auto resources = exact_resources(user, "resources");
-    TRY(resources);
+  Resources exact(const MasterResources& resources) {
+    Result<Resources> read = resources.exact();
+    if (!read && !error_) error_ = read.error();
+    return std::move(read).value_or(Resources());
+  }
+
+  Resources take_resources(const MasterResources& held, PresentAgent& agent) {
+    const Resources resources = exact(held);
     // The agent is shown without the reservations of roles that the caller may not see.
-    Resources visible = resources->filter(
+    Resources visible = resources.filter(
         [&](const Resource& one) { return agent.registration.total.contains(Resources(one)); });
     agent.unseen.subtract_saturating(visible);
-    used_[role_in(user)] += resources->scalars();
+    used_[role_of(held)] += resources.scalars();
     return visible;
   }
 
@@ -154,79 +204,12 @@ class PresentReader {
                                                .custom = true})});
   }
 
-  Result<void> add_agent(Json agent) {
-    const auto total = exact_resources(agent, "total_resources");
-    TRY(total);
-    const auto used = exact_resources(agent, "allocated_resources");
-    TRY(used);
-    auto info = infos_.extract(text_in(agent, "/agent_info/id/value"));
-    if (!info || total->empty()) {
-      ++absent_;
-      return {};
-    }
-    info.mapped().resources = total->non_revocable();
-    const AgentId id{kPresentEpoch, static_cast<std::uint32_t>(into_.agents.size())};
-    const bool drained = json_at(agent, "drain_info").has_value();
-    const bool offered = !drained && !is_set(agent, "deactivated");
-    if (!offered) into_.wishes.emplace_back(AgentDeactivated{id});
-    if (drained) into_.wishes.emplace_back(AgentDraining{.agent = id, .since = into_.now});
-    agents_[info.key()] = id.number;
-    into_.agents.push_back(
-        {.id = info.key(),
-         .registration = {.agent = id, .info = make_ref(std::move(info.mapped())), .total = *total},
-         .offered = offered,
-         .unseen = *used});
-    return {};
-  }
-
-  Result<void> add_executor(Json entry) {
-    PresentAgent* const agent = agent_in(entry);
-    if (agent == nullptr) return {};
-    const Json info = object_in(entry, "executor_info");
-    const auto resources = take_resources(info, *agent);
-    TRY(resources);
-    agent->registration.executors.push_back(
-        {framework_of(text_in(info, "/framework_id/value"), role_in(info)),
-         make_ref(ExecutorInfo{.name = Text(text_in(info, "/executor_id/value")),
-                               .resources = *resources,
-                               .custom = text_in(info, "type") != "DEFAULT"})});
-    return {};
-  }
-
-  Result<void> add_task(Json task) {
-    constexpr std::array kLive{"TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING"};
-    const std::string state = text_in(task, "state");
-    PresentAgent* const agent = agent_in(task);
-    if (agent == nullptr || std::find(kLive.begin(), kLive.end(), state) == kLive.end()) return {};
-    const auto resources = take_resources(task, *agent);
-    TRY(resources);
-    const std::string owner = text_in(task, "/framework_id/value");
-    const FrameworkId framework = framework_of(owner, role_in(task));
-    TaskInfo info{.name = Text(text_in(task, "/task_id/value")),
-                  .agent = agent->registration.agent,
-                  .resources = make_ref(*resources),
-                  .role = Text(role_in(task))};
-    const Rank rank = ranks_[{owner, info.name.str()}];
-    info.priority = rank.priority;
-    const Text executor(text_in(task, "/executor_id/value"));
-    for (const RegisterAgent::Hosted& one : agent->registration.executors) {
-      if (one.framework == framework && one.executor->name == executor)
-        info.executor = one.executor;
-    }
-    agent->registration.tasks.push_back(
-        {.framework = framework,
-         .task = make_ref(std::move(info)),
-         .state = state == "TASK_KILLING" ? TaskState::Killing : TaskState::Running,
-         .since = rank.since});
-    return {};
-  }
-
+  StatePage& page_;
   ClusterImage& into_;
-  std::size_t absent_ = 0;
-  std::map<std::string, AgentInfo> infos_;
+  std::size_t absent_;
+  std::optional<Refusal> error_;
   std::map<std::string, std::size_t> agents_;
   std::map<std::pair<std::string, std::string>, std::size_t> frameworks_;  // By id, or by role.
-  std::map<std::pair<std::string, std::string>, Rank> ranks_;              // By framework and task.
   std::map<std::string, Quantities> used_;                                 // By role.
 };
 
@@ -252,21 +235,32 @@ void form_groups(RegisterAgent& agent) {
 
 Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now) {
   ClusterImage cluster{.now = now};
-  PresentReader reader(cluster);
-  const auto page = ask("/state");
-  TRY(page);
-  read_present_flags(*page, cluster);
-  reader.read_page(*page);
+  // The reader objects to sums that are too large and to hidden resources. An image uses no sums,
+  // and counts an agent without resources as absent.
+  std::optional<Refusal> ignored;
+  const auto state = ask("/state");
+  TRY(state);
+  StatePage page;
+  read_master_state(*state, page, ignored);
+  apply_master_flags(page.flags, page.shows_preemption, cluster);
+
   const auto answer = ask("GET_STATE");
   TRY(answer);
-  TRY(reader.read_answer(object_in(*answer, "get_state")));
+  ImageBuilder builder(page, cluster);
+  read_master_state(*answer, builder, ignored);
+  TRY(builder.finish());
   for (PresentAgent& agent : cluster.agents) form_groups(agent.registration);
-  const auto roles = ask("/roles");
-  TRY(roles);
-  TRY(read_present_roles(*roles, cluster));
-  reader.add_unseen(*roles);
+
+  const auto roles_page = ask("/roles");
+  TRY(roles_page);
+  std::optional<Refusal> error;
+  const MasterRoles roles = read_master_roles(*roles_page, error).value_or(MasterRoles());
+  if (error) return refuse(error->message);
+  TRY(apply_master_roles(roles, cluster));
+  builder.add_unseen(roles);
+
   if (const auto schedule = ask("/maintenance/schedule")) {
-    read_present_maintenance(*schedule, cluster);
+    cluster.wishes.emplace_back(read_master_schedule(*schedule));
   } else {
     cluster.gaps.push_back("the maintenance schedule: " + schedule.error().message);
   }

@@ -76,7 +76,7 @@ std::string simulated_harm(ClusterCopy& copy, const std::set<AgentId>& agents,
   for (const services::Service& service : copy.state().services) {
     if (service.terms.job || service.removed) continue;
     const std::uint32_t healthy = std::min(healthy_instances(service), service.terms.instances);
-    const std::uint32_t bound = service.has_seats() ? stakes[service.name].instances : 0;
+    const std::uint32_t bound = service.has_slots() ? stakes[service.name].instances : 0;
     wanted[service.name] = healthy - std::min(healthy, bound);
   }
   // An instance that must restart for new addresses may find no room for that.

@@ -12,7 +12,7 @@
 #include "model/results/measure.hpp"
 #include "model/scenario/forms.hpp"
 #include "planning/import/agent_conditions.hpp"
-#include "planning/import/master_priorities.hpp"
+#include "planning/import/master_preemption.hpp"
 #include "planning/import/snapshot_names.hpp"
 #include "planning/import/snapshot_texts.hpp"
 #include "text/readable.hpp"

@@ -13,29 +13,6 @@ namespace meseta::planning {
 
 namespace {
 
-// The JSON of protobuf has two spellings of each field.
-Json spelled_field(Json object, std::string_view name, std::string_view other) {
-  return object_in(object, json_at(object, name) ? name : other);
-}
-
-placement::Condition seen_condition(Json constraint) {
-  const Json selector = object_in(constraint, "selector");
-  placement::Condition made{
-      .property = text_in(spelled_field(selector, "attribute_name", "attributeName"), "")};
-  if (made.property.empty()) {
-    made.property = content_key(
-        text_in(spelled_field(selector, "pseudoattribute_type", "pseudoattributeType"), ""));
-  }
-  for (const auto& [name, predicate] : members_in(constraint, "predicate")) {
-    const std::string test = content_key(name);
-    made.negated = test.find("not") != std::string::npos;
-    if (test.ends_with("equals")) made.kind = placement::Condition::Kind::Equals;
-    if (test.ends_with("matches")) made.kind = placement::Condition::Kind::Matches;
-    made.text = text_in(predicate, "value") + text_in(predicate, "regex");
-  }
-  return made;
-}
-
 // A master compares only texts, and tells an attribute `zone` from the zone. Rules do neither.
 void note_unlike_constraints(ClusterSnapshot& snapshot) {
   std::set<std::string> compared;
@@ -69,24 +46,6 @@ bool may_have_volume(const SeenTask& task, const std::string& role, const SeenAg
 }
 
 }  // namespace
-
-std::vector<placement::Selector> seen_offer_constraints(Json framework, const std::string& role) {
-  std::vector<placement::Selector> groups;
-  const auto all = json_at(framework, "offer_constraints");
-  if (!all) return groups;
-  for (const auto& [name, of_role] :
-       members_in(spelled_field(*all, "role_constraints", "roleConstraints"), "")) {
-    if (name != role) continue;
-    for (const Json group : list_in(of_role, "groups")) {
-      placement::Selector& made = groups.emplace_back();
-      for (const Json one :
-           list_in(spelled_field(group, "attribute_constraints", "attributeConstraints"), "")) {
-        made.push_back(seen_condition(one));
-      }
-    }
-  }
-  return groups;
-}
 
 void add_fixed_ports(const std::string& ports, const SeenFramework& framework, SeenTask& task,
                      ClusterSnapshot& into) {

@@ -3,16 +3,10 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "planning/import/cluster_snapshot.hpp"
-#include "text/page_values.hpp"
 
 namespace meseta::planning {
-
-// The groups of the framework's offer constraints for this role.
-[[nodiscard]] std::vector<placement::Selector> seen_offer_constraints(Json framework,
-                                                                      const std::string& role);
 
 // `ports` are those of the task, as in `[80-80]`.
 void add_fixed_ports(const std::string& ports, const SeenFramework& framework, SeenTask& task,

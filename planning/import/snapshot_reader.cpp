@@ -5,7 +5,7 @@
 #include "engine/base/try.hpp"
 #include "model/traces/table.hpp"
 #include "planning/import/kubernetes_stream.hpp"
-#include "planning/import/master_state.hpp"
+#include "planning/import/master_snapshot.hpp"
 
 namespace meseta::planning {
 
@@ -29,8 +29,7 @@ Result<void> SnapshotReader::add(const std::string& content, const std::string& 
 }
 
 Result<void> SnapshotReader::add(Json document, const std::string& source) {
-  const bool has_state = read_master_state(document, snapshot_);
-  if (read_master_roles(document, snapshot_) || has_state) return added(SeenSystem::Mesos, source);
+  if (add_master_page(document, snapshot_)) return added(SeenSystem::Mesos, source);
   return added(slurm_.read_json(document) ? SeenSystem::Slurm : SeenSystem::Unknown, source);
 }
 

@@ -1,29 +1,16 @@
-#include "planning/import/master_priorities.hpp"
+#include "planning/import/master_preemption.hpp"
 
 #include "engine/base/number_text.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta::planning {
 
-std::optional<Priority> seen_priority(Json object, const std::string& key, const std::string& owner,
-                                      ClusterSnapshot& into) {
-  const auto value = json_at(object, key);
-  if (!value) return std::nullopt;
-  const auto number = integer_in(object, key);
-  if (number && kPriorityMin <= *number && *number <= kPriorityMax)
-    return static_cast<Priority>(*number);
-  into.fail(quote_input(owner) + ": " + key + " is " + quote_input(value_text(*value)) +
-            "; expected an integer from " + std::to_string(kPriorityMin) + " to " +
-            std::to_string(kPriorityMax));
-  return std::nullopt;
-}
-
-void read_preemption_flags(Json state, ClusterSnapshot& into) {
-  if (!json_at(state, "/flags/preemption")) return;
-  into.preemption = text_in(state, "/flags/preemption") == "true";
+void add_preemption_flags(const MasterFlags& flags, ClusterSnapshot& into) {
+  if (!flags.contains("preemption")) return;
+  into.preemption = flags.at("preemption") == "true";
   for (const std::string name : {"preemption_grace_max", "preemption_hold", "preemption_recovery",
                                  "preemption_agents_max"}) {
-    const std::string value = text_in(state, "/flags/" + name);
+    const std::string value = flags.contains(name) ? flags.at(name) : "";
     if (value.empty()) continue;
     if (value.find_first_not_of("0123456789") == std::string::npos) {
       into.preemption_settings[name] = value;

@@ -1,0 +1,164 @@
+#include "planning/import/master_snapshot.hpp"
+
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "model/workload/agent_classes.hpp"
+#include "planning/import/master_pages.hpp"
+#include "planning/import/master_preemption.hpp"
+#include "planning/import/master_rules.hpp"
+
+namespace meseta::planning {
+
+namespace {
+
+class MasterSnapshot final : public MasterStateHandler {
+ public:
+  explicit MasterSnapshot(ClusterSnapshot& into) : into_(into) {}
+
+  void add_flags(MasterFlags flags) override {
+    add_preemption_flags(flags, into_);
+    if (const std::string& list = flags["whitelist"]; !list.empty() && list != "*") {
+      into_.lose("left out the whitelist of the master", "", {Errs::Optimistic});
+    }
+  }
+
+  void add_agent(MasterAgent agent) override {
+    SeenAgent made{.id = std::move(agent.id),
+                   .name = std::move(agent.hostname),
+                   .total = agent.resources.total,
+                   .reserved = std::move(agent.resources.reserved),
+                   .ports = agent.resources.ports,
+                   .attributes = {agent.attributes.begin(), agent.attributes.end()},
+                   .used = agent.used.total,
+                   .volumes = std::move(agent.volumes)};
+    note_left_out(agent.resources, {Errs::Pessimistic, 0, 1});
+    if (!agent.resources.reserved_ports.empty())
+      into_.lose("left out reserved ports", made.name, {Errs::Pessimistic, 0, 1});
+    if (agent.has_special_disk) {
+      into_.lose("unused volumes and separate disks count as free disk", made.name,
+                 {Errs::Optimistic, 0, 1});
+    }
+    if (made.total.gpus > 0) {
+      auto model = made.attributes.extract(std::string(AgentClasses::kModelAttribute));
+      if (model) made.gpu_model = model.mapped();
+    }
+    if (!agent.region.empty()) made.domain.push_back(agent.region);
+    if (!agent.zone.empty()) made.domain.push_back(agent.zone);
+    if (!agent.active) made.closed = "are not active";
+    if (agent.deactivated) made.closed = "are deactivated";
+    if (agent.drained) made.closed = "are drained";
+    into_.agents.push_back(std::move(made));
+  }
+
+  void add_recovered_agent(const std::string& hostname) override {
+    into_.lose("left out agents that have not reregistered", hostname, {Errs::Either, 0, 1});
+  }
+
+  void add_framework(MasterFramework framework) override {
+    const std::string id = framework.id;
+    if (!framework.roles.empty()) framework.role = framework.roles.front();
+    if (framework.role.empty()) framework.role = "*";
+    const MasterFramework& kept = frameworks_[id] = std::move(framework);
+    if (kept.roles.size() <= 1) part_of(id, kept.role);
+  }
+
+  void add_executor(MasterExecutor executor) override {
+    executors_[{executor.framework, executor.agent, executor.id}] = std::move(executor.resources);
+  }
+
+  void add_task(MasterTask task) override {
+    if (task.state == MasterTask::State::Unreachable)
+      return into_.lose("left out unreachable tasks", task.id, {Errs::Optimistic, 1});
+    if (!task.live()) return into_.remark("left out tasks that have ended", task.id);
+    MasterResources& resources = task.resources;
+    SeenTask made{.name = std::move(task.id),
+                  .agent = std::move(task.agent),
+                  .needs = std::move(resources.total),
+                  .priority = task.priority,
+                  .has_volume = resources.has_volume};
+    note_left_out(resources, {Errs::Optimistic, 1});
+    std::string& ports =
+        resources.reserved_ports.empty() ? resources.ports : resources.reserved_ports;
+    // The first task of an executor stands for it.
+    const ExecutorKey key = {task.framework, made.agent, std::move(task.executor)};
+    if (auto executor = executors_.extract(key)) {
+      made.needs += executor.mapped().total;
+      if (executor.mapped().has_volume.value_or(false)) made.has_volume = true;
+      if (ports.empty()) ports = executor.mapped().ports;
+      busy_executors_.insert(key);
+    } else if (busy_executors_.contains(key)) {
+      into_.lose("tasks that share an executor move one by one, and without it", made.name,
+                 {Errs::Optimistic, 1});
+    }
+    SeenFramework& part = part_of(task.framework, resources.role);
+    if (ports.size() > 2) add_fixed_ports(ports, part, made, into_);
+    if (!made.priority) made.priority = frameworks_.at(task.framework).priority;
+    part.tasks.push_back(std::move(made));
+  }
+
+  void add_idle_executors() {
+    for (const auto& [key, resources] : executors_) {
+      if (resources.total == SeenAmounts{}) continue;
+      into_.lose("executors without tasks move like tasks", key[2], {Errs::Pessimistic, 1});
+      part_of(key[0], resources.role)
+          .tasks.push_back({.name = key[2], .agent = key[1], .needs = resources.total});
+    }
+  }
+
+ private:
+  using ExecutorKey = std::array<std::string, 3>;  // The ids of framework, agent and executor.
+
+  void note_left_out(const MasterResources& resources, LossExtent extent) {
+    if (resources.left_out.empty()) return;
+    into_.lose("left out resources that are revocable, sets or ranges", resources.left_out, extent);
+  }
+
+  // A framework of a scenario has one role, so there is one for each role of a real framework.
+  SeenFramework& part_of(const std::string& id, std::string role) {
+    const auto [known, unlisted] = frameworks_.try_emplace(id);
+    MasterFramework& framework = known->second;
+    if (unlisted) framework = {.id = id, .name = id, .role = "*"};
+    if (role.empty()) role = framework.role;
+    const auto [found, fresh] = into_.frameworks.try_emplace(id + ' ' + role);
+    SeenFramework& part = found->second;
+    if (!fresh) return part;
+    part.name =
+        framework.roles.size() > 1 && role != "*" ? framework.name + "." + role : framework.name;
+    part.role = role;
+    part.rules = into_.add_rules({.name = part.name, .any_of = framework.offer_constraints[role]});
+    return part;
+  }
+
+  ClusterSnapshot& into_;
+  std::map<std::string, MasterFramework> frameworks_;  // By id.
+  std::map<ExecutorKey, MasterResources> executors_;   // Those without a task so far.
+  std::set<ExecutorKey> busy_executors_;
+};
+
+void add_master_roles(const MasterRoles& roles, ClusterSnapshot& into) {
+  into.has_role_list = true;
+  for (const auto& [role, weight] : roles.weights) into.weights[role] = weight;
+  for (const auto& [role, quota] : roles.quotas) into.quotas[role] = quota;
+  for (const std::string& name : roles.other_quotas) {
+    into.lose("left out quotas of resources other than cpus, mem, disk and gpus", name,
+              {Errs::Optimistic});
+  }
+}
+
+}  // namespace
+
+bool add_master_page(Json page, ClusterSnapshot& into) {
+  MasterSnapshot handler(into);
+  const StateFound state = read_master_state(page, handler, into.error);
+  handler.add_idle_executors();
+  if (state == StateFound::WithTaskList) into.has_task_list = true;
+  const auto roles = read_master_roles(page, into.error);
+  if (roles) add_master_roles(*roles, into);
+  return state != StateFound::No || roles;
+}
+
+}  // namespace meseta::planning
