@@ -3,7 +3,6 @@
 
 #include "planning/moves/copy_counter.hpp"
 #include "planning/moves/moves.hpp"
-#include "planning/questions/fit_count.hpp"
 
 namespace meseta::planning {
 

@@ -4,7 +4,7 @@
 // The method is the cell compaction of Verma and others, "Large-scale cluster management at Google
 // with Borg" (EuroSys 2015). The workload is placed from scratch on the first n agents of the
 // order, and n is found by bisection. If the whole cluster is too small, copies of it follow in the
-// order.
+// order. planning/search/compaction.cpp has the code.
 #pragma once
 
 #include <cstdint>
@@ -43,7 +43,7 @@ struct CompactionRules {
 // The frameworks of the scenario place its tasks.
 [[nodiscard]] Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
                                                    const CompactionRules& rules);
-// A Packing places the running tasks. As many may be left as it leaves in the whole cluster.
+// The running tasks are placed again. As many may be left as are left in the whole cluster.
 [[nodiscard]] Compaction compact_recorded(ClusterState state, std::uint64_t seed,
                                           const CompactionRules& rules);
 

@@ -1,12 +1,9 @@
-// FitCount is the number of tasks of one shape that fit into a packing, and what limits it.
+// FitCount is the number of tasks of one shape that fit into a cluster, and what limits it.
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <string>
 #include <vector>
-
-#include "planning/questions/packing.hpp"
 
 namespace meseta::planning {
 
@@ -33,20 +30,6 @@ struct FitCount {
     v("limit", self.limit);
     v("bounds", self.bounds);
   }
-};
-
-class CopyCounter;
-
-class RoomCounter {
- public:
-  // Nothing must have been removed from the packing. Both must outlive the counter.
-  RoomCounter(const ClusterState& state, const Packing& packing, std::uint32_t shape);
-
-  // After the latest removal.
-  [[nodiscard]] FitCount room() const;
-
- private:
-  std::shared_ptr<CopyCounter> counter_;
 };
 
 }  // namespace meseta::planning

@@ -2,7 +2,11 @@
 //
 // Resources, quotas and placement rules hold, and no task is preempted. Each result is a valid
 // placement, but a task without a place is no proof that none exists. The cost of a removal depends
-// on its agents and tasks, not on the size of the cluster. planning/moves has the code.
+// on its agents and tasks, not on the size of the cluster.
+//
+// Packing and RoomCounter serve only programs that use the installed headers. Meseta's own code
+// uses Arrangement and CopyCounter. These are not installed, so planning/moves/packing.cpp has the
+// code.
 #pragma once
 
 #include <cstdint>
@@ -14,12 +18,14 @@
 #include <vector>
 
 #include "planning/questions/cluster_state.hpp"
+#include "planning/questions/fit_count.hpp"
 #include "planning/questions/free_tree.hpp"
 #include "planning/questions/quota_books.hpp"
 
 namespace meseta::planning {
 
 class Arrangement;
+class CopyCounter;
 
 class Packing {
  public:
@@ -58,6 +64,19 @@ class Packing {
   std::vector<std::uint32_t> unplaced_;
   std::vector<std::uint32_t> changed_;
   std::optional<std::pair<std::vector<std::uint32_t>, std::uint64_t>> latest_;  // Of remove().
+};
+
+// Counts the tasks of one shape that fit into a packing.
+class RoomCounter {
+ public:
+  // Nothing must have been removed from the packing. Both must outlive the counter.
+  RoomCounter(const ClusterState& state, const Packing& packing, std::uint32_t shape);
+
+  // After the latest removal.
+  [[nodiscard]] FitCount room() const;
+
+ private:
+  std::shared_ptr<CopyCounter> counter_;
 };
 
 }  // namespace meseta::planning

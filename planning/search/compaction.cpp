@@ -8,9 +8,9 @@
 #include "engine/base/try.hpp"
 #include "engine/demand/copy.hpp"
 #include "model/components/unwrap.hpp"
+#include "planning/moves/moves.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/first_true.hpp"
-#include "planning/questions/packing.hpp"
 #include "planning/questions/pending_run.hpp"
 
 namespace meseta::planning {
@@ -138,7 +138,9 @@ Compaction compact_recorded(ClusterState state, std::uint64_t seed, const Compac
     host.free = host.total;
     host.overcommitted = false;
   }
-  for (ClusterState::Task& task : state.tasks) {
+  std::vector<std::uint32_t> waiting;
+  for (std::uint32_t index = 0; index < state.tasks.size(); ++index) {
+    ClusterState::Task& task = state.tasks[index];
     if (state.rules(state.shapes[task.shape].kind).every_agent) {
       ClusterState::Host& host = state.agents[task.agent];
       task.held = state.take(task.shape, host.free).value_or(Resources());
@@ -146,17 +148,23 @@ Compaction compact_recorded(ClusterState state, std::uint64_t seed, const Compac
     }
     task.agent = kNowhere;
     task.held = {};
-    ++found.tasks;
+    waiting.push_back(index);
   }
+  found.tasks = waiting.size();
   found.allowed = found.tasks * rules.pending_per_million / 1'000'000;
   const auto present = static_cast<std::uint32_t>(state.agents.size());
   const std::vector<std::uint32_t> order = shuffled_agents(present, seed, 0);
-  Packing packing(state);
-  found.pending = packing.remove({}, found.tasks).unplaced;
+  Arrangement cluster(state);
+  const auto unplaced_without = [&](std::span<const std::uint32_t> agents,
+                                    std::uint64_t tolerated) {
+    cluster.roll_back(0);
+    return lose(cluster, agents, {.tolerated = tolerated, .gone = true}, waiting).unplaced;
+  };
+  found.pending = unplaced_without({}, found.tasks);
   found.allowed = std::max(found.allowed, found.pending);
   const auto holds = [&](std::int64_t index) -> Result<bool> {
     const auto removed = std::span(order).subspan(static_cast<std::size_t>(index) + 1);
-    return removed.empty() || packing.remove(removed, found.allowed).unplaced <= found.allowed;
+    return removed.empty() || unplaced_without(removed, found.allowed) <= found.allowed;
   };
   found.agents =
       1 + static_cast<std::uint32_t>(unwrap(first_true(present - 1, std::nullopt, holds)));

@@ -5,7 +5,6 @@
 
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
-#include "planning/questions/fit_count.hpp"
 
 namespace meseta::planning {
 namespace {
