@@ -41,7 +41,7 @@ MasterOptions options_of_copy(MasterOptions options) {
   return options;
 }
 
-Ref<FrameworkInfo> lasting_info(const PresentFramework& framework) {
+Ref<FrameworkInfo> lasting_info(const ImageFramework& framework) {
   FrameworkInfo info = framework.info;
   info.failover_timeout = days(365);
   info.checkpoint = true;
@@ -63,14 +63,14 @@ ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services:
               policy_),
       scheduler_(loop_.add(*this)) {
   const NodeId leader = loop_.add(master_);
-  const Epoch epoch{kPresentEpoch + 1};
+  const Epoch epoch{kImageEpoch + 1};
   std::vector<Record> registry;
-  for (const PresentAgent& agent : cluster.agents) {
+  for (const ImageAgent& agent : cluster.agents) {
     registry.emplace_back(AgentAdmitted{agent.registration.agent, agent.registration.info});
     const NodeId node = loop_.add(agents_.emplace_back(agent.registration, activity_));
     sessions_.push_back(ports_.connect(node, leader));
   }
-  for (FrameworkId id{kPresentEpoch, 0}; id.number < cluster.frameworks.size(); ++id.number) {
+  for (FrameworkId id{kImageEpoch, 0}; id.number < cluster.frameworks.size(); ++id.number) {
     const Ref<FrameworkInfo> info = lasting_info(cluster.frameworks[id.number]);
     registry.emplace_back(FrameworkAdmitted{id, info});
     // A framework that is disconnected pauses the lending of its roles.
@@ -80,7 +80,7 @@ ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services:
                 loop_.dispatcher().bodies().make(
                     Subscribe{.framework = id, .info = info, .suppressed_roles = info->roles}));
   }
-  registry.insert(registry.end(), cluster.wishes.begin(), cluster.wishes.end());
+  registry.insert(registry.end(), cluster.records.begin(), cluster.records.end());
   loop_.post(leader, Boot{}, cluster.now);
   loop_.post(leader, Elected{.epoch = epoch, .records = std::move(registry)}, cluster.now);
   loop_.post(scheduler_, Boot{.role = Boot::Role::Scheduler, .records = {FrameworkIdentity{own}}},
@@ -100,7 +100,7 @@ void ClusterCopy::handle(const Event& event, Time now, Outbox& out) {
 void ClusterCopy::tell_agents() {
   if (!policy_.host().owner().in_cluster) return;
   std::vector<services::KnownAgent> known;
-  for (const PresentAgent& agent : cluster_.agents) {
+  for (const ImageAgent& agent : cluster_.agents) {
     const AgentId id = agent.registration.agent;
     if (sessions_[id.number].valid()) known.push_back({id, agent.registration.info, agent.offered});
   }

@@ -74,10 +74,10 @@ class ImageBuilder final : public MasterStateHandler {
       return;
     }
     info.mapped().resources = total.non_revocable();
-    const AgentId id{kPresentEpoch, static_cast<std::uint32_t>(into_.agents.size())};
+    const AgentId id{kImageEpoch, static_cast<std::uint32_t>(into_.agents.size())};
     const bool offered = !agent.drained && !agent.deactivated;
-    if (!offered) into_.wishes.emplace_back(AgentDeactivated{id});
-    if (agent.drained) into_.wishes.emplace_back(AgentDraining{.agent = id, .since = into_.now});
+    if (!offered) into_.records.emplace_back(AgentDeactivated{id});
+    if (agent.drained) into_.records.emplace_back(AgentDraining{.agent = id, .since = into_.now});
     agents_[agent.id] = id.number;
     into_.agents.push_back(
         {.id = agent.id,
@@ -87,7 +87,7 @@ class ImageBuilder final : public MasterStateHandler {
   }
 
   void add_executor(MasterExecutor executor) override {
-    PresentAgent* const agent = find_agent(executor.agent);
+    ImageAgent* const agent = find_agent(executor.agent);
     if (agent == nullptr) return;
     agent->registration.executors.push_back(
         {framework_of(executor.framework, role_of(executor.resources)),
@@ -97,7 +97,7 @@ class ImageBuilder final : public MasterStateHandler {
   }
 
   void add_task(MasterTask task) override {
-    PresentAgent* const agent = find_agent(task.agent);
+    ImageAgent* const agent = find_agent(task.agent);
     if (agent == nullptr || !task.live()) return;
     const std::string role = role_of(task.resources);
     const FrameworkId framework = framework_of(task.framework, role);
@@ -138,7 +138,7 @@ class ImageBuilder final : public MasterStateHandler {
     for (auto& [role, amounts] : owed) amounts -= used_[role];
     Quantities all;
     std::size_t agents = 0;
-    for (PresentAgent& agent : into_.agents) {
+    for (ImageAgent& agent : into_.agents) {
       if (agent.unseen.empty()) continue;
       ++agents;
       all += agent.unseen.scalars();
@@ -167,14 +167,14 @@ class ImageBuilder final : public MasterStateHandler {
     std::vector<Text>& roles = into_.frameworks[found->second].info.roles;
     if (!role.empty() && std::find(roles.begin(), roles.end(), Text(role)) == roles.end())
       roles.emplace_back(role);
-    return {kPresentEpoch, static_cast<std::uint32_t>(found->second)};
+    return {kImageEpoch, static_cast<std::uint32_t>(found->second)};
   }
 
   static std::string role_of(const MasterResources& held) {
     return held.role.empty() ? "*" : held.role;
   }
 
-  PresentAgent* find_agent(const std::string& id) {
+  ImageAgent* find_agent(const std::string& id) {
     const auto found = agents_.find(id);
     return found == agents_.end() ? nullptr : &into_.agents[found->second];
   }
@@ -185,7 +185,7 @@ class ImageBuilder final : public MasterStateHandler {
     return std::move(read).value_or(Resources());
   }
 
-  Resources take_resources(const MasterResources& held, PresentAgent& agent) {
+  Resources take_resources(const MasterResources& held, ImageAgent& agent) {
     const Resources resources = exact(held);
     // The agent is shown without the reservations of roles that the caller may not see.
     Resources visible = resources.filter(
@@ -195,7 +195,7 @@ class ImageBuilder final : public MasterStateHandler {
     return visible;
   }
 
-  void hold(PresentAgent& agent, const std::string& role, const Resources& resources) {
+  void hold(ImageAgent& agent, const std::string& role, const Resources& resources) {
     if (resources.empty()) return;
     auto& executors = agent.registration.executors;
     executors.push_back({framework_of("", role),
@@ -249,7 +249,7 @@ Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now) {
   ImageBuilder builder(page, cluster);
   read_master_state(*answer, builder, ignored);
   TRY(builder.finish());
-  for (PresentAgent& agent : cluster.agents) form_groups(agent.registration);
+  for (ImageAgent& agent : cluster.agents) form_groups(agent.registration);
 
   const auto roles_page = ask("/roles");
   TRY(roles_page);
@@ -260,7 +260,7 @@ Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now) {
   builder.add_unseen(roles);
 
   if (const auto schedule = ask("/maintenance/schedule")) {
-    cluster.wishes.emplace_back(read_master_schedule(*schedule));
+    cluster.records.emplace_back(read_master_schedule(*schedule));
   } else {
     cluster.gaps.push_back("the maintenance schedule: " + schedule.error().message);
   }

@@ -16,17 +16,17 @@
 
 namespace meseta::planning {
 
-// Of the ids here. Their numbers are positions in the lists.
-inline constexpr std::uint32_t kPresentEpoch = 1;
+// The epoch of the ids in an image. Their numbers are positions in its lists.
+inline constexpr std::uint32_t kImageEpoch = 1;
 
-struct PresentAgent {
+struct ImageAgent {
   std::string id;  // The real one.
   RegisterAgent registration;
   bool offered = true;
   Resources unseen;  // Used by tasks that the caller may not see.
 };
 
-struct PresentFramework {
+struct ImageFramework {
   std::string id;  // The real one. Empty: it stands for the unseen tasks of a role.
   FrameworkInfo info;
   bool pauses_lending = false;
@@ -36,9 +36,9 @@ struct ClusterImage {
   Time now;
   MasterOptions options;
   Duration drain_delay = minutes(10);
-  std::vector<PresentAgent> agents;
-  std::vector<PresentFramework> frameworks;
-  std::vector<Record> wishes;     // Of operators: drains and maintenance.
+  std::vector<ImageAgent> agents;
+  std::vector<ImageFramework> frameworks;
+  std::vector<Record> records;    // Drains and maintenance, as the registry has them.
   std::vector<std::string> gaps;  // What is left out, and what takes its place.
   bool hides_victims = false;     // The real master may preempt tasks that this one does not.
 };

@@ -29,7 +29,7 @@ struct LossTrial {
 };
 
 // Without the domains that have no instances. The fullest come first, as time may run out.
-std::vector<LossTrial> loss_trials(const services::State& state, const PresentDomains& domains) {
+std::vector<LossTrial> loss_trials(const services::State& state, const ImageDomains& domains) {
   std::vector<LossTrial> trials;
   std::map<AgentId, std::size_t> places;
   for (const auto& [name, agents] : domains.agents) {
@@ -108,17 +108,17 @@ std::string simulated_harm(ClusterCopy& copy, const std::set<AgentId>& agents,
 
 }  // namespace
 
-Result<PresentDomains> present_domains(const ClusterImage& cluster, const std::string& kind) {
+Result<ImageDomains> image_domains(const ClusterImage& cluster, const std::string& kind) {
   std::set<Text> known;
   std::map<Text, std::size_t> hosts;
-  for (const PresentAgent& agent : cluster.agents) {
+  for (const ImageAgent& agent : cluster.agents) {
     known.insert(agent.registration.info->domain);
     ++hosts[agent.registration.info->hostname];
   }
-  PresentDomains all{.noun = kind};
+  ImageDomains all{.noun = kind};
   if (kind.empty()) all.noun = known.size() > 1 ? "domain" : "agent";
   bool found = all.noun == "agent";
-  for (const PresentAgent& agent : cluster.agents) {
+  for (const ImageAgent& agent : cluster.agents) {
     const AgentInfo& info = *agent.registration.info;
     const auto value = all.noun == "agent" ? std::nullopt : services::property_of(info, all.noun);
     found = found || value;
@@ -131,7 +131,7 @@ Result<PresentDomains> present_domains(const ClusterImage& cluster, const std::s
                 "'; expected agent, domain, region, zone or the name of an attribute");
 }
 
-DomainLosses lose_each(ClusterCopy& copy, const PresentDomains& domains, Duration time_max) {
+DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains, Duration time_max) {
   const Stopwatch watch;
   DomainLosses losses{.noun = domains.noun, .domains = domains.agents.size()};
   std::vector<LossTrial> trials = loss_trials(copy.state(), domains);

@@ -10,17 +10,17 @@
 
 namespace meseta::planning {
 
-struct PresentDomains {
+struct ImageDomains {
   std::string noun;
   std::map<std::string, std::set<AgentId>> agents;
 };
 
 // An agent that lacks the property `kind` is a domain of its own.
-[[nodiscard]] Result<PresentDomains> present_domains(const ClusterImage& cluster,
-                                                     const std::string& kind);
+[[nodiscard]] Result<ImageDomains> image_domains(const ClusterImage& cluster,
+                                                 const std::string& kind);
 
 // Each loss has a process of its own, so `copy` stays as it is.
-[[nodiscard]] DomainLosses lose_each(ClusterCopy& copy, const PresentDomains& domains,
+[[nodiscard]] DomainLosses lose_each(ClusterCopy& copy, const ImageDomains& domains,
                                      Duration time_max);
 
 }  // namespace meseta::planning

@@ -16,9 +16,9 @@ namespace {
 
 using ServiceStage = services::Service::Stage;
 
-FrameworkId enroll_owner(ClusterImage& cluster, DryRunChange& change) {
+FrameworkId register_owner(ClusterImage& cluster, DryRunChange& change) {
   auto& all = cluster.frameworks;
-  auto own = std::find_if(all.begin(), all.end(), [&](const PresentFramework& one) {
+  auto own = std::find_if(all.begin(), all.end(), [&](const ImageFramework& one) {
     return !one.id.empty() && one.id == change.framework_id;
   });
   services::Owner& owner = change.owner;
@@ -33,17 +33,17 @@ FrameworkId enroll_owner(ClusterImage& cluster, DryRunChange& change) {
                        .reservation_refinement = true,
                        .region_aware = true};
   if (owner.in_cluster) info.drain_delay = cluster.drain_delay;
-  return {kPresentEpoch, static_cast<std::uint32_t>(own - all.begin())};
+  return {kImageEpoch, static_cast<std::uint32_t>(own - all.begin())};
 }
 
 // Agents that are not there get numbers beyond the list.
 void renumber_agents(const ClusterImage& cluster, services::State& state) {
   std::map<AgentId, AgentId> ids;
-  for (const PresentAgent& agent : cluster.agents) {
+  for (const ImageAgent& agent : cluster.agents) {
     ids[api::FrameworkCodec::agent_id_of(agent.id)] = agent.registration.agent;
   }
   const auto renumber = [&](AgentId& id) {
-    const AgentId absent{kPresentEpoch, static_cast<std::uint32_t>(ids.size())};
+    const AgentId absent{kImageEpoch, static_cast<std::uint32_t>(ids.size())};
     id = ids.try_emplace(id, absent).first->second;
   };
   for (services::Service& service : state.services) {
@@ -57,7 +57,7 @@ Result<void> check_visible(const ClusterImage& cluster, FrameworkId own,
                            const services::Service& service) {
   for (const services::Instance& instance : service.instances) {
     if (!instance.listed() || instance.agent.number >= cluster.agents.size()) continue;
-    const PresentAgent& agent = cluster.agents[instance.agent.number];
+    const ImageAgent& agent = cluster.agents[instance.agent.number];
     const auto& tasks = agent.registration.tasks;
     const bool seen = std::any_of(tasks.begin(), tasks.end(), [&](const auto& one) {
       return one.framework == own && one.task->name == instance.task;
@@ -84,7 +84,7 @@ void prepare_jobs(ClusterImage& cluster, FrameworkId own, DryRunChange& change) 
     if (change.named.contains(job.name) && job.stage != ServiceStage::Rolling)
       job.aim_at(job.target);
   }
-  for (PresentAgent& agent : cluster.agents) {
+  for (ImageAgent& agent : cluster.agents) {
     for (RegisterAgent::Running& one : agent.registration.tasks) {
       if (one.framework != own) continue;
       const services::Service* const job = change.state.find(services::service_of(one.task->name));
@@ -108,9 +108,9 @@ std::string victim_line(const ClusterImage& cluster, const AgentActivity::Victim
 
 Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
   const Stopwatch watch;
-  const auto domains = present_domains(cluster, change.domain_kind);
+  const auto domains = image_domains(cluster, change.domain_kind);
   TRY(domains);
-  const FrameworkId own = enroll_owner(cluster, change);
+  const FrameworkId own = register_owner(cluster, change);
   renumber_agents(cluster, change.state);
   prepare_jobs(cluster, own, change);
   std::set<std::string> judged = change.named;

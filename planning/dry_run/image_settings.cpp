@@ -62,7 +62,7 @@ Result<void> apply_master_roles(const MasterRoles& roles, ClusterImage& into) {
                                 quota.priority_max});
   }
   bool hidden = roles.hides_quotas;
-  for (PresentFramework& framework : into.frameworks) {
+  for (ImageFramework& framework : into.frameworks) {
     framework.pauses_lending = roles.lending_paused_by.contains(framework.id);
     for (const Text& role : framework.info.roles) {
       hidden = hidden || (role.view() != kEverybody && !roles.weights.contains(role.str()));

@@ -15,16 +15,18 @@ namespace {
 constexpr double kDifficultShare = 0.25;
 constexpr std::uint32_t kSkippedPlacesMax = 1024;
 constexpr std::size_t kPriorityLevelsMax = 64;
-constexpr std::size_t kSeatBits = 64;
+constexpr std::size_t kWordBits = 64;
 
-constexpr std::uint64_t bit_of_seat(std::size_t seat) { return 1ULL << (seat % kSeatBits); }
+constexpr std::uint64_t bit_of_position(std::size_t position) {
+  return 1ULL << (position % kWordBits);
+}
 
 // SIZE_MAX if there is none.
-std::size_t first_seat_in(const AgentFinder::Bits& bits, std::size_t from) {
-  std::uint64_t wanted = ~(bit_of_seat(from) - 1);
-  for (std::size_t word = from / kSeatBits; word < bits.size(); ++word, wanted = UINT64_MAX) {
+std::size_t first_position_in(const AgentFinder::Bits& bits, std::size_t from) {
+  std::uint64_t wanted = ~(bit_of_position(from) - 1);
+  for (std::size_t word = from / kWordBits; word < bits.size(); ++word, wanted = UINT64_MAX) {
     const std::uint64_t found = bits[word] & wanted;
-    if (found != 0) return word * kSeatBits + static_cast<std::size_t>(std::countr_zero(found));
+    if (found != 0) return word * kWordBits + static_cast<std::size_t>(std::countr_zero(found));
   }
   return SIZE_MAX;
 }
@@ -59,7 +61,7 @@ void AgentFinder::Stale::take(Visit visit) {
 AgentFinder::AgentFinder(const Arrangement& cluster)
     : cluster_(cluster),
       state_(cluster.state()),
-      seats_(state_.agents.size()),
+      positions_(state_.agents.size()),
       stale_(state_.agents.size()),
       lowest_(cluster.rule_index().layout().kinds.size(), kPriorityMax) {
   add_rows();
@@ -105,10 +107,10 @@ void AgentFinder::add_row(const std::string& role, std::vector<std::uint32_t> ag
   }
   std::sort(keys.begin(), keys.end());
   const auto row = static_cast<std::uint32_t>(rows_.size());
-  for (std::uint32_t place = 0; place < agents.size(); ++place) {
-    const std::uint32_t agent = agents[place] = std::get<5>(keys[place]);
-    seats_[agent].push_back(
-        {row, place, row > 0 && cluster_.usable(agent, role).reserved().empty()});
+  for (std::uint32_t index = 0; index < agents.size(); ++index) {
+    const std::uint32_t agent = agents[index] = std::get<5>(keys[index]);
+    positions_[agent].push_back(
+        {row, index, row > 0 && cluster_.usable(agent, role).reserved().empty()});
   }
   rows_.push_back({role, std::move(agents), FreeTree(keys.size())});
 }
@@ -134,7 +136,7 @@ void AgentFinder::add_searches() {
                              !state_.tenants[shape.tenant].excluded.empty();
     const bool cards = shape.needs.resources.gpus() > Quantity{};
     traits.difficult = constrained || cards || rules.every_agent ||
-                       share * static_cast<double>(seats_.size()) > kDifficultShare;
+                       share * static_cast<double>(positions_.size()) > kDifficultShare;
     sizes.emplace_back(rules.every_agent, constrained, cards, share, index);
   }
   std::sort(sizes.begin(), sizes.end(), std::greater<>());
@@ -148,23 +150,24 @@ void AgentFinder::touch(std::uint32_t agent) {
 
 void AgentFinder::focus(std::uint32_t shape) {
   if (std::exchange(focused_, shape) == shape) return;
-  roomy_.assign(seats_.size() / kSeatBits + 1, 0);
-  stale_ = Stale(seats_.size());
+  roomy_.assign(positions_.size() / kWordBits + 1, 0);
+  stale_ = Stale(positions_.size());
 }
 
 void AgentFinder::refresh() {
   stale_.take([&](std::uint32_t agent) {
     const bool full = !cluster_.open(agent) || cluster_.slots(agent) == 0U;
-    for (const Seat& seat : seats_[agent]) {
-      Row& row = rows_[seat.row];
+    for (const Position& position : positions_[agent]) {
+      Row& row = rows_[position.row];
       const Resources free = cluster_.usable(agent, row.role);
-      const bool closed = full || (seat.used_up && free.reserved().empty());
-      row.tree.set(seat.place, closed ? FreeTree::kClosed : FreeTree::amounts_of(free));
+      const bool closed = full || (position.used_up && free.reserved().empty());
+      row.tree.set(position.index, closed ? FreeTree::kClosed : FreeTree::amounts_of(free));
     }
     if (focused_ == kNowhere) return;
-    const std::size_t seat = seats_[agent][0].place;
-    roomy_[seat / kSeatBits] &= ~bit_of_seat(seat);
-    if (!full && cluster_.cut(focused_, agent)) roomy_[seat / kSeatBits] |= bit_of_seat(seat);
+    const std::size_t position = positions_[agent][0].index;
+    roomy_[position / kWordBits] &= ~bit_of_position(position);
+    if (!full && cluster_.cut(focused_, agent))
+      roomy_[position / kWordBits] |= bit_of_position(position);
   });
 }
 
@@ -172,8 +175,8 @@ const FreeTree& AgentFinder::level_of(Priority priority) {
   auto level = std::ranges::find(levels_, priority, &Level::priority);
   if (level == levels_.end()) {
     if (levels_.size() == kPriorityLevelsMax) levels_.pop_back();
-    level =
-        levels_.insert(levels_.end(), {priority, FreeTree(seats_.size()), Stale(seats_.size())});
+    level = levels_.insert(levels_.end(),
+                           {priority, FreeTree(positions_.size()), Stale(positions_.size())});
   }
   level->stale.take([&](std::uint32_t agent) {
     FreeTree::Amounts sums = FreeTree::amounts_of(cluster_.free(agent));
@@ -185,7 +188,8 @@ const FreeTree& AgentFinder::level_of(Priority priority) {
       for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += traits(shape).needs[i];
     }
     sums[4] = sums[3];  // All of it may be on one card.
-    level->tree.set(seats_[agent][0].place, any && cluster_.open(agent) ? sums : FreeTree::kClosed);
+    level->tree.set(positions_[agent][0].index,
+                    any && cluster_.open(agent) ? sums : FreeTree::kClosed);
   });
   return level->tree;
 }
@@ -198,7 +202,7 @@ AgentFinder::Bits& AgentFinder::suitable(std::uint32_t shape) {
   const bool anywhere = tenant.excluded.empty() && tenant.excluded_spares.empty();
   FilterKey key{cluster_.rule_index().filter_of(wanted.kind), anywhere ? kNowhere : wanted.tenant,
                 wanted.models};
-  bits = &filters_.try_emplace(std::move(key), seats_.size() / kSeatBits + 1, UINT64_MAX)
+  bits = &filters_.try_emplace(std::move(key), positions_.size() / kWordBits + 1, UINT64_MAX)
               .first->second;
   return *bits;
 }
@@ -208,8 +212,8 @@ const AgentFinder::Places& AgentFinder::places(const std::string& per) {
   Places& made = found->second;
   if (!added) return made;
   std::unordered_map<std::string_view, std::uint32_t> known;
-  made.of_agent.resize(seats_.size());
-  for (std::uint32_t agent = 0; agent < seats_.size(); ++agent) {
+  made.of_agent.resize(positions_.size());
+  for (std::uint32_t agent = 0; agent < positions_.size(); ++agent) {
     const std::string* const value = cluster_.rule_index().property(agent, per);
     if (value == nullptr) continue;
     const auto [place, first] = known.try_emplace(*value, made.count);
@@ -218,9 +222,10 @@ const AgentFinder::Places& AgentFinder::places(const std::string& per) {
     made.single = made.single && first;
   }
   if (made.single || made.count > kSkippedPlacesMax) return made;
-  made.members.assign(made.count, Bits(seats_.size() / kSeatBits + 1));
-  for (std::size_t seat = 0; seat < seats_.size(); ++seat) {
-    made.members[made.of_agent[agents()[seat]]][seat / kSeatBits] |= bit_of_seat(seat);
+  made.members.assign(made.count, Bits(positions_.size() / kWordBits + 1));
+  for (std::size_t position = 0; position < positions_.size(); ++position) {
+    made.members[made.of_agent[agents()[position]]][position / kWordBits] |=
+        bit_of_position(position);
   }
   return made;
 }
@@ -262,20 +267,21 @@ bool AgentFinder::victims_can_end(std::uint32_t shape, placement::RuleViolation 
   return lowest->second < wanted.priority;
 }
 
-// The first seat with enough in the tree that no rule forbids. `end` if there is none.
+// The first position with enough in the tree that no rule forbids. `end` if there is none.
 std::size_t AgentFinder::next_allowed(Sweep& sweep, std::size_t from, std::size_t end) {
   using enum placement::Rule;
   Bits& lasting = suitable(sweep.shape);
-  while ((from = first_seat_in(sweep.left.empty() ? lasting : sweep.left, from)) < end) {
-    const std::size_t seat = sweep.tree.first_with(traits(sweep.shape).needs, from);
-    if (std::exchange(from, seat) != seat) continue;
+  while ((from = first_position_in(sweep.left.empty() ? lasting : sweep.left, from)) < end) {
+    const std::size_t position = sweep.tree.first_with(traits(sweep.shape).needs, from);
+    if (std::exchange(from, position) != position) continue;
     const std::uint32_t agent = agents()[from++];
     const bool suits = state_.suits(state_.shapes[sweep.shape], agent);
     const auto violation =
         suits ? cluster_.violation(sweep.shape, agent) : placement::RuleViolation{Constraint};
-    if (!violation || (sweep.preempting && victims_can_end(sweep.shape, *violation))) return seat;
+    if (!violation || (sweep.preempting && victims_can_end(sweep.shape, *violation)))
+      return position;
     if (violation->rule >= Taint && violation->rule <= Volume) {
-      lasting[seat / kSeatBits] &= ~bit_of_seat(seat);
+      lasting[position / kWordBits] &= ~bit_of_position(position);
     } else {
       skip_place(sweep, *violation, agent);
     }
@@ -307,7 +313,7 @@ std::uint32_t AgentFinder::find(std::uint32_t shape) {
     for (std::size_t word = 0; word < roomy_.size(); ++word) sweep.left[word] &= roomy_[word];
   }
   std::size_t& next = search.next[1];
-  for (const std::size_t end : {seats_.size(), next}) {
+  for (const std::size_t end : {positions_.size(), next}) {
     for (; (next = next_allowed(sweep, next, end)) < end; ++next) {
       const auto taken = cluster_.cut(shape, agents()[next]);
       if (!taken) continue;
@@ -321,14 +327,14 @@ std::uint32_t AgentFinder::find(std::uint32_t shape) {
   return kNowhere;
 }
 
-void AgentFinder::each_with_victims(std::uint32_t shape, std::size_t& seat,
+void AgentFinder::each_with_victims(std::uint32_t shape, std::size_t& position,
                                     const std::function<bool(std::uint32_t agent)>& enough) {
   Sweep sweep{shape, level_of(state_.shapes[shape].priority), true};
-  for (const std::size_t end : {seats_.size(), seat}) {
-    for (; (seat = next_allowed(sweep, seat, end)) < end; ++seat) {
-      if (enough(agents()[seat])) return;
+  for (const std::size_t end : {positions_.size(), position}) {
+    for (; (position = next_allowed(sweep, position, end)) < end; ++position) {
+      if (enough(agents()[position])) return;
     }
-    seat = 0;
+    position = 0;
   }
 }
 

@@ -25,7 +25,7 @@ namespace meseta::planning {
 
 class AgentFinder {
  public:
-  using Bits = std::vector<std::uint64_t>;  // By seat in the row of all agents.
+  using Bits = std::vector<std::uint64_t>;  // By position in the row of all agents.
 
   // The agents by their value of a property. Place 0 has those that lack it.
   struct Places {
@@ -56,9 +56,9 @@ class AgentFinder {
     return searches_[shape].refusal;
   }
   // Visits the agents that might admit the shape without their tasks of a lower priority, until
-  // `enough` returns true. It must leave the cluster as it is. `seat` is where the round begins,
-  // and gets where it has ended.
-  void each_with_victims(std::uint32_t shape, std::size_t& seat,
+  // `enough` returns true. It must leave the cluster as it is. `position` is where the round
+  // begins, and gets where it has ended.
+  void each_with_victims(std::uint32_t shape, std::size_t& position,
                          const std::function<bool(std::uint32_t agent)>& enough);
 
   [[nodiscard]] const Traits& traits(std::uint32_t shape) const { return searches_[shape].traits; }
@@ -77,9 +77,10 @@ class AgentFinder {
     std::vector<std::uint32_t> agents;
     FreeTree tree;
   };
-  struct Seat {
+  // Where an agent is in a row.
+  struct Position {
     std::uint32_t row;
-    std::uint32_t place;
+    std::uint32_t index;
     bool used_up;  // In the state, nothing is free of the role's reservations.
   };
   // Agents whose amounts in a tree are out of date.
@@ -110,8 +111,8 @@ class AgentFinder {
     const FreeTree& tree;
     bool preempting;
     Bits left = {};                           // Empty: all that are suitable.
-    placement::RuleViolation violation = {};  // The latest, and the places of its rule.
-    const Places* places = nullptr;
+    placement::RuleViolation violation = {};  // The latest one.
+    const Places* places = nullptr;           // Those that the rule of `violation` compares.
   };
   using FilterKey = std::tuple<std::uint32_t, std::uint32_t, std::vector<std::string>>;
 
@@ -129,8 +130,8 @@ class AgentFinder {
   const Arrangement& cluster_;
   const ClusterState& state_;
   std::vector<Row> rows_;
-  std::vector<std::vector<Seat>> seats_;  // By agent. The first is in the row of all.
-  std::vector<std::uint32_t> row_of_;     // By tenant. kNowhere: it has no reservations.
+  std::vector<std::vector<Position>> positions_;  // By agent. The first is in the row of all.
+  std::vector<std::uint32_t> row_of_;             // By tenant. kNowhere: it has no reservations.
   Stale stale_;
   std::vector<Level> levels_;
   std::vector<Search> searches_;  // By shape.

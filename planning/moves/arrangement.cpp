@@ -223,21 +223,21 @@ void Arrangement::leave(std::uint32_t task, std::uint32_t origin) {
 void Arrangement::set_task(std::uint32_t task, const Task& now) {
   const Task old = tasks_[task];
   const bool enters = now.agent != kNowhere;
-  const Task& seated = enters ? now : old;
-  std::vector<std::uint32_t>& tasks = agents_[seated.agent].tasks;
+  const Task& placed = enters ? now : old;
+  std::vector<std::uint32_t>& tasks = agents_[placed.agent].tasks;
   if (enters) tasks.push_back(task);
-  std::swap(tasks[seated.position], tasks.back());
+  std::swap(tasks[placed.position], tasks.back());
   tasks_[tasks.back()].position = static_cast<std::uint32_t>(tasks.size() - 1);
-  tasks_[tasks[seated.position]].position = seated.position;
+  tasks_[tasks[placed.position]].position = placed.position;
   if (!enters) tasks.pop_back();
   tasks_[task] = now;
 
   const ClusterState::Shape& shape = state_.shapes[now.shape];
   if (books_.any()) books_.count_task(shape.tenant, held_[task], enters);
-  finder_->touch(seated.agent);
+  finder_->touch(placed.agent);
   if (!enters) finder_->start_over();
   if (!has_rules_) return;
-  enters ? rule_index_.add(shape.kind, seated.agent) : rule_index_.remove(shape.kind, seated.agent);
+  enters ? rule_index_.add(shape.kind, placed.agent) : rule_index_.remove(shape.kind, placed.agent);
   if (old.origin == now.origin) return;
   for (const std::uint32_t budget : budgets_[shape.kind]) left_[budget] += enters ? 1 : -1;
 }

@@ -57,14 +57,14 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
       role_(state_.tenants[shape_.tenant].role),
       start_(cluster.mark()),
       preempt_(preempt && cluster.finder().outranks_any(shape)),
-      crowds_(cluster.rule_index().selects_itself(shape_.kind) ||
-              !state_.rules(shape_.kind).host_ports.empty()),
+      repels_itself_(cluster.rule_index().selects_itself(shape_.kind) ||
+                     !state_.rules(shape_.kind).host_ports.empty()),
       needs_(shape_.needs.resources.list()),
       large_enough_(state_.scenario.cluster.size()) {
   const ClusterState& state = state_;
   const bool far = rules_reach_far();
   const bool limited = cluster.books().any();
-  sums_agents_ = !far && !(limited && (preempt_ || crowds_));
+  sums_agents_ = !far && !(limited && (preempt_ || repels_itself_));
   order_decides_ =
       preempt_ ? far || limited : far && cluster.rule_index().selects_itself(shape_.kind);
   if (shape_.needs.ports > 0 && shape_.needs.resources.ports().empty()) {
@@ -136,7 +136,7 @@ CopyCounter::Counts CopyCounter::count(std::uint32_t agent) {
 
 void CopyCounter::count_rules(std::uint32_t agent, Counts& counts) {
   std::int64_t placed = 0;
-  while (crowds_ && cluster_.put(cluster_.new_task(index_), agent)) ++placed;
+  while (repels_itself_ && cluster_.put(cluster_.new_task(index_), agent)) ++placed;
   const auto violation = cluster_.violation(index_, agent);
   if (!violation) return;
   counts[Rulewise + static_cast<std::size_t>(violation->rule)] = counts[Fitting] - placed;
@@ -163,7 +163,7 @@ void CopyCounter::count_resources(std::uint32_t agent, Counts& counts) const {
 }
 
 // Reservations count for a quota whether they are used or not, so tasks get them in addition.
-void CopyCounter::add_quota_bounds(const Counts& sums, FitCount& room) const {
+void CopyCounter::add_quota_bounds(const Counts& sums, FitCount& fit) const {
   const QuotaBooks::Allowance allowed = cluster_.books().allowance(shape_.tenant);
   const auto add = [&](const char* name, const Limits& limits, bool for_each_task) {
     std::optional<std::int64_t> least;
@@ -175,7 +175,7 @@ void CopyCounter::add_quota_bounds(const Counts& sums, FitCount& room) const {
       const std::int64_t tasks = sums[Resourcewise + 2 * i + 1] + most.milli / need.milli;
       least = std::min(least.value_or(tasks), tasks);
     }
-    if (least) room.bounds.push_back({name, static_cast<std::uint64_t>(*least)});
+    if (least) fit.bounds.push_back({name, static_cast<std::uint64_t>(*least)});
   };
   add("quota-limit", allowed.by_limit, false);
   add("quota-guarantee", allowed.by_guarantees, false);
@@ -188,37 +188,36 @@ FitCount CopyCounter::summed() {
     const Counts counts = count(agent);
     for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += counts[i] - of_agent_[agent][i];
   }
-  FitCount room{.tasks = static_cast<std::uint64_t>(sums[Fitting])};
+  FitCount fit{.tasks = static_cast<std::uint64_t>(sums[Fitting])};
   for (std::size_t i = 0; i < needs_.size(); ++i) {
-    room.bounds.push_back({std::string(needs_[i].name.view()),
-                           static_cast<std::uint64_t>(sums[Resourcewise + 2 * i])});
+    fit.bounds.push_back({std::string(needs_[i].name.view()),
+                          static_cast<std::uint64_t>(sums[Resourcewise + 2 * i])});
   }
   const std::string slots(name_of(placement::Rule::TasksMax));
   if (sums[LargeEnough] > 0 && sums[Unlimited] == 0) {
-    room.bounds.push_back({slots, static_cast<std::uint64_t>(sums[Slots])});
+    fit.bounds.push_back({slots, static_cast<std::uint64_t>(sums[Slots])});
   }
-  room.limit = room.bounds.empty()
-                   ? "nothing"
-                   : std::ranges::min(room.bounds, {}, &FitCount::Bound::tasks).name;
+  fit.limit = fit.bounds.empty() ? "nothing"
+                                 : std::ranges::min(fit.bounds, {}, &FitCount::Bound::tasks).name;
   const auto rules = sums.begin() + Rulewise;
   if (const auto worst = std::max_element(rules, rules + kRules); *worst > 0) {
-    room.limit = name_of(static_cast<placement::Rule>(worst - rules));
+    fit.limit = name_of(static_cast<placement::Rule>(worst - rules));
   }
-  add_quota_bounds(sums, room);
-  for (const FitCount::Bound& bound : room.bounds) {
-    if (bound.tasks >= room.tasks) continue;
-    room.tasks = bound.tasks;
-    room.limit = bound.name;
+  add_quota_bounds(sums, fit);
+  for (const FitCount::Bound& bound : fit.bounds) {
+    if (bound.tasks >= fit.tasks) continue;
+    fit.tasks = bound.tasks;
+    fit.limit = bound.name;
   }
-  if (sums[LargeEnough] == 0) room.limit = sums[Suitable] == 0 ? "no-agent" : "too-large";
-  return room;
+  if (sums[LargeEnough] == 0) fit.limit = sums[Suitable] == 0 ? "no-agent" : "too-large";
+  return fit;
 }
 
 FitCount CopyCounter::room() {
-  FitCount room = summed();
-  if (sums_agents_) return room;
+  FitCount fit = summed();
+  if (sums_agents_) return fit;
   const Arrangement::Mark before = cluster_.mark();
-  room.tasks = place_copies(cluster_, index_, preempt_).count;
+  fit.tasks = place_copies(cluster_, index_, preempt_).count;
   // The limit is the rule that forbids the most agents with room.
   std::array<std::uint32_t, kRules> agents{};
   for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
@@ -229,13 +228,12 @@ FitCount CopyCounter::room() {
   }
   const bool by_quota = !cluster_.finder().refusal(index_).empty();
   if (const auto* const worst = std::ranges::max_element(agents); *worst > 0 && !by_quota) {
-    room.limit = name_of(static_cast<placement::Rule>(worst - agents.data()));
+    fit.limit = name_of(static_cast<placement::Rule>(worst - agents.data()));
   }
   cluster_.roll_back(before);
   // Quotas were read before victims had given back their part.
-  std::erase_if(room.bounds,
-                [&](const FitCount::Bound& bound) { return bound.tasks < room.tasks; });
-  return room;
+  std::erase_if(fit.bounds, [&](const FitCount::Bound& bound) { return bound.tasks < fit.tasks; });
+  return fit;
 }
 
 }  // namespace meseta::planning

@@ -67,7 +67,7 @@ class CopyCounter {
   void count_resources(std::uint32_t agent, Counts& counts) const;
   void count_rules(std::uint32_t agent, Counts& counts);
   [[nodiscard]] std::int64_t copies(const Resource& need, const Resources& free) const;
-  void add_quota_bounds(const Counts& sums, FitCount& room) const;
+  void add_quota_bounds(const Counts& sums, FitCount& fit) const;
 
   Arrangement& cluster_;
   const ClusterState& state_;
@@ -76,7 +76,7 @@ class CopyCounter {
   const std::string& role_;
   Arrangement::Mark start_;
   bool preempt_;
-  bool crowds_;  // A copy can forbid the next one.
+  bool repels_itself_;  // A copy can forbid the next one.
   bool sums_agents_ = true;
   bool order_decides_ = false;
   std::vector<Resource> needs_;

@@ -141,12 +141,13 @@ class Mover {
     const std::uint32_t found = cluster_.find(shape);
     if (found == kNowhere || attempt_.number <= kPlainAttempts) return found;
     const std::vector<std::uint32_t>& agents = cluster_.finder().agents();
-    std::size_t seat = attempt_.number <= 2 * kPlainAttempts
-                           ? 0
-                           : Choices(0).below(agents.size(), kOtherAgent, task, attempt_.number);
+    std::size_t position =
+        attempt_.number <= 2 * kPlainAttempts
+            ? 0
+            : Choices(0).below(agents.size(), kOtherAgent, task, attempt_.number);
     for (;;) {
-      seat = (seat == 0 ? agents.size() : seat) - 1;
-      if (cluster_.admits(shape, agents[seat])) return agents[seat];
+      position = (position == 0 ? agents.size() : position) - 1;
+      if (cluster_.admits(shape, agents[position])) return agents[position];
     }
   }
 

@@ -76,7 +76,7 @@ VictimChoice::Victims VictimChoice::make_room(std::uint32_t shape, std::uint32_t
   if (only != kNowhere) {
     best = candidate(shape, only);
   } else {
-    cluster_.finder().each_with_victims(shape, seat_, [&](std::uint32_t agent) {
+    cluster_.finder().each_with_victims(shape, position_, [&](std::uint32_t agent) {
       std::optional<Candidate> one = candidate(shape, agent);
       if (!one) return false;
       if (!best || one->harm < best->harm) best = std::move(one);

@@ -42,7 +42,7 @@ class VictimChoice {
 
   Arrangement& cluster_;
   std::size_t compared_;
-  std::size_t seat_ = 0;
+  std::size_t position_ = 0;  // In the row of all agents: the next choice begins here.
 };
 
 // The tasks of the agent that the shape may end.

@@ -125,7 +125,7 @@ bool PackingAttempt::add_agent_for(std::uint32_t task, std::uint32_t lost) {
 bool PackingAttempt::mend(std::span<const std::uint32_t> tasks, std::uint32_t lost) {
   if (tasks.empty()) return true;
   fail(tasks.front(), lost);
-  if (over()) return false;
+  if (ended()) return false;
   Arrangement& cluster = input_.cluster;
   std::set<std::uint32_t> hopeless;  // Shapes.
   for (const std::uint32_t task : tasks) {
@@ -142,7 +142,7 @@ bool PackingAttempt::mend(std::span<const std::uint32_t> tasks, std::uint32_t lo
 bool PackingAttempt::try_losses() {
   Arrangement& cluster = input_.cluster;
   bool survived = true;
-  for (std::uint32_t domain = 0; domain < input_.survival.domains.size() && !over(); ++domain) {
+  for (std::uint32_t domain = 0; domain < input_.survival.domains.size() && !ended(); ++domain) {
     const Arrangement::Mark mark = cluster.mark();
     const std::size_t known = wanted_.size();
     if (const auto tasks = input_.survival.strike(cluster, domain); !tasks.empty()) {

@@ -32,7 +32,7 @@ class PackingAttempt {
 
   [[nodiscard]] const Selection& chosen() const { return chosen_; }
   [[nodiscard]] bool good() const { return why_.empty(); }
-  [[nodiscard]] bool over() const { return !good() && cost_.empty(); }
+  [[nodiscard]] bool ended() const { return !good() && cost_.empty(); }
   // The first failure.
   [[nodiscard]] const std::string& why() const { return why_; }
   [[nodiscard]] const std::vector<std::uint32_t>& wanted() const { return wanted_; }

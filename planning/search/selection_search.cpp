@@ -72,11 +72,11 @@ const Supply* SelectionSearch::lack_without(std::uint32_t agent,
 PackingAttempt SelectionSearch::attempt_packing(const Selection& chosen,
                                                 const std::vector<double>& cost) {
   const Arrangement::Mark mark = input_.cluster.mark();
-  PackingAttempt made(input_, chosen, cost, effort_);
-  options_.quick(made);
+  PackingAttempt attempt(input_, chosen, cost, effort_);
+  options_.quick(attempt);
   input_.cluster.roll_back(mark);
-  if (made.good()) best_ = chosen;
-  return made;
+  if (attempt.good()) best_ = chosen;
+  return attempt;
 }
 
 void SelectionSearch::start_within(const MixRange& range) {
@@ -100,12 +100,12 @@ void SelectionSearch::settle(Selection chosen, const std::vector<double>& cost) 
   // Tasks are placed differently in each round, so only a growing margin is sure to end this.
   std::size_t margin = chosen.size() / 1000;
   for (std::size_t round = 0; price_of(chosen) < price() && !(best_ && effort_.spent()); ++round) {
-    const PackingAttempt made = attempt_packing(chosen, cost);
-    if (made.good()) return;
-    failure_ = made.why();
+    const PackingAttempt attempt = attempt_packing(chosen, cost);
+    if (attempt.good()) return;
+    failure_ = attempt.why();
     const Selection before = chosen;
     std::set<std::size_t> columns;
-    for (const std::uint32_t agent : made.wanted()) {
+    for (const std::uint32_t agent : attempt.wanted()) {
       chosen[agent] = true;
       columns.insert(candidates_.column_of[agent]);
     }
@@ -144,10 +144,10 @@ void SelectionSearch::trim() {
       dropped.push_back(agent);
     }
     if (dropped.empty()) return;
-    const PackingAttempt made = attempt_packing(chosen, {});
-    batch = made.good() ? 2 * dropped.size() : (dropped.size() + 3) / 4;
-    if (made.good() || dropped.size() > 1) continue;
-    failures_[dropped.front()] = made.why();
+    const PackingAttempt attempt = attempt_packing(chosen, {});
+    batch = attempt.good() ? 2 * dropped.size() : (dropped.size() + 3) / 4;
+    if (attempt.good() || dropped.size() > 1) continue;
+    failures_[dropped.front()] = attempt.why();
     resists[candidates_.column_of[dropped.front()]] = true;
     std::stable_partition(order.begin(), order.end(), [&](std::uint32_t agent) {
       return !resists[candidates_.column_of[agent]];
@@ -186,13 +186,13 @@ void SelectionSearch::replace() {
 void SelectionSearch::ascend() {
   algebra_.left = kAlgebraSteps / 300 * options_.effort_percent;
   MixQueue queue(candidates_.covering, algebra_);
-  Int128 doubt = kBeyondAllPrices;  // The lowest price of a mix that has failed without a proof.
+  Int128 unproved = kBeyondAllPrices;  // The lowest price of a mix that has failed without a proof.
   while (const auto mix = queue.front(price())) {
     if (effort_.spent()) break;
     const Selection chosen = candidates_.selection_of(*mix);
     const std::vector<double> surplus = surpluses(chosen);
     effort_.spend(20 + surplus.size() * chosen.size() / 32);
-    const std::int64_t steps = effort_.left / (doubt == kBeyondAllPrices ? 3 : 50);
+    const std::int64_t steps = effort_.left / (unproved == kBeyondAllPrices ? 3 : 50);
     Exhaustion::Proof proof{{steps}, !options_.equal_agents || candidates_.mix_of(chosen) != *mix};
     if (std::ranges::all_of(surplus, [](double one) { return one >= 0; }) &&
         !attempt_packing(chosen, {}).good()) {
@@ -201,10 +201,10 @@ void SelectionSearch::ascend() {
       input_.cluster.roll_back(mark);
       effort_.left -= steps - proof.effort.left;
     }
-    if (!proof.holds()) doubt = std::min(doubt, candidates_.covering.price_of(*mix));
+    if (!proof.holds()) unproved = std::min(unproved, candidates_.covering.price_of(*mix));
     queue.drop({*mix, *mix});
   }
-  bound_ = std::max(bound_, std::min(doubt, queue.bound()));
+  bound_ = std::max(bound_, std::min(unproved, queue.bound()));
 }
 
 void SelectionSearch::run() {

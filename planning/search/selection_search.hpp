@@ -63,8 +63,8 @@ class SelectionSearch {
   const Candidates& candidates_;
   Options options_;
   Effort effort_;
-  Effort algebra_;  // For linear programs.
-  std::vector<double> cost_;
+  Effort algebra_;            // For linear programs.
+  std::vector<double> cost_;  // By column, as PackingAttempt takes it.
   std::optional<Selection> best_;
   Int128 bound_ = 0;
   std::string failure_;

@@ -90,7 +90,7 @@ class DrainTests {
     const std::size_t checks =
         std::min(between, check_moves_ / (1 + cluster_.state().tasks.size()));
     std::vector<Shrinking::Step> steps;
-    for (std::size_t i = 0; i < leaving.size() && !attempt.over(); ++i) {
+    for (std::size_t i = 0; i < leaving.size() && !attempt.ended(); ++i) {
       steps.push_back({leaving[i], take_step(attempt, leaving[i])});
       const bool due =
           i < between && (i + 1) * (checks + 1) / (between + 1) > i * (checks + 1) / (between + 1);

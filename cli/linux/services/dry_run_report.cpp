@@ -84,8 +84,7 @@ void report_losses(const planning::DomainLosses& losses, DryRunReport& to) {
 
 DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterImage& cluster) {
   std::size_t tasks = 0;
-  for (const planning::PresentAgent& agent : cluster.agents)
-    tasks += agent.registration.tasks.size();
+  for (const planning::ImageAgent& agent : cluster.agents) tasks += agent.registration.tasks.size();
   DryRunReport made{.text = "Simulated on " + counted(cluster.agents.size(), "agent") + " with " +
                             counted(tasks, "task") + ".\n"};
   report_fit(dry_run, cluster.hides_victims, made);
