@@ -1,3 +1,18 @@
+// The method. A task is stranded only if the other tasks spoil each agent that admits it now. They
+// can do that in two ways:
+//
+//  1. They fill the agent. Its Slack says how many tasks, and how much of their needs, that takes.
+//  2. One of them forbids the agent or its whole place, by anti-affinity, spread or a host port.
+//     Such a task is a conflict, whatever its size.
+//
+// The proof assumes the worst: the conflicts take the places with the most slack, and each other
+// task is as large as the largest. If the remaining agents have more slack than the other tasks can
+// use up, one agent is left in any order.
+//
+// Example: three tasks need 2 CPUs each, and two agents have 5 and 3 CPUs free. It takes two tasks
+// to leave less than 2 CPUs on the first agent, and one on the second. That makes three, but each
+// task has only two others, so each gets a place. With anti-affinity between the three, the two
+// others are conflicts that take both agents, and nothing is proved.
 #include "planning/moves/certainty.hpp"
 
 #include <algorithm>
@@ -12,13 +27,18 @@ namespace meseta::planning {
 
 namespace {
 
+// A step is a look at one agent or one kind of task. Beyond this number the proof fails. Unlike a
+// time limit, it gives the same answer on each machine.
 constexpr std::int64_t kProofStepsMax = 3'000'000;
+// More agents only add slack, so a few empty ones often prove enough. Each further look takes four
+// times as many.
+constexpr std::size_t kProofAgentsFirst = 16;
 
-// What it takes to leave agents without room for a task: so many other tasks, and so much of all
-// that they need together. The second is a sum over resources.
+// The least that it takes to leave agents without room for a task, in two measures. Each can give a
+// proof: the first if the tasks are of similar size, the second if a few are much larger.
 struct Slack {
-  std::int64_t tasks = 0;
-  double volume = 0;
+  std::int64_t tasks = 0;  // The number of other tasks.
+  double volume = 0;       // 1 is what all tasks together need of one resource.
 
   void operator+=(const Slack& other) {
     tasks += other.tasks;
@@ -44,10 +64,11 @@ class PlaceProof {
     for (const auto& [shape, count] : shapes) add_rivals(state_.shapes[shape], count);
   }
 
-  // With `home`, no other agent counts.
+  // Whether a task of the shape surely gets a place. With `home`, no other agent counts.
   [[nodiscard]] bool holds_for(std::uint32_t shape, std::uint32_t home) {
     const std::uint32_t kind = state_.shapes[shape].kind;
     const placement::Rules& rules = state_.rules(kind);
+    // The task may have its turn before the neighbours that it needs.
     for (const placement::Neighbours& near : rules.affinity) {
       if (others_in(near.tasks, kind) > 0) return false;
     }
@@ -66,15 +87,17 @@ class PlaceProof {
       return conflicts.empty() && !cluster_.violation(shape, home) &&
              outlasts(slack_of(shape, home));
     }
+    // The finder has the fullest agents first, and those have the least slack.
     std::vector<std::uint32_t> agents(cluster_.finder().agents().rbegin(),
                                       cluster_.finder().agents().rend());
     if (some_agent_is_left(shape, agents, conflicts, false)) return true;
     if (levelled == nullptr) return false;
+    // Spread leaves some place open, so it is enough if each place keeps an agent.
     std::map<std::uint32_t, std::vector<std::uint32_t>> by_place;
     for (const std::uint32_t agent : agents) {
       if (!cluster_.gone(agent)) by_place[levelled->of_agent[agent]].push_back(agent);
     }
-    by_place.erase(0);
+    by_place.erase(0);  // These agents lack the property.
     return std::ranges::all_of(by_place, [&](const auto& place) {
       return some_agent_is_left(shape, place.second, conflicts_of(kind), true);
     });
@@ -117,7 +140,7 @@ class PlaceProof {
     return sum;
   }
 
-  // Without those by `spread`.
+  // The conflicts by anti-affinity, in both directions, and by host ports. Spread is left out.
   [[nodiscard]] Conflicts conflicts_of(std::uint32_t kind) {
     const placement::Rules& rules = state_.rules(kind);
     Conflicts conflicts = repelled_[kind];
@@ -128,7 +151,7 @@ class PlaceProof {
     return conflicts;
   }
 
-  // Whatever the rules say.
+  // The slack in the resource that runs out first. It ignores rules other than `tasks_max`.
   [[nodiscard]] Slack slack_of(std::uint32_t shape, std::uint32_t agent) const {
     const ClusterState::Shape& wanted = state_.shapes[shape];
     if (!cluster_.open(agent) || !state_.suits(wanted, agent) || !cluster_.cut(shape, agent)) {
@@ -136,6 +159,7 @@ class PlaceProof {
     }
     const bool counted_alike = wanted.needs.resources.non_scalars().empty() &&
                                (wanted.needs.cards == 0 || !cluster_.reserves(agent));
+    // Sums say nothing about fixed ports or reserved cards: one other task may take these.
     if (!counted_alike) return {1, 0};
     const Resources free = cluster_.usable(agent, state_.tenants[wanted.tenant].role);
     Quantities has = free.quantities();
@@ -149,7 +173,7 @@ class PlaceProof {
     spoiled_by(wanted.needs).for_each([&](const ResourceName& name, Quantity need) {
       const std::int64_t slack = has.get(name).milli - need.milli;
       const double all = sums_.at(name);
-      if (static_cast<double>(has.get(name).milli) >= all) return;
+      if (static_cast<double>(has.get(name).milli) >= all) return;  // It never runs out.
       least.tasks =
           std::min(least.tasks, std::max<std::int64_t>(slack, 0) / largest_.get(name).milli + 1);
       least.volume = std::min(least.volume, std::max(static_cast<double>(slack), 0.0) / all);
@@ -157,23 +181,25 @@ class PlaceProof {
     return least;
   }
 
-  // The number of tasks counts as one more resource.
+  // Whether the other tasks cannot use up this slack. They are one fewer than `tasks_`. Their
+  // volume is at most 1 for each resource, and the number of tasks counts as one more resource.
   [[nodiscard]] bool outlasts(const Slack& sum) const {
     return steps_ > 0 &&
            (sum.tasks >= tasks_ || sum.volume > static_cast<double>(sums_.size() + 1));
   }
 
-  // What remains if each conflict takes the best place.
-  [[nodiscard]] Slack after(const Conflicts& conflicts, std::span<const std::uint32_t> agents,
-                            const std::vector<Slack>& values) {
+  // The slack that remains if each conflict forbids the place with the most. `slacks` has that of
+  // the first agents.
+  [[nodiscard]] Slack slack_after(const Conflicts& conflicts, std::span<const std::uint32_t> agents,
+                                  const std::vector<Slack>& slacks) {
     Slack left;
-    for (const Slack& one : values) left += one;
+    for (const Slack& one : slacks) left += one;
     std::int64_t spent = 0;
     for (const auto& [per, count] : conflicts) {
       const auto* const places = per.empty() ? nullptr : &cluster_.finder().places(per);
-      std::vector<Slack> sums(places == nullptr ? values.size() : places->count);
-      for (std::size_t i = 0; i < values.size(); ++i) {
-        sums[places == nullptr ? i : places->of_agent[agents[i]]] += values[i];
+      std::vector<Slack> sums(places == nullptr ? slacks.size() : places->count);
+      for (std::size_t i = 0; i < slacks.size(); ++i) {
+        sums[places == nullptr ? i : places->of_agent[agents[i]]] += slacks[i];
       }
       const std::size_t taken = std::min(sums.size(), static_cast<std::size_t>(count));
       std::ranges::sort(sums, std::greater<>(), &Slack::volume);
@@ -190,16 +216,17 @@ class PlaceProof {
 
   bool some_agent_is_left(std::uint32_t shape, std::span<const std::uint32_t> agents,
                           const Conflicts& conflicts, bool despite_spread) {
-    std::vector<Slack> values;
-    for (std::size_t next = 16; values.size() < agents.size() && steps_ > 0; next *= 4) {
-      for (; values.size() < std::min(next, agents.size()); --steps_) {
-        const std::uint32_t agent = agents[values.size()];
+    std::vector<Slack> slacks;
+    for (std::size_t next = kProofAgentsFirst; slacks.size() < agents.size() && steps_ > 0;
+         next *= 4) {
+      for (; slacks.size() < std::min(next, agents.size()); --steps_) {
+        const std::uint32_t agent = agents[slacks.size()];
         const auto violation = cluster_.violation(shape, agent);
         const bool allowed =
             !violation || (despite_spread && violation->rule == placement::Rule::Spread);
-        values.push_back(allowed ? slack_of(shape, agent) : Slack{});
+        slacks.push_back(allowed ? slack_of(shape, agent) : Slack{});
       }
-      if (outlasts(after(conflicts, agents, values))) return true;
+      if (outlasts(slack_after(conflicts, agents, slacks))) return true;
     }
     return false;
   }
@@ -207,13 +234,13 @@ class PlaceProof {
   Arrangement& cluster_;
   const ClusterState& state_;
   std::int64_t steps_ = kProofStepsMax;
-  // Of all tasks that want a place.
+  // The following fields sum up all tasks that want a place.
   std::int64_t tasks_ = 0;
   std::int64_t listeners_ = 0;  // They have host ports.
   Quantities largest_;
   std::map<ResourceName, double> sums_;
   std::map<std::uint32_t, std::int64_t> kinds_;
-  std::map<std::uint32_t, Conflicts> repelled_;  // By kind.
+  std::map<std::uint32_t, Conflicts> repelled_;  // By kind: the anti-affinity of others against it.
 };
 
 // Whether a quota could stop a task, if all of them counted for its role.

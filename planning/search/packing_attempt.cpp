@@ -1,3 +1,15 @@
+// The method. The caller packs the tasks onto the chosen agents, and then each failure domain is
+// lost in turn and its tasks are packed again. The packing is a heuristic, so a failure proves
+// nothing. Headroom makes failures rarer, and mending makes them useful:
+//
+//  1. Headroom. Tasks that can run anywhere must not fill the few agents that other tasks depend
+//     on. So these agents keep room for what drains and losses will bring them.
+//  2. Mending. A task without a place gets one more agent, from the column with the lowest cost.
+//     The attempt goes on, so that wanted() ends with all agents that the selection lacks.
+//
+// Example: 4 of 10 chosen agents have an SSD, in 2 zones. The tasks that need an SSD have 8 CPUs, 2
+// of them on agents that are not chosen. Each of the 4 agents keeps 2 / 4 CPUs for the drains. The
+// loss of a zone moves about 4 CPUs to 2 agents, so each keeps 2 more: 2.5 in all.
 #include "planning/search/packing_attempt.hpp"
 
 #include <algorithm>
@@ -8,8 +20,15 @@ namespace meseta::planning {
 
 namespace {
 
+// Effort is counted in steps of about one look at an agent. A move looks at a sample of agents.
 constexpr std::size_t kStepsOfMove = 30;
-// So that equally good columns take turns, and their domains grow alike.
+// An attempt begins with a walk over all agents, in several lists, and over all tasks.
+constexpr std::size_t kStepsOfAttempt = 100;
+constexpr std::size_t kStepsOfAgent = 5;
+// The work of pack_tightly() grows about so much if it tries other ways.
+constexpr std::size_t kRepackingFactor = 6;
+// A column costs this much more after each use. That is too little to outweigh a real difference,
+// but equally good columns take turns, and their domains grow alike.
 constexpr double kCostOfUse = 1e-4;
 
 }  // namespace
@@ -21,13 +40,15 @@ PackingAttempt::PackingAttempt(const SearchInput& input, Selection chosen, std::
       taken_(chosen_),
       cost_(std::move(cost)),
       effort_(effort) {
-  effort_.spend(100 + 5 * chosen_.size() + input.cluster.state().tasks.size());
+  effort_.spend(kStepsOfAttempt + kStepsOfAgent * chosen_.size() +
+                input.cluster.state().tasks.size());
   plan_headrooms();
 }
 
 void PackingAttempt::plan_headrooms() {
   const ClusterState& state = input_.cluster.state();
   const std::vector<Reach::Group>& groups = input_.reach.groups;
+  // By group: the needs of its tasks on agents that go, and of those that must survive a loss.
   std::vector<Headroom> drained(groups.size());
   std::vector<Headroom> exposed(groups.size());
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
@@ -42,8 +63,8 @@ void PackingAttempt::plan_headrooms() {
     if (agent != kNowhere && !chosen_[agent]) add_to(drained);
     if (!input_.survival.excused[task]) add_to(exposed);
   }
-  std::vector<std::size_t> sizes;
-  std::vector<std::size_t> widest(chosen_.size());
+  std::vector<std::size_t> sizes;                   // By group: its chosen agents.
+  std::vector<std::size_t> widest(chosen_.size());  // By agent: its largest group with tasks.
   for (std::size_t i = 0; i < groups.size(); ++i) {
     sizes.push_back(static_cast<std::size_t>(std::ranges::count_if(
         groups[i].agents, [&](std::uint32_t agent) -> bool { return chosen_[agent]; })));
@@ -54,8 +75,10 @@ void PackingAttempt::plan_headrooms() {
   headrooms_.resize(chosen_.size());
   for (std::size_t i = 0; i < groups.size(); ++i) {
     const std::size_t domains = std::min(sizes[i], input_.survival.domains.size());
+    // One of n domains has 1/n of the tasks, and (n - 1)/n of the agents get them.
     const double lost = domains < 2 ? 0 : 1 / static_cast<double>(domains - 1);
     for (const std::uint32_t agent : groups[i].agents) {
+      // Room is kept only from tasks with a clearly wider choice: a third more agents.
       if (!chosen_[agent] || 4 * sizes[i] > 3 * widest[agent]) continue;
       headrooms_[agent].cpus +=
           (drained[i].cpus + lost * exposed[i].cpus) / static_cast<double>(sizes[i]);
@@ -72,9 +95,8 @@ Moves PackingAttempt::pack(std::span<const std::uint32_t> tasks) {
 }
 
 void PackingAttempt::count(const Moves& moves) {
-  // A few tasks were placed in other ways too if some are left.
-  effort_.spend(kStepsOfMove * (1 + moves.all.size()) *
-                (moves.unplaced > 0 && moves.all.size() <= 100 ? 6 : 1));
+  const bool repacked = moves.unplaced > 0 && moves.all.size() <= kRepackedTasksMax;
+  effort_.spend(kStepsOfMove * (1 + moves.all.size()) * (repacked ? kRepackingFactor : 1));
 }
 
 void PackingAttempt::fail(std::uint32_t task, std::uint32_t lost) {
@@ -152,6 +174,7 @@ bool PackingAttempt::try_losses() {
       mend(unplaced_tasks(moves), domain);
     }
     cluster.roll_back(mark);
+    // The agents that this loss has added also serve the next ones.
     for (const std::uint32_t agent : std::span(wanted_).subspan(known)) {
       if (cluster.gone(agent)) cluster.add(agent);
     }

@@ -1,4 +1,4 @@
-// PackingAttempt is one quick try to give all tasks a place on a selection of agents.
+// PackingAttempt is one quick attempt to give all tasks a place on a selection of agents.
 //
 // A strict attempt ends at the first task without a place. One that mends goes on with more agents,
 // and so learns which ones the next selection should have.
@@ -26,7 +26,8 @@ class PackingAttempt {
  public:
   static constexpr double kNever = 1e30;
 
-  // `cost` says for each column how late its agents are added. Empty: the attempt is strict.
+  // `cost` is by column: the part of an agent's price that it does not repay in the linear program.
+  // Agents with a lower cost are added first, and none with kNever. Empty: the attempt is strict.
   PackingAttempt(const SearchInput& input, Selection chosen, std::vector<double> cost,
                  Effort& effort);
 

@@ -14,7 +14,6 @@ constexpr Site kSampledAgent{"plan.sampled_agent"};
 
 constexpr std::size_t kSampleLooks = 100;
 constexpr std::size_t kSampleFits = 20;
-constexpr std::size_t kSecondOpinionTasksMax = 100;
 
 double part_of_amount(Quantity some, double all) { return static_cast<double>(some.milli) / all; }
 
@@ -154,7 +153,7 @@ Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std
                    std::span<const Headroom> headrooms) {
   const Arrangement::Mark mark = cluster.mark();
   Moves even = pack_evenly(cluster, reach, tasks, headrooms);
-  if (even.unplaced == 0 || tasks.size() > kSecondOpinionTasksMax) return even;
+  if (even.unplaced == 0 || tasks.size() > kRepackedTasksMax) return even;
   cluster.roll_back(mark);
   const std::uint32_t from = cluster.agent_of(tasks.front());
   Moves other = from == kNowhere ? place(cluster, tasks) : drain(cluster, {&from, 1});

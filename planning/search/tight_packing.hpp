@@ -4,6 +4,7 @@
 // way round. So a task goes to the agent, of a sample, whose free resources stay the most even.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <span>
 
@@ -11,6 +12,9 @@
 #include "planning/search/reach.hpp"
 
 namespace meseta::planning {
+
+// Up to so many tasks are also placed in other ways if some find no place.
+inline constexpr std::size_t kRepackedTasksMax = 100;
 
 // What an agent should keep free for later tasks that have few agents to choose from.
 struct Headroom {
