@@ -1,0 +1,96 @@
+#include "planning/dry_run/dry_run.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "engine/resources/text_form.hpp"
+#include "model/components/unwrap.hpp"
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::planning {
+namespace {
+
+using testing::ElementsAre;
+using testing::IsEmpty;
+using testing::StartsWith;
+
+// Agents with 2 CPUs each, and a framework `batch`.
+ClusterImage image_with_agents(std::uint32_t agents) {
+  ClusterImage image{.now = Time{} + days(1)};
+  const Resources total = unwrap(parse_resources("cpus:2;mem:1024"));
+  for (std::uint32_t i = 0; i < agents; ++i) {
+    const std::string name = "host" + std::to_string(i);
+    image.agents.push_back(
+        {.id = name,
+         .registration = {.agent = {kImageEpoch, i},
+                          .info = make_ref(AgentInfo{.hostname = Text(name), .resources = total}),
+                          .total = total}});
+  }
+  image.frameworks.push_back({.id = "f", .info = {.name = Text("batch"), .roles = {Text("*")}}});
+  return image;
+}
+
+// It has 1 CPU, and runs on the first agent.
+void add_batch_task(ClusterImage& image, const std::string& name, Priority priority = 0) {
+  RegisterAgent& agent = image.agents[0].registration;
+  TaskInfo task{.name = Text(name),
+                .agent = agent.agent,
+                .resources = make_ref(unwrap(parse_resources("cpus:1;mem:32"))),
+                .role = Text("*")};
+  task.priority = priority;
+  agent.tasks.push_back({.framework = {kImageEpoch, 0},
+                         .task = make_ref(std::move(task)),
+                         .state = TaskState::Running});
+}
+
+// Each instance has 1 CPU.
+DryRun try_web(const ClusterImage& image, std::uint32_t instances) {
+  DryRunChange change{.named = {"web"}, .time_max = minutes(1)};
+  services::bring_up(change.state, {services::spec_of("web", instances)});
+  DryRun found = unwrap(try_change(image, std::move(change)));
+  EXPECT_TRUE(found.finished);
+  return found;
+}
+
+TEST(DryRun, FitsOnlyIntoWhatOtherTasksLeave) {
+  ClusterImage image = image_with_agents(2);
+  add_batch_task(image, "other");
+
+  EXPECT_THAT(try_web(image, 3).misfits, IsEmpty());
+  EXPECT_THAT(try_web(image, 4).misfits,
+              ElementsAre(StartsWith("web: lacks cpus:1 for 1 instance")));
+}
+
+TEST(DryRun, NamesOnlyTheVictimWithTheLowestPriority) {
+  ClusterImage image = image_with_agents(1);
+  add_batch_task(image, "low", -1);
+  add_batch_task(image, "lowest", -2);
+  EXPECT_THAT(try_web(image, 1).victims, IsEmpty());
+  image.options.allocator.preemption = image.options.preemption.enabled = true;
+
+  const DryRun found = try_web(image, 1);
+
+  EXPECT_THAT(found.misfits, IsEmpty());
+  EXPECT_THAT(found.victims, ElementsAre("lowest of batch on host0, role *, priority -2"));
+}
+
+TEST(DryRun, ALossHarmsAServiceThatFindsNoRoomElsewhere) {
+  const DomainLosses tight = try_web(image_with_agents(2), 4).losses;
+  ASSERT_EQ(tight.harms.size(), 2U);
+  EXPECT_THAT(tight.harms[0].lines,
+              ElementsAre(StartsWith("web does not recover: lacks cpus:1 for each of 2")));
+
+  const DomainLosses roomy = try_web(image_with_agents(3), 4).losses;
+  EXPECT_THAT(roomy.harms, IsEmpty());
+  EXPECT_THAT(roomy.left_out, IsEmpty());
+}
+
+TEST(DryRun, ASingleInstanceGoesDownWithItsAgent) {
+  const DomainLosses losses = try_web(image_with_agents(2), 1).losses;
+
+  ASSERT_EQ(losses.harms.size(), 1U);
+  EXPECT_THAT(losses.harms[0].lines, ElementsAre("web goes down until it has restarted elsewhere"));
+}
+
+}  // namespace
+}  // namespace meseta::planning
