@@ -32,7 +32,9 @@ class Watch final : public Census, public Checker {
   std::vector<std::string> reasons;
 
  private:
-  void on_wait(const Wait& wait) override { reasons.push_back(main_reason(wait.obstacles)); }
+  void on_wait(const Wait& wait) override {
+    reasons.push_back(planning::main_reason(wait.obstacles));
+  }
 
   std::map<Place, int> running_;
 };
