@@ -116,7 +116,7 @@ class InFolder(StackCase):
             (self.folder / name).write_text("{{#web}}" * depth + "x" * 30_000 + "{{/web}}" * depth)
         self.up(service(instances=3), service("large", "wc -c < large; exec sleep 600", templates=["large"]))
         self.says("large", "270000")
-        self.up(service("huge", templates=["huge"], backoff="1m", update={"failures": 1}), status=1)
+        self.up(service("huge", templates=["huge"], backoff="1m", update={"failures": 1, "healthy_for": "1m"}), status=1)
         self.assertIn("template huge: the filled text would be too large", self.meseta("logs", "huge", "--stderr"))
 
     def test_a_new_agent_gets_an_instance(self) -> None:

@@ -17,6 +17,7 @@ from service_case import service
 from stack_case import StackCase
 
 SLEEP = "; exec sleep 600"
+WARY = {"healthy_for": "1m"}  # On a busy computer, a program that fails at once runs for a while.
 
 
 class SidecarCase(StackCase):
@@ -77,7 +78,7 @@ class Plain(SidecarCase):
         self.cluster(agents="a")
         (self.folder / "list").write_text("{{#db}}" * 8 + "x" * 20_000 + "{{/db}}" * 8)
         self.up(service("db", instances=2))
-        self.up(service(templates=["list"], before=[{"name": "step", "command": f"touch {self.folder}/ran"}]), status=1)
+        self.up(service(templates=["list"], before=[{"name": "step", "command": f"touch {self.folder}/ran"}], update=WARY), status=1)
         self.until(lambda: "expected at most 4 MiB" in self.meseta("logs", "web", "--stderr", status=None))
         self.assertFalse((self.folder / "ran").exists())
 
@@ -101,7 +102,7 @@ class Plain(SidecarCase):
             self.add_agent("a")
         never = f"touch {self.folder}/ran"
         self.assertIn("sidecars and steps need a newer agent than that of a",
-                      self.up(service(command=never, before=[{"name": "step", "command": never}]), status=1))
+                      self.up(service(command=never, before=[{"name": "step", "command": never}], update=WARY), status=1))
         self.until(lambda: "sidecars-and-steps-need-a-newer-agent" in self.meseta("logs", "web", "--stderr", status=None))
         self.assertFalse((self.folder / "ran").exists())
 
