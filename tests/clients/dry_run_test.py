@@ -10,6 +10,7 @@ from cluster import Daemon
 from master_client import MasterClient
 from namespace_case import NamespaceCase
 from service_case import Json, service
+from side_by_side import side_by_side
 
 AGENT = ("--resources", "cpus:2;mem:1024;disk:100;ports:[31000-31009]")
 DB = service("db", role="shop", data={"path": "data", "size": "80MB"}, ports=[{"name": "sql"}])
@@ -192,6 +193,8 @@ class Doubts(DryRunCase):
         self.assertIn("--require", self.dry(service(), flags="--require luck", status=2))
         self.assertIn("needs --dry-run", self.meseta("up", self.file(service()), "--require", "fit", status=2))
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

@@ -13,6 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from cluster import MESETA
+from side_by_side import side_by_side
 from waiting import PATIENCE
 
 PROGRAM = os.path.abspath(MESETA)
@@ -179,6 +180,8 @@ class Shrinking(CheckCase):
         self.assertIn(f"repeat with: {again}\n", self.run_here(3, "bash", "-c", again).stdout)
         self.assertEqual((mine.read_text(), len(os.listdir(mine.parent))), ("mine", 2))
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

@@ -8,6 +8,7 @@ import unittest
 from cluster import MESETA, started
 from python_frameworks import QUICK, FrameworkCase
 from served import Served
+from side_by_side import side_by_side
 from waiting import wait_until
 
 SEEDS = range(1, 25)  # So many have each episode of faults.
@@ -54,6 +55,8 @@ class Execute(FrameworkCase):
         process.terminate()
         self.assertIn("TASK_KILLED", process.communicate(timeout=60)[1])
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

@@ -7,6 +7,7 @@ import unittest
 
 from service_case import service
 from services_api import ApiCase
+from side_by_side import side_by_side
 
 LEASE = 10  # Seconds.
 
@@ -81,6 +82,8 @@ class Listings(ApiCase):
         self.until((self.folder / "ran").exists)
         self.assertIn("no listings", self.meseta("listings", self.file(service()), status=2))
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

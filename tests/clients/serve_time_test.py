@@ -12,6 +12,7 @@ from cluster import meseta, started
 from framework import Framework
 from full_cluster import ask
 from served import SMALL, Served
+from side_by_side import side_by_side
 from waiting import wait_until
 
 ONE = SMALL.replace("count: 3", "count: 1")
@@ -253,6 +254,8 @@ assert operator.getresponse().status == 200
 leave()
 """)
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

@@ -10,6 +10,7 @@ from typing import Any
 
 from docs_test import check_page, without_root
 from service_case import Json, service
+from side_by_side import side_by_side
 from stack_case import IMPATIENT, StackCase
 
 COUNTER = 'cd /; echo >> "$DATA_DIR/starts"; echo "$INDEX: $(wc -l < "$DATA_DIR/starts")"; exec sleep 600'
@@ -148,6 +149,8 @@ class InNamespace(InFolder):
         check_page(self, "docs/services/data.md", self.folder, 5, lambda text: text.replace("127.0.0.1:5050", self.masters),
                    patience=200, prefix=without_root(str(self.folder)))
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

@@ -11,6 +11,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Daemon, started
 from service_case import QUICK_MASTER, ServiceCase, service
+from side_by_side import side_by_side
 
 
 class OnACluster(ServiceCase):
@@ -210,6 +211,8 @@ class Simulated(ServiceCase):
         told = self.meseta("check", stuck, "--seeds", "1", "--faults", "none", "--out", str(self.folder), status=3)
         self.assertIn("has the most instances that spread allows", told)
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()
