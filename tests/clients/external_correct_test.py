@@ -4,9 +4,12 @@
 import unittest
 
 from python_frameworks import EXAMPLES, PYTHON, QUICK, FrameworkCase
+from side_by_side import side_by_side
+from sizes import FULL_SIZE, sized
 
 OWN_FAULTS = {"lose_call", "lose_answer", "break_stream", "silence_stream", "repeat_update", "rescind_offer", "new_leader",
               "kill_framework"}
+SEEDS = range(1, sized(7, 25))  # The first six have a lost launch, a failover and a silent stream.
 
 # The loop of docs/frameworks/reconciliation.md, with its pauses.
 PATIENT = {
@@ -17,6 +20,13 @@ PATIENT = {
 
 
 class Repaired(FrameworkCase):
+    def test_it_passes_each_episode_of_faults(self) -> None:
+        report = self.passes(self.workers(), range(1, 25), "--kill", *QUICK)
+        self.assertLessEqual(OWN_FAULTS, set(report["faults_struck"]))
+
+
+@unittest.skipUnless(FULL_SIZE, "needs FULL_SIZE=1 (optional)")
+class ManySeeds(FrameworkCase):
     """500 seeds in parts, as each case has a time limit."""
 
     missing: list[set[str]] = []  # For each part, the kinds that never struck.
@@ -43,14 +53,16 @@ class Repaired(FrameworkCase):
 
 class Others(FrameworkCase):
     def test_the_loop_of_the_page_on_reconciliation_passes_with_the_default_times(self) -> None:
-        self.passes(self.workers(PATIENT), range(1, 25))
+        self.passes(self.workers(PATIENT), SEEDS)
 
     def test_the_batch_framework_passes(self) -> None:
         self.expected_warnings = ("ends-with-failure",)  # It ends with status 1 if a task has failed.
         scenario = self.scenario("{tasks: [{duration: {min: 10s, max: 3m}}]}")
-        self.passes([*PYTHON, "-B", str(EXAMPLES / "batch.py"), "--master", "{master}", "20", "true"], range(1, 25), *QUICK,
-                    scenario=scenario)
+        self.passes([*PYTHON, "-B", str(EXAMPLES / "batch.py"), "--master", "{master}", "20", "true"], SEEDS, *QUICK, scenario=scenario)
 
+
+if not FULL_SIZE:  # Each part of the 500 seeds uses all processors.
+    load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

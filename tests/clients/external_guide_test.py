@@ -8,7 +8,7 @@ import unittest
 
 from cluster import free_port
 from docs_test import check_page
-from python_frameworks import QUICK, FrameworkCase
+from python_frameworks import QUICK, QUICKER, FrameworkCase
 
 # The page shows one real run. Which seed is shrunk, and so its story, depends on timing.
 VARYING = {
@@ -32,7 +32,8 @@ class Guide(FrameworkCase):
             for old, new in SMALLER.items():
                 text = text.replace(old, new)
             text = text.replace("5050", str(free_port())).replace("~/", f"{self.folder()}/")
-            return text.replace(" -- ", f" {' '.join(QUICK)} -- ").replace("python3 ", f"{sys.executable} -S ")
+            text = re.sub(r"(?m)^(.*) -- ", lambda line: " ".join([line[1], *(QUICKER if "--faults" in line[1] else QUICK), "-- "]), text)
+            return text.replace("python3 ", f"{sys.executable} -S ")
 
         check_page(self, "docs/frameworks/testing.md", os.getcwd(), 18, adapted, patience=480)
 

@@ -13,6 +13,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA
 from simulated import SimulationCase
+from sizes import sized
 
 STARTS = "apart", "fcfs", "easy"
 COLUMNS = {"name": "", "cpus": 1, "mem": 64, "tasks": 1, "submit": 0, "duration": 100, "after": "", "think": 0,
@@ -162,7 +163,7 @@ class Order(ChainsCase):
     def test_check_finds_nothing(self) -> None:
         for start in STARTS:
             scenario = self.listed(random_jobs(2)[0], start, duration="15m", policy={"masters": 3})
-            self.meseta("check", scenario, "--seeds", "1..30", "--jobs", "1", "--out", self.folder)
+            self.meseta("check", scenario, "--seeds", sized("1..10", "1..30"), "--jobs", "1", "--out", self.folder)
 
 
 class Stages(ChainsCase):
@@ -196,7 +197,7 @@ class Stages(ChainsCase):
 
 class CriticalPath(ChainsCase):
     def test_it_is_a_bound_that_a_large_cluster_reaches(self) -> None:
-        for seed in range(15):
+        for seed in range(sized(6, 15)):
             jobs, length = random_jobs(seed)
             faults = [{"at": f"{seed * 20 + 1}s", "kind": "lose", "agents": "node-0001", "for": "200s"}]
             for start in STARTS:

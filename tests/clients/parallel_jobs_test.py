@@ -14,11 +14,12 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from backfilling import Job, start_times
 from simulated import IDEAL, SimulationCase
+from sizes import sized
 
 SAMPLE = "scenarios/traces/sample.swf"
 REAL = "../shared/traces/real/"
 # So many jobs of each real log are compared. JOBS_MAX=100000 compares all.
-JOBS_MAX = int(os.environ.get("JOBS_MAX", "1500"))
+JOBS_MAX = int(os.environ.get("JOBS_MAX", sized(400, 1500)))
 
 
 def read_log(path):
@@ -250,7 +251,7 @@ class Faults(JobsCase):
             with self.subTest(users=users, start=start):
                 scenario = self.scenario(random_jobs(30, 10), 4, users=users, start=start, duration="15m",
                                          policy={"masters": 3, **policy})
-                self.meseta("check", scenario, "--seeds", "1.." + os.environ.get("SEEDS", "40"), "--jobs", "1",
+                self.meseta("check", scenario, "--seeds", "1.." + os.environ.get("SEEDS", sized("10", "40")), "--jobs", "1",
                             "--out", self.folder)
 
 

@@ -14,9 +14,10 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA
 from plan_case import PlanCase, agents, service
+from sizes import sized
 from small_clusters import RULES, Agent, Agents, Json, Places, Small, allows, lifted, price
 
-CASES = int(os.environ.get("CASES", "25"))
+CASES = int(os.environ.get("CASES", sized(10, 25)))
 NO_LOSS = ("--failure-domain", "none")
 Row = tuple[str, str, int, int, str]
 

@@ -11,8 +11,10 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from cluster import MESETA
+from sizes import sized
 
 SEEDS = int(os.environ.get("EXTERNAL_SEEDS") or 4)
+AIMED = sized(["--faults", "lose_call"], [])  # A lost launch shows each of the mistakes.
 
 
 def verdict(*words: str) -> tuple[int, dict[str, Any]]:
@@ -25,7 +27,7 @@ def first_failures(command: list[str], rules: set[str]) -> list[dict[str, Any]]:
     """Those of up to 50 seeds, in growing steps until one breaks one of the rules."""
     failures: list[dict[str, Any]] = []
     for seeds in ("1..2", "3..12", "13..50"):
-        failures += verdict("--seeds", seeds, "--", *command)[1]["failures"]
+        failures += verdict("--seeds", seeds, *AIMED, "--", *command)[1]["failures"]
         if any(failure["rule"] in rules for failure in failures):
             break
     return failures

@@ -14,6 +14,7 @@ EXAMPLES = Path("docs/examples/python")
 SCENARIO = "scenarios/examples/external.yaml"
 PYTHON = [sys.executable, "-S"]  # Hundreds of them start, and none needs a package.
 QUICK = ["--settle", "8s", "--speed", "60"]  # A framework needs 6 s to leave a silent stream.
+QUICKER = ["--settle", "4s", "--speed", "60"]  # For faults that leave no stream silent.
 
 
 class FrameworkCase(unittest.TestCase):

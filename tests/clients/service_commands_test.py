@@ -15,6 +15,8 @@ from collections.abc import Callable
 from cluster import closed_port
 from namespace_case import NamespaceCase, credentials
 from service_case import service
+from side_by_side import side_by_side
+from sizes import sized
 
 
 class InAFolder(NamespaceCase):
@@ -84,13 +86,14 @@ class InAFolder(NamespaceCase):
 
     def test_many_jobs_print_few_lines(self) -> None:
         job = {"command": "true", "resources": "cpus:0.5;mem:32"}
-        told = self.up(jobs=[{"name": f"j{number}", **job} for number in range(200)])
-        self.assertIn("j0 and 199 more: runs once", told)
-        self.assertIn("200 finished", told)
-        told += self.up(jobs=[{"name": "render", "instances": 200, **job}])
+        many = sized(50, 200)
+        told = self.up(jobs=[{"name": f"j{number}", **job} for number in range(many)])
+        self.assertIn(f"j0 and {many - 1} more: runs once", told)
+        self.assertIn(f"{many} finished", told)
+        told += self.up(jobs=[{"name": "render", "instances": many, **job}])
         self.assertLess(told.count("\n"), 50, told)
-        self.assertLess(self.log().count("\n"), 220)
-        self.assertRegex(self.meseta("ps", "render"), r"\nRUN .*\n1 +1 +20.* 200/200")
+        self.assertLess(self.log().count("\n"), many + 20)
+        self.assertRegex(self.meseta("ps", "render"), rf"\nRUN .*\n1 +1 +20.* {many}/{many}")
 
     def test_up_does_not_judge_the_runs_of_a_schedule(self) -> None:
         def up(command: str, schedule: str = "0 0 29 2 *") -> None:
@@ -329,6 +332,8 @@ class Connection(NamespaceCase):
         self.up(service())
         self.assertIn("alice", self.meseta("history", "web"))
 
+
+load_tests = side_by_side
 
 if __name__ == "__main__":
     unittest.main()

@@ -23,7 +23,7 @@ from docker_engine import Engine, need_engine
 from images import Image, shell
 from own_network import enter_own_network
 from service_case import QUICK_MASTER, Json, ServiceCase, service
-from sizes import sized
+from sizes import FULL_SIZE, sized
 from two_computers import need
 
 LISTINGS = pathlib.Path("docs/services/listings.md")
@@ -177,6 +177,7 @@ class Containers(WithProxy):
         self.assertEqual([one["version"] for one in self.ps()["instances"]], [2] * INSTANCES)
         self.until(lambda: len(self.engine.containers()) == INSTANCES)
 
+    @unittest.skipUnless(FULL_SIZE, "needs FULL_SIZE=1, as the next case checks the same (optional)")
     def test_an_update_fails_no_request(self) -> None:
         self.instances_behind_haproxy()
         self.update_under_load({})
