@@ -3,15 +3,9 @@
 
 #include <string>
 
-namespace meseta::cli {
+#include "text/exit_status.hpp"
 
-enum ExitStatus : int {
-  Met = 0,        // Success: all goals were met, and no invariant was violated.
-  Missed = 1,     // A goal was missed, or two histories differ.
-  BadInput = 2,   // Nothing was run, or the results could not be written.
-  Violated = 3,   // An invariant was violated, or a replay gave another digest.
-  Uncovered = 4,  // `check --require-coverage` found a gap.
-};
+namespace meseta::cli {
 
 // Prints `meseta: <message>` on stderr.
 void complain(const std::string& message);

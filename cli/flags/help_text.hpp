@@ -6,16 +6,9 @@
 #include <vector>
 
 #include "cli/flags/flags.hpp"
+#include "text/wrapping.hpp"
 
 namespace meseta::cli {
-
-struct TextLayout {
-  std::size_t column = 0;  // Of the first character of each line.
-  std::size_t width = 80;  // Of whole lines. A single word may be longer.
-};
-
-// The text in lines that fit. Line feeds in the text are kept.
-[[nodiscard]] std::string wrapped(const std::string& text, TextLayout layout);
 
 // A name with its description, such as a flag or a subcommand.
 struct HelpEntry {

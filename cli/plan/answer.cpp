@@ -4,13 +4,13 @@
 #include <map>
 #include <string_view>
 
-#include "cli/flags/help_text.hpp"
 #include "model/results/loss_text.hpp"
 #include "planning/questions/estimate.hpp"
 #include "planning/report/figure_words.hpp"
 #include "text/output_file.hpp"
 #include "text/readable.hpp"
 #include "text/table.hpp"
+#include "text/wrapping.hpp"
 
 namespace meseta::cli::planning {
 
