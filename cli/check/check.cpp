@@ -1,18 +1,17 @@
 #include "cli/check/check.hpp"
 
-#include <algorithm>
 #include <csignal>
 #include <utility>
 
 #include "cli/check/explain.hpp"
 #include "cli/check/external_flags.hpp"
-#include "cli/check/junit.hpp"
+#include "cli/check/junit_file.hpp"
+#include "cli/check/plan.hpp"
+#include "cli/check/reproduction.hpp"
 #include "cli/check/verdict.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
-#include "engine/base/try.hpp"
 #include "planning/run/progress.hpp"
-#include "text/output_file.hpp"
 #include "text/terminal.hpp"
 
 namespace meseta::cli {
@@ -21,42 +20,9 @@ namespace {
 
 int (*external_check)(const Flags& flags) = nullptr;
 
-Result<void> record(const CheckPlan& plan) {
-  auto worker = Worker::start();
-  TRY(worker);
-  TrialRequest request = plan.campaign.request;
-  request.recorded = true;
-  (*worker)->ask(request, {{.seed = plan.campaign.first_seed, .known = {}}});
-  const Trial trial = std::move((*worker)->wait().front());
-  if (trial.history.empty()) return refuse("--history: " + trial.failures.front());
-  return write_file(*plan.history, trial.history);
-}
-
 int status_of_verdict(const Verdict& verdict, const CheckPlan& plan) {
   if (!verdict.failures.empty()) return Violated;
   return plan.require_coverage && !verdict.covered() ? Uncovered : Met;
-}
-
-JUnitSuite suite_of_campaign(const CheckPlan& plan, const Campaign& campaign,
-                             const Verdict& verdict, const Result<void>& ran) {
-  JUnitSuite suite{.name = verdict.scenario};
-  // Only a campaign that has ended has no gaps between its seeds.
-  const std::uint64_t listed = ran ? std::min(verdict.seeds, kJUnitPassesMax) : 0;
-  for (std::uint64_t i = 0; i < listed; ++i) {
-    const std::uint64_t seed = plan.campaign.first_seed + i;
-    if (!campaign.failed().contains(seed)) suite.cases.push_back({.name = seed_name(seed)});
-  }
-  suite.add_other_passes(verdict.seeds - campaign.failed().size() - suite.cases.size());
-  for (const Verdict::Failure& failure : verdict.failures) {
-    suite.cases.push_back({.name = seed_name(failure.seed),
-                           .outcome = JUnitSuite::Outcome::Failure,
-                           .type = "violation",
-                           .message = failure.what,
-                           .details = failure_text(failure)});
-  }
-  if (plan.require_coverage) suite.add_coverage(verdict);
-  if (!ran) suite.add_error(ran.error().message);
-  return suite;
 }
 
 int check_simulation(const Flags& flags) {
@@ -80,13 +46,13 @@ int check_simulation(const Flags& flags) {
     if (campaign.failed().empty() && campaign.crashes().empty()) return BadInput;
   }
   Verdict verdict = verdict_on(campaign, plan->campaign.request);
-  verdict.failures = explain_failures(*plan, campaign);
+  verdict.failures = explain_failures(*plan, campaign, complain);
   int status = status_of_verdict(verdict, *plan);
-  const auto kept = plan->history ? record(*plan) : Result<void>();
+  const auto kept = plan->history ? record_history(*plan) : Result<void>();
   if (!kept) complain(kept.error().message);
   if (!kept && status == Met) status = BadInput;
   if (plan->junit) {
-    JUnitSuite suite = suite_of_campaign(*plan, campaign, verdict, ran);
+    JUnitSuite suite = campaign_junit(*plan, campaign, verdict, ran);
     suite.took = since.elapsed();
     status = write_junit(*plan->junit, suite, status);
   }

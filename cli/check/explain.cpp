@@ -5,7 +5,6 @@
 
 #include "cli/check/reproduction.hpp"
 #include "cli/check/shrink.hpp"
-#include "cli/flags/exit_status.hpp"
 #include "text/output_file.hpp"
 
 namespace meseta::cli {
@@ -24,7 +23,7 @@ Verdict::Failure as_found(const CheckPlan& plan, const Trial& trial) {
 }
 
 // Shrinks the scenario and writes it to a file. If that fails, the failure is reported as found.
-Verdict::Failure explain(const CheckPlan& plan, const Trial& trial) {
+Verdict::Failure explain(const CheckPlan& plan, const Trial& trial, const Warn& warn) {
   Verdict::Failure failure = as_found(plan, trial);
   const auto shrunk = shrink({.path = plan.scenario_path,
                               .overrides = plan.overrides,
@@ -43,7 +42,7 @@ Verdict::Failure explain(const CheckPlan& plan, const Trial& trial) {
                           as_comment(shrunk->trial.last_events));
   }
   if (!kept) {
-    complain(kept.error().message);
+    warn(kept.error().message);
     return failure;
   }
   failure.again = repeat;
@@ -65,11 +64,12 @@ Verdict::Failure crash_of_several(const CheckPlan& plan, const Trial& crash, std
 
 }  // namespace
 
-std::vector<Verdict::Failure> explain_failures(const CheckPlan& plan, const Campaign& campaign) {
+std::vector<Verdict::Failure> explain_failures(const CheckPlan& plan, const Campaign& campaign,
+                                               const Warn& warn) {
   std::vector<Verdict::Failure> failures;
   for (const auto& [seed, trial] : campaign.failed()) {
     const bool shrinks = !plan.campaign.fail_fast && failures.size() < kShrunkMax;
-    failures.push_back(shrinks ? explain(plan, trial) : as_found(plan, trial));
+    failures.push_back(shrinks ? explain(plan, trial, warn) : as_found(plan, trial));
   }
   for (const auto& [last, crash] : campaign.crashes()) {
     failures.push_back(crash_of_several(plan, crash, last));

@@ -4,9 +4,7 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <sstream>
 
-#include "cli/flags/exit_status.hpp"
 #include "text/numbers.hpp"
-#include "text/output_file.hpp"
 #include "text/screen.hpp"
 
 namespace meseta::cli {
@@ -51,22 +49,6 @@ std::string junit_case(const JUnitSuite& suite, const JUnitSuite::Case& one) {
   return xml + junit_output(one.output) + "</testcase>\n";
 }
 
-std::string junit_xml(const JUnitSuite& suite) {
-  const auto count = [&](JUnitSuite::Outcome outcome) {
-    return std::to_string(std::count_if(suite.cases.begin(), suite.cases.end(),
-                                        [&](const auto& one) { return one.outcome == outcome; }));
-  };
-  const std::string totals = xml_attribute("name", suite.name) +
-                             xml_attribute("tests", std::to_string(suite.cases.size())) +
-                             xml_attribute("failures", count(JUnitSuite::Outcome::Failure)) +
-                             xml_attribute("errors", count(JUnitSuite::Outcome::Error)) +
-                             junit_time(suite.took);
-  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
-  xml += "<testsuites" + totals + ">\n<testsuite" + totals + " skipped=\"0\">\n";
-  for (const JUnitSuite::Case& one : suite.cases) xml += junit_case(suite, one);
-  return xml + junit_output(suite.output) + "\n</testsuite>\n</testsuites>\n";
-}
-
 }  // namespace
 
 void JUnitSuite::add_other_passes(std::uint64_t count) {
@@ -93,10 +75,42 @@ void JUnitSuite::add_error(const std::string& why) {
 
 std::string seed_name(std::uint64_t seed) { return "seed " + std::to_string(seed); }
 
-int write_junit(const std::string& path, const JUnitSuite& suite, int status) {
-  const auto written = write_file(path, junit_xml(suite));
-  if (!written) complain("--junit: " + written.error().message);
-  return !written && status == Met ? BadInput : status;
+JUnitSuite campaign_junit(const CheckPlan& plan, const Campaign& campaign, const Verdict& verdict,
+                          const Result<void>& ran) {
+  JUnitSuite suite{.name = verdict.scenario};
+  // Only a campaign that has ended has no gaps between its seeds.
+  const std::uint64_t listed = ran ? std::min(verdict.seeds, kJUnitPassesMax) : 0;
+  for (std::uint64_t i = 0; i < listed; ++i) {
+    const std::uint64_t seed = plan.campaign.first_seed + i;
+    if (!campaign.failed().contains(seed)) suite.cases.push_back({.name = seed_name(seed)});
+  }
+  suite.add_other_passes(verdict.seeds - campaign.failed().size() - suite.cases.size());
+  for (const Verdict::Failure& failure : verdict.failures) {
+    suite.cases.push_back({.name = seed_name(failure.seed),
+                           .outcome = JUnitSuite::Outcome::Failure,
+                           .type = "violation",
+                           .message = failure.what,
+                           .details = failure_text(failure)});
+  }
+  if (plan.require_coverage) suite.add_coverage(verdict);
+  if (!ran) suite.add_error(ran.error().message);
+  return suite;
+}
+
+std::string junit_xml(const JUnitSuite& suite) {
+  const auto count = [&](JUnitSuite::Outcome outcome) {
+    return std::to_string(std::count_if(suite.cases.begin(), suite.cases.end(),
+                                        [&](const auto& one) { return one.outcome == outcome; }));
+  };
+  const std::string totals = xml_attribute("name", suite.name) +
+                             xml_attribute("tests", std::to_string(suite.cases.size())) +
+                             xml_attribute("failures", count(JUnitSuite::Outcome::Failure)) +
+                             xml_attribute("errors", count(JUnitSuite::Outcome::Error)) +
+                             junit_time(suite.took);
+  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+  xml += "<testsuites" + totals + ">\n<testsuite" + totals + " skipped=\"0\">\n";
+  for (const JUnitSuite::Case& one : suite.cases) xml += junit_case(suite, one);
+  return xml + junit_output(suite.output) + "\n</testsuite>\n</testsuites>\n";
 }
 
 }  // namespace meseta::cli

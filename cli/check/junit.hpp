@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/check/check_plan.hpp"
 #include "cli/check/verdict.hpp"
 
 namespace meseta::cli {
@@ -40,7 +41,10 @@ struct JUnitSuite {
 
 [[nodiscard]] std::string seed_name(std::uint64_t seed);
 
-// Returns `status`. If the file cannot be written: an error, and BadInput in place of Met.
-[[nodiscard]] int write_junit(const std::string& path, const JUnitSuite& suite, int status);
+// `ran` is the result of Campaign::run().
+[[nodiscard]] JUnitSuite campaign_junit(const CheckPlan& plan, const Campaign& campaign,
+                                        const Verdict& verdict, const Result<void>& ran);
+
+[[nodiscard]] std::string junit_xml(const JUnitSuite& suite);
 
 }  // namespace meseta::cli

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <utility>
 
-#include "cli/flags/module_flags.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/scenario_tree.hpp"
 #include "modules/loader/modules.hpp"
+#include "planning/run/module_arguments.hpp"
 #include "text/file.hpp"
+#include "text/output_file.hpp"
 
 namespace meseta::cli {
 
@@ -109,6 +111,17 @@ std::string as_comment(const std::string& lines) {
     at = end + 1;
   }
   return text;
+}
+
+Result<void> record_history(const CheckPlan& plan) {
+  auto worker = Worker::start();
+  TRY(worker);
+  TrialRequest request = plan.campaign.request;
+  request.recorded = true;
+  (*worker)->ask(request, {{.seed = plan.campaign.first_seed, .known = {}}});
+  const Trial trial = std::move((*worker)->wait().front());
+  if (trial.history.empty()) return refuse("--history: " + trial.failures.front());
+  return write_file(*plan.history, trial.history);
 }
 
 }  // namespace meseta::cli

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/check/plan.hpp"
+#include "cli/check/check_plan.hpp"
 #include "text/shell_word.hpp"
 #include "text/yaml.hpp"
 
@@ -27,5 +27,8 @@ using QuoteWord = std::string (*)(const std::string& word);
                                             const std::string& seeds, QuoteWord quote = shell_word);
 // The flags that change the scenario, except --seeds.
 [[nodiscard]] std::string scenario_flags(const CheckPlan& plan, QuoteWord quote = shell_word);
+
+// Runs the only seed of the plan once more, and writes its events to the plan's `history`.
+[[nodiscard]] Result<void> record_history(const CheckPlan& plan);
 
 }  // namespace meseta::cli

@@ -14,7 +14,7 @@
 #include <utility>
 
 #include "cli/check/frames.hpp"
-#include "cli/flags/module_flags.hpp"
+#include "planning/run/module_arguments.hpp"
 
 namespace meseta::cli {
 

@@ -1,0 +1,13 @@
+// write_junit() is the effect of `--junit`.
+#pragma once
+
+#include <string>
+
+#include "cli/check/junit.hpp"
+
+namespace meseta::cli {
+
+// Returns `status`. If the file cannot be written: an error, and BadInput in place of Met.
+[[nodiscard]] int write_junit(const std::string& path, const JUnitSuite& suite, int status);
+
+}  // namespace meseta::cli
