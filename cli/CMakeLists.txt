@@ -5,7 +5,7 @@ if(MESETA_ONLY_RUN)
 endif()
 # The commands that need only the simulator.
 meseta_library(cli EXCEPT memory ${unused} INTERNAL buy_answer command_reference empty_variables fit_copies fit_file fit_sample move_list packed_plan
-  external_flags junit junit_file reproduction shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
+  external_flags junit_file shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
   COLD * !replay/* !plan/drain_question !plan/fit_copies !plan/fit_sample !plan/move_list)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "cli/check/check.hpp"
-#include "cli/check/worker.hpp"
 #include "cli/flags/empty_variables.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
@@ -18,6 +17,7 @@
 #include "cli/sweep/sweep.hpp"
 #include "cli/trace/trace.hpp"
 #include "engine/base/closest.hpp"
+#include "planning/check/worker.hpp"
 
 namespace meseta::cli {
 
@@ -62,7 +62,7 @@ void join_name(std::vector<std::string>& arguments) {
 int serve_as_worker(std::span<const std::string> arguments) {
   const auto loaded = parse_flags(with_authorizer_flag({.command = "serve-trials"}), arguments)
                           .and_then(load_modules);
-  return loaded ? serve_trials() : bad_input(loaded.error().message);
+  return loaded ? planning::serve_trials() : bad_input(loaded.error().message);
 }
 
 }  // namespace

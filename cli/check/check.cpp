@@ -3,14 +3,14 @@
 #include <csignal>
 #include <utility>
 
-#include "cli/check/explain.hpp"
 #include "cli/check/external_flags.hpp"
 #include "cli/check/junit_file.hpp"
 #include "cli/check/plan.hpp"
-#include "cli/check/reproduction.hpp"
-#include "cli/check/verdict.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
+#include "planning/check/explain.hpp"
+#include "planning/check/reproduction.hpp"
+#include "planning/check/verdict.hpp"
 #include "planning/run/progress.hpp"
 #include "text/terminal.hpp"
 
@@ -20,7 +20,7 @@ namespace {
 
 int (*external_check)(const Flags& flags) = nullptr;
 
-int status_of_verdict(const Verdict& verdict, const CheckPlan& plan) {
+int status_of_verdict(const planning::Verdict& verdict, const planning::CheckPlan& plan) {
   if (!verdict.failures.empty()) return Violated;
   return plan.require_coverage && !verdict.covered() ? Uncovered : Met;
 }
@@ -33,11 +33,11 @@ int check_simulation(const Flags& flags) {
 
   const Terminal screen = terminal();
   planning::Progress progress(screen.err, screen.width);
-  plan->campaign.progress = [&progress](const Campaign& so_far) {
+  plan->campaign.progress = [&progress](const planning::Campaign& so_far) {
     if (!progress.due()) return;
     progress.show({.simulated = so_far.simulated(), .events = so_far.events()});
   };
-  Campaign campaign(plan->campaign);
+  planning::Campaign campaign(plan->campaign);
   const auto ran = campaign.run();
   progress.clear();
   // The failures found so far are still reported.
@@ -45,18 +45,19 @@ int check_simulation(const Flags& flags) {
     complain(ran.error().message);
     if (campaign.failed().empty() && campaign.crashes().empty()) return BadInput;
   }
-  Verdict verdict = verdict_on(campaign, plan->campaign.request);
-  verdict.failures = explain_failures(*plan, campaign, complain);
+  planning::Verdict verdict = planning::verdict_on(campaign, plan->campaign.request);
+  verdict.failures = planning::explain_failures(*plan, campaign, complain);
   int status = status_of_verdict(verdict, *plan);
-  const auto kept = plan->history ? record_history(*plan) : Result<void>();
+  const auto kept = plan->history ? planning::record_history(*plan) : Result<void>();
   if (!kept) complain(kept.error().message);
   if (!kept && status == Met) status = BadInput;
   if (plan->junit) {
-    JUnitSuite suite = campaign_junit(*plan, campaign, verdict, ran);
+    planning::JUnitSuite suite = planning::campaign_junit(*plan, campaign, verdict, ran);
     suite.took = since.elapsed();
     status = write_junit(*plan->junit, suite, status);
   }
-  return print_out(plan->json ? verdict_json(verdict) : verdict_text(verdict), status);
+  return print_out(plan->json ? planning::verdict_json(verdict) : planning::verdict_text(verdict),
+                   status);
 }
 
 int check(const Flags& flags) {

@@ -5,8 +5,8 @@
 
 namespace meseta::cli {
 
-int write_junit(const std::string& path, const JUnitSuite& suite, int status) {
-  const auto written = write_file(path, junit_xml(suite));
+int write_junit(const std::string& path, const planning::JUnitSuite& suite, int status) {
+  const auto written = write_file(path, planning::junit_xml(suite));
   if (!written) complain("--junit: " + written.error().message);
   return !written && status == Met ? BadInput : status;
 }

@@ -27,7 +27,7 @@ namespace {
 constexpr std::uint64_t kSeeds = 100;  // If neither --seeds nor --for is given.
 constexpr std::uint64_t kExternalSeeds = 50;
 
-Result<void> read_seeds(const Flags& flags, Campaign::Options& campaign) {
+Result<void> read_seeds(const Flags& flags, planning::Campaign::Options& campaign) {
   if (const auto text = flags.get("for")) {
     const auto lasts = parse_duration(*text);
     if (!lasts || *lasts == 0) {
@@ -74,7 +74,7 @@ Result<void> check_no_external_goal(const std::string& path, const Scenario& sce
   return {};
 }
 
-Result<void> check_junit_file(const CheckPlan& plan) {
+Result<void> check_junit_file(const planning::CheckPlan& plan) {
   if (!plan.junit) return {};
   std::error_code ignored;
   if (plan.junit == plan.history ||
@@ -106,17 +106,17 @@ Result<std::vector<std::string>> read_kind_names(const std::string& text,
   return given;
 }
 
-Result<CheckPlan> plan_check(const Flags& flags) {
-  CheckPlan plan{.scenario_path = flags.argument(),
-                 .overrides = flags.all("set"),
-                 .faults = flags.get("faults").value_or("all"),
-                 .out = flags.get("out").value_or("."),
-                 .history = flags.get("history"),
-                 .require_coverage = flags.has("require-coverage"),
-                 .json = flags.has("json"),
-                 .junit = flags.get("junit")};
+Result<planning::CheckPlan> plan_check(const Flags& flags) {
+  planning::CheckPlan plan{.scenario_path = flags.argument(),
+                           .overrides = flags.all("set"),
+                           .faults = flags.get("faults").value_or("all"),
+                           .out = flags.get("out").value_or("."),
+                           .history = flags.get("history"),
+                           .require_coverage = flags.has("require-coverage"),
+                           .json = flags.has("json"),
+                           .junit = flags.get("junit")};
   const bool external = !flags.command().empty();
-  Campaign::Options& campaign = plan.campaign;
+  planning::Campaign::Options& campaign = plan.campaign;
   campaign.last_seed = external ? kExternalSeeds : kSeeds;
   campaign.fail_fast = flags.has("fail-fast");
   TRY(read_seeds(flags, campaign));

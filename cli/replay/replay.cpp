@@ -7,7 +7,6 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
-#include "cli/replay/history_diff.hpp"
 #include "cli/replay/mapped_file.hpp"
 #include "cli/replay/replay.hpp"
 #include "engine/base/try.hpp"
@@ -16,6 +15,7 @@
 #include "model/workload/custom_policies.hpp"
 #include "model/workload/volume_churn.hpp"
 #include "modules/loader/modules.hpp"
+#include "planning/check/history_diff.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/progress.hpp"
 #include "planning/run/simulation.hpp"
@@ -130,8 +130,8 @@ int replay(const Flags& flags) {
 
   const auto other_file = MappedFile::open(*other);
   if (!other_file) return bad_input(other_file.error().message);
-  const auto diff =
-      history_diff({plan.path, (*file)->bytes()}, {*other, (*other_file)->bytes()}, plan.until);
+  const auto diff = planning::history_diff({plan.path, (*file)->bytes()},
+                                           {*other, (*other_file)->bytes()}, plan.until);
   if (!diff) return bad_input(diff.error().message);
   return print_out(diff->text, diff->same ? Met : Missed);
 }

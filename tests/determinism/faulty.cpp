@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "backends/sim/check/trial.hpp"
-#include "cli/check/frames.hpp"
-#include "cli/check/worker.hpp"
 #include "cli/meseta.hpp"
+#include "planning/check/frames.hpp"
+#include "planning/check/worker.hpp"
 
 namespace meseta {
 namespace {
@@ -19,13 +19,13 @@ constexpr std::uint64_t kDiffers = 17;  // The result differs in each process.
 constexpr std::uint64_t kFirst = 1000;  // From here on each seed after another one crashes.
 
 int serve_trials() {
-  while (const auto payload = cli::read_frame(STDIN_FILENO)) {
+  while (const auto payload = planning::read_frame(STDIN_FILENO)) {
     TrialRequest request;
-    std::vector<cli::Turn> turns;
-    if (!cli::decode_frame(*payload, request, turns)) return 1;
+    std::vector<planning::Turn> turns;
+    if (!planning::decode_frame(*payload, request, turns)) return 1;
     const Distribution latency = request.scenario.network.latency;
     std::vector<Trial> trials;
-    for (const cli::Turn& turn : turns) {
+    for (const planning::Turn& turn : turns) {
       if (turn.seed == kDies || (turn.seed >= kFirst && !trials.empty())) std::abort();
       // Returns at once, so that several seeds are in a batch even on a slow machine.
       if (turn.seed >= kFirst) {
@@ -38,7 +38,7 @@ int serve_trials() {
       request.scenario.seed = turn.seed;
       trials.push_back(run_trial(request, {}));
     }
-    if (!cli::write_frame(STDOUT_FILENO, trials)) return 1;
+    if (!planning::write_frame(STDOUT_FILENO, trials)) return 1;
   }
   return 0;
 }

@@ -1,4 +1,4 @@
-#include "cli/check/junit.hpp"
+#include "planning/check/junit.hpp"
 
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
@@ -7,7 +7,7 @@
 #include "text/numbers.hpp"
 #include "text/screen.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -113,4 +113,4 @@ std::string junit_xml(const JUnitSuite& suite) {
   return xml + junit_output(suite.output) + "\n</testsuite>\n</testsuites>\n";
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

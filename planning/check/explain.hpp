@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/check/check_plan.hpp"
-#include "cli/check/verdict.hpp"
+#include "planning/check/check_plan.hpp"
+#include "planning/check/verdict.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Is called with a problem that does not end a check.
 using Warn = std::function<void(const std::string& message)>;
@@ -19,4 +19,4 @@ using Warn = std::function<void(const std::string& message)>;
                                                              const Campaign& campaign,
                                                              const Warn& warn);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -1,4 +1,4 @@
-#include "cli/check/worker.hpp"
+#include "planning/check/worker.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -13,10 +13,10 @@
 #include <cstring>
 #include <utility>
 
-#include "cli/check/frames.hpp"
+#include "planning/check/frames.hpp"
 #include "planning/run/module_arguments.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -63,7 +63,7 @@ Result<std::unique_ptr<Worker>> Worker::start() {
   posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO);
   std::string program = "/proc/self/exe";
   std::string command = "serve-trials";
-  std::vector<std::string> modules = planning::module_arguments();
+  std::vector<std::string> modules = module_arguments();
   std::vector<char*> arguments{program.data(), command.data()};
   for (std::string& argument : modules) arguments.push_back(argument.data());
   arguments.push_back(nullptr);
@@ -90,7 +90,7 @@ Worker::~Worker() {
 
 void Worker::ask(const TrialRequest& request, const std::vector<Turn>& turns, Duration max) {
   asked_ = turns.front().seed;
-  since_ = planning::Stopwatch();
+  since_ = Stopwatch();
   max_ = max;
   // If the worker has crashed, read() reports that.
   static_cast<void>(write_frame(requests_, request, turns));
@@ -141,4 +141,4 @@ std::vector<Trial> Worker::fail(const std::string& how) {
   return {std::move(trial)};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/check/check_plan.hpp"
+#include "planning/check/check_plan.hpp"
 #include "text/shell_word.hpp"
 #include "text/yaml.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The scenario with its overrides and with absolute paths, so that it can be in any folder.
 [[nodiscard]] Result<YamlNode> portable_scenario(const std::string& path,
@@ -31,4 +31,4 @@ using QuoteWord = std::string (*)(const std::string& word);
 // Runs the only seed of the plan once more, and writes its events to the plan's `history`.
 [[nodiscard]] Result<void> record_history(const CheckPlan& plan);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -1,10 +1,10 @@
-#include "cli/check/frames.hpp"
+#include "planning/check/frames.hpp"
 
 #include <unistd.h>
 
 #include <cerrno>
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -48,4 +48,4 @@ std::optional<std::string_view> whole_frame(std::string_view bytes) {
   return bytes.substr(sizeof(size), size);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

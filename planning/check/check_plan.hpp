@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/check/campaign.hpp"
+#include "planning/check/campaign.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct CheckPlan {
   std::string scenario_path;
@@ -21,4 +21,4 @@ struct CheckPlan {
   std::optional<std::string> junit = {};  // The file for the results as JUnit XML.
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/check/check_plan.hpp"
-#include "cli/check/verdict.hpp"
+#include "planning/check/check_plan.hpp"
+#include "planning/check/verdict.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // Further seeds that have passed share one case.
 inline constexpr std::uint64_t kJUnitPassesMax = 10'000;
@@ -47,4 +47,4 @@ struct JUnitSuite {
 
 [[nodiscard]] std::string junit_xml(const JUnitSuite& suite);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

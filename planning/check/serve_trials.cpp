@@ -6,17 +6,17 @@
 #include <cerrno>
 #include <csignal>
 
-#include "cli/check/frames.hpp"
-#include "cli/check/worker.hpp"
 #include "modules/loader/modules.hpp"
+#include "planning/check/frames.hpp"
+#include "planning/check/worker.hpp"
 #include "planning/run/crash_report.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
 Trial run_request(const TrialRequest& request) {
-  std::optional<planning::CrashReport> crash;
+  std::optional<CrashReport> crash;
   const std::string what =
       request.scenario.name + ", seed " + std::to_string(request.scenario.seed);
   const auto module_failure = process_modules().note_failure();
@@ -70,4 +70,4 @@ int serve_trials() {
   return 0;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -10,7 +10,7 @@
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // The largest size of a frame.
 inline constexpr std::size_t kFrameBytesMax = std::size_t{1} << 30U;
@@ -44,4 +44,4 @@ template <class... T>
   return decoder.done();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

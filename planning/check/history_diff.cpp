@@ -1,4 +1,4 @@
-#include "cli/replay/history_diff.hpp"
+#include "planning/check/history_diff.hpp"
 
 #include <optional>
 
@@ -7,7 +7,7 @@
 #include "engine/event/print.hpp"
 #include "engine/loop/dispatcher.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -86,4 +86,4 @@ Result<HistoryDiff> history_diff(const DiffSide& left, const DiffSide& right, st
                      heads + "all " + std::to_string(number) + " events are equal\n"};
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -19,9 +19,9 @@
 #include <string>
 #include <vector>
 
-#include "cli/check/worker.hpp"
+#include "planning/check/worker.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 class Campaign {
  public:
@@ -64,7 +64,7 @@ class Campaign {
   struct Seat {
     std::unique_ptr<Worker> worker;
     Task task;
-    planning::Stopwatch since;
+    Stopwatch since;
   };
 
   [[nodiscard]] Result<void> begin_some();
@@ -82,7 +82,7 @@ class Campaign {
   void explain_crash(std::uint64_t seed);
 
   Options options_;
-  planning::Stopwatch since_;
+  Stopwatch since_;
   std::vector<Seat> seats_;   // In the first seat each trial has a process of its own.
   std::deque<Task> waiting_;  // Tasks of the second and later rounds.
   std::uint64_t next_seed_ = 0;
@@ -98,4 +98,4 @@ class Campaign {
   std::set<std::string> probes_;
 };
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

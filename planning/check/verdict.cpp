@@ -1,4 +1,4 @@
-#include "cli/check/verdict.hpp"
+#include "planning/check/verdict.hpp"
 
 #include <algorithm>
 
@@ -8,7 +8,7 @@
 #include "model/scenario/fault_kinds.hpp"
 #include "text/json_writer.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::string verdict_json(const Verdict& verdict) {
   return text + "\n";
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/check/campaign.hpp"
+#include "planning/check/campaign.hpp"
 #include "text/json_writer.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct Verdict {
   struct Failure {
@@ -44,4 +44,4 @@ std::string failure_text(const Verdict::Failure& failure);
 void write_counts(JsonWriter& json, const Verdict& verdict);
 void write_failure(JsonWriter& json, const Verdict::Failure& failure);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

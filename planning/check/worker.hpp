@@ -17,7 +17,7 @@
 #include "engine/base/result.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 // What distinguishes one trial of a request from the others.
 struct Turn {
@@ -65,7 +65,7 @@ class Worker {
   int errors_;  // A file with all that the process wrote to stderr.
   std::string bytes_;
   std::optional<std::uint64_t> asked_;  // The first seed. Absent: not busy.
-  planning::Stopwatch since_;
+  Stopwatch since_;
   Duration max_;
   bool crashed_ = false;
 };
@@ -73,4 +73,4 @@ class Worker {
 // The main function of the other process. Returns the exit status when its stdin is closed.
 int serve_trials();
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

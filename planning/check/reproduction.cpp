@@ -1,4 +1,4 @@
-#include "cli/check/reproduction.hpp"
+#include "planning/check/reproduction.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -12,7 +12,7 @@
 #include "text/file.hpp"
 #include "text/output_file.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -92,7 +92,7 @@ std::string check_command_for(const std::string& path, const std::string& more,
                               const std::string& seeds, QuoteWord quote) {
   std::string command = quote(program_invocation_name) + " check " +
                         quote(path.starts_with('-') ? "./" + path : path) + more;
-  for (const std::string& word : planning::module_arguments()) command += " " + quote(word);
+  for (const std::string& word : module_arguments()) command += " " + quote(word);
   return command + " --seeds " + seeds;
 }
 
@@ -124,4 +124,4 @@ Result<void> record_history(const CheckPlan& plan) {
   return write_file(*plan.history, trial.history);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -7,7 +7,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct HistoryDiff {
   bool same = true;
@@ -24,4 +24,4 @@ struct DiffSide {
 [[nodiscard]] Result<HistoryDiff> history_diff(const DiffSide& left, const DiffSide& right,
                                                std::uint64_t until);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -1,13 +1,13 @@
-#include "cli/check/explain.hpp"
+#include "planning/check/explain.hpp"
 
 #include <string>
 #include <utility>
 
-#include "cli/check/reproduction.hpp"
-#include "cli/check/shrink.hpp"
+#include "planning/check/reproduction.hpp"
+#include "planning/check/shrink.hpp"
 #include "text/output_file.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -77,4 +77,4 @@ std::vector<Verdict::Failure> explain_failures(const CheckPlan& plan, const Camp
   return failures;
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -8,7 +8,7 @@
 #include "backends/sim/check/trial.hpp"
 #include "engine/base/result.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 struct Culprit {
   std::string path;                    // The scenario's file.
@@ -26,4 +26,4 @@ struct Shrunk {
 // Takes at most `lasts` of real time. Refused if the failure does not occur again.
 [[nodiscard]] Result<Shrunk> shrink(const Culprit& culprit, Duration lasts);
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

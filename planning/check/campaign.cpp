@@ -1,14 +1,14 @@
-#include "cli/check/campaign.hpp"
+#include "planning/check/campaign.hpp"
 
 #include <poll.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "cli/replay/history_diff.hpp"
 #include "engine/base/try.hpp"
+#include "planning/check/history_diff.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -87,7 +87,7 @@ Result<void> Campaign::begin(std::size_t seat, Task task) {
     taken.worker = std::move(*worker);
   }
   taken.task = std::move(task);
-  taken.since = planning::Stopwatch();
+  taken.since = Stopwatch();
   options_.request.recorded = taken.task.round >= Round::Recorded;
   options_.request.apart = taken.task.apart;
   std::vector<Turn> turns;
@@ -209,4 +209,4 @@ void Campaign::conclude(Trial trial) {
   if (!trial.failures.empty()) failed_.emplace(trial.seed, std::move(trial));
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning

@@ -1,19 +1,19 @@
-#include "cli/check/shrink.hpp"
+#include "planning/check/shrink.hpp"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 
-#include "cli/check/reproduction.hpp"
-#include "cli/check/worker.hpp"
 #include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
 #include "model/reader/reduction.hpp"
 #include "model/scenario/fault_kinds.hpp"
+#include "planning/check/reproduction.hpp"
+#include "planning/check/worker.hpp"
 #include "text/file.hpp"
 #include "text/yaml_text.hpp"
 
-namespace meseta::cli {
+namespace meseta::planning {
 
 namespace {
 
@@ -105,7 +105,7 @@ class Shrinker {
   const Culprit& culprit_;
   std::string nature_;
   Duration lasts_;
-  planning::Stopwatch since_;
+  Stopwatch since_;
   DiskFiles files_;
   std::unique_ptr<Worker> worker_;
   bool heals_ = false;
@@ -119,4 +119,4 @@ Result<Shrunk> shrink(const Culprit& culprit, Duration lasts) {
   return Shrinker(culprit, lasts).run();
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta::planning
