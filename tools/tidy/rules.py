@@ -28,7 +28,7 @@ _DAEMON = [f"daemon/{room}" for room in ("log", "election", "metrics", "pages", 
 _LINUX = _IO + _CONTAINERS + _DAEMON + ["services/common", "services/folder", "services/master", "daemon/process", "daemon/scenario"]
 _LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "check", "sweep", "import", "manifests", "questions", "moves", "search", "dry_run", "calibrate"]
-_EXTERNAL = ["observer", "tasks", "world", "faults", "front", "judge", "trials"]
+_EXTERNAL = ["observer", "tasks", "world", "faults", "front", "judge", "trials", "check"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
