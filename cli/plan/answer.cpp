@@ -7,7 +7,6 @@
 #include "model/results/loss_text.hpp"
 #include "planning/questions/estimate.hpp"
 #include "planning/report/figure_words.hpp"
-#include "text/output_file.hpp"
 #include "text/readable.hpp"
 #include "text/table.hpp"
 #include "text/wrapping.hpp"
@@ -116,8 +115,8 @@ void Answer::Table::add(const std::function<std::vector<std::string>()>& make) {
   }
 }
 
-int deliver(const Question& question, Answer answer,
-            const std::function<void(JsonWriter&)>& figures) {
+RenderedAnswer render_answer(const Question& question, Answer answer,
+                             const std::function<void(JsonWriter&)>& figures) {
   answer.sentence = with_capital(answer.sentence);
   const std::vector<ImportLoss>& lost = question.plan.scenario.losses;
   answer.losses.insert(answer.losses.begin(), lost.begin(), lost.end());
@@ -125,15 +124,14 @@ int deliver(const Question& question, Answer answer,
   if (!answer.losses.empty() && answer.certainty.starts_with(kExactWord)) {
     answer.certainty.replace(0, kExactWord.size(), "Computed");
   }
-  const std::string json =
-      question.json || question.out ? answer_json(question, answer, figures) : "";
-  // A long search is not lost if a file cannot be written.
-  const int status = print_out(question.json ? json : answer_text(answer), answer.status);
-  if (!question.out) return status;
-  Result<void> written = make_folder(*question.out);
-  if (written) written = write_file(*question.out + "/answer.json", json);
-  if (written) written = write_file(*question.out + "/report.html", answer_page(question, answer));
-  return written ? status : bad_input(written.error().message);
+  RenderedAnswer rendered{
+      .output = question.json ? answer_json(question, answer, figures) : answer_text(answer),
+      .folder = question.out,
+      .status = answer.status};
+  if (!question.out) return rendered;
+  rendered.json = question.json ? rendered.output : answer_json(question, answer, figures);
+  rendered.page = answer_page(question, answer);
+  return rendered;
 }
 
 }  // namespace meseta::cli::planning

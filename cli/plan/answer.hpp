@@ -3,12 +3,13 @@
 
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "cli/flags/exit_status.hpp"
-#include "cli/plan/question_flags.hpp"
+#include "planning/questions/question.hpp"
 #include "planning/report/figure_page.hpp"
+#include "text/exit_status.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta::cli::planning {
@@ -42,9 +43,17 @@ struct Answer {
   std::vector<ImportLoss> losses = {};  // Besides those of the scenario, such as of manifests.
 };
 
-// Writes the files of `--out`, prints the answer, and returns the exit status. `figures` adds keys
-// to the JSON object, other than `exact`, `errs` and `losses`.
-[[nodiscard]] int deliver(const Question& question, Answer answer,
-                          const std::function<void(JsonWriter&)>& figures);
+// The forms of an answer that its question asks for.
+struct RenderedAnswer {
+  std::string output;                 // For stdout: the text, or the JSON.
+  std::optional<std::string> folder;  // Of `--out`. Without it, the next two are empty.
+  std::string json;
+  std::string page;
+  ExitStatus status = Met;
+};
+
+// `figures` adds keys to the JSON object, other than `exact`, `errs` and `losses`.
+[[nodiscard]] RenderedAnswer render_answer(const Question& question, Answer answer,
+                                           const std::function<void(JsonWriter&)>& figures);
 
 }  // namespace meseta::cli::planning

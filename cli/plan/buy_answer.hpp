@@ -1,17 +1,41 @@
-// BoughtMix is the part of the answer of `meseta plan buy` that does not depend on its method.
+// The answer of `meseta plan buy` is the cheapest mix of classes. There are two methods, each with
+// its own file: packing the tasks of one state, and simulating a scenario with goals.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "cli/plan/answer.hpp"
+#include "cli/plan/packed_plan.hpp"
+#include "planning/manifests/manifests.hpp"
 #include "planning/search/mix_queue.hpp"
 
 namespace meseta::cli::planning {
 
 using namespace meseta::planning;
 
+// The tasks that the mix must hold besides the running ones.
+struct FutureTasks {
+  std::string growth;  // As the user has written it.
+  std::uint64_t growth_per_million = 0;
+  Manifests files;
+  bool waiting = false;  // Those that wait in the state, which must be a recorded one.
+};
+
+// Adds the future tasks to the state of `input`.
+[[nodiscard]] RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
+                                            const FutureTasks& future);
+
+struct SimulatedBuyOptions {
+  std::uint64_t share_per_million = 0;  // Of the seeds, which must meet the goals. Above 0.
+  std::uint64_t mixes_max = 0;
+};
+
+[[nodiscard]] Result<RenderedAnswer> buy_by_simulation(const Question& question,
+                                                       const SimulatedBuyOptions& options);
+
+// The part of the answer that does not depend on the method.
 struct BoughtMix {
   const Scenario& scenario;
   const Covering& choice;
@@ -33,9 +57,5 @@ struct BoughtMix {
   }
   [[nodiscard]] Mix present() const;
 };
-
-// The two methods. Both return the exit status.
-[[nodiscard]] Result<int> buy_by_packing(Question& question, const Flags& flags);
-[[nodiscard]] Result<int> buy_by_simulation(const Question& question, const Flags& flags);
 
 }  // namespace meseta::cli::planning

@@ -1,10 +1,6 @@
 // `meseta plan buy` for the tasks of one state.
 
 #include "cli/plan/buy_answer.hpp"
-#include "cli/plan/fit_file.hpp"
-#include "cli/plan/packed_plan.hpp"
-#include "engine/base/number_text.hpp"
-#include "engine/base/try.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 #include "planning/search/agent_facts.hpp"
 #include "planning/search/purchase.hpp"
@@ -16,41 +12,24 @@ using namespace meseta::planning;
 
 namespace {
 
-constexpr std::int64_t kGrowthMilliPercentMax = 10'000'000;
-constexpr std::uint64_t kGrownTasksMax = 2'000'000;
-
 // Returns notes and losses.
-Result<Answer> add_future_tasks(const Flags& flags, PackedPlan& input) {
-  ClusterState& state = input.state;
-  const std::string text = flags.get("growth").value_or("0%");
-  const auto growth = parse_thousandths(text.substr(0, text.size() - 1));
-  if (!text.ends_with('%') || !growth || *growth > kGrowthMilliPercentMax) {
-    return invalid_value("--growth", text, "a percentage from 0% to 10000%");
-  }
+Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
+  const Manifests& files = future.files;
   const std::size_t running = state.tasks.size();
   const std::uint64_t unlisted = state.waiting - state.pending.size();
-  const auto per_million = static_cast<std::uint64_t>(10 * *growth);
-  if (running * per_million / 1'000'000 > kGrownTasksMax) {
-    return invalid_value("--growth", text,
-                         "a growth by at most " + counted(kGrownTasksMax, "task"));
-  }
-  const auto files = read_wanted_files(flags, state.scenario);
-  TRY(files);
-  Answer remarks{.notes = files->notes, .losses = files->losses};
-  add_growth(state, per_million);
-  if (per_million > 0)
-    remarks.notes.push_back("The growth of " + text + " adds " +
+  Answer remarks{.notes = files.notes, .losses = files.losses};
+  add_growth(state, future.growth_per_million);
+  if (future.growth_per_million > 0)
+    remarks.notes.push_back("The growth of " + future.growth + " adds " +
                             counted(state.tasks.size() - running, "task") + ".");
-  if (!files->workloads.empty()) {
-    const AddedWorkloads added = add_workloads(state, files->workloads);
+  if (!files.workloads.empty()) {
+    const AddedWorkloads added = add_workloads(state, files.workloads);
     remarks.notes.push_back(
         "The files add " + counted(added.tasks.size(), "task") +
         (added.replaced.empty() ? "."
                                 : ", and replace " + with_separators(added.replaced.size()) + "."));
   }
-  if (!flags.has("waiting")) return remarks;
-  if (!input.source.recorded())
-    return refuse("--waiting: the state is simulated; expected a recorded one");
+  if (!future.waiting) return remarks;
   if (unlisted > 0) {
     remarks.losses.push_back({.what = "waiting tasks that are too many to place",
                               .tasks = unlisted,
@@ -98,16 +77,13 @@ void write_purchase(JsonWriter& json, const PackedPlan& input, const Purchase& f
 
 }  // namespace
 
-Result<int> buy_by_packing(Question& question, const Flags& flags) {
-  if (!flags.has("seeds")) question.seeds.last = question.seeds.first;
-  auto input = PackedPlan::read(question, flags, true);
-  TRY(input);
-  const auto remarks = add_future_tasks(flags, *input);
-  TRY(remarks);
-  const ClusterState& state = input->state;
+RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
+                              const FutureTasks& future) {
+  const Answer remarks = add_future_tasks(future, input.state);
+  const ClusterState& state = input.state;
   const Scenario& scenario = state.scenario;
-  Purchase::Options options{choice_of_classes(scenario), input->kept, input->domains,
-                            input->effort_percent};
+  Purchase::Options options{choice_of_classes(scenario), input.kept, input.domains,
+                            input.effort_percent};
   for (std::size_t i = 0; i < state.agents.size(); ++i) {
     if (is_control_plane(scenario.cluster[state.agents[i].of_class])) options.kept[i] = true;
   }
@@ -118,32 +94,32 @@ Result<int> buy_by_packing(Question& question, const Flags& flags) {
     answer.sentence += "; " + found.failure;
   } else if (!found.exposed.empty()) {
     answer.sentence += "; " + counted(found.exposed.size(), "task") +
-                       " would have no place after the loss of their " + input->domains.noun;
+                       " would have no place after the loss of their " + input.domains.noun;
   }
   answer.sentence += ".";
   if (!found.too_small.empty()) answer.notes.push_back(found.too_small_text(scenario));
-  answer.notes.insert(answer.notes.end(), remarks->notes.begin(), remarks->notes.end());
+  answer.notes.insert(answer.notes.end(), remarks.notes.begin(), remarks.notes.end());
   if (std::ranges::count(options.kept, false) > 0) {
     answer.notes.emplace_back(
         "Tasks can be placed again, whatever their budgets say. With --keep '*' they stay, and "
         "agents are only added.");
   }
-  input->describe(answer, found.exposed, found.held_back);
-  if (flags.has("waiting")) {
+  input.describe(answer, found.exposed, found.held_back);
+  if (future.waiting) {
     std::erase_if(answer.notes, [](const std::string& note) {
       return note.starts_with("No room") && note.find("waiting") != std::string::npos;
     });
     answer.losses.clear();  // The waiting tasks include those whose agent is missing.
   }
-  answer.losses.insert(answer.losses.end(), remarks->losses.begin(), remarks->losses.end());
+  answer.losses.insert(answer.losses.end(), remarks.losses.begin(), remarks.losses.end());
   answer.certainty += bought.bound_text();
   if (found.mix)
     answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";
   answer.agents = picture_of_purchase(state, found);
-  return deliver(question, std::move(answer), [&](JsonWriter& json) {
+  return render_answer(question, std::move(answer), [&](JsonWriter& json) {
     json.key("method").text("packing");
     bought.write(json);
-    write_purchase(json, *input, found);
+    write_purchase(json, input, found);
   });
 }
 

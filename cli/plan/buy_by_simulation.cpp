@@ -69,37 +69,33 @@ Answer answer_of_simulated_mix(const Question& question, const BoughtMix& bought
 
 }  // namespace
 
-Result<int> buy_by_simulation(const Question& question, const Flags& flags) {
-  const auto share = share_in(flags, "share", "95%");
-  TRY(share);
-  if (*share == 0) return refuse("--share: expected a percentage above 0%");
-  const auto mixes =
-      parse_number("--mixes-max", flags.get("mixes-max").value_or("200"), 1, 100'000);
-  TRY(mixes);
+Result<RenderedAnswer> buy_by_simulation(const Question& question,
+                                         const SimulatedBuyOptions& options) {
   const Covering choice = choice_of_classes(question.plan.scenario);
   const auto found =
       GoalMixSearch(question, choice,
-                    {(*share * question.seeds.count() + 999'999) / 1'000'000, *mixes})
+                    {(options.share_per_million * question.seeds.count() + 999'999) / 1'000'000,
+                     options.mixes_max})
           .run();
   TRY(found);
   const BoughtMix bought{question.plan.scenario, choice, found->mix, found->bound};
-  return deliver(question, answer_of_simulated_mix(question, bought, *found),
-                 [&](JsonWriter& json) {
-                   json.key("method").text("simulation");
-                   bought.write(json);
-                   if (found->mix) {
-                     write_money(json.key("assumed_bound"), found->assumed_bound);
-                     found->tried.at(*found->mix).write(json, question.plan.goals);
-                   }
-                   json.key("tried").open_array();
-                   for (const auto& [mix, runs] : found->tried) {
-                     json.open_object();
-                     bought.write(json, mix);
-                     runs.write(json, question.plan.goals);
-                     json.close();
-                   }
-                   json.close();
-                 });
+  return render_answer(question, answer_of_simulated_mix(question, bought, *found),
+                       [&](JsonWriter& json) {
+                         json.key("method").text("simulation");
+                         bought.write(json);
+                         if (found->mix) {
+                           write_money(json.key("assumed_bound"), found->assumed_bound);
+                           found->tried.at(*found->mix).write(json, question.plan.goals);
+                         }
+                         json.key("tried").open_array();
+                         for (const auto& [mix, runs] : found->tried) {
+                           json.open_object();
+                           bought.write(json, mix);
+                           runs.write(json, question.plan.goals);
+                           json.close();
+                         }
+                         json.close();
+                       });
 }
 
 }  // namespace meseta::cli::planning

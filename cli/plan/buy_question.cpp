@@ -1,20 +1,27 @@
 // `meseta plan buy`: which mix of classes is the cheapest?
 
+#include <utility>
+
 #include "cli/plan/buy_answer.hpp"
-#include "cli/plan/fit_file.hpp"
-#include "cli/plan/packed_plan.hpp"
+#include "cli/plan/packing_flags.hpp"
 #include "cli/plan/plan_commands.hpp"
+#include "cli/plan/print_answer.hpp"
+#include "cli/plan/question_flags.hpp"
+#include "cli/plan/wanted_files.hpp"
+#include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 #include "planning/search/purchase.hpp"
+#include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::cli {
 
 namespace {
 
+constexpr std::int64_t kGrowthMilliPercentMax = 10'000'000;
+constexpr std::uint64_t kGrownTasksMax = 2'000'000;
+
 std::vector<Flag> flags_of_packed_buy() {
-  std::vector<Flag> flags = PackedPlan::flags();
+  std::vector<Flag> flags = packed_plan_flags();
   flags.insert(flags.end(),
                {{.name = "growth",
                  .value = "PERCENT",
@@ -28,11 +35,7 @@ std::vector<Flag> flags_of_packed_buy() {
 
 std::vector<Flag> flags_of_simulated_buy() {
   return {goal_flag(),
-          {.name = "share",
-           .value = "PERCENT",
-           .help = "Share of the seeds that must meet all goals.",
-           .range = "0.0001% to 100%",
-           .standard = "95%"},
+          seed_share_flag(),
           {.name = "mixes-max",
            .value = "N",
            .help = "Most mixes to simulate.",
@@ -40,11 +43,53 @@ std::vector<Flag> flags_of_simulated_buy() {
            .standard = "200"}};
 }
 
-Result<int> answer_buy(const Flags& flags) {
+Result<planning::FutureTasks> read_future_tasks(const Flags& flags,
+                                                const planning::PackedPlan& input) {
+  const std::string text = flags.get("growth").value_or("0%");
+  const auto growth = parse_thousandths(text.substr(0, text.size() - 1));
+  if (!text.ends_with('%') || !growth || *growth > kGrowthMilliPercentMax) {
+    return invalid_value("--growth", text, "a percentage from 0% to 10000%");
+  }
+  const auto per_million = static_cast<std::uint64_t>(10 * *growth);
+  if (input.state.tasks.size() * per_million / 1'000'000 > kGrownTasksMax) {
+    return invalid_value("--growth", text,
+                         "a growth by at most " + counted(kGrownTasksMax, "task"));
+  }
+  auto files = read_wanted_files(flags, input.state.scenario);
+  TRY(files);
+  if (flags.has("waiting") && !input.source.recorded())
+    return refuse("--waiting: the state is simulated; expected a recorded one");
+  return planning::FutureTasks{.growth = text,
+                               .growth_per_million = per_million,
+                               .files = *std::move(files),
+                               .waiting = flags.has("waiting")};
+}
+
+Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question,
+                                                    const Flags& flags) {
+  if (!flags.has("seeds")) question.seeds.last = question.seeds.first;
+  auto input = read_packed_plan(question, flags, true);
+  TRY(input);
+  const auto future = read_future_tasks(flags, *input);
+  TRY(future);
+  return planning::buy_by_packing(question, *input, *future);
+}
+
+Result<planning::RenderedAnswer> ask_buy_by_simulation(const planning::Question& question,
+                                                       const Flags& flags) {
+  const auto share = seed_share_in(flags);
+  TRY(share);
+  const auto mixes =
+      parse_number("--mixes-max", flags.get("mixes-max").value_or("200"), 1, 100'000);
+  TRY(mixes);
+  return planning::buy_by_simulation(question, {.share_per_million = *share, .mixes_max = *mixes});
+}
+
+Result<planning::RenderedAnswer> ask_buy(const Flags& flags) {
   auto question = read_question(*plan_buy_command().line, flags);
   TRY(question);
   const Scenario& scenario = question->plan.scenario;
-  if (!has_priced_class(scenario)) {
+  if (!planning::has_priced_class(scenario)) {
     return refuse("no class of agents has a price; expected one, as in --set cluster." +
                   scenario.cluster.front().name + ".price=0.384/h");
   }
@@ -57,7 +102,7 @@ Result<int> answer_buy(const Flags& flags) {
                              : ": nothing is simulated; expected goals, and no --skip-goals"));
   }
   if (simulated) suggest_detail(*question);
-  return simulated ? buy_by_simulation(*question, flags) : buy_by_packing(*question, flags);
+  return simulated ? ask_buy_by_simulation(*question, flags) : ask_buy_by_packing(*question, flags);
 }
 
 CommandLine line_of_buy() {
@@ -76,16 +121,10 @@ CommandLine line_of_buy() {
 
 }  // namespace
 
-}  // namespace meseta::cli::planning
-
-namespace meseta::cli {
-
 Command plan_buy_command() {
-  static const CommandLine kLine = planning::line_of_buy();
-  return {Purpose::Simulate, &kLine, [](const Flags& flags) {
-            const Result<int> status = planning::answer_buy(flags);
-            return status ? *status : bad_input(status.error().message);
-          }};
+  static const CommandLine kLine = line_of_buy();
+  return {Purpose::Simulate, &kLine,
+          [](const Flags& flags) { return print_answer(ask_buy(flags)); }};
 }
 
 }  // namespace meseta::cli

@@ -1,27 +1,56 @@
 // `meseta plan fit`: how many more tasks of a shape fit, now and after the loss of a domain?
-#include "cli/plan/fit_copies.hpp"
-#include "cli/plan/fit_file.hpp"
+
+#include <utility>
+
+#include "cli/plan/fit_answer.hpp"
+#include "cli/plan/fit_file_answer.hpp"
 #include "cli/plan/plan_commands.hpp"
+#include "cli/plan/print_answer.hpp"
 #include "cli/plan/question_flags.hpp"
-#include "cli/plan/state_source.hpp"
+#include "cli/plan/wanted_files.hpp"
+#include "cli/plan/wanted_task.hpp"
+#include "engine/base/try.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::cli {
 
 namespace {
 
-int answer_fit(const Flags& flags) {
+Result<planning::RenderedAnswer> ask_fit_of_files(const planning::Question& question,
+                                                  const Flags& flags,
+                                                  const planning::Manifests& files) {
+  for (const Flag& flag : wanted_task_flags()) {
+    if (flags.has(flag.name))
+      return refuse("--" + flag.name + ": --file describes the tasks; expected one of them");
+  }
+  planning::FitFileOptions options{.count_in_sentence = flags.has("failure-domain")};
+  if (planning::has_one_shape(files)) {
+    auto domains = planning::failure_domains(question.plan.scenario, flags.get("failure-domain"));
+    TRY(domains);
+    options.domains = *std::move(domains);
+  } else if (flags.has("failure-domain")) {
+    return refuse(
+        "--failure-domain: losses are counted for copies of one task; expected a --file with one "
+        "workload that does not run on every agent");
+  }
+  const auto source = planning::StateSource::read(question, flags);
+  TRY(source);
+  return planning::answer_fit_of_files(question, *source, files, options);
+}
+
+Result<planning::RenderedAnswer> ask_fit(const Flags& flags) {
   const auto question = read_question(*plan_fit_command().line, flags);
-  if (!question) return bad_input(question.error().message);
-  const auto files = read_wanted_files(flags, question->plan.scenario);
-  if (!files) return bad_input(files.error().message);
-  if (!files->workloads.empty()) return answer_fit_of_files(*question, flags, *files);
-  const auto task = read_wanted_task(flags, question->plan.scenario);
-  if (!task) return bad_input(task.error().message);
-  const auto copies = count_copies(*question, flags, *task);
-  if (!copies) return bad_input(copies.error().message);
-  return deliver(*question, copies->answer, copies->write);
+  TRY(question);
+  const Scenario& scenario = question->plan.scenario;
+  const auto files = read_wanted_files(flags, scenario);
+  TRY(files);
+  if (!files->workloads.empty()) return ask_fit_of_files(*question, flags, *files);
+  const auto task = read_wanted_task(flags, scenario);
+  TRY(task);
+  const auto domains = planning::failure_domains(scenario, flags.get("failure-domain"));
+  TRY(domains);
+  const auto source = planning::StateSource::read(*question, flags);
+  TRY(source);
+  return planning::answer_fit(*question, *source, *task, *domains);
 }
 
 CommandLine line_of_fit() {
@@ -40,19 +69,16 @@ CommandLine line_of_fit() {
        .help = "Agents that fail together: those with the same domain, region, zone, level:N (the "
                "first N names of the domain), attribute:NAME or class, or each agent.",
        .standard = "domain if there are several, else agent"});
-  line.flags.push_back(StateSource::flag());
+  line.flags.push_back(planning::StateSource::flag());
   return with_question_flags(std::move(line), "1..10");
 }
 
 }  // namespace
 
-}  // namespace meseta::cli::planning
-
-namespace meseta::cli {
-
 Command plan_fit_command() {
-  static const CommandLine kLine = planning::line_of_fit();
-  return {Purpose::Simulate, &kLine, planning::answer_fit};
+  static const CommandLine kLine = line_of_fit();
+  return {Purpose::Simulate, &kLine,
+          [](const Flags& flags) { return print_answer(ask_fit(flags)); }};
 }
 
 }  // namespace meseta::cli

@@ -7,7 +7,7 @@
 
 #include "cli/plan/move_list.hpp"
 #include "cli/plan/state_source.hpp"
-#include "cli/plan/wanted_task.hpp"
+#include "cli/plan/task_to_fit.hpp"
 #include "planning/questions/failure_domains.hpp"
 #include "planning/questions/fit_count.hpp"
 

@@ -1,54 +1,10 @@
 #include "cli/plan/packed_plan.hpp"
 
-#include "engine/base/try.hpp"
-#include "planning/questions/agent_selection.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli::planning {
 
 using namespace meseta::planning;
-
-std::vector<Flag> PackedPlan::flags() {
-  return {{.name = "keep",
-           .value = "A,B",
-           .help = "Agents or classes that stay with their tasks, with the wildcards * and ?.",
-           .repeatable = true},
-          {.name = "failure-domain",
-           .value = "KIND",
-           .help = "Keep room for the loss of any one: domain, region, zone, level:N, "
-                   "attribute:NAME, class, agent or none.",
-           .standard = "domain if there are several, else agent"},
-          {.name = "effort",
-           .value = "N",
-           .help = "Multiply the steps that the search may take.",
-           .range = "1 to 100",
-           .standard = "1"},
-          StateSource::flag()};
-}
-
-Result<PackedPlan> PackedPlan::read(const Question& question, const Flags& flags,
-                                    bool with_empty_classes) {
-  const Scenario& scenario = question.plan.scenario;
-  if (flags.has("seeds") && question.seeds.count() > 1) {
-    return refuse("--seeds: the plan is for one state of the cluster; expected one seed");
-  }
-  const auto kept = agents_matching(scenario, listed_values(flags, "keep"), {});
-  if (!kept) return refuse("--keep" + kept.error().message.substr(kept.error().message.find(':')));
-  const auto domains = DomainRule::read(scenario, flags.get("failure-domain"), with_empty_classes);
-  TRY(domains);
-  const auto effort = parse_number("--effort", flags.get("effort").value_or("1"), 1, 100);
-  TRY(effort);
-  auto source = StateSource::read(question, flags);
-  TRY(source);
-  auto state = source->first();
-  TRY(state);
-  return PackedPlan{*source,
-                    *std::move(state),
-                    *kept,
-                    *domains,
-                    static_cast<std::uint32_t>(100 * *effort),
-                    framework_names(scenario)};
-}
 
 void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& exposed,
                           std::uint64_t held_back) const {

@@ -13,11 +13,6 @@ namespace meseta::cli::planning {
 using namespace meseta::planning;
 
 struct PackedPlan {
-  [[nodiscard]] static std::vector<Flag> flags();
-  // The question must outlive the plan.
-  [[nodiscard]] static Result<PackedPlan> read(const Question& question, const Flags& flags,
-                                               bool with_empty_classes);
-
   // Sets the certainty, and adds what the plan does about failures.
   void describe(Answer& answer, const std::vector<ExposedTask>& exposed,
                 std::uint64_t held_back) const;

@@ -13,9 +13,7 @@
 #include "text/output_file.hpp"
 #include "text/shell_word.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::cli {
 
 namespace {
 
@@ -65,9 +63,9 @@ Flag goal_flag() {
           .repeatable = true};
 }
 
-Result<Question> read_question(const CommandLine& line, const Flags& flags) {
-  const auto seeds =
-      parse_seeds(flags.get("seeds").value_or(line.find("seeds")->standard), kQuestionSeedsMax);
+Result<planning::Question> read_question(const CommandLine& line, const Flags& flags) {
+  const auto seeds = planning::parse_seeds(
+      flags.get("seeds").value_or(line.find("seeds")->standard), kQuestionSeedsMax);
   TRY(seeds);
   const auto jobs = jobs_of(flags);
   TRY(jobs);
@@ -76,29 +74,29 @@ Result<Question> read_question(const CommandLine& line, const Flags& flags) {
   }
   std::vector<std::string> warnings;
   std::vector<std::string> overrides = flags.all("set");
-  auto plan = plan_trial(flags.argument(), overrides, &warnings);
+  auto plan = planning::plan_trial(flags.argument(), overrides, &warnings);
   // A question about one moment needs no end of the run.
   if (!plan && line.find("at") != nullptr &&
       plan.error().message.ends_with("expected a duration in the scenario")) {
     const auto at = parse_duration(flags.get("at").value_or(""));
     const std::string duration = print_duration(std::max(at.value_or(0), hours(1).ns));
     overrides.push_back("duration=" + duration);
-    plan = plan_trial(flags.argument(), overrides, &warnings);
+    plan = planning::plan_trial(flags.argument(), overrides, &warnings);
     warnings.push_back("the scenario has no duration, so a simulation ends after " + duration);
   }
   TRY(plan);
   for (const std::string& warning : warnings) complain("warning: " + warning);
-  TRY(add_goals(*plan, flags.all("goal")));
-  return Question{.command = command_of_question(line, flags),
-                  .overrides = overrides,
-                  .plan = *std::move(plan),
-                  .seeds = *seeds,
-                  .jobs = *jobs,
-                  .json = flags.has("json"),
-                  .out = flags.get("out")};
+  TRY(planning::add_goals(*plan, flags.all("goal")));
+  return planning::Question{.command = command_of_question(line, flags),
+                            .overrides = overrides,
+                            .plan = *std::move(plan),
+                            .seeds = *seeds,
+                            .jobs = *jobs,
+                            .json = flags.has("json"),
+                            .out = flags.get("out")};
 }
 
-void suggest_detail(const Question& question) {
+void suggest_detail(const planning::Question& question) {
   if (const auto hint = detail_hint(question.plan.scenario)) complain(*hint);
 }
 
@@ -121,4 +119,18 @@ Result<std::uint64_t> share_in(const Flags& flags, const std::string& name,
   return invalid_value("--" + name, text, "a percentage up to 100%, such as " + standard);
 }
 
-}  // namespace meseta::cli::planning
+Flag seed_share_flag() {
+  return {.name = "share",
+          .value = "PERCENT",
+          .help = "Share of the seeds that must meet all goals.",
+          .range = "0.0001% to 100%",
+          .standard = "95%"};
+}
+
+Result<std::uint64_t> seed_share_in(const Flags& flags) {
+  auto share = share_in(flags, "share", "95%");
+  if (share && *share == 0) return refuse("--share: expected a percentage above 0%");
+  return share;
+}
+
+}  // namespace meseta::cli

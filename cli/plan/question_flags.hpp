@@ -8,17 +8,15 @@
 #include "cli/flags/flags.hpp"
 #include "planning/questions/question.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::cli {
 
 // Adds the flags of all questions. `seeds` is the default of `--seeds`.
 [[nodiscard]] CommandLine with_question_flags(CommandLine line, const std::string& seeds);
 // Reads the scenario, with the goals of `--goal`, and prints its warnings.
-[[nodiscard]] Result<Question> read_question(const CommandLine& line, const Flags& flags);
+[[nodiscard]] Result<planning::Question> read_question(const CommandLine& line, const Flags& flags);
 
 // Before the simulations of a question: tells the user if a lesser detail would do.
-void suggest_detail(const Question& question);
+void suggest_detail(const planning::Question& question);
 [[nodiscard]] Flag goal_flag();
 
 // The values of a repeatable flag, each of which can be a list with commas.
@@ -27,4 +25,8 @@ void suggest_detail(const Question& question);
 [[nodiscard]] Result<std::uint64_t> share_in(const Flags& flags, const std::string& name,
                                              const std::string& standard);
 
-}  // namespace meseta::cli::planning
+// `--share`, and its value in millionths.
+[[nodiscard]] Flag seed_share_flag();
+[[nodiscard]] Result<std::uint64_t> seed_share_in(const Flags& flags);
+
+}  // namespace meseta::cli

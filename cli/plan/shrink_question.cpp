@@ -1,233 +1,27 @@
 // `meseta plan shrink`: which agents can go, and in which order?
 
 #include <algorithm>
+#include <utility>
 
-#include "cli/plan/packed_plan.hpp"
+#include "cli/plan/packing_flags.hpp"
 #include "cli/plan/plan_commands.hpp"
-#include "engine/base/number_text.hpp"
-#include "planning/money/money_text.hpp"
-#include "planning/search/agent_facts.hpp"
-#include "planning/search/purchase.hpp"
-#include "planning/search/shrinking.hpp"
-#include "text/readable.hpp"
+#include "cli/plan/print_answer.hpp"
+#include "cli/plan/question_flags.hpp"
+#include "cli/plan/shrink_answer.hpp"
+#include "engine/base/try.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::cli {
 
 namespace {
 
-struct ShrinkFigures {
-  const PackedPlan& input;
-  const ClusterState& state;
-  std::uint64_t headroom;
-  Shrinking plan;
-  Int128 present = 0;  // Both for a month.
-  Int128 saving = 0;
-  std::uint64_t moved = 0;
-
-  [[nodiscard]] const AgentClass& class_of(std::uint32_t agent) const {
-    return state.scenario.cluster[state.agents[agent].of_class];
-  }
-  [[nodiscard]] std::string monthly(Int128 sum) const {
-    return monthly_text(sum, state.scenario.currency);
-  }
-  // Of what remains: its price, or the number of agents.
-  [[nodiscard]] Int128 bound() const {
-    return (plan.by_price ? present - saving : Int128{plan.stays.size()}) - plan.gap;
-  }
-  [[nodiscard]] std::string bound_text() const {
-    return plan.by_price ? monthly(bound()) : counted(static_cast<std::uint64_t>(bound()), "agent");
-  }
-};
-
-std::string sentence_of_shrink(const ShrinkFigures& figures) {
-  const Shrinking& plan = figures.plan;
-  std::string text = with_separators(plan.steps.size()) + " of " +
-                     counted(figures.state.agents.size(), "agent") + " can go";
-  if (plan.steps.empty())
-    text = plan.gap == 0 ? "No agent can go" : "No agent was found that can go";
-  if (figures.saving > 0) text += ", and that saves " + figures.monthly(figures.saving);
-  if (plan.exposed.empty()) return text + ".";
-  std::map<std::string, std::uint64_t> by_domain;
-  for (const ExposedTask& one : plan.exposed) ++by_domain[one.domain];
-  const auto worst =
-      std::ranges::max_element(by_domain, {}, [](const auto& one) { return one.second; });
-  return text + "; already today, the loss of " + figures.input.domains.noun + " " + worst->first +
-         " leaves " + counted(worst->second, "task") + " without a place.";
-}
-
-void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
-  const Shrinking& plan = figures.plan;
-  figures.input.describe(answer, plan.exposed, plan.held_back);
-  answer.certainty += " The lower bound for what remains is " + figures.bound_text();
-  if (plan.gap == 0) {
-    answer.certainty += ", and this plan reaches it.";
-  } else {
-    answer.certainty +=
-        plan.by_price
-            ? ", so no plan saves more than " + figures.monthly(figures.saving + plan.gap) + "."
-            : ", so at most " +
-                  with_separators(plan.steps.size() + static_cast<std::uint64_t>(plan.gap)) +
-                  " can go.";
-  }
-  if (figures.moved > 0) {
-    answer.certainty +=
-        " Each move is allowed at its turn, but a scheduler can choose other agents. Check each "
-        "step with `meseta plan drain`, or leave --headroom.";
-  }
-  answer.notes.insert(answer.notes.begin(),
-                      "All agents that go are cordoned first. Then each is drained and removed. "
-                      "The tasks of the other agents stay.");
-  if (plan.unchecked_steps > 0) {
-    answer.notes.push_back("Losses were tried after " +
-                           with_separators(plan.steps.size() - plan.unchecked_steps) + " of " +
-                           counted(plan.steps.size(), "step") +
-                           ", with the last one. After the others the room is enough too, but "
-                           "quotas and rules for spread and affinity were not checked.");
-  }
-  if (figures.headroom > 0) {
-    answer.notes.push_back("No move leaves an agent with less than " +
-                           print_odds(static_cast<std::int64_t>(figures.headroom)) +
-                           " of its CPUs or memory free, also after a loss.");
-  }
-  if (!plan.by_price && !plan.steps.empty()) {
-    answer.notes.emplace_back(
-        "Not all classes have a price, so the search counts agents. A saving includes only agents "
-        "with a price.");
-  }
-}
-
-AgentPicture picture_of_shrink(const ShrinkFigures& figures) {
-  const ClusterState& state = figures.state;
-  AgentPicture picture{.title = "How full the agents are, before and after"};
-  std::vector<Quantities> free;
-  for (const ClusterState::Host& host : state.agents) {
-    free.push_back(host.free.scalars());
-    picture.agents.push_back({host.name, state.scenario.cluster[host.of_class].name,
-                              fullness_of(host.total, free.back())});
-  }
-  std::size_t number = 0;
-  for (const Shrinking::Step& step : figures.plan.steps) {
-    picture.agents[step.agent].fate = AgentPicture::Fate::Goes;
-    picture.agents[step.agent].note = "step " + with_separators(++number);
-    for (const Move& move : step.moves)
-      free[move.to] -= state.shapes[state.tasks[move.task].shape].needs.resources.scalars();
-  }
-  for (const Shrinking::Stay& stay : figures.plan.stays) {
-    picture.agents[stay.agent].after =
-        fullness_of(state.agents[stay.agent].total, free[stay.agent]);
-    picture.agents[stay.agent].note = stay.text;
-  }
-  return picture;
-}
-
-Answer answer_of_shrink(const ShrinkFigures& figures) {
-  const ClusterState& state = figures.state;
-  const Shrinking& plan = figures.plan;
-  const bool priced = has_priced_class(state.scenario);
-  Answer answer{.question = "shrink",
-                .sentence = sentence_of_shrink(figures),
-                .agents = picture_of_shrink(figures)};
-  answer.headlines = {{"Agents that can go", with_separators(plan.steps.size()),
-                       "of " + with_separators(state.agents.size())},
-                      {"Tasks that move", with_separators(figures.moved),
-                       "of " + with_separators(state.tasks.size())},
-                      {"Lower bound for what remains", figures.bound_text(),
-                       plan.gap == 0 ? "reached" : "not reached"}};
-  Answer::Table steps{.title = "Agents that go, in this order",
-                      .left = 3,
-                      .rows = {{"step", "agent", "class", "tasks to move"}}};
-  if (priced) {
-    answer.headlines.insert(answer.headlines.begin(), {"Saving", figures.monthly(figures.saving),
-                                                       "of " + figures.monthly(figures.present)});
-    steps.rows[0].emplace_back("saving a month");
-  }
-  for (const Shrinking::Step& step : plan.steps) {
-    steps.add([&] {
-      const AgentClass& agents = figures.class_of(step.agent);
-      std::vector row{with_separators(steps.rows.size()), state.agents[step.agent].name,
-                      agents.name, with_separators(step.moves.size())};
-      if (priced)
-        row.push_back(agents.price ? money_text(*agents.price, state.scenario.currency) : "-");
-      return row;
-    });
-  }
-  Answer::Table stays{.title = "Agents that stay", .left = 2, .rows = {{"agent", "why"}}};
-  for (const Shrinking::Stay& stay : plan.stays) {
-    stays.add([&] { return std::vector{state.agents[stay.agent].name, stay.text}; });
-  }
-  answer.tables = {steps, stays};
-  add_shrink_certainty(figures, answer);
-  return answer;
-}
-
-void write_shrink(JsonWriter& json, const ShrinkFigures& figures) {
-  const Shrinking& plan = figures.plan;
-  const std::vector<ClusterState::Host>& agents = figures.state.agents;
-  json.key("present").number(agents.size());
-  json.key("remaining").number(plan.stays.size());
-  if (has_priced_class(figures.state.scenario)) {
-    json.key("currency").text(figures.state.scenario.currency);
-    write_money(json.key("price"), figures.present - figures.saving);
-    write_money(json.key("saving"), figures.saving);
-  }
-  json.key("objective").text(plan.by_price ? "price" : "agents");
-  write_money(json.key("bound"), figures.bound() * (plan.by_price ? 1 : 1'000'000));
-  json.key("proven").boolean(plan.gap == 0);
-  json.key("unchecked_steps").number(plan.unchecked_steps);
-  figures.input.write(json, plan.exposed, plan.held_back);
-  json.key("steps").open_array();
-  for (const Shrinking::Step& step : plan.steps) {
-    json.open_object();
-    json.key("agent").text(agents[step.agent].name);
-    json.key("class").text(figures.class_of(step.agent).name);
-    json.key("tasks").open_array();
-    for (const Move& move : step.moves) {
-      json.open_object(JsonWriter::Shape::Flat);
-      figures.input.write_task(json, move.task);
-      json.key("from").text(agents[step.agent].name);
-      json.key("to").text(agents[move.to].name);
-      json.key("evicted_before").number(move.evicted_before);
-      json.close();
-    }
-    json.close();
-    json.close();
-  }
-  json.close();
-  json.key("stays").open_array();
-  for (const Shrinking::Stay& stay : plan.stays) {
-    json.open_object(JsonWriter::Shape::Flat);
-    json.key("agent").text(agents[stay.agent].name);
-    json.key("reason").text(stay.reason);
-    json.key("text").text(stay.text);
-    json.close();
-  }
-  json.close();
-}
-
-int answer_shrink(const Flags& flags) {
+Result<planning::RenderedAnswer> ask_shrink(const Flags& flags) {
   const auto headroom = share_in(flags, "headroom", "0%");
-  if (!headroom) return bad_input(headroom.error().message);
+  TRY(headroom);
   const auto question = read_question(*plan_shrink_command().line, flags);
-  if (!question) return bad_input(question.error().message);
-  const auto input = PackedPlan::read(*question, flags, false);
-  if (!input) return bad_input(input.error().message);
-  ShrinkFigures figures{
-      *input, input->state, *headroom,
-      Shrinking::of(input->state, {input->kept, input->domains, *headroom, input->effort_percent})};
-  for (const AgentClass& agents : question->plan.scenario.cluster)
-    figures.present += Int128{agents.price.value_or(0)} * agents.count;
-  for (const Shrinking::Step& step : figures.plan.steps) {
-    figures.saving += figures.class_of(step.agent).price.value_or(0);
-    figures.moved += step.moves.size();
-  }
-  Answer answer = answer_of_shrink(figures);
-  if (!question->plan.goals.empty())
-    answer.notes.emplace_back(
-        "The goals of the scenario do not count; `meseta plan buy` simulates them.");
-  return deliver(*question, std::move(answer),
-                 [&](JsonWriter& json) { write_shrink(json, figures); });
+  TRY(question);
+  const auto input = read_packed_plan(*question, flags, false);
+  TRY(input);
+  return planning::answer_shrink(*question, *input, *headroom);
 }
 
 CommandLine line_of_shrink() {
@@ -236,7 +30,7 @@ CommandLine line_of_shrink() {
                    .about =
                        "After each step all tasks have a place, also after the loss of any one "
                        "failure domain. Agents of the control plane stay.",
-                   .flags = PackedPlan::flags()};
+                   .flags = packed_plan_flags()};
   line.flags.push_back(
       {.name = "headroom",
        .value = "PERCENT",
@@ -250,13 +44,10 @@ CommandLine line_of_shrink() {
 
 }  // namespace
 
-}  // namespace meseta::cli::planning
-
-namespace meseta::cli {
-
 Command plan_shrink_command() {
-  static const CommandLine kLine = planning::line_of_shrink();
-  return {Purpose::Simulate, &kLine, planning::answer_shrink};
+  static const CommandLine kLine = line_of_shrink();
+  return {Purpose::Simulate, &kLine,
+          [](const Flags& flags) { return print_answer(ask_shrink(flags)); }};
 }
 
 }  // namespace meseta::cli

@@ -9,6 +9,7 @@
 #include "planning/questions/quota_books.hpp"
 #include "planning/questions/recorded_state.hpp"
 #include "planning/questions/simulated_state.hpp"
+#include "text/flag_value.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli::planning {
@@ -21,31 +22,21 @@ StateFacts StateFacts::of(const ClusterState& state) {
           state.overcommitted};
 }
 
-Flag StateSource::flag() {
-  return {.name = "at",
-          .value = "TIME|peak",
-          .help =
-              "Simulate the scenario and take its state at this time, such as 10m. peak is the "
-              "busiest moment of a run without faults.",
-          .standard = "the recorded state of an imported cluster, else peak"};
-}
-
-Result<StateSource> StateSource::read(const Question& question, const Flags& flags) {
+Result<StateSource> StateSource::of(const Question& question,
+                                    const std::optional<std::string>& at) {
   const Scenario& scenario = question.plan.scenario;
   StateSource source(question);
-  const auto text = flags.get("at");
-  source.recorded_ = !text && has_recorded_state(scenario);
-  if (text && text != "peak") {
+  source.recorded_ = !at && has_recorded_state(scenario);
+  if (at && at != "peak") {
     const Duration last = scenario.duration.value_or(days(3650));
-    const auto ns = parse_duration(*text);
+    const auto ns = parse_duration(*at);
     if (!ns || *ns > last.ns) {
-      return invalid_value("--at", *text,
+      return invalid_value("--at", *at,
                            "peak, or a time from 0s to " + print_duration(last.ns) +
                                (scenario.duration ? ", the duration of the scenario" : ""));
     }
     source.at_ = Duration{*ns};
   }
-  if (!source.recorded_) suggest_detail(question);
   return source;
 }
 

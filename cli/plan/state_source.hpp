@@ -9,8 +9,12 @@
 #include <vector>
 
 #include "cli/plan/answer.hpp"
-#include "cli/plan/question_flags.hpp"
 #include "planning/questions/cluster_state.hpp"
+
+namespace meseta::cli {
+struct Flag;
+class Flags;
+}  // namespace meseta::cli
 
 namespace meseta::cli::planning {
 
@@ -38,9 +42,13 @@ struct StateFacts {
 
 class StateSource {
  public:
-  [[nodiscard]] static Flag flag();
-  // The question must outlive the source.
-  [[nodiscard]] static Result<StateSource> read(const Question& question, const Flags& flags);
+  // `at` is the value of `--at`. The question must outlive the source.
+  [[nodiscard]] static Result<StateSource> of(const Question& question,
+                                              const std::optional<std::string>& at);
+
+  // Only programs that link `cli` have these two (cli/plan/state_flags.cpp).
+  [[nodiscard]] static cli::Flag flag();
+  [[nodiscard]] static Result<StateSource> read(const Question& question, const cli::Flags& flags);
 
   [[nodiscard]] bool recorded() const { return recorded_; }
 

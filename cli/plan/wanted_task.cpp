@@ -14,15 +14,13 @@
 #include "text/known_names.hpp"
 #include "text/re2_matchers.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::cli {
 
 namespace {
 
 Result<Resources> read_task_resources(const std::string& text, const Scenario& scenario) {
   const std::string place = quoted_value("--task", text) + ": ";
-  auto resources = parse_resources(with_plain_amounts(text));
+  auto resources = parse_resources(planning::with_plain_amounts(text));
   if (!resources) return refuse(place + resources.error().message);
   std::set<std::string> known{"cpus", "disk", "gpus", "mem"};
   for (const AgentClass& agents : scenario.cluster) {
@@ -69,7 +67,8 @@ Result<void> read_task_cards(const Flags& flags, DemandShape& needs) {
   return {};
 }
 
-Result<void> read_task_models(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+Result<void> read_task_models(const Flags& flags, const Scenario& scenario,
+                              planning::WantedTask& task) {
   task.models = listed_values(flags, "models");
   std::sort(task.models.begin(), task.models.end());
   if (!task.models.empty() && task.needs.cards == 0) {
@@ -86,7 +85,8 @@ Result<void> read_task_models(const Flags& flags, const Scenario& scenario, Want
   return {};
 }
 
-Result<void> read_task_owner(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+Result<void> read_task_owner(const Flags& flags, const Scenario& scenario,
+                             planning::WantedTask& task) {
   if (const auto name = flags.get("framework")) {
     if (flags.has("role")) return refuse("--role: --framework sets the role; expected one of them");
     std::vector<std::string> names;
@@ -111,7 +111,8 @@ Result<void> read_task_owner(const Flags& flags, const Scenario& scenario, Wante
                 known_names(task.role, roles, "any"));
 }
 
-Result<void> read_task_priority(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+Result<void> read_task_priority(const Flags& flags, const Scenario& scenario,
+                                planning::WantedTask& task) {
   const auto text = flags.get("priority");
   if (!text) return {};
   std::int64_t value = 0;
@@ -143,7 +144,7 @@ Result<void> read_rule_parts(const Flags& flags, const std::string& name, Parse 
 }
 
 Result<placement::Rules> named_task_rules(const Flags& flags, const Scenario& scenario,
-                                          const WantedTask& task) {
+                                          const planning::WantedTask& task) {
   const std::string name =
       flags.get("rules").value_or(task.framework == nullptr ? "" : task.framework->rules);
   if (name.empty() && !flags.has("rules")) {
@@ -162,7 +163,8 @@ Result<placement::Rules> named_task_rules(const Flags& flags, const Scenario& sc
                 known_names(name, names, "a scenario with rules"));
 }
 
-Result<void> read_task_rules(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+Result<void> read_task_rules(const Flags& flags, const Scenario& scenario,
+                             planning::WantedTask& task) {
   auto rules = named_task_rules(flags, scenario, task);
   TRY(rules);
   Re2Matchers matchers;
@@ -249,14 +251,14 @@ std::vector<Flag> wanted_task_flags() {
                      "Allow one new task for each value of this property, such as hostname.")};
 }
 
-Result<WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario) {
+Result<planning::WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario) {
   const auto text = flags.get("task");
   if (!text)
     return refuse(
         "missing --task; expected resources such as --task 'cpus:4;mem:16384', or --file");
   auto resources = read_task_resources(*text, scenario);
   TRY(resources);
-  WantedTask task{.needs = {.resources = *std::move(resources)}};
+  planning::WantedTask task{.needs = {.resources = *std::move(resources)}};
   Result<void> read = read_task_cards(flags, task.needs);
   if (read) read = read_task_models(flags, scenario, task);
   if (read) read = read_task_owner(flags, scenario, task);
@@ -269,4 +271,4 @@ Result<WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario
   return task;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::cli

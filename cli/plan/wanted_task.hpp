@@ -1,29 +1,16 @@
-// WantedTask is the task that `meseta plan fit` asks about.
+// read_wanted_task() is the reader of the flags that describe the task of `meseta plan fit`.
 #pragma once
 
-#include <optional>
-#include <string>
 #include <vector>
 
 #include "cli/flags/flags.hpp"
-#include "engine/demand/role_demand.hpp"
-#include "model/scenario/scenario.hpp"
+#include "cli/plan/task_to_fit.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
-
-struct WantedTask {
-  DemandShape needs;                // With `gpus` it has `cards`.
-  std::vector<std::string> models;  // Sorted. Empty: any.
-  std::string role;
-  const FrameworkSpec* framework = nullptr;  // Null: every agent is offered.
-  std::optional<placement::Rules> rules = {};
-  std::optional<Priority> priority = {};
-};
+namespace meseta::cli {
 
 [[nodiscard]] std::vector<Flag> wanted_task_flags();
 // The scenario must outlive the result.
-[[nodiscard]] Result<WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario);
+[[nodiscard]] Result<planning::WantedTask> read_wanted_task(const Flags& flags,
+                                                            const Scenario& scenario);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::cli

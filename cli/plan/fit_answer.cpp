@@ -1,4 +1,4 @@
-#include "cli/plan/fit_copies.hpp"
+#include "cli/plan/fit_answer.hpp"
 
 #include <algorithm>
 #include <map>
@@ -6,13 +6,9 @@
 
 #include "cli/plan/fit_sample.hpp"
 #include "cli/plan/move_list.hpp"
-#include "cli/plan/question_flags.hpp"
-#include "cli/plan/state_source.hpp"
-#include "cli/plan/wanted_task.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "planning/questions/estimate.hpp"
-#include "planning/questions/failure_domains.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli::planning {
@@ -252,27 +248,22 @@ void write_fit(JsonWriter& json, const WantedTask& task, const FitFigures& figur
 
 }  // namespace
 
-Result<CopiesAnswer> count_copies(const Question& question, const Flags& flags,
-                                  const WantedTask& task,
+Result<CopiesAnswer> count_copies(StateSource source, const WantedTask& task,
+                                  const FailureDomains& domains,
                                   const std::function<void(ClusterState&)>& prepare) {
-  auto found = failure_domains(question.plan.scenario, flags.get("failure-domain"));
-  TRY(found);
-  const auto domains = std::make_shared<FailureDomains>(*std::move(found));
-  auto source = StateSource::read(question, flags);
-  TRY(source);
-  auto samples = source->each<FitSample>([&](ClusterState& state) {
+  auto samples = source.each<FitSample>([&](ClusterState& state) {
     if (prepare) prepare(state);
-    return look_at_fit(state, task, *domains);
+    return look_at_fit(state, task, domains);
   });
   TRY(samples);
 
-  const auto figures = std::make_shared<FitFigures>(figures_of_fit(*std::move(samples), *domains));
-  Answer answer = answer_of_fit(*figures, *domains);
+  const auto figures = std::make_shared<FitFigures>(figures_of_fit(*std::move(samples), domains));
+  Answer answer = answer_of_fit(*figures, domains);
   const bool exact =
       !figures->shown.order_decides && !figures->shown.cut_short &&
       std::ranges::none_of(figures->domains, &FitFigures::Domain::guessed) &&
       (!figures->shown.has_rules || figures->after_waiting.mean == figures->now.mean);
-  source->describe(answer, {.exact = exact, .preempts = true});
+  source.describe(answer, {.exact = exact, .preempts = true});
   answer.certainty +=
       " After a loss, the lost tasks go to the fullest agents with room. Another placement can "
       "leave more or less.";
@@ -280,12 +271,19 @@ Result<CopiesAnswer> count_copies(const Question& question, const Flags& flags,
     answer.notes.push_back("If the waiting tasks are placed first, there is room for " +
                            figures->after_waiting.words("more task") + ".");
   }
-  if (figures->shown.has_rules) add_rules_to_fit(*figures, *domains, answer);
-  return CopiesAnswer{std::move(answer), [source, task, figures, domains](JsonWriter& json) {
-                        source->write(json);
-                        write_fit(json, task, *figures, *domains);
+  if (figures->shown.has_rules) add_rules_to_fit(*figures, domains, answer);
+  return CopiesAnswer{std::move(answer), [source, task, figures, &domains](JsonWriter& json) {
+                        source.write(json);
+                        write_fit(json, task, *figures, domains);
                         write_fit_placements(json, *figures);
                       }};
+}
+
+Result<RenderedAnswer> answer_fit(const Question& question, const StateSource& source,
+                                  const WantedTask& task, const FailureDomains& domains) {
+  const auto copies = count_copies(source, task, domains);
+  TRY(copies);
+  return render_answer(question, copies->answer, copies->write);
 }
 
 }  // namespace meseta::cli::planning

@@ -1,12 +1,11 @@
-#include "cli/plan/fit_file.hpp"
+#include "cli/plan/fit_file_answer.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <tuple>
 
-#include "cli/plan/fit_copies.hpp"
+#include "cli/plan/fit_answer.hpp"
 #include "cli/plan/move_list.hpp"
-#include "cli/plan/state_source.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "planning/moves/certainty.hpp"
@@ -22,7 +21,6 @@ using namespace meseta::planning;
 
 namespace {
 
-constexpr std::uint64_t kWantedTasksMax = 1'000'000;
 constexpr std::size_t kChartedWorkloadsMax = 20;
 
 struct FileSample {
@@ -248,12 +246,12 @@ void write_fit_of_files(JsonWriter& json, const FileSample& sample, const Manife
   sample.moves.write(json.key("tasks"));
 }
 
-Result<CopiesAnswer> count_copies_of_file(const Question& question, const Flags& flags,
+Result<CopiesAnswer> count_copies_of_file(const StateSource& source, const FailureDomains& domains,
                                           const Manifests& files) {
   const WantedWorkload& only = files.workloads.front();
   const WantedTask task{
       .needs = only.needs, .role = only.role, .rules = only.rules, .priority = only.needs.priority};
-  return count_copies(question, flags, task, [&](ClusterState& state) {
+  return count_copies(source, task, domains, [&](ClusterState& state) {
     const std::size_t added = add_workloads(state, files.workloads).tasks.size();
     state.tasks.resize(state.tasks.size() - added);
   });
@@ -261,57 +259,21 @@ Result<CopiesAnswer> count_copies_of_file(const Question& question, const Flags&
 
 }  // namespace
 
-std::vector<Flag> wanted_file_flags() {
-  return {{.name = "file",
-           .value = "PATH",
-           .help = "Workloads to add: Kubernetes manifests, a folder with them, a services file, "
-                   "or - for the standard input.",
-           .repeatable = true,
-           .standard = "none"},
-          {.name = "namespace",
-           .value = "NAME",
-           .help = "Namespace of the manifests that name none.",
-           .standard = "default"}};
+bool has_one_shape(const Manifests& files) {
+  return files.workloads.size() == 1 && !files.workloads.front().rules.every_agent;
 }
 
-Result<Manifests> read_wanted_files(const Flags& flags, const Scenario& scenario) {
-  if (!flags.has("file")) {
-    if (flags.has("namespace"))
-      return refuse("--namespace: there are no manifests; expected --file");
-    return Manifests{};
-  }
-  DiskFiles disk;
-  auto files =
-      read_manifests(flags.all("file"), scenario, disk, flags.get("namespace").value_or("default"));
-  TRY(files);
-  std::uint64_t tasks = 0;
-  for (const WantedWorkload& one : files->workloads)
-    tasks += one.rules.every_agent ? agent_count(scenario) : one.count;
-  if (tasks <= kWantedTasksMax) return files;
-  return refuse("--file: the workloads have " + counted(tasks, "task") + "; expected at most " +
-                with_separators(kWantedTasksMax));
-}
-
-int answer_fit_of_files(const Question& question, const Flags& flags, const Manifests& files) {
-  for (const Flag& flag : wanted_task_flags()) {
-    if (flags.has(flag.name))
-      return bad_input("--" + flag.name + ": --file describes the tasks; expected one of them");
-  }
+Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource source,
+                                           const Manifests& files, const FitFileOptions& options) {
   std::optional<CopiesAnswer> copies;
-  if (files.workloads.size() == 1 && !files.workloads.front().rules.every_agent) {
-    auto made = count_copies_of_file(question, flags, files);
-    if (!made) return bad_input(made.error().message);
+  if (options.domains) {
+    auto made = count_copies_of_file(source, *options.domains, files);
+    TRY(made);
     copies = *std::move(made);
-  } else if (flags.has("failure-domain")) {
-    return bad_input(
-        "--failure-domain: losses are counted for copies of one task; expected a --file with one "
-        "workload that does not run on every agent");
   }
-  auto source = StateSource::read(question, flags);
-  if (!source) return bad_input(source.error().message);
-  const auto samples = source->each<FileSample>(
+  const auto samples = source.each<FileSample>(
       [&](ClusterState& state) { return look_at_files(state, files.workloads); });
-  if (!samples) return bad_input(samples.error().message);
+  TRY(samples);
   const FileSample& worst = *std::ranges::max_element(*samples, {}, [](const FileSample& one) {
     return std::tuple(one.moves.unplaced, one.stalled.size(), !one.sure);
   });
@@ -320,7 +282,7 @@ int answer_fit_of_files(const Question& question, const Flags& flags, const Mani
 
   Answer answer = answer_of_files(worst, files);
   const bool counted_exactly = !copies || copies->answer.certainty.starts_with("Exact");
-  source->describe(answer, {.exact = worst.sure && counted_exactly, .preempts = true});
+  source.describe(answer, {.exact = worst.sure && counted_exactly, .preempts = true});
   answer.certainty += placement_certainty(
       worst.fits(), worst.sure,
       can_lack_room(question.plan.scenario.losses) || can_lack_room(files.losses));
@@ -330,7 +292,7 @@ int answer_fit_of_files(const Question& question, const Flags& flags, const Mani
   if (copies) {
     const std::string text = "Copies of " + files.workloads.front().name +
                              ", counting those of the file: " + copies->answer.sentence;
-    if (flags.has("failure-domain")) {
+    if (options.count_in_sentence) {
       answer.sentence += " " + text;
     } else {
       answer.notes.insert(answer.notes.begin(), text);
@@ -339,9 +301,9 @@ int answer_fit_of_files(const Question& question, const Flags& flags, const Mani
     answer.headlines.back().label = "Copies that fit";
     answer.more_charts = copies->answer.charts;
   }
-  return deliver(question, std::move(answer), [&](JsonWriter& json) {
-    copies ? copies->write(json) : source->write(json);
-    if (!source->recorded()) json.key("tasks_seed").number(seed);
+  return render_answer(question, std::move(answer), [&](JsonWriter& json) {
+    copies ? copies->write(json) : source.write(json);
+    if (!source.recorded()) json.key("tasks_seed").number(seed);
     write_fit_of_files(json, worst, files, question.plan.scenario);
   });
 }

@@ -1,0 +1,374 @@
+#include "cli/plan/drain_answer.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "cli/plan/move_list.hpp"
+#include "engine/base/try.hpp"
+#include "planning/moves/certainty.hpp"
+#include "planning/questions/agent_selection.hpp"
+#include "planning/questions/goal_runs.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli::planning {
+
+using namespace meseta::planning;
+
+namespace {
+
+constexpr std::array kDrainedNames{KnownName::Cpus, KnownName::Mem, KnownName::Disk,
+                                   KnownName::Gpus};
+
+struct DrainUse {
+  Quantities used;
+  Quantities total;
+
+  [[nodiscard]] double share(KnownName name) const {
+    const auto all = static_cast<double>(total.get(name).milli);
+    return all == 0 ? 0 : static_cast<double>(used.get(name).milli) / all;
+  }
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("used", self.used);
+    v("total", self.total);
+  }
+};
+
+struct DrainSample {
+  StateFacts facts;
+  MoveList moves;
+  std::uint64_t unplaced = 0;
+  std::uint64_t held = 0;  // Those of them that cannot be evicted.
+  std::uint64_t by_hand = 0;
+  std::uint64_t ended = 0;
+  std::uint64_t can_return = 0;
+  std::vector<std::uint32_t> full_before;  // By agent, see fullness_of_agents().
+  std::vector<std::uint32_t> full_after;
+  std::uint64_t unplaced_after_waiting = 0;
+  bool sure = false;
+  DrainUse before;
+  DrainUse after;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("facts", self.facts);
+    v("moves", self.moves);
+    v("held", self.held);
+    v("by_hand", self.by_hand);
+    v("full_before", self.full_before);
+    v("full_after", self.full_after);
+    v("ended", self.ended);
+    v("can_return", self.can_return);
+    v("unplaced_after_waiting", self.unplaced_after_waiting);
+    v("sure", self.sure);
+    v("unplaced", self.unplaced);
+    v("before", self.before);
+    v("after", self.after);
+  }
+};
+
+struct DrainFigures {
+  struct Use {
+    std::string name;
+    Estimate before;
+    Estimate after;
+  };
+
+  std::vector<std::string> agents;
+  Estimate moved;
+  Estimate unplaced;
+  Estimate by_hand;
+  Estimate held;
+  Estimate stranded;
+  Estimate victims;
+  bool sure = false;
+  bool lacks_room = false;  // The real cluster can have less than the scenario.
+  std::vector<Use> uses;
+  const DrainSample* shown = nullptr;  // The first with the most tasks without a place.
+  std::optional<std::uint64_t> shown_seed;
+  GoalRuns with;  // The agents. Both are empty if no goals are checked.
+  GoalRuns without;
+
+  [[nodiscard]] bool safe() const { return unplaced.max == 0 && by_hand.max == 0; }
+};
+
+// The used part of the fullest resource of each agent, in thousandths.
+std::vector<std::uint32_t> fullness_of_agents(const Arrangement& cluster) {
+  const ClusterState& state = cluster.state();
+  std::vector<std::uint32_t> parts;
+  for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
+    DrainUse use{.total = state.agents[agent].total.scalars()};
+    for (const std::uint32_t task : cluster.tasks_on(agent))
+      use.used += state.tasks[task].held.scalars();
+    double most = 0;
+    for (const KnownName name : kDrainedNames) most = std::max(most, use.share(name));
+    parts.push_back(static_cast<std::uint32_t>(1000 * std::min(most, 1.0)));
+  }
+  return parts;
+}
+
+AgentPicture picture_of_drain(const DrainSample& sample, const Scenario& scenario,
+                              const std::vector<bool>& removed) {
+  AgentPicture picture{.title = "The agents before and after the drain"};
+  for (const AgentClass& agents : scenario.cluster) {
+    for (std::uint32_t i = 0; i < agents.count; ++i) {
+      const std::size_t agent = picture.agents.size();
+      picture.agents.push_back(
+          {agent_name(agents, i), agents.name, sample.full_before[agent] / 1000.0,
+           removed[agent] ? 0 : sample.full_after[agent] / 1000.0,
+           removed[agent] ? AgentPicture::Fate::Goes : AgentPicture::Fate::Stays});
+    }
+  }
+  return picture;
+}
+
+DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed,
+                          bool pictured) {
+  DrainSample sample;
+  std::vector<std::uint32_t> agents;
+  for (std::uint32_t i = 0; i < removed.size(); ++i) {
+    if (removed[i]) agents.push_back(i);
+    if (!state.agents[i].up) continue;
+    sample.before.total += state.agents[i].total.scalars();
+    if (!removed[i]) sample.after.total += state.agents[i].total.scalars();
+  }
+  Arrangement cluster(state);
+  const MoveOptions options{.preempt = true, .explain = true, .by_hand = true};
+  if (pictured) sample.full_before = fullness_of_agents(cluster);
+  const Moves moves = drain(cluster, agents, options);
+  if (pictured) sample.full_after = fullness_of_agents(cluster);
+  sample.moves = MoveList::of(cluster, moves);
+  sample.unplaced = moves.unplaced;
+  sample.ended = moves.ended;
+  for (const Move& move : moves.all) {
+    if (move.evicted_before == kNowhere) ++sample.held;
+    if (!move.preempted && !cluster.rules_of(move.task).replaced) ++sample.by_hand;
+    const std::uint32_t from = state.tasks[move.task].agent;
+    if (!cluster.has_rules() || move.preempted || from == kNowhere) continue;
+    if (!cluster.violation(cluster.shape_of(move.task), from)) ++sample.can_return;
+  }
+  for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
+    const Quantities held = state.tasks[task].held.scalars();
+    const std::uint32_t agent = cluster.agent_of(task);
+    sample.before.used += held;
+    if (agent != kNowhere && !removed[agent]) sample.after.used += held;
+  }
+  if (moves.unplaced > 0) return sample;
+  cluster.roll_back(0);
+  sample.sure = moves.victims == 0 && surely_drained(cluster, agents);
+  if (!sample.sure && place_waiting(cluster) > 0) {
+    sample.unplaced_after_waiting = drain(cluster, agents, options).unplaced;
+  }
+  return sample;
+}
+
+DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Scenario& scenario,
+                              const std::vector<bool>& removed) {
+  DrainFigures figures{
+      .moved = Estimate::of(
+          samples, [](const DrainSample& one) { return one.moves.all.size() - one.unplaced; }),
+      .unplaced = Estimate::of(samples, std::mem_fn(&DrainSample::unplaced)),
+      .by_hand = Estimate::of(samples, std::mem_fn(&DrainSample::by_hand)),
+      .held = Estimate::of(samples, std::mem_fn(&DrainSample::held)),
+      .stranded =
+          Estimate::of(samples, [](const DrainSample& one) { return one.unplaced - one.held; }),
+      .victims = Estimate::of(samples, [](const DrainSample& one) { return one.moves.victims; }),
+      .sure = std::ranges::all_of(samples, &DrainSample::sure),
+      .lacks_room = can_lack_room(scenario.losses),
+      .shown = &*std::ranges::max_element(samples, {}, &DrainSample::unplaced)};
+  std::size_t agent = 0;
+  for (const AgentClass& agents : scenario.cluster) {
+    for (std::uint32_t i = 0; i < agents.count; ++i) {
+      if (removed[agent++]) figures.agents.push_back(agent_name(agents, i));
+    }
+  }
+  for (const KnownName name : kDrainedNames) {
+    if (samples.front().before.total.get(name) == Quantity{}) continue;
+    figures.uses.push_back(
+        {std::string(ResourceName(name).view()),
+         Estimate::of(samples, [name](const DrainSample& one) { return one.before.share(name); }),
+         Estimate::of(samples, [name](const DrainSample& one) { return one.after.share(name); })});
+  }
+  return figures;
+}
+
+Result<void> run_drain_goals(const Question& question, const std::vector<bool>& removed,
+                             DrainFigures& figures) {
+  RunPlan smaller = question.plan;
+  remove_agents(smaller.scenario, removed);
+  for (const auto& side :
+       {std::pair{&question.plan, &figures.with}, {&smaller, &figures.without}}) {
+    auto runs = for_each_seed<GoalRun>(
+        question, [&](std::uint64_t seed) { return GoalRun::of(*side.first, seed); });
+    TRY(runs);
+    side.second->all = *std::move(runs);
+  }
+  return {};
+}
+
+std::string sentence_of_drain(const DrainFigures& figures) {
+  const Estimate& moved = figures.moved;
+  const Estimate& unplaced = figures.unplaced;
+  std::string text = figures.agents.size() == 1
+                         ? "Without " + figures.agents.front()
+                         : "Without these " + counted(figures.agents.size(), "agent");
+  text += ", " + (moved.max == 0 ? "no task" : moved.words("task")) +
+          (moved.max == 0 || moved.is_one() ? " moves" : " move");
+  if (const Estimate& victims = figures.victims; victims.max > 0) {
+    text += ", " + victims.words("task") + (victims.is_one() ? " is" : " are") + " preempted";
+  }
+  if (figures.held.max > 0) {
+    text += (figures.stranded.max > 0 ? ", " : " and ") + figures.held.words("task") +
+            " cannot be evicted";
+  }
+  if (figures.stranded.max > 0)
+    text += " and there is no place for " + figures.stranded.words("task");
+  if (unplaced.max == 0) {
+    text += figures.sure ? " and every task has a place"
+                         : " and every task has a place if the scheduler chooses well";
+  }
+  if (figures.by_hand.max > 0)
+    text +=
+        "; it is not safe, as " + figures.by_hand.words("task") + " must be started again by hand";
+  if (figures.with.all.empty()) return text + ".";
+  return text + "; " + figures.without.of_all(figures.without.good()) +
+         " seeds meet the goals (before: " + with_separators(figures.with.good()) + ").";
+}
+
+void add_drain_goals(const DrainFigures& figures, const std::vector<Goal>& goals, Answer& answer) {
+  const GoalRuns& with = figures.with;
+  const GoalRuns& without = figures.without;
+  Answer::Table table{.title = "Goals, in runs with and without the agents",
+                      .rows = {{"goal", "before", "met", "after", "met"}}};
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    table.rows.push_back({goals[i].expr, with.value_text(i), with.of_all(with.met(i)),
+                          without.value_text(i), without.of_all(without.met(i))});
+  }
+  answer.tables.insert(answer.tables.begin() + 1, table);
+  answer.headlines.push_back({"Seeds that meet the goals", without.of_all(without.good()),
+                              "before: " + with.of_all(with.good())});
+  answer.simulated = true;
+  answer.certainty += " Without the agents, the chance that a seed meets the goals is " +
+                      without.share_interval() + ", with 95 % confidence.";
+  if (without.good() < without.all.size()) answer.status = Missed;
+  for (const GoalRuns* const runs : {&with, &without}) {
+    if (runs->violation_note().empty()) continue;
+    answer.notes.push_back(runs->violation_note());
+    answer.status = Violated;
+  }
+}
+
+Answer answer_of_drain(const DrainFigures& figures) {
+  Answer answer{.question = "drain",
+                .sentence = sentence_of_drain(figures),
+                .headlines = {{"Agents removed", with_separators(figures.agents.size()), ""},
+                              {"Tasks that move", figures.moved.text(), ""},
+                              {"Tasks without a place", figures.unplaced.text(), ""}},
+                .status = figures.safe() ? Met : Missed};
+  Answer::Table uses{.title = "Utilization", .rows = {{"resource", "before", "after"}}};
+  PageChart chart{.kind = PageChart::Kind::Bars,
+                  .title = "Utilization before and after",
+                  .unit = PageChart::Unit::Fraction,
+                  .series = {{.name = "before"}, {.name = "after"}}};
+  const auto text = [](const Estimate& share) {
+    return percent_text(share.mean) +
+           (share.varies() ? " ± " + percent_text(share.interval->high - share.mean) : "");
+  };
+  for (const DrainFigures::Use& use : figures.uses) {
+    uses.rows.push_back({use.name, text(use.before), text(use.after)});
+    chart.steps.push_back(use.name);
+    chart.series[0].points.push_back(use.before.point());
+    chart.series[1].points.push_back(use.after.point());
+  }
+  const std::string seed =
+      figures.shown_seed ? ", with seed " + std::to_string(*figures.shown_seed) : "";
+  const DrainSample& shown = *figures.shown;
+  answer.tables = {uses, shown.moves.table("Tasks without a place" + seed, false),
+                   shown.moves.table("Tasks that move" + seed, true)};
+  shown.moves.note_budgets(answer);
+  if (std::ranges::count(shown.moves.all, name_of(placement::Rule::Spread), &MoveList::Entry::why) >
+      0) {
+    answer.notes.emplace_back(
+        "Drained agents still count as places for spread. A task that it stops may find a place "
+        "once they are deleted.");
+  }
+  if (shown.can_return > 0) {
+    answer.notes.push_back("Tasks that tolerate the cordon can be put back on a drained agent: " +
+                           with_separators(shown.can_return) + " of them.");
+  }
+  if (shown.ended > 0) {
+    answer.notes.push_back("Tasks that run on every agent end with theirs: " +
+                           with_separators(shown.ended) + " of them.");
+  }
+  if (shown.unplaced_after_waiting > 0) {
+    answer.notes.push_back("If the waiting tasks are placed first, there is no place for " +
+                           counted(shown.unplaced_after_waiting, "task") + ".");
+  }
+  answer.charts = {chart};
+  return answer;
+}
+
+void write_drain(JsonWriter& json, const DrainFigures& figures, const std::vector<Goal>& goals) {
+  json.key("agents").open_array(JsonWriter::Shape::Flat);
+  for (const std::string& name : figures.agents) json.text(name);
+  json.close();
+  figures.moved.write(json.key("moved"));
+  figures.unplaced.write(json.key("unplaced"));
+  json.key("utilization").open_object();
+  for (const DrainFigures::Use& use : figures.uses) {
+    json.key(use.name).open_object();
+    use.before.write(json.key("before"));
+    use.after.write(json.key("after"));
+    json.close();
+  }
+  json.close();
+  for (const auto& [key, runs] :
+       {std::pair{"goals_before", &figures.with}, {"goals_after", &figures.without}}) {
+    if (runs->all.empty()) continue;
+    json.key(key).open_object();
+    runs->write(json, goals);
+    json.close();
+  }
+  if (figures.shown_seed) json.key("tasks_seed").number(*figures.shown_seed);
+  json.key("safe").boolean(figures.safe());
+  json.key("certain").boolean(figures.safe() && figures.sure && !figures.lacks_room);
+  figures.shown->moves.write(json.key("tasks"));
+}
+
+}  // namespace
+
+Result<RenderedAnswer> answer_drain(const Question& question, StateSource source,
+                                    const DrainOptions& options) {
+  const RunPlan& plan = question.plan;
+  const std::vector<bool>& removed = options.removed;
+  const auto samples = source.each<DrainSample>([&](const ClusterState& state) {
+    return look_at_drain(state, removed, question.out.has_value());
+  });
+  TRY(samples);
+
+  DrainFigures figures = figures_of_drain(*samples, plan.scenario, removed);
+  if (!source.recorded()) {
+    figures.shown_seed =
+        question.seeds.first + static_cast<std::uint64_t>(figures.shown - samples->data());
+  }
+  const bool has_goals = !plan.goals.empty() && !options.skip_goals;
+  if (has_goals) {
+    const auto ran = run_drain_goals(question, removed, figures);
+    TRY(ran);
+  }
+  Answer answer = answer_of_drain(figures);
+  if (question.out) answer.agents = picture_of_drain(*figures.shown, plan.scenario, removed);
+  source.describe(answer, {.exact = figures.sure, .preempts = true});
+  if (figures.held.max == 0 || figures.stranded.max > 0) {
+    answer.certainty +=
+        placement_certainty(figures.unplaced.max == 0, figures.sure, figures.lacks_room);
+  }
+  if (has_goals) add_drain_goals(figures, plan.goals, answer);
+  return render_answer(question, std::move(answer), [&](JsonWriter& json) {
+    source.write(json);
+    write_drain(json, figures, plan.goals);
+  });
+}
+
+}  // namespace meseta::cli::planning

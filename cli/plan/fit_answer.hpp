@@ -1,0 +1,31 @@
+// The answer of `meseta plan fit` is how many more tasks of a shape fit, now and after the loss of
+// a failure domain.
+#pragma once
+
+#include <functional>
+
+#include "cli/plan/answer.hpp"
+#include "cli/plan/state_source.hpp"
+#include "cli/plan/task_to_fit.hpp"
+#include "planning/questions/failure_domains.hpp"
+
+namespace meseta::cli::planning {
+
+using namespace meseta::planning;
+
+[[nodiscard]] Result<RenderedAnswer> answer_fit(const Question& question, const StateSource& source,
+                                                const WantedTask& task,
+                                                const FailureDomains& domains);
+
+// The same, as a part of another answer.
+struct CopiesAnswer {
+  Answer answer;
+  std::function<void(JsonWriter&)> write;  // Adds its keys, with `state`.
+};
+
+// `prepare` can change each state before the count. `domains` must outlive the result.
+[[nodiscard]] Result<CopiesAnswer> count_copies(
+    StateSource source, const WantedTask& task, const FailureDomains& domains,
+    const std::function<void(ClusterState&)>& prepare = {});
+
+}  // namespace meseta::cli::planning

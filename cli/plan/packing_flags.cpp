@@ -1,0 +1,54 @@
+#include "cli/plan/packing_flags.hpp"
+
+#include <utility>
+
+#include "cli/plan/question_flags.hpp"
+#include "engine/base/try.hpp"
+#include "planning/questions/agent_selection.hpp"
+
+namespace meseta::cli {
+
+std::vector<Flag> packed_plan_flags() {
+  return {{.name = "keep",
+           .value = "A,B",
+           .help = "Agents or classes that stay with their tasks, with the wildcards * and ?.",
+           .repeatable = true},
+          {.name = "failure-domain",
+           .value = "KIND",
+           .help = "Keep room for the loss of any one: domain, region, zone, level:N, "
+                   "attribute:NAME, class, agent or none.",
+           .standard = "domain if there are several, else agent"},
+          {.name = "effort",
+           .value = "N",
+           .help = "Multiply the steps that the search may take.",
+           .range = "1 to 100",
+           .standard = "1"},
+          planning::StateSource::flag()};
+}
+
+Result<planning::PackedPlan> read_packed_plan(const planning::Question& question,
+                                              const Flags& flags, bool with_empty_classes) {
+  const Scenario& scenario = question.plan.scenario;
+  if (flags.has("seeds") && question.seeds.count() > 1) {
+    return refuse("--seeds: the plan is for one state of the cluster; expected one seed");
+  }
+  const auto kept = planning::agents_matching(scenario, listed_values(flags, "keep"), {});
+  if (!kept) return refuse("--keep" + kept.error().message.substr(kept.error().message.find(':')));
+  const auto domains =
+      planning::DomainRule::read(scenario, flags.get("failure-domain"), with_empty_classes);
+  TRY(domains);
+  const auto effort = parse_number("--effort", flags.get("effort").value_or("1"), 1, 100);
+  TRY(effort);
+  auto source = planning::StateSource::read(question, flags);
+  TRY(source);
+  auto state = source->first();
+  TRY(state);
+  return planning::PackedPlan{*source,
+                              *std::move(state),
+                              *kept,
+                              *domains,
+                              static_cast<std::uint32_t>(100 * *effort),
+                              planning::framework_names(scenario)};
+}
+
+}  // namespace meseta::cli

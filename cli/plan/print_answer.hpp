@@ -1,0 +1,12 @@
+// print_answer() is the end of each question of `meseta plan`.
+#pragma once
+
+#include "cli/plan/answer.hpp"
+#include "engine/base/result.hpp"
+
+namespace meseta::cli {
+
+// Prints the answer or the error, writes the files of `--out`, and returns the exit status.
+[[nodiscard]] int print_answer(const Result<planning::RenderedAnswer>& answer);
+
+}  // namespace meseta::cli
