@@ -5,9 +5,8 @@ if(MESETA_ONLY_RUN)
 endif()
 # The commands that need only the simulator.
 meseta_library(cli EXCEPT memory ${unused} INTERNAL command_reference empty_variables packing_flags wanted_files
-  buy_answer compact_answer drain_answer fit_answer fit_file_answer fit_sample move_list packed_plan shrink_answer size_answer
   external_flags junit_file shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
-  COLD * !replay/* !plan/drain_answer !plan/fit_answer !plan/fit_sample !plan/move_list)
+  COLD * !replay/*)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 
 # The program finds the scenarios by this link in the build, and by this relative path in an installation.

@@ -1,10 +1,11 @@
 if(MESETA_ONLY_RUN)
-  set(unused "(check|import|manifests|moves|questions|search|sweep|trials)/.*")
+  set(unused "(answers|check|import|manifests|moves|questions|search|sweep|trials)/.*")
 endif()
 # Hot is what runs for each event, task or agent.
 meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
   INTERNAL "(import|manifests|money|moves|search)/.*" critical_path large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation
-  COLD check/* !check/history_diff
+           "answers/.*_answer" fit_sample move_list packed_plan
+  COLD answers/* !answers/drain_answer !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/figure_words report/run_answer report/summary_figures search/goal_* search/missing_agents
        import/history_reader import/master_preemption import/price_table import/renamed_properties

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "cli/plan/buy_answer.hpp"
 #include "cli/plan/packing_flags.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/print_answer.hpp"
@@ -10,6 +9,7 @@
 #include "cli/plan/wanted_files.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/buy_answer.hpp"
 #include "planning/search/purchase.hpp"
 #include "text/readable.hpp"
 

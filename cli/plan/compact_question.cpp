@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "cli/plan/compact_answer.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/print_answer.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/compact_answer.hpp"
 #include "planning/questions/agent_selection.hpp"
 
 namespace meseta::cli {

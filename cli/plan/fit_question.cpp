@@ -2,14 +2,14 @@
 
 #include <utility>
 
-#include "cli/plan/fit_answer.hpp"
-#include "cli/plan/fit_file_answer.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/print_answer.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "cli/plan/wanted_files.hpp"
 #include "cli/plan/wanted_task.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/fit_answer.hpp"
+#include "planning/answers/fit_file_answer.hpp"
 
 namespace meseta::cli {
 

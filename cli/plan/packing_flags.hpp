@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "cli/flags/flags.hpp"
-#include "cli/plan/packed_plan.hpp"
+#include "planning/answers/packed_plan.hpp"
 
 namespace meseta::cli {
 

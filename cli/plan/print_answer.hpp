@@ -1,8 +1,8 @@
 // print_answer() is the end of each question of `meseta plan`.
 #pragma once
 
-#include "cli/plan/answer.hpp"
 #include "engine/base/result.hpp"
+#include "planning/answers/answer.hpp"
 
 namespace meseta::cli {
 

@@ -7,8 +7,8 @@
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/print_answer.hpp"
 #include "cli/plan/question_flags.hpp"
-#include "cli/plan/shrink_answer.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/shrink_answer.hpp"
 
 namespace meseta::cli {
 

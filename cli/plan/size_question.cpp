@@ -5,8 +5,8 @@
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/print_answer.hpp"
 #include "cli/plan/question_flags.hpp"
-#include "cli/plan/size_answer.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/size_answer.hpp"
 
 namespace meseta::cli {
 

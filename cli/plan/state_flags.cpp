@@ -1,9 +1,7 @@
 #include "cli/plan/question_flags.hpp"
-#include "cli/plan/state_source.hpp"
+#include "planning/answers/state_source.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 cli::Flag StateSource::flag() {
   return {.name = "at",
@@ -20,4 +18,4 @@ Result<StateSource> StateSource::read(const Question& question, const cli::Flags
   return source;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "cli/flags/flags.hpp"
-#include "cli/plan/task_to_fit.hpp"
+#include "planning/answers/wanted_task.hpp"
 
 namespace meseta::cli {
 

@@ -27,7 +27,8 @@ _DAEMON = [f"daemon/{room}" for room in ("log", "election", "metrics", "pages", 
 # The last two put all parts together, those of services too.
 _LINUX = _IO + _CONTAINERS + _DAEMON + ["services/common", "services/folder", "services/master", "daemon/process", "daemon/scenario"]
 _LIBMESOS = ["drivers", "state", "jni"]
-_PLANNING = ["money", "report", "run", "trials", "check", "sweep", "import", "manifests", "questions", "moves", "search", "dry_run", "calibrate"]
+_PLANNING = ["money", "report", "run", "trials", "check", "sweep", "import", "manifests", "questions", "moves", "search", "answers",
+             "dry_run", "calibrate"]
 _EXTERNAL = ["observer", "tasks", "world", "faults", "front", "judge", "trials", "check"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",

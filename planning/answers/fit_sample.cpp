@@ -1,12 +1,10 @@
-#include "cli/plan/fit_sample.hpp"
+#include "planning/answers/fit_sample.hpp"
 
 #include <algorithm>
 
 #include "planning/moves/copy_counter.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -92,4 +90,4 @@ FitSample look_at_fit(ClusterState& state, const WantedTask& task, const Failure
   return sample;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

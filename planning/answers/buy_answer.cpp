@@ -1,4 +1,4 @@
-#include "cli/plan/buy_answer.hpp"
+#include "planning/answers/buy_answer.hpp"
 
 #include <algorithm>
 #include <numeric>
@@ -6,9 +6,7 @@
 #include "planning/money/money_text.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -117,4 +115,4 @@ void BoughtMix::write(JsonWriter& json) const {
   json.key("proven").boolean(proven());
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

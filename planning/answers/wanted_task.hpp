@@ -8,9 +8,7 @@
 #include "engine/demand/role_demand.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct WantedTask {
   DemandShape needs;                // With `gpus` it has `cards`.
@@ -21,4 +19,4 @@ struct WantedTask {
   std::optional<Priority> priority = {};
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

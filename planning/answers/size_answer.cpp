@@ -1,4 +1,4 @@
-#include "cli/plan/size_answer.hpp"
+#include "planning/answers/size_answer.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -7,9 +7,7 @@
 #include "planning/questions/size_search.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -258,4 +256,4 @@ Result<RenderedAnswer> answer_size(const Question& question, const Setting& sett
                        [&](JsonWriter& json) { write_size(json, figures); });
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -5,12 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/plan/state_source.hpp"
+#include "planning/answers/state_source.hpp"
 #include "planning/search/survival.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct PackedPlan {
   // Sets the certainty, and adds what the plan does about failures.
@@ -29,4 +27,4 @@ struct PackedPlan {
   std::vector<std::string> frameworks;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

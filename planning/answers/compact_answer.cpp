@@ -1,20 +1,18 @@
-#include "cli/plan/compact_answer.hpp"
+#include "planning/answers/compact_answer.hpp"
 
 #include <algorithm>
 #include <numeric>
 
-#include "cli/plan/state_source.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/state_source.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/estimate.hpp"
 #include "planning/questions/recorded_state.hpp"
 #include "planning/search/fewest_agents.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -233,4 +231,4 @@ Result<RenderedAnswer> answer_compact(const Question& question, const CompactOpt
                        [&](JsonWriter& json) { write_compact(json, figures); });
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -1,19 +1,17 @@
-#include "cli/plan/fit_answer.hpp"
+#include "planning/answers/fit_answer.hpp"
 
 #include <algorithm>
 #include <map>
 #include <memory>
 
-#include "cli/plan/fit_sample.hpp"
-#include "cli/plan/move_list.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
+#include "planning/answers/fit_sample.hpp"
+#include "planning/answers/move_list.hpp"
 #include "planning/questions/estimate.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -286,4 +284,4 @@ Result<RenderedAnswer> answer_fit(const Question& question, const StateSource& s
   return render_answer(question, copies->answer, copies->write);
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -6,14 +6,12 @@
 #include <optional>
 #include <string>
 
-#include "cli/plan/answer.hpp"
-#include "cli/plan/packed_plan.hpp"
+#include "planning/answers/answer.hpp"
+#include "planning/answers/packed_plan.hpp"
 #include "planning/manifests/manifests.hpp"
 #include "planning/search/mix_queue.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 // The tasks that the mix must hold besides the running ones.
 struct FutureTasks {
@@ -58,4 +56,4 @@ struct BoughtMix {
   [[nodiscard]] Mix present() const;
 };
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -1,13 +1,13 @@
-#include "cli/plan/fit_file_answer.hpp"
+#include "planning/answers/fit_file_answer.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <tuple>
 
-#include "cli/plan/fit_answer.hpp"
-#include "cli/plan/move_list.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
+#include "planning/answers/fit_answer.hpp"
+#include "planning/answers/move_list.hpp"
 #include "planning/moves/certainty.hpp"
 #include "planning/moves/rolling_update.hpp"
 #include "planning/moves/wanted_workloads.hpp"
@@ -15,9 +15,7 @@
 #include "planning/search/missing_agents.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -308,4 +306,4 @@ Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource
   });
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

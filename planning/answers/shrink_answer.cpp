@@ -1,4 +1,4 @@
-#include "cli/plan/shrink_answer.hpp"
+#include "planning/answers/shrink_answer.hpp"
 
 #include <algorithm>
 
@@ -9,9 +9,7 @@
 #include "planning/search/shrinking.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -225,4 +223,4 @@ RenderedAnswer answer_shrink(const Question& question, const PackedPlan& input,
                        [&](JsonWriter& json) { write_shrink(json, figures); });
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -3,12 +3,10 @@
 
 #include <cstdint>
 
-#include "cli/plan/answer.hpp"
+#include "planning/answers/answer.hpp"
 #include "planning/questions/setting.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct SizeOptions {
   std::uint64_t share_per_million = 0;  // Of the seeds, which must meet the goals. Above 0.
@@ -19,4 +17,4 @@ struct SizeOptions {
 [[nodiscard]] Result<RenderedAnswer> answer_size(const Question& question, const Setting& setting,
                                                  const SizeOptions& options);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -12,9 +12,7 @@
 #include "text/exit_status.hpp"
 #include "text/json_writer.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct Answer {
   struct Table {
@@ -56,4 +54,4 @@ struct RenderedAnswer {
 [[nodiscard]] RenderedAnswer render_answer(const Question& question, Answer answer,
                                            const std::function<void(JsonWriter&)>& figures);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -1,4 +1,4 @@
-#include "cli/plan/answer.hpp"
+#include "planning/answers/answer.hpp"
 
 #include <algorithm>
 #include <map>
@@ -11,9 +11,7 @@
 #include "text/table.hpp"
 #include "text/wrapping.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -134,4 +132,4 @@ RenderedAnswer render_answer(const Question& question, Answer answer,
   return rendered;
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -1,12 +1,10 @@
 // The answer of `meseta plan compact` is how many agents, drawn at random, hold the workload.
 #pragma once
 
-#include "cli/plan/answer.hpp"
+#include "planning/answers/answer.hpp"
 #include "planning/questions/compaction.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct CompactOptions {
   CompactionRules rules;
@@ -16,4 +14,4 @@ struct CompactOptions {
 [[nodiscard]] Result<RenderedAnswer> answer_compact(const Question& question,
                                                     const CompactOptions& options);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

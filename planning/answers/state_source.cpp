@@ -1,4 +1,4 @@
-#include "cli/plan/state_source.hpp"
+#include "planning/answers/state_source.hpp"
 
 #include <algorithm>
 #include <unordered_set>
@@ -12,9 +12,7 @@
 #include "text/flag_value.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 StateFacts StateFacts::of(const ClusterState& state) {
   const auto up = std::ranges::count(state.agents, true, &ClusterState::Host::up);
@@ -155,4 +153,4 @@ void StateSource::write(JsonWriter& json) const {
   json.close();
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -1,14 +1,12 @@
 // `meseta plan buy` for the tasks of one state.
 
-#include "cli/plan/buy_answer.hpp"
+#include "planning/answers/buy_answer.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 #include "planning/search/agent_facts.hpp"
 #include "planning/search/purchase.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -123,4 +121,4 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
   });
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

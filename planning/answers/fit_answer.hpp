@@ -4,14 +4,12 @@
 
 #include <functional>
 
-#include "cli/plan/answer.hpp"
-#include "cli/plan/state_source.hpp"
-#include "cli/plan/task_to_fit.hpp"
+#include "planning/answers/answer.hpp"
+#include "planning/answers/state_source.hpp"
+#include "planning/answers/wanted_task.hpp"
 #include "planning/questions/failure_domains.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 [[nodiscard]] Result<RenderedAnswer> answer_fit(const Question& question, const StateSource& source,
                                                 const WantedTask& task,
@@ -28,4 +26,4 @@ struct CopiesAnswer {
     StateSource source, const WantedTask& task, const FailureDomains& domains,
     const std::function<void(ClusterState&)>& prepare = {});
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -5,12 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "cli/plan/answer.hpp"
+#include "planning/answers/answer.hpp"
 #include "planning/moves/moves.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct MoveList {
   struct Entry {
@@ -80,4 +78,4 @@ void write_name_list(JsonWriter& json, const std::vector<std::string>& names);
 // What an answer can say about the choices of the real scheduler.
 [[nodiscard]] std::string placement_certainty(bool placed, bool sure, bool lacks_room);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

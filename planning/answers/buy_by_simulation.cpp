@@ -2,16 +2,14 @@
 
 #include <algorithm>
 
-#include "cli/plan/buy_answer.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/buy_answer.hpp"
 #include "planning/money/money_text.hpp"
 #include "planning/search/goal_mix_search.hpp"
 #include "planning/search/purchase.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -98,4 +96,4 @@ Result<RenderedAnswer> buy_by_simulation(const Question& question,
                        });
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -1,10 +1,8 @@
-#include "cli/plan/packed_plan.hpp"
+#include "planning/answers/packed_plan.hpp"
 
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& exposed,
                           std::uint64_t held_back) const {
@@ -53,4 +51,4 @@ void PackedPlan::write(JsonWriter& json, const std::vector<ExposedTask>& exposed
   json.close();
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

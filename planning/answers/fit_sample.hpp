@@ -5,15 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "cli/plan/move_list.hpp"
-#include "cli/plan/state_source.hpp"
-#include "cli/plan/task_to_fit.hpp"
+#include "planning/answers/move_list.hpp"
+#include "planning/answers/state_source.hpp"
+#include "planning/answers/wanted_task.hpp"
 #include "planning/questions/failure_domains.hpp"
 #include "planning/questions/fit_count.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct FitLoss {
   std::uint64_t lost = 0;  // Tasks of the domain.
@@ -83,4 +81,4 @@ struct FitSample {
 [[nodiscard]] FitSample look_at_fit(ClusterState& state, const WantedTask& task,
                                     const FailureDomains& domains);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

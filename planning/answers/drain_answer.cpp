@@ -1,18 +1,16 @@
-#include "cli/plan/drain_answer.hpp"
+#include "planning/answers/drain_answer.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "cli/plan/move_list.hpp"
 #include "engine/base/try.hpp"
+#include "planning/answers/move_list.hpp"
 #include "planning/moves/certainty.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/goal_runs.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 namespace {
 
@@ -371,4 +369,4 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
   });
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

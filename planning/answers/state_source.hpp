@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/plan/answer.hpp"
+#include "planning/answers/answer.hpp"
 #include "planning/questions/cluster_state.hpp"
 
 namespace meseta::cli {
@@ -16,9 +16,7 @@ struct Flag;
 class Flags;
 }  // namespace meseta::cli
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 // What a reader must know of a state to judge an answer.
 struct StateFacts {
@@ -105,4 +103,4 @@ void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempt
 // A note on what a recorded state leaves out. Empty: nothing. `remedy` is a flag.
 [[nodiscard]] std::string unrecorded_note(const Scenario& scenario, const std::string& remedy);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -1,4 +1,4 @@
-#include "cli/plan/move_list.hpp"
+#include "planning/answers/move_list.hpp"
 
 #include <algorithm>
 #include <map>
@@ -7,9 +7,7 @@
 #include "engine/resources/text_form.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
                       const std::vector<std::string>& workloads) {
@@ -125,4 +123,4 @@ std::string placement_certainty(bool placed, bool sure, bool lacks_room) {
                 "leave a task without a place.";
 }
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -3,15 +3,13 @@
 
 #include <cstdint>
 
-#include "cli/plan/answer.hpp"
-#include "cli/plan/packed_plan.hpp"
+#include "planning/answers/answer.hpp"
+#include "planning/answers/packed_plan.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 // `headroom` is the share of each agent that moves leave free, in millionths.
 [[nodiscard]] RenderedAnswer answer_shrink(const Question& question, const PackedPlan& input,
                                            std::uint64_t headroom);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -4,14 +4,12 @@
 
 #include <optional>
 
-#include "cli/plan/answer.hpp"
-#include "cli/plan/state_source.hpp"
+#include "planning/answers/answer.hpp"
+#include "planning/answers/state_source.hpp"
 #include "planning/manifests/manifests.hpp"
 #include "planning/questions/failure_domains.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 // Whether all tasks of the files are copies of one. Then the answer also counts how many fit.
 [[nodiscard]] bool has_one_shape(const Manifests& files);
@@ -25,4 +23,4 @@ struct FitFileOptions {
                                                          StateSource source, const Manifests& files,
                                                          const FitFileOptions& options);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning

@@ -3,12 +3,10 @@
 
 #include <vector>
 
-#include "cli/plan/answer.hpp"
-#include "cli/plan/state_source.hpp"
+#include "planning/answers/answer.hpp"
+#include "planning/answers/state_source.hpp"
 
-namespace meseta::cli::planning {
-
-using namespace meseta::planning;
+namespace meseta::planning {
 
 struct DrainOptions {
   std::vector<bool> removed;  // By agent. Some are, but not all.
@@ -18,4 +16,4 @@ struct DrainOptions {
 [[nodiscard]] Result<RenderedAnswer> answer_drain(const Question& question, StateSource source,
                                                   const DrainOptions& options);
 
-}  // namespace meseta::cli::planning
+}  // namespace meseta::planning
