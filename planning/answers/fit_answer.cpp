@@ -160,7 +160,7 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
   const std::string seed = answer.simulated ? ", with the first seed" : "";
   Answer::Table stops{.title = "What keeps one more task away" + seed,
                       .rows = {{"obstacle", "agents"}}};
-  for (const Obstacle& one : shown.obstacles)
+  for (const ObstacleCount& one : shown.obstacles)
     stops.rows.push_back({one.text, with_separators(one.agents)});
   answer.tables.insert(answer.tables.begin() + 1,
                        {stops, shown.victims.table("Victims without a place" + seed, false),

@@ -26,7 +26,7 @@ struct FileSample {
     std::uint64_t tasks = 0;
     std::uint64_t placed = 0;
     std::uint64_t replaces = 0;
-    std::vector<Obstacle> obstacles;  // Of its first task without a place.
+    std::vector<ObstacleCount> obstacles;  // Of its first task without a place.
 
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
@@ -93,7 +93,7 @@ FileSample look_at_files(ClusterState& state, const std::vector<WantedWorkload>&
   }
   for (const MoveList::Entry& move : sample.moves.all) {
     if (move.owner < frameworks || move.stop == kNowhere) continue;
-    std::vector<Obstacle>& obstacles = sample.workloads[move.owner - frameworks].obstacles;
+    std::vector<ObstacleCount>& obstacles = sample.workloads[move.owner - frameworks].obstacles;
     if (obstacles.empty()) obstacles = sample.moves.stops[move.stop];
   }
   cluster.roll_back(0);
@@ -172,7 +172,7 @@ Answer answer_of_files(const FileSample& sample, const Manifests& files) {
       all.rows.push_back({name, to_string(files.workloads[i].needs.resources),
                           with_separators(one.tasks), with_separators(one.placed),
                           with_separators(one.replaces)});
-      for (const Obstacle& stop : one.obstacles)
+      for (const ObstacleCount& stop : one.obstacles)
         stops.rows.push_back({name, stop.text, with_separators(stop.agents)});
       if (chart.steps.size() == kChartedWorkloadsMax) continue;
       chart.steps.push_back(files.workloads[i].name);

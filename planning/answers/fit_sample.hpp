@@ -58,7 +58,7 @@ struct FitSample {
   bool spreads = false;
   std::vector<FitStep> steps;
   MoveList victims;
-  std::vector<Obstacle> obstacles;
+  std::vector<ObstacleCount> obstacles;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -43,7 +43,7 @@ struct MoveList {
   std::vector<Entry> all;
   std::vector<std::string> owners;  // The frameworks, and then the workloads.
   std::vector<std::string> shapes;
-  std::vector<std::vector<Obstacle>> stops;
+  std::vector<std::vector<ObstacleCount>> stops;
   std::uint64_t unplaced = 0;
   std::uint64_t victims = 0;
   std::vector<std::string> broken = {};  // Budgets with more victims than they allow.

@@ -326,8 +326,8 @@ std::uint64_t place_waiting(Arrangement& cluster) {
       tasks, [&](std::uint32_t task) { return cluster.agent_of(task) != kNowhere; }));
 }
 
-std::vector<Obstacle> obstacles_of(const Arrangement& cluster, const Moves& moves,
-                                   const Move& move) {
+std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster, const Moves& moves,
+                                        const Move& move) {
   const std::string why(move.why);
   if (move.to != kNowhere) return {};
   if (why == "not-replaced") return {{why, "nothing starts it again"}};

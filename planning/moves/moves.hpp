@@ -35,7 +35,7 @@ struct Moves {
   std::uint64_t unplaced = 0;  // With victims, and with tasks that cannot be evicted.
   std::uint64_t victims = 0;
   std::uint64_t ended = 0;  // Tasks that end with their agent. They have no move.
-  std::map<std::uint32_t, std::vector<Obstacle>> obstacles;  // By shape, at the end.
+  std::map<std::uint32_t, std::vector<ObstacleCount>> obstacles;  // By shape, at the end.
 };
 
 struct MoveOptions {
@@ -64,7 +64,7 @@ Moves lose(Arrangement& cluster, std::span<const std::uint32_t> agents,
 std::uint64_t place_waiting(Arrangement& cluster);
 
 // What stops a task without a place: its budgets, or what Moves::obstacles has for it.
-[[nodiscard]] std::vector<Obstacle> obstacles_of(const Arrangement& cluster, const Moves& moves,
-                                                 const Move& move);
+[[nodiscard]] std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster,
+                                                      const Moves& moves, const Move& move);
 
 }  // namespace meseta::planning

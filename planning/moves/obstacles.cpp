@@ -23,7 +23,8 @@ constexpr std::array<std::string_view, 3> kQuotaReasons{"max-offer", "quota-limi
 // Counts agents by their first obstacle, and makes each text once.
 class ObstacleTally {
  public:
-  ObstacleTally(const Arrangement& cluster, std::uint32_t shape, std::vector<Obstacle> known = {})
+  ObstacleTally(const Arrangement& cluster, std::uint32_t shape,
+                std::vector<ObstacleCount> known = {})
       : cluster_(cluster),
         shape_(shape),
         wanted_(cluster.state().shapes[shape]),
@@ -57,8 +58,8 @@ class ObstacleTally {
     }
   }
 
-  [[nodiscard]] std::vector<Obstacle> sorted() && {
-    std::ranges::stable_sort(found_, std::greater<>(), &Obstacle::agents);
+  [[nodiscard]] std::vector<ObstacleCount> sorted() && {
+    std::ranges::stable_sort(found_, std::greater<>(), &ObstacleCount::agents);
     return std::move(found_);
   }
 
@@ -92,7 +93,7 @@ class ObstacleTally {
   std::uint32_t shape_;
   const ClusterState::Shape& wanted_;
   FreeTree::Amounts needs_;
-  std::vector<Obstacle> found_;
+  std::vector<ObstacleCount> found_;
   std::map<std::pair<placement::RuleViolation, std::uint32_t>, std::size_t> violations_;
 };
 
@@ -107,7 +108,7 @@ std::string_view reason_without_rules(Arrangement& cluster, std::uint32_t shape)
 
 }  // namespace
 
-std::vector<Obstacle> ObstacleCounter::count(std::uint32_t shape) {
+std::vector<ObstacleCount> ObstacleCounter::count(std::uint32_t shape) {
   const std::uint32_t kind = cluster_.state().shapes[shape].kind;
   const auto [found, added] = filters_.try_emplace(cluster_.rule_index().filter_of(kind));
   Filtered& filtered = found->second;
@@ -125,8 +126,8 @@ std::vector<Obstacle> ObstacleCounter::count(std::uint32_t shape) {
   return std::move(tally).sorted();
 }
 
-std::vector<Obstacle> obstacles_to(const Arrangement& cluster, std::uint32_t shape,
-                                   std::uint32_t only) {
+std::vector<ObstacleCount> obstacles_to(const Arrangement& cluster, std::uint32_t shape,
+                                        std::uint32_t only) {
   if (only == kNowhere) return ObstacleCounter(cluster).count(shape);
   ObstacleTally tally(cluster, shape);
   if (cluster.open(only)) tally.count(only);
@@ -134,15 +135,16 @@ std::vector<Obstacle> obstacles_to(const Arrangement& cluster, std::uint32_t sha
 }
 
 std::string_view reason_of(Arrangement& cluster, std::uint32_t shape,
-                           const std::vector<Obstacle>& obstacles) {
+                           const std::vector<ObstacleCount>& obstacles) {
   if (!cluster.has_rules()) return reason_without_rules(cluster, shape);
   const auto has = [&](std::string_view rule) {
-    return std::ranges::any_of(obstacles, [&](const Obstacle& one) { return one.rule == rule; });
+    return std::ranges::any_of(obstacles,
+                               [&](const ObstacleCount& one) { return one.rule == rule; });
   };
   for (const std::string_view quota : kQuotaReasons) {
     if (has(quota)) return quota;
   }
-  for (const Obstacle& one : obstacles) {
+  for (const ObstacleCount& one : obstacles) {
     if (one.rule == "no-resource") return "no-resource";
     const auto* const lack = std::find(kLacks.begin(), kLacks.end(), one.rule);
     if (lack != kLacks.end()) return *lack;
@@ -167,18 +169,18 @@ std::string limit_in_words(const std::string& limit) {
   return limit;
 }
 
-std::string obstacles_text(const std::vector<Obstacle>& obstacles) {
+std::string obstacles_text(const std::vector<ObstacleCount>& obstacles) {
   std::string text;
-  for (const Obstacle& one : obstacles) {
+  for (const ObstacleCount& one : obstacles) {
     text += (text.empty() ? "" : ", ") + one.text;
     if (one.agents > 0) text += " (" + counted(one.agents, "agent") + ")";
   }
   return text.empty() ? "no agent takes tasks" : text;
 }
 
-void write_obstacles(JsonWriter& json, const std::vector<Obstacle>& obstacles) {
+void write_obstacles(JsonWriter& json, const std::vector<ObstacleCount>& obstacles) {
   json.open_array(JsonWriter::Shape::Flat);
-  for (const Obstacle& one : obstacles) {
+  for (const ObstacleCount& one : obstacles) {
     json.open_object(JsonWriter::Shape::Flat);
     json.key("rule").text(one.rule);
     json.key("text").text(one.text);

@@ -12,7 +12,8 @@
 namespace meseta::planning {
 
 struct RollingUpdate {
-  std::map<std::uint32_t, std::vector<Obstacle>> stalled;  // By workload: what stops its next task.
+  std::map<std::uint32_t, std::vector<ObstacleCount>>
+      stalled;  // By workload: what stops its next task.
   std::uint64_t victims = 0;
   bool sure = true;  // No choice of a scheduler lets old tasks keep a new one from its place.
 };

@@ -17,9 +17,8 @@ constexpr Duration kWithdrawalGrace = seconds(1);
 
 bool waits_in_vain(const Census::Wait& wait) {
   const std::string why = main_reason(wait.obstacles);
-  return why == to_string(meseta::Obstacle::TooLarge) ||
-         why == to_string(meseta::Obstacle::WrongModel) ||
-         why == to_string(meseta::Obstacle::RuledOut);
+  return why == to_string(Obstacle::TooLarge) || why == to_string(Obstacle::WrongModel) ||
+         why == to_string(Obstacle::RuledOut);
 }
 
 class LateCensus final : public Census {

@@ -64,7 +64,7 @@ class Tally final : public Census {
   void consult(const VictimWatch& victims) { victims_ = &victims; }
 
   // Says why the allocator offers too little for a demand at present. None: it withholds nothing.
-  void withhold(std::uint32_t framework, std::uint32_t demand, std::optional<meseta::Obstacle> why);
+  void withhold(std::uint32_t framework, std::uint32_t demand, std::optional<Obstacle> why);
 
   // Sets counts, latencies and waits. The names in frameworks_detail must be set. `class_names`:
   // the names of the agent classes, by the index that obstacles use.
@@ -110,7 +110,7 @@ class Tally final : public Census {
   };
   Sample<Told> waits_;
   std::map<std::string, Group> groups_;  // By reason.
-  std::map<std::pair<std::uint32_t, std::uint32_t>, meseta::Obstacle> withheld_;
+  std::map<std::pair<std::uint32_t, std::uint32_t>, Obstacle> withheld_;
 };
 
 TaskCounts task_counts(const Census::Counts& counts);

@@ -30,8 +30,7 @@ class WithheldWatch final : public Checker {
 };
 
 // What the allocator would withhold of free resources from a demand of the framework.
-[[nodiscard]] std::optional<meseta::Obstacle> withheld(const Allocator& allocator,
-                                                       FrameworkId framework, const Demand& demand,
-                                                       Time now);
+[[nodiscard]] std::optional<Obstacle> withheld(const Allocator& allocator, FrameworkId framework,
+                                               const Demand& demand, Time now);
 
 }  // namespace meseta::planning

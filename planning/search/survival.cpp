@@ -190,7 +190,7 @@ std::string task_words(const ClusterState& state, std::uint32_t task) {
 }
 
 std::string why_no_place(Arrangement& cluster, std::uint32_t task) {
-  const std::vector<Obstacle> obstacles = obstacles_to(cluster, cluster.shape_of(task));
+  const std::vector<ObstacleCount> obstacles = obstacles_to(cluster, cluster.shape_of(task));
   return obstacles.empty() ? "no agent is left" : obstacles_text(obstacles);
 }
 

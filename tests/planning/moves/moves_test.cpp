@@ -220,7 +220,7 @@ RC_GTEST_PROP(CopiesWithRules, AreCountedAfterALossAsTheyArePlaced, ()) {
     const std::uint64_t counted = counter.room().tasks;
     RC_ASSERT(counted == place_copies(cluster, 1, true).count);
     std::uint64_t stopped = 0;
-    for (const Obstacle& one : obstacles_to(cluster, 1)) stopped += one.agents;
+    for (const ObstacleCount& one : obstacles_to(cluster, 1)) stopped += one.agents;
     RC_ASSERT(stopped == state.agents.size() - 1);
   });
 }

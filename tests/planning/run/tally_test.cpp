@@ -39,7 +39,7 @@ TEST(Tally, ListsWaitsByClassWithUnplacedTasksFirst) {
                 .task = Text("placed"),
                 .waited = seconds(3),
                 .launched = true,
-                .obstacles = {{0, meseta::Obstacle::NoCpus, 4}, {2, meseta::Obstacle::NoMem, 1}}});
+                .obstacles = {{0, Obstacle::NoCpus, 4}, {2, Obstacle::NoMem, 1}}});
   tally.waited({.framework = 0, .task = Text("not"), .waited = seconds(9), .launched = false});
   Summary summary;
   summary.frameworks_detail = {{.name = "web"}};
@@ -86,12 +86,11 @@ TEST(Tally, GroupsAllWaitsByReasonAndKeepsARandomSample) {
   Tally tally(1);
   constexpr std::int64_t kAll = 2 * Tally::kWaitsMax;
   for (std::int64_t i = 0; i < kAll; ++i) {
-    tally.waited(
-        {.framework = 0,
-         .task = Text(std::to_string(i)),
-         .waited = milliseconds(i),
-         .launched = i % 4 != 0,
-         .obstacles = {{0, i % 8 == 0 ? meseta::Obstacle::NoMem : meseta::Obstacle::NoCpus, 4}}});
+    tally.waited({.framework = 0,
+                  .task = Text(std::to_string(i)),
+                  .waited = milliseconds(i),
+                  .launched = i % 4 != 0,
+                  .obstacles = {{0, i % 8 == 0 ? Obstacle::NoMem : Obstacle::NoCpus, 4}}});
   }
   Summary summary;
   summary.frameworks_detail = {{.name = "web"}};
@@ -119,9 +118,9 @@ TEST(Tally, NamesWhatTheAllocatorWithholds) {
                           .task = Text("t"),
                           .waited = seconds(1),
                           .launched = true,
-                          .obstacles = {{0, meseta::Obstacle::NotOffered, 4}},
+                          .obstacles = {{0, Obstacle::NotOffered, 4}},
                           .demand = 3};
-  tally.withhold(0, 3, meseta::Obstacle::QuotaLimit);
+  tally.withhold(0, 3, Obstacle::QuotaLimit);
   tally.waited(wait);
   tally.withhold(0, 3, std::nullopt);
   tally.waited(wait);
@@ -134,11 +133,9 @@ TEST(Tally, NamesWhatTheAllocatorWithholds) {
 }
 
 TEST(MainReason, IsTooLargeOnlyIfItFitsNowhere) {
-  EXPECT_EQ(main_reason({{0, meseta::Obstacle::TooLarge, 5}, {1, meseta::Obstacle::WrongModel, 9}}),
-            "too-large");
-  EXPECT_EQ(main_reason({{0, meseta::Obstacle::WrongModel, 9}}), "wrong-model");
-  EXPECT_EQ(main_reason({{0, meseta::Obstacle::TooLarge, 50}, {1, meseta::Obstacle::NoGpuCard, 1}}),
-            "no-gpu-card");
+  EXPECT_EQ(main_reason({{0, Obstacle::TooLarge, 5}, {1, Obstacle::WrongModel, 9}}), "too-large");
+  EXPECT_EQ(main_reason({{0, Obstacle::WrongModel, 9}}), "wrong-model");
+  EXPECT_EQ(main_reason({{0, Obstacle::TooLarge, 50}, {1, Obstacle::NoGpuCard, 1}}), "no-gpu-card");
 }
 
 }  // namespace
