@@ -138,8 +138,8 @@ class Pages(unittest.TestCase):
 
     def test_each_folder_with_sources_is_in_the_architecture(self) -> None:
         named = set(names(Path("ARCHITECTURE.md").read_text(encoding="utf-8").replace("```", "")))
-        for parent in ("engine", "model", "backends/linux", "planning", "cli"):
-            folders = {path.relative_to(parent).parts[0] for path in Path(parent).glob("*/*.[ch]pp")}
+        for parent in ("engine", "model", "backends/linux", *glob.glob("backends/linux/*/"), "planning", "external", "cli"):
+            folders = {path.relative_to(parent).parts[0] for path in Path(parent).glob("*/**/*.[ch]pp")}
             self.assertEqual(folders - named, set(), parent)
 
     def test_flags_exist(self) -> None:
