@@ -42,6 +42,7 @@ def start_chromium() -> Any:
     options.binary_location = found["chromium"]
     for flag in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "disable-background-networking", "no-proxy-server",
                  "disable-component-update", "disable-extensions", "disable-component-extensions-with-background-pages",
+                 "disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",  # They take half of the time of its start.
                  f"host-resolver-rules=MAP {ALIAS} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
         options.add_argument(f"--{flag}")
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})

@@ -29,12 +29,9 @@ class Kubernetes(BrowserCase):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (folder / "scenarios").symlink_to(Path("scenarios").resolve())
         check_page(self, PAGE, folder, 5, without_cluster)
-        taken = picture(self, folder / "shrink/report.html", "answer", "agent-picture")
-        self.assertIn(f"saves {6 * 0.38 * 730:,.0f} EUR a month", self.text("#answer"))
         shown, = re.findall(r"!\[.+\]\((.+)\)", PAGE.read_text(encoding="utf-8"))
-        if os.environ.get("MESETA_REWRITE"):
-            (PAGE.parent / shown).write_bytes(taken)
-        self.assertTrue((PAGE.parent / shown).read_bytes().startswith(b"\x89PNG"))
+        picture(self, folder / "shrink/report.html", "answer", "agent-picture", PAGE.parent / shown)
+        self.assertIn(f"saves {6 * 0.38 * 730:,.0f} EUR a month", self.text("#answer"))
 
 
 if __name__ == "__main__":

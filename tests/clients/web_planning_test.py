@@ -33,10 +33,8 @@ class Planning(BrowserCase):
             (command, _), = steps(question)
             name, = re.findall(r"--out out/(\w+)", command)
             self.assertEqual(re.findall(r"!\[.+\]\((.+)\)", question), [f"pictures/{name}.png"])
-            taken = picture(self, folder / "out" / name / "report.html", *SECTIONS.get(name, ("chart-1", "chart-1")))
-            if os.environ.get("MESETA_REWRITE"):
-                (PAGE.parent / f"pictures/{name}.png").write_bytes(taken)
-            self.assertTrue((PAGE.parent / f"pictures/{name}.png").read_bytes().startswith(b"\x89PNG"))
+            picture(self, folder / "out" / name / "report.html", *SECTIONS.get(name, ("chart-1", "chart-1")),
+                    PAGE.parent / f"pictures/{name}.png")
 
 
 if __name__ == "__main__":
