@@ -203,16 +203,15 @@ function(meseta_test folder)
     PROPERTIES LABELS ${arg_LABEL} TIMEOUT 300 PROCESSORS 2 ${cost})
 endfunction()
 
-# meseta_schedule_test(NAME SECONDS LOAD): when ctest starts a test that takes about so long. LOAD is 2 if it keeps a processor
-# busy, 1 if it does so for half of its time, and 0 if it mostly waits.
+# meseta_schedule_test(NAME SECONDS [BUSY]): when ctest starts a test that takes about so long. The longest starts first.
 #
-# `./dev test` gives ctest three units of the resource `load` for each processor. Tests that need some get each free slot
-# first, so the processors work while the other tests wait. With PROCESSORS they would start last, as ctest gives each single
-# slot that becomes free to a smaller test. Among equals the longest starts first.
-function(meseta_schedule_test name seconds load)
-  if(load GREATER 0)
+# BUSY: it keeps a processor busy. Such tests get each free slot before all others, so the processors work while the others
+# wait, and `./dev test` limits their number by the resource `busy`. With PROCESSORS they would start last, as ctest gives each
+# single slot that becomes free to a smaller test.
+function(meseta_schedule_test name seconds)
+  if("BUSY" IN_LIST ARGN)
     math(EXPR seconds "${seconds} + 1000")
-    set_tests_properties(${name} PROPERTIES RESOURCE_GROUPS load:${load})
+    set_tests_properties(${name} PROPERTIES RESOURCE_GROUPS busy:1)
   endif()
   set_tests_properties(${name} PROPERTIES COST ${seconds})
 endfunction()

@@ -2,15 +2,9 @@
 # work beside the tests does no harm.
 #
 # The lists are for meseta_schedule_test(). These tests keep a core busy.
-set(busy bounded_memory calibrate database_image debian_image detail docker docker_up_postgres image_cases job_chains kubernetes_answers
-         large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages spark store_mesos_go sweep trace
-         web_degraded web_kubernetes web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
-# These do so for half of their time, or have short timers that a crowded computer would miss.
-set(half_busy agent_access agent_api cni database docker_downloads docker_faults docker_field_effects docker_parameters docker_pull
-              docker_rights docker_secrets docker_services docker_volume_crash docker_volume_mounts downloads dry_run external_check
-              external_commands external_correct external_guide external_java external_mistakes field_effects full_disk jvm_executor
-              jvm_executor_faults jvm_masters jvm_scheduler jvm_state master_events port_mapping serve service_commands shop store_faults
-              store_namespaces up up_data up_images up_pacing up_proxy v0_executor v0_scheduler volume_mounts web_served)
+set(busy bounded_memory calibrate database_image debian_image detail docker docker_up_postgres external_correct image_cases job_chains
+         kubernetes_answers large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages spark store_faults
+         store_mesos_go sweep trace web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
 # Seconds on an idle computer, for those that take more than 10.
 set(costs bounded_memory 15 cni 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 90
           docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 100 dry_run 15
@@ -51,11 +45,9 @@ if(TARGET meseta)
     elseif(test STREQUAL "modules" AND NOT MESETA_WITH_LINUX)
       set(classes Flags Simulations)
     endif()
-    set(load 0)
+    set(kind "")
     if(test IN_LIST busy)
-      set(load 2)
-    elseif(test IN_LIST half_busy)
-      set(load 1)
+      set(kind BUSY)
     endif()
     add_test(NAME clients.${test}
              COMMAND "${python}" tests/runner.py --own-network --case-timeout=500 tests/clients/${file} ${classes}
@@ -66,7 +58,7 @@ if(TARGET meseta)
     if(";${costs};" MATCHES ";${test};([0-9]+);")
       set(seconds ${CMAKE_MATCH_1})
     endif()
-    meseta_schedule_test(clients.${test} ${seconds} ${load})
+    meseta_schedule_test(clients.${test} ${seconds} ${kind})
   endforeach()
 endif()
 

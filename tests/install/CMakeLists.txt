@@ -26,7 +26,7 @@ function(meseta_install_script name file)
   set_tests_properties(install.${name} PROPERTIES LABELS install TIMEOUT ${arg_TIMEOUT} SKIP_RETURN_CODE 77
                        ENVIRONMENT "${arg_ENVIRONMENT}")
   if(arg_BUSY)
-    meseta_schedule_test(install.${name} ${arg_BUSY} 2)
+    meseta_schedule_test(install.${name} ${arg_BUSY} BUSY)
   endif()
 endfunction()
 
@@ -38,7 +38,7 @@ function(meseta_install_test name folder)
     "-Dcompiler=${CMAKE_CXX_COMPILER}" "-Dflags=${flags}"
     -P "${CMAKE_CURRENT_SOURCE_DIR}/install_test.cmake")
   set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 600)
-  meseta_schedule_test(${name} 15 2)
+  meseta_schedule_test(${name} 15 BUSY)
 endfunction()
 
 meseta_install_test(install consumer engine)
@@ -55,7 +55,7 @@ if(TARGET cli)
             "${CMAKE_CURRENT_BINARY_DIR}/tutorial"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(install.tutorial PROPERTIES LABELS install TIMEOUT 600 ENVIRONMENT "${building}")
-  meseta_schedule_test(install.tutorial 25 2)
+  meseta_schedule_test(install.tutorial 25 BUSY)
 endif()
 
 # What docs/modules/README.md says, with only the installed package.
@@ -69,7 +69,7 @@ if(TARGET cli_linux)
   meseta_install_script(capabilities_page capabilities_test.py Capabilities.test_the_page_names_each)
   meseta_install_script(capabilities capabilities_test.py Capabilities.test_they_are_enough_for_the_isolators
                         ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
-  meseta_schedule_test(install.capabilities 30 0)
+  meseta_schedule_test(install.capabilities 30)
 endif()
 
 if(TARGET meseta)
