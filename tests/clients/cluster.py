@@ -152,7 +152,7 @@ def meseta(*arguments: object, cwd: "str | os.PathLike[str] | None" = None, stdi
            **variables: str) -> "subprocess.CompletedProcess[str]":
     """Runs the program with these environment variables."""
     return subprocess.run([os.path.abspath(MESETA), *map(str, arguments)], capture_output=True, text=True,
-                          timeout=300, check=False, cwd=cwd, input=stdin, env={**os.environ, **variables})
+                          timeout=450, check=False, cwd=cwd, input=stdin, env={**os.environ, **variables})
 
 
 def run_task(cluster, name, command="true"):

@@ -10,7 +10,8 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from report_runs import meseta, page_of
+from cluster import meseta
+from report_runs import page_of
 
 CLUSTER = """name: cluster
 duration: 1m

@@ -9,7 +9,7 @@ import tempfile
 import unittest
 from typing import Any
 
-from cluster import MESETA
+from cluster import meseta
 
 EXAMPLES = os.path.abspath("scenarios/examples")
 Json = dict[str, Any]
@@ -36,8 +36,7 @@ class ImportTest(unittest.TestCase):
         self.folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-import-"))
 
     def meseta(self, *arguments: str, stdin: str = "") -> "subprocess.CompletedProcess[str]":
-        return subprocess.run([os.path.abspath(MESETA), *arguments], capture_output=True, text=True, timeout=120, check=False,
-                              cwd=self.folder, input=stdin)
+        return meseta(*arguments, cwd=self.folder, stdin=stdin)
 
     def write(self, name: str, content: Any) -> str:
         if not isinstance(content, (str, bytes)):

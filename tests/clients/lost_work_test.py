@@ -8,7 +8,8 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from report_runs import SERIAL, Run, meseta
+from cluster import meseta
+from report_runs import SERIAL, Run
 
 # `low` fills the agent. Both of its tasks must leave for `high` after 100 s, and take 20 s for that.
 FULL = """name: full

@@ -12,7 +12,8 @@ from typing import Any
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from report_runs import BUSY, SERIAL, Run, meseta, page_of
+from cluster import meseta
+from report_runs import BUSY, SERIAL, Run, page_of
 
 # Only `large` has room for `cache`.
 PRICED = """name: priced

@@ -2,11 +2,10 @@
 
 import json
 import pathlib
-import subprocess
 import tempfile
 import unittest
 
-from cluster import MESETA
+from cluster import meseta
 
 RACK_LOSS = "scenarios/rack-loss.yaml"
 COLUMNS = ("name", "framework", "agent", "cpus", "mem", "cards", "card_milli", "models")
@@ -46,7 +45,7 @@ class PlanCase(unittest.TestCase):
         return self.scenario(cluster, owners, traces=[{"format": "tasks", "jobs": "tasks.csv"}], **more)
 
     def meseta(self, *arguments, status=0):
-        ran = subprocess.run([MESETA, *map(str, arguments)], capture_output=True, text=True, check=False)
+        ran = meseta(*arguments)
         if status is not None:
             self.assertEqual(ran.returncode, status, ran.stdout + ran.stderr)
         return ran

@@ -12,7 +12,8 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from report_runs import BUSY, SERIAL, Run, meseta, two_jobs
+from cluster import meseta
+from report_runs import BUSY, SERIAL, Run, two_jobs
 
 BATSIM = ("job_id,workload_name,profile,submission_time,requested_number_of_resources,requested_time,success,final_state,starting_time,"
           "execution_time,finish_time,waiting_time,turnaround_time,stretch,allocated_resources,consumed_energy,metadata")

@@ -3,11 +3,10 @@
 import csv
 import json
 import re
-import subprocess
 from pathlib import Path
 from typing import Any
 
-from cluster import MESETA
+from cluster import meseta
 
 # Tasks wait for CPUs and for cards, and an agent is lost for a while.
 BUSY = """name: busy
@@ -55,10 +54,6 @@ cluster: [{{name: node, count: 4, resources: "cpus:2;mem:4096"}}]
 traces: [{{format: swf, dir: "{folder}", jobs: two.swf}}]
 frameworks: [{{name: hpc, trace: {{}}}}]
 """
-
-
-def meseta(*arguments: str | Path) -> subprocess.CompletedProcess[str]:
-    return subprocess.run([MESETA, *arguments], check=False, text=True, capture_output=True, timeout=300)
 
 
 def page_of(out: Path) -> Any:

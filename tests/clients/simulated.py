@@ -2,12 +2,11 @@
 
 import json
 import os
-import subprocess
 import tempfile
 import unittest
 from typing import Any
 
-from cluster import MESETA
+from cluster import meseta
 
 # Messages, offers and the master take no time, as in a model on paper.
 IDEAL = {"network": {"latency": "0s"}, "costs": {"profile": "none"},
@@ -28,7 +27,7 @@ class SimulationCase(unittest.TestCase):
 
     def output(self, *arguments: str) -> str:
         """Of a command that must succeed."""
-        done = subprocess.run([MESETA, *arguments], capture_output=True, text=True, check=False)
+        done = meseta(*arguments)
         self.assertEqual(done.returncode, 0, done.stdout[-3000:] + done.stderr)
         return done.stdout
 

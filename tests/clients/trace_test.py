@@ -18,7 +18,7 @@ from typing import Any
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA
+from cluster import meseta
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SHARED = ROOT.parent / "shared/traces"
@@ -28,10 +28,6 @@ cluster: [{name: a, count: 1, resources: "cpus:1;mem:4096"}]
 traces: [{format: tasks, jobs: jobs.csv}]
 frameworks: [{name: all, trace: {}}]
 """
-
-
-def meseta(*words: object) -> "subprocess.CompletedProcess[str]":
-    return subprocess.run([MESETA, *map(str, words)], capture_output=True, text=True, timeout=300, check=False)
 
 
 def answer(command: str, scenario: pathlib.Path, seed: int = 1, **fields: object) -> Any:

@@ -12,7 +12,8 @@ from pathlib import Path
 sys.path.insert(0, os.path.dirname(__file__))
 
 from browser import DESKTOP, PHONE, BrowserCase, main
-from report_runs import BUSY, SERIAL, Run, meseta, two_jobs
+from cluster import meseta
+from report_runs import BUSY, SERIAL, Run, two_jobs
 
 FACTORS = {"": 1, "%": 0.01, "ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
 PANES = ["faults", "utilization", "gpu-cards", "queue", "latency", "shares-by-role", "shares-by-framework", "running", "agents-up",
