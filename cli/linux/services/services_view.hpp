@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/linux/cluster/master_query.hpp"
+#include "engine/base/error.hpp"
 #include "services/status.hpp"
 #include "text/json_writer.hpp"
 
