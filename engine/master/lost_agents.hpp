@@ -35,6 +35,9 @@ void stop_awaiting(State& m, const Turn& turn);
 
 // Called when the alarm of a suspect agent fires.
 void suspect_due(State& m, AgentId id, const Turn& turn);
+[[deprecated("use suspect_due")]] inline void doubt_due(State& m, AgentId id, const Turn& turn) {
+  suspect_due(m, id, turn);
+}
 // Called when the next agent in the queue is to be marked unreachable.
 void removal_due(State& m, const Turn& turn);
 // Removes the agent from the queue, and ends any suspicion.

@@ -2,6 +2,7 @@
 #include "engine/master/comeback.hpp"
 #include "engine/master/conversion.hpp"
 #include "engine/master/convert.hpp"
+#include "engine/master/lost_agents.hpp"
 #include "engine/master/operate.hpp"
 #include "engine/master/operators.hpp"
 #include "engine/master/removal.hpp"
@@ -19,6 +20,9 @@ void use(State& m, Bundle& bundle, const RegisterAgent& message, const Turn& tur
   welcome(m, bundle.agent, message, turn);
   const Stock stock = take_stock(m, bundle.agent, message, turn);
   if (stock.lost.empty()) turn.arm(AlarmKind::Removal, 0, turn.now);
+  const LostAgents::Doubt doubt{turn.now, turn.now};
+  turn.arm(AlarmKind::Doubt, 0, doubt.until);
+  doubt_due(m, AgentId{}, turn);
 }
 
 }  // namespace meseta::master
