@@ -23,7 +23,8 @@ _MODEL = ["traces", "workload", "scenario", "components"]
 _IO = [f"io/{room}" for room in ("os", "reactor", "net", "coordination", "client", "store")]
 _CONTAINERS = [f"containers/{room}" for room in ("netlink", "common", "fetch", "pull", "volumes", "secrets", "devices", "isolators", "init",
                                                  "containerizers", "hooks", "launcher")]
-_DAEMON = [f"daemon/{room}" for room in ("log", "election", "metrics", "pages", "why", "transport", "libprocess", "endpoints", "web", "usage")]
+_DAEMON = [f"daemon/{room}" for room in ("log", "election", "metrics", "pages", "why", "transport", "libprocess", "endpoints", "web",
+                                         "usage")]
 # The last two put all parts together, those of services too.
 _LINUX = _IO + _CONTAINERS + _DAEMON + ["services/common", "services/folder", "services/master", "daemon/process", "daemon/scenario"]
 _LIBMESOS = ["drivers", "state", "jni"]
@@ -93,7 +94,8 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "boost/asio": (_NETWORK + _ETCD, "backends/linux/io/reactor/reactor.hpp or a header of backends/linux/io/net"),
     "boost/beast": (_NETWORK, "backends/linux/io/net/http_server.hpp or http_client.hpp"),
     "backends/linux/io/net/socket.hpp": (["backends/linux/io/net"], "backends/linux/io/net/frame_stream.hpp or http.hpp"),
-    "backends/linux/io/net/client_connection.hpp": (["backends/linux/io/net"] + _ETCD, "backends/linux/io/net/http_client.hpp or async_request.hpp"),
+    "backends/linux/io/net/client_connection.hpp": (["backends/linux/io/net"] + _ETCD,
+                                                    "backends/linux/io/net/http_client.hpp or async_request.hpp"),
     "netlink": (["backends/linux/containers/netlink"], "a header of backends/linux/containers/netlink"),
     "backends/linux/containers/netlink/libnl.hpp": (["backends/linux/containers/netlink"], "another header of that folder"),
     **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
