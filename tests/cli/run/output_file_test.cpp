@@ -115,13 +115,13 @@ Result<bool> recorded(const std::string& path, std::uint64_t events, std::uint64
   return (*recorder)->finish(dispatcher);
 }
 
-TEST(planning::HistoryRecorder, KeepsAHistoryThatIsShortEnough) {
+TEST(HistoryRecorder, KeepsAHistoryThatIsShortEnough) {
   const Scratch scratch;
   EXPECT_EQ(recorded(scratch.path("h"), 9, 10), true);
   EXPECT_TRUE(scratch.has("h"));
 }
 
-TEST(planning::HistoryRecorder, DropsOneThatIsTooLong) {
+TEST(HistoryRecorder, DropsOneThatIsTooLong) {
   const Scratch scratch;
   EXPECT_EQ(recorded(scratch.path("h"), 10, 10), false);
   EXPECT_TRUE(scratch.empty());
