@@ -150,7 +150,7 @@ std::string MasterSubject::alarm(std::uint32_t kind, std::uint64_t owner) {
       return "election";
     case master::AlarmKind::Agent:
       return "agent " + names_.of(AgentId::from_word(owner));
-    case master::AlarmKind::Doubt:
+    case master::AlarmKind::Suspect:
       return "doubt " + names_.of(AgentId::from_word(owner));
     case master::AlarmKind::Drain:
       return "drain " + names_.of(AgentId::from_word(owner));
