@@ -39,13 +39,13 @@ Result<std::string> pick_namespace(const NamespaceSearch& search) {
     return refuse(no_services + ", and " + master + " has no namespace that you may see; start " +
                   "some with `meseta up FILE`, or see " + list_command);
   }
+  const std::vector<std::string> candidates = namespaces_with(*search.visible, search.services);
   if (search.removes) {
-    return refuse(no_services + ", and this command needs the name of a namespace of " + master +
-                  "; " + namespace_advice(all));
+    return refuse("this command needs the name of a namespace of " + master + "; " +
+                  namespace_advice(candidates.empty() ? all : candidates));
   }
   // If it lacks the service, the master says so, and suggests a similar name.
   if (all.size() == 1) return all.front();
-  const std::vector<std::string> candidates = namespaces_with(*search.visible, search.services);
   if (candidates.size() == 1) return candidates.front();
   const std::string with =
       search.services.empty() ? "" : " with '" + separated(search.services, "' and '") + "'";
@@ -53,8 +53,8 @@ Result<std::string> pick_namespace(const NamespaceSearch& search) {
     return refuse(no_services + ", and " + master + " has no namespace" + with +
                   " that you may see; see " + list_command);
   }
-  return refuse(no_services + ", and " + master + " has several namespaces" + with + "; " +
-                namespace_advice(candidates) + ", or see " + list_command);
+  return refuse(master + " has several namespaces" + with + "; " + namespace_advice(candidates) +
+                ", or see " + list_command);
 }
 
 std::string namespace_advice(const std::vector<std::string>& names) {

@@ -4,7 +4,7 @@
 //   1. It takes the only namespace that the caller sees, or else the only one with all services
 //      that the command names.
 //   2. A command that removes services or data takes none: a wrong guess could not be undone.
-//   3. Each refusal names the folder and the masters.
+//   3. If it finds nothing, its refusal names the folder and the masters.
 //
 // It does no I/O. found_namespace.hpp reads the folder and asks the masters.
 #pragma once

@@ -42,11 +42,11 @@ TEST(NamespaceSearch, SeveralCandidatesAreListedWithTheFlagThatChooses) {
   Visible three = blog_and_shop();
   three.push_back({"wiki", {"pages"}});
   EXPECT_EQ(picked({.visible = three}),
-            refused("the master m:5050 has several namespaces; add --namespace blog or shop or "
-                    "wiki, or see `meseta ps --master m:5050`"));
+            "refused: the master m:5050 has several namespaces; add --namespace blog or shop or "
+            "wiki, or see `meseta ps --master m:5050`");
   EXPECT_EQ(picked({.visible = three, .services = {"web"}}),
-            refused("the master m:5050 has several namespaces with 'web'; add --namespace blog or "
-                    "shop, or see `meseta ps --master m:5050`"));
+            "refused: the master m:5050 has several namespaces with 'web'; add --namespace blog or "
+            "shop, or see `meseta ps --master m:5050`");
 }
 
 TEST(NamespaceSearch, ServicesOfDifferentNamespacesAreRefused) {
@@ -55,12 +55,15 @@ TEST(NamespaceSearch, ServicesOfDifferentNamespacesAreRefused) {
                     "see `meseta ps --master m:5050`"));
 }
 
-TEST(NamespaceSearch, ACommandThatRemovesTakesNoneAndListsAll) {
-  const std::string needs = "this command needs the name of a namespace of the master m:5050; ";
+TEST(NamespaceSearch, ACommandThatRemovesTakesNoneAndListsThoseThatFit) {
+  const std::string needs =
+      "refused: this command needs the name of a namespace of the master m:5050; ";
   EXPECT_EQ(picked({.visible = Visible{{"shop", {"web"}}}, .removes = true}),
-            refused(needs + "add --namespace shop"));
+            needs + "add --namespace shop");
   EXPECT_EQ(picked({.visible = blog_and_shop(), .services = {"db"}, .removes = true}),
-            refused(needs + "add --namespace blog or shop"));
+            needs + "add --namespace shop");
+  EXPECT_EQ(picked({.visible = blog_and_shop(), .services = {"bd"}, .removes = true}),
+            needs + "add --namespace blog or shop");
 }
 
 TEST(NamespaceSearch, WithoutNamespacesBothPlacesAreNamed) {
