@@ -4,6 +4,7 @@
 
 #include "engine/base/try.hpp"
 #include "planning/questions/agent_selection.hpp"
+#include "text/numbers.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli {
