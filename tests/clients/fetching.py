@@ -77,7 +77,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 def tar(*entries, mode="w"):
     """An archive with entries (name, content): a file's text, or the type and target of a link."""
     packed = io.BytesIO()
-    with tarfile.open(fileobj=packed, mode=mode) as archive:
+    with tarfile.open(fileobj=packed, mode=mode, **({"compresslevel": 1} if mode == "w:gz" else {})) as archive:
         for name, what in entries:
             info = tarfile.TarInfo(name)
             if isinstance(what, tuple):

@@ -1,5 +1,6 @@
 """Images that tests make themselves, in the forms in which meseta-pull finds them."""
 
+import functools
 import gzip
 import hashlib
 import io
@@ -53,6 +54,7 @@ def layer(*files):
     return packed.getvalue()
 
 
+@functools.cache
 def shell():
     """A layer with the shell and the other programs of busybox-static."""
     with open(BUSYBOX, "rb") as file:
@@ -64,6 +66,11 @@ def shell():
                  ("etc/group", b"root:x:0:\nweb:x:77:\nlog:x:88:web\n"))
 
 
+@functools.lru_cache(maxsize=8)
+def compressed(data: bytes) -> bytes:
+    return gzip.compress(data, 1, mtime=0)
+
+
 class Image:
     """An image with these layers, the lowest first. `config` has fields such as Entrypoint."""
 
@@ -72,7 +79,7 @@ class Image:
         self.config = json.dumps({
             "architecture": ARCHITECTURE, "os": "linux", "config": config,
             "rootfs": {"type": "layers", "diff_ids": [digest(one) for one in layers]}}).encode()
-        self.packed = [gzip.compress(one, 1, mtime=0) for one in layers]
+        self.packed = [compressed(one) for one in layers]
         self.manifest = json.dumps({
             "schemaVersion": 2, "mediaType": MANIFEST,
             "config": {"mediaType": "application/vnd.oci.image.config.v1+json",
