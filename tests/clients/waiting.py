@@ -9,13 +9,14 @@ Found = TypeVar("Found")
 
 
 def attempts(what: object, patience: float = PATIENCE, pause_max: float = 0.25) -> Iterator[None]:
-    """For a loop that must be left in time. The pauses grow, so a long wait costs little, and ends at most a fifth late."""
+    """For a loop that must be left in time. The pauses grow with the wait, and with the time that an attempt takes."""
     begun = time.monotonic()
     while True:
         waited = time.monotonic() - begun
         yield
         assert waited < patience, f"waited {patience} s in vain for {what}"
-        time.sleep(min(pause_max, 0.01 + waited / 5))
+        taken = time.monotonic() - begun - waited
+        time.sleep(min(pause_max, 0.01 + waited / 4 + 3 * taken))
 
 
 def wait_until(condition: Callable[[], Found | None], patience: float = PATIENCE) -> Found:
