@@ -1,6 +1,8 @@
 """Starts the processes of a real cluster for tests, with their own folders and ports."""
 
+import atexit
 import contextlib
+import functools
 import json
 import os
 import random
@@ -43,6 +45,18 @@ def closed_port(test):
     held.bind(("127.0.0.1", 0))
     test.addCleanup(held.close)
     return held.getsockname()[1]
+
+
+@functools.cache
+def program_for_all() -> str:
+    """A copy of the program and its helpers that any user can run, since the build may be in a private folder."""
+    folder = tempfile.mkdtemp(prefix="meseta-programs-")
+    atexit.register(shutil.rmtree, folder)
+    os.chmod(folder, 0o755)
+    for part in ("", "-init", "-fetch", "-pull", "-docker"):
+        if os.path.exists(MESETA + part):
+            os.chmod(shutil.copy(MESETA + part, f"{folder}/meseta{part}"), 0o755)
+    return f"{folder}/meseta"
 
 
 def place_of_work(kind: str, flags: Sequence[object]) -> str | None:

@@ -28,7 +28,7 @@ PLUGINS = "/usr/lib/cni"
 PORTMAP = {"type": "portmap", "capabilities": {"portMappings": True}}
 MAPPED = {"port_mappings": [{"host_port": 31000, "container_port": 80}]}
 # Answers with the result of the plugin before it.
-PASS_ON = f"""{sys.executable} -Sc 'import json; print(json.dumps(json.load(open(0)).get("prevResult", {{}})))'"""
+PASS_ON = f"""{sys.executable} -Sc 'import json; print(json.dumps(json.load(open(0))["prevResult"]))'"""
 
 
 def setUpModule() -> None:
@@ -71,7 +71,8 @@ class CniTest(AgentTest):
         cases = "".join(f"{command}) {script};; " for command, script in scripts.items())
         (self.folder / name).write_text(
             f"#!/bin/sh\ncd {self.folder}; cat > {name}.$CNI_COMMAND; echo $CNI_COMMAND {name} >> calls\n"
-            f"case $CNI_COMMAND in {cases}esac\n{PASS_ON} < {name}.$CNI_COMMAND\n")
+            f"case $CNI_COMMAND in {cases}esac\n"
+            f"if [ $CNI_COMMAND = ADD ] && grep -q prevResult {name}.ADD; then {PASS_ON} < {name}.ADD; else echo {{}}; fi\n")
         (self.folder / name).chmod(0o755)
         return {"type": name}
 

@@ -3,12 +3,23 @@
 import json
 import os
 import pty
+import re
 import select
 import subprocess
+import tempfile
 import unittest
+from pathlib import Path
 from typing import Any
 
 from cluster import MESETA, meseta
+
+
+def manual() -> dict[str, str]:
+    """The text about each subcommand, and that about their common flags. `meseta help` would need a process for each."""
+    with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
+        meseta("manual", "--markdown", folder).check_returncode()
+        text = Path(folder, "commands.md").read_text(encoding="utf-8")
+    return dict(re.findall(r"(?ms)^## (?:meseta |(?=Common flags))(.*?)$(.*?)(?=^## )", text.replace("`", " ")))
 
 
 class Running:

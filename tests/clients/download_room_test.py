@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Pulls and fetches take the room of unused layers and of cached files, as much as they need."""
 
+import functools
 import glob
 import json
 import os
@@ -18,9 +19,20 @@ MISSING = missing(BUSYBOX)
 
 @unittest.skipIf(MISSING, MISSING)
 class Bytes(ImageTest):
-    def files(self, name: str, percent: int) -> list[tuple[str, bytes]]:
+    @staticmethod
+    def files(name: str, percent: int) -> list[tuple[str, bytes]]:
         """They take that part of the disk."""
         return [(name + ".mark", bytes(percent << 20))]
+
+    @classmethod
+    @functools.cache
+    def pages(cls, name: str, percent: int) -> dict[str, tuple[int, dict[str, str], bytes]]:
+        return Image(shell(), layer(*cls.files(name, percent))).pages(name)
+
+    @classmethod
+    @functools.cache
+    def archive(cls) -> bytes:
+        return tar(*cls.files("new", 45), mode="w:gz")
 
     def setUp(self) -> None:
         super().setUp()
@@ -39,7 +51,7 @@ class Bytes(ImageTest):
             self.pulled(self.image(name, 30))
 
     def image(self, name: str, percent: int) -> str:
-        self.server.pages.update(Image(shell(), layer(*self.files(name, percent))).pages(name))
+        self.server.pages.update(self.pages(name, percent))
         return f"{self.address}/{name}"
 
     def layers(self) -> set[str]:
@@ -59,7 +71,7 @@ class Bytes(ImageTest):
         self.assertEqual(glob.glob(self.store + "/names/*older*"), [])
 
     def test_a_fetch_of_any_user_does_the_same(self) -> None:
-        self.server.pages["/a.tgz"] = (200, {}, tar(*self.files("new", 45), mode="w:gz"))
+        self.server.pages["/a.tgz"] = (200, {}, self.archive())
         told = self.execute(command={"value": "echo ran", "user": "nobody", "uris": [{"value": f"http://{self.address}/a.tgz"}]})
         self.assertEqual((told, self.layers()), ("ran\n", {"used", "newer"}))
 
@@ -77,13 +89,14 @@ class Bytes(ImageTest):
 
     def test_a_store_of_another_user_stays(self) -> None:
         os.chown(self.store + "/layers", 1, 1)
-        self.server.pages["/a.tgz"] = (200, {}, tar(*self.files("new", 45), mode="w:gz"))
+        self.server.pages["/a.tgz"] = (200, {}, self.archive())
         self.assertIn("cannot fetch", self.execute(command={"value": "true", "uris": [{"value": f"http://{self.address}/a.tgz"}]}))
         self.assertEqual(self.layers(), {"used", "older", "newer"})
 
 
 class Inodes(Bytes):
-    def files(self, name: str, percent: int) -> list[tuple[str, bytes]]:
+    @staticmethod
+    def files(name: str, percent: int) -> list[tuple[str, bytes]]:
         return [(name + ".mark", b""), *((str(number), b"") for number in range(percent * 20))]
 
 

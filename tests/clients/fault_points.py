@@ -1,6 +1,7 @@
 """Arms a fault point (backends/linux/io/os/fault_point.hpp) in a daemon of the test, as a debugger would: no flag can."""
 
 import functools
+import mmap
 import os
 import struct
 import subprocess
@@ -21,12 +22,13 @@ def address_of_switch() -> int:
 
 def arm(daemon: Daemon, point: str) -> None:
     process = Path(f"/proc/{daemon.process.pid}")
-    program = (process / "exe").read_bytes()
     maps = [line.split() for line in (process / "maps").read_text().splitlines() if line.endswith(os.readlink(process / "exe"))]
     parts = [[int(number, 16) for number in (*fields[0].split("-"), fields[2])] for fields in maps]
-    place = program.index(point.encode() + b"\0")
+    with (process / "exe").open("rb") as file, mmap.mmap(file.fileno(), 0, prot=mmap.PROT_READ) as program:
+        place = program.find(point.encode() + b"\0")
+        is_relocated = program[16] == 3  # ET_DYN.
+    assert place >= 0, f"the program has no fault point '{point}'"
     name = next(begin + place - offset for begin, end, offset in parts if 0 <= place - offset < end - begin)
-    is_relocated = program[16] == 3  # ET_DYN.
     with open(process / "mem", "r+b", buffering=0) as memory:
         memory.seek(address_of_switch() + (parts[0][0] if is_relocated else 0))
         memory.write(struct.pack("P", name))

@@ -19,7 +19,7 @@ from worn_agent import ENDS, DaemonOfNobody, WornAgentCase
 
 FILL = "cat /dev/zero >> big 2>/dev/null"
 KEEP = "head -c 2000000 /dev/zero > kept; echo written"
-FILL_INODES = "i=0; while true 2>/dev/null > $i; do i=$((i + 1)); done"
+FILL_INODES = "while true 2>/dev/null > $((i)); do i=$((i + 1)); done"
 
 
 def setUpModule() -> None:
@@ -32,6 +32,10 @@ class FullDisk(WornAgentCase):
     def setUp(self) -> None:
         self.disk = self.disk_type(32, 2000)
         self.addCleanup(self.disk.close)
+
+    def trouble(self) -> str:
+        """Of the agent, as its master knows it."""
+        return self.master.page("/slaves")["slaves"][0].get("degraded", "")
 
     def agents(self) -> str:
         return meseta("agents", f"--master=127.0.0.1:{self.master.port}").stdout
@@ -51,8 +55,9 @@ class FullDisk(WornAgentCase):
 
     def test_an_agent_is_degraded_while_a_task_takes_all_that_becomes_free(self) -> None:
         self.start(agent_disk=self.disk.folder)
-        self.launch("other", f"until [ -e {self.elsewhere}/end ]; do sleep 0.05; done; exit 7", "TASK_RUNNING")
+        self.launch("other", f"until [ -e {self.elsewhere}/end ]; do sleep 0.2; done; exit 7", "TASK_RUNNING")
         self.launch("greedy", f"touch big; while :; do {FILL_INODES}; {FILL}; sleep 0.02; done", "TASK_RUNNING")
+        wait_until(self.trouble)
         wait_until(lambda: "its disk has no space left" in self.agents())
         self.assertRegex(self.agents(), r"-S0 +degraded ")
         self.assertEqual(self.agent.page("/metrics/snapshot")["slave/degraded"], 1)
@@ -63,13 +68,13 @@ class FullDisk(WornAgentCase):
             self.agent.stop(how)
             self.agent.start()
             wait_until(lambda: self.agent.page("/state")["registered"])
-        wait_until(lambda: "its disk has no " in self.agents())
+        wait_until(lambda: "its disk has no " in self.trouble())
         (self.elsewhere / "end").touch()
         self.assertEqual(self.framework.state_of("other", *ENDS)["message"], "Command exited with status 7")
         self.assertTrue((self.sandbox("greedy") / "big").exists())
         self.framework.call("KILL", kill={"task_id": {"value": "greedy"}})
         self.assertEqual(self.framework.state_of("greedy", *ENDS)["state"], "TASK_KILLED")
-        wait_until(lambda: "degraded" not in self.agents())
+        wait_until(lambda: not self.trouble() and "degraded" not in self.agents())
         self.check_survival(registrations=4)
         self.assertNotIn("records_not_stored", self.log())
 
@@ -131,7 +136,7 @@ class WithoutRoot(FullDisk):
         self.age(sandbox)
         meta.chmod(0o300)
         self.disk.fill()
-        wait_until(lambda: "degraded" in self.agents() or not sandbox.exists())
+        wait_until(lambda: self.trouble() or not sandbox.exists())
         self.assertTrue((sandbox / "kept").exists())
         wait_until(lambda: f"{meta}: Permission denied" in self.log())
 
@@ -171,7 +176,7 @@ class KindsOfTasks(WornAgentCase):
         self.check_survival()
 
     def gate(self) -> str:
-        return f"until [ -e {self.elsewhere}/end ]; do sleep 0.05; done"
+        return f"until [ -e {self.elsewhere}/end ]; do sleep 0.2; done"
 
     @needs_containers
     def test_a_group_keeps_its_volume_until_its_last_task_ends(self) -> None:

@@ -1,5 +1,6 @@
 """Images that tests make themselves, in the forms in which meseta-pull finds them."""
 
+import contextlib
 import functools
 import gzip
 import hashlib
@@ -14,6 +15,7 @@ import tarfile
 import tempfile
 import threading
 import unittest
+import urllib.error
 import urllib.request
 
 from cluster import closed_port
@@ -134,6 +136,10 @@ class Image:
                 return answer.headers.get("Location", "")
 
         for key, data in self.blobs().items():
+            with contextlib.suppress(urllib.error.HTTPError):
+                if len(data) > 100_000:  # Many images share a large layer, which the registry may have already.
+                    send("HEAD", f"{base}/blobs/{key}", None)
+                    continue
             place = send("POST", f"{base}/blobs/uploads/", b"")
             place += ("&" if "?" in place else "?") + f"digest={key}"
             send("PUT", place, data, **{"Content-Type": "application/octet-stream"})

@@ -78,11 +78,13 @@ class LargeTasks(WornAgentCase):
         self.launch("stays", "exec sleep 600", "TASK_RUNNING")
         before = self.peak()
         executors = self.sandbox("stays").parents[2]
-        for number in range(20_000):
-            draft = Path(self.agent.folder.name, "draft")
-            (draft / "runs/one").mkdir(parents=True)
-            (draft / "runs/latest").symlink_to("one")
-            draft.rename(executors / f"t{number}")
+        drafts = [f"{self.agent.folder.name}/draft{number}" for number in range(20_000)]
+        for draft in drafts:
+            for folder in (draft, draft + "/runs", draft + "/runs/one"):
+                os.mkdir(folder)
+            os.symlink("one", draft + "/runs/latest")
+        for number, draft in enumerate(drafts):  # All at once, as the agent reads those that are there again and again.
+            os.rename(draft, f"{executors}/t{number}")
         wait_until(lambda: self.agent.page("/metrics/snapshot")["gc/path_removals_pending"] == 20_000)
         framework = self.agent.page("/state")["frameworks"][0]
         self.assertLess(self.peak() - before, 16 * MB)

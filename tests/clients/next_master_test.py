@@ -4,7 +4,6 @@
 import http.server
 import json
 import os
-import re
 import socket
 import sys
 import tempfile
@@ -15,7 +14,7 @@ from collections.abc import Container
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, closed_port, meseta, started
-from command_case import CommandTest
+from command_case import CommandTest, manual
 
 HANG_UP = 0
 SILENCE = 1
@@ -123,9 +122,7 @@ class NextMaster(CommandTest):
         self.fails("timed out", "containers", "--agent", self.silent(), "--request-timeout", "100ms")
 
     def test_each_client_has_the_timeout(self) -> None:
-        commands = re.findall(r"^  ([\w-]+) ", self.ok("help"), re.MULTILINE)
-        commands += [name for command in commands for name in re.findall(rf"^  ({command} \w+) ", self.ok("help", command), re.MULTILINE)]
-        helps = {command: self.ok("help", *command.split()) for command in commands if command != "agent"}
+        helps = {command: text for command, text in manual().items() if command != "agent"}
         clients = {command for command, text in helps.items() if "--credential " in text}
         self.assertGreater(clients, {"execute", "containers", "exec", "quota set"})
         self.assertEqual({command for command in clients if "--request-timeout" not in helps[command]}, set())

@@ -26,9 +26,9 @@ class ClusterTest(CommandTest):
         self.agent = self.add_agent("one")
 
     def add_agent(self, hostname: str) -> Daemon:
-        before = len(self.rows("agents"))
+        before = len(self.master.page("/slaves")["slaves"])
         agent = started(self, Daemon("agent", "--master", self.masters, "--hostname", hostname, *RESOURCES))
-        wait_until(lambda: len(self.rows("agents")) > before)
+        wait_until(lambda: len(self.master.page("/slaves")["slaves"]) > before)
         return agent
 
     def subscribed(self, **info: object) -> Framework:

@@ -23,7 +23,7 @@ def setUpModule() -> None:
 
 
 def listen(*ports: int, family: str = "AF_INET") -> str:
-    return (f"{sys.executable} -c 'import socket, time; "
+    return (f"{sys.executable} -Sc 'import socket, time; "
             f'held = [socket.create_server(("", port), family=socket.{family}) for port in {list(ports)}]; '
             "print(flush=True); time.sleep(120)'")
 

@@ -20,6 +20,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 import docs_test
 from busy_cluster import BusyCluster, get
 from cluster import RESOURCES, Daemon, leads, meseta, run_task, started, wait_until
+from command_case import manual
 from mapped_agent import MappedAgent, ports
 from tools import expanded
 from two_computers import HOST_IP
@@ -143,10 +144,7 @@ class Pages(unittest.TestCase):
             self.assertEqual(folders - named, set(), parent)
 
     def test_flags_exist(self) -> None:
-        commands = re.findall(r"^  ([\w-]+) ", meseta("help").stdout, re.MULTILINE)
-        commands += [name for command in commands
-                     for name in re.findall(rf"^  ({command} \w+) ", meseta("help", command).stdout, re.MULTILINE)]
-        known = {flag for command in commands for flag in flags(meseta("help", command).stdout)}
+        known = flags(" ".join(manual().values()))
         self.assertIn("work-dir", known)
         for page in [*glob.glob("docs/operators/*.md"), *glob.glob("docs/services/*.md"), "docs/containers/isolation.md",
                      "docs/containers/cni.md", "docs/planning/real_scenarios.md", "docs/start/tutorial.md", "docs/reference/limits.md"]:

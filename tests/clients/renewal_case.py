@@ -1,8 +1,11 @@
 """A test case with a certificate authority, and daemons whose logs it reads."""
 
+import contextlib
+import http.client
 import json
 import pathlib
 import secrets
+import ssl
 import subprocess
 import tempfile
 import time
@@ -67,8 +70,19 @@ def curl(daemon: Daemon, path: str, *flags: str) -> str:
                           capture_output=True, text=True, timeout=60, check=False).stdout
 
 
+def unverified(daemon: Daemon) -> contextlib.closing[http.client.HTTPConnection]:
+    """A connection that accepts any certificate."""
+    if "--ssl-enabled" not in daemon.command:
+        return contextlib.closing(http.client.HTTPConnection("127.0.0.1", daemon.port, timeout=60))
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    return contextlib.closing(http.client.HTTPSConnection("127.0.0.1", daemon.port, timeout=60, context=context))
+
+
 def metric(daemon: Daemon, key: str) -> float:
-    return json.loads(curl(daemon, "/metrics/snapshot", "--insecure"))[key]
+    with unverified(daemon) as connection:
+        connection.request("GET", "/metrics/snapshot")
+        return json.load(connection.getresponse())[key]
 
 
 def log_of(daemon: Daemon) -> str:

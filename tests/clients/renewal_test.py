@@ -13,15 +13,19 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Daemon, launched, meseta
-from renewal_case import DAY, Authority, RenewalCase, await_line, curl, log_of, metric, renew, tls_flags
+from renewal_case import DAY, Authority, RenewalCase, await_line, curl, log_of, metric, renew, tls_flags, unverified
 from waiting import wait_until
+
+COMMON_NAME = re.compile(rb"\x06\x03\x55\x04\x03.(.)", re.DOTALL)  # In DER: its identifier, and the type and the length of its value.
 
 
 def served(daemon: Daemon) -> str:
     """The name in its certificate."""
-    shown = subprocess.run(["openssl", "s_client", "-connect", f"127.0.0.1:{daemon.port}"], input="", capture_output=True,
-                           text=True, errors="replace", timeout=60, check=True).stdout
-    return re.findall(r"subject=CN ?= ?(\w+)", shown)[0]
+    with unverified(daemon) as connection:
+        connection.connect()
+        certificate = connection.sock.getpeercert(binary_form=True)
+    _issuer, subject, *_ = COMMON_NAME.finditer(certificate)
+    return certificate[subject.end():][:ord(subject[1])].decode()
 
 
 class Renewal(RenewalCase):

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from cluster import MESETA, Daemon, started, wait_until
+from cluster import Daemon, program_for_all, started, wait_until
 from docker_case import open_folder
 from docker_tasks import Tasks
 from framework import scalar
@@ -68,11 +68,8 @@ class VolumeCase(unittest.TestCase):
     def leave_root(self) -> None:
         wait_until(lambda: self.agent.page("/state")["registered"])
         self.agent.stop()
-        for part in ("", "-init", "-fetch", "-pull", "-docker"):
-            if os.path.exists(MESETA + part):
-                shutil.copy(MESETA + part, self.host)
         subprocess.run(["chown", "-R", str(NOBODY), self.host, self.work], check=True)
-        self.agent.command[:1] = ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", str(self.host / "meseta")]
+        self.agent.command[:1] = ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", program_for_all()]
         self.restart()
 
     def restart(self) -> None:
@@ -153,7 +150,7 @@ class VolumeCase(unittest.TestCase):
         return [task["name"] for task in tasks]
 
     def executor(self, *resources: dict) -> dict:
-        return {"executor_id": {"value": "shell"}, "command": {"value": f"exec /usr/bin/python3 -B {self.host}/volume_executor.py"},
+        return {"executor_id": {"value": "shell"}, "command": {"value": f"exec /usr/bin/python3 -BS {self.host}/volume_executor.py"},
                 "resources": [scalar("cpus", 0.1), scalar("mem", 256), *resources], "container": self.executor_container()}
 
     def executor_container(self) -> dict:

@@ -27,7 +27,7 @@ class Volumes(CommandTest):
 
     def agent(self, name: str, resources: str) -> Daemon:
         agent = started(self, Daemon("agent", "--master", self.masters, "--hostname", name, "--resources", resources))
-        wait_until(lambda: name in self.ok("agents"))
+        wait_until(lambda: name in [one["hostname"] for one in self.master.page("/slaves")["slaves"]])
         return agent
 
     def create(self, name: str, size: str, *flags: str) -> str:

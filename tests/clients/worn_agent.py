@@ -7,29 +7,18 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from cluster import MESETA, Daemon, started
+from cluster import Daemon, program_for_all, started
 from waiting import wait_until
 
 ENDS = ("TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST")
 
 
 class DaemonOfNobody(Daemon):
-    """It runs copies of the programs, since the build may be in a private folder."""
-
     def start(self) -> None:
         if self.process is None:
-            self.programs = tempfile.TemporaryDirectory()
-            for program in Path(MESETA).parent.glob("meseta*"):
-                if program.is_file():
-                    shutil.copy(program, self.programs.name)
-            for folder in (self.programs.name, self.folder.name):
-                shutil.chown(folder, "nobody")
-            self.command[:1] = ["setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", f"{self.programs.name}/meseta"]
+            shutil.chown(self.folder.name, "nobody")
+            self.command[:1] = ["setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", program_for_all()]
         super().start()
-
-    def close(self) -> None:
-        super().close()
-        self.programs.cleanup()
 
 
 class WornAgentCase(unittest.TestCase):
