@@ -84,46 +84,8 @@ class InAFolder(NamespaceCase):
         self.meseta("data", "forget", "db", "--yes")
         self.assertNotIn("kept", self.meseta("data", "list"))
 
-    def test_many_jobs_print_few_lines(self) -> None:
-        job = {"command": "true", "resources": "cpus:0.5;mem:32"}
-        many = sized(50, 200)
-        told = self.up(jobs=[{"name": f"j{number}", **job} for number in range(many)])
-        self.assertIn(f"j0 and {many - 1} more: runs once", told)
-        self.assertIn(f"{many} finished", told)
-        told += self.up(jobs=[{"name": "render", "instances": many, **job}])
-        self.assertLess(told.count("\n"), 50, told)
-        self.assertLess(self.log().count("\n"), many + 20)
-        self.assertRegex(self.meseta("ps", "render"), rf"\nRUN .*\n1 +1 +20.* {many}/{many}")
-
-    def test_up_does_not_judge_the_runs_of_a_schedule(self) -> None:
-        def up(command: str, schedule: str = "0 0 29 2 *") -> None:
-            self.up(jobs=[{"name": "first", "command": command, "schedule": schedule},
-                          {"name": "next", "command": "exec sleep 600", "depends_on": ["first"]}], wait="60s")
-
-        up("false")
-        self.meseta("restart", "first", status=1)
-        up("true", "1 0 29 2 *")
-        self.meseta("restart", "first")
-        self.until(lambda: self.ps("next")["state"] == "running")
-        up("true")
-
-    def test_a_failed_job_runs_once_without_its_schedule(self) -> None:
-        job = {"name": "j", "command": f"test -e {self.folder}/go"}
-        self.up(jobs=[{**job, "schedule": "0 0 29 2 *"}])
-        self.meseta("restart", "j", status=1)
-        (self.folder / "go").touch()
-        self.assertIn("j: finished", self.up(jobs=[job]))
-
-    def test_up_says_that_a_service_has_no_program(self) -> None:
-        idle = {"name": "web", "sidecars": [{"name": "ship", "command": "exec sleep 600"}]}
-        self.assertIn("only its sidecars run", self.up(idle, wait="0s"))
-
-    def test_exec_why_and_tail_take_a_service(self) -> None:
-        self.up(service(command="seq 20000; exec sleep 600"))
-        self.output(lines=20000)
-        self.assertEqual(self.meseta("logs", "web", "--tail", "2"), "web.1 | 19999\nweb.1 | 20000\n")
-        for lines in (0, 1, 15000, 30000):
-            self.assertEqual(self.meseta("logs", "web.1", "--tail", str(lines)).count("\n"), min(lines, 20000))
+    def test_exec_and_why_take_a_service(self) -> None:
+        self.up(service())
         self.assertEqual(self.meseta("exec", "web", "--", "printenv", "SERVICE_NAME"), "web\n")
         self.assertRegex(self.meseta("why", "web"), "web: ready.*\nTask 'web.1' ")
         self.meseta("why", "other", status=2)
@@ -153,8 +115,71 @@ class InAFolder(NamespaceCase):
 
 
 class InANamespace(InAFolder):
+    """The cases that follow are about parts of the commands that are the same for a folder."""
+
     def choose_form(self) -> None:
         """It is that of NamespaceCase."""
+
+    def test_up_does_not_judge_the_runs_of_a_schedule(self) -> None:
+        def up(command: str, schedule: str = "0 0 29 2 *") -> None:
+            self.up(jobs=[{"name": "first", "command": command, "schedule": schedule},
+                          {"name": "next", "command": "exec sleep 600", "depends_on": ["first"]}], wait="60s")
+
+        up("false")
+        self.meseta("restart", "first", status=1)
+        up("true", "1 0 29 2 *")
+        self.meseta("restart", "first")
+        self.until(lambda: self.ps("next")["state"] == "running")
+        up("true")
+
+    def test_a_failed_job_runs_once_without_its_schedule(self) -> None:
+        job = {"name": "j", "command": f"test -e {self.folder}/go"}
+        self.up(jobs=[{**job, "schedule": "0 0 29 2 *"}])
+        self.meseta("restart", "j", status=1)
+        (self.folder / "go").touch()
+        self.assertIn("j: finished", self.up(jobs=[job]))
+
+    def test_up_says_that_a_service_has_no_program(self) -> None:
+        idle = {"name": "web", "sidecars": [{"name": "ship", "command": "exec sleep 600"}]}
+        self.assertIn("only its sidecars run", self.up(idle, wait="0s"))
+
+    def test_logs_can_begin_near_their_end(self) -> None:
+        self.up(service(command="seq 20000; exec sleep 600"))
+        self.output(lines=20000)
+        self.assertEqual(self.meseta("logs", "web", "--tail", "2"), "web.1 | 19999\nweb.1 | 20000\n")
+        for lines in (0, 1, 15000, 30000):
+            self.assertEqual(self.meseta("logs", "web.1", "--tail", str(lines)).count("\n"), min(lines, 20000))
+
+    def test_ps_prints_all_that_the_master_tells(self) -> None:
+        """Other tests take the master's page for the output of `ps --json`."""
+        db = service("db", role="shop", data={"path": "data", "size": "10MB"}, ports=[80, {"name": "dns", "protocol": "udp"}],
+                     sidecars=[{"name": "ship", "command": "exec sleep 600"}])
+        self.up(db, jobs=[{"name": "j", "command": "false", "schedule": "0 0 29 2 *"}])
+        self.meseta("restart", "j", status=1)
+        for name, key in (("db", "volumes"), ("j", "runs")):
+            told = self.cluster.page(f"/services/shop/{name}")["services"]
+            self.assertTrue(told[0][key])
+            self.assertEqual(json.loads(self.meseta("ps", name, "--json"))["services"], told)
+
+
+class ManyJobs(NamespaceCase):
+    def setUp(self) -> None:
+        """In a folder, as there the scheduler prints too."""
+        super().setUp()
+        self.local()
+        del self.variables["MESETA_NAMESPACE"]
+        self.scheduler()
+
+    def test_many_jobs_print_few_lines(self) -> None:
+        job = {"command": "true", "resources": "cpus:0.5;mem:32"}
+        many = sized(50, 200)
+        told = self.up(jobs=[{"name": f"j{number}", **job} for number in range(many)])
+        self.assertIn(f"j0 and {many - 1} more: runs once", told)
+        self.assertIn(f"{many} finished", told)
+        told += self.up(jobs=[{"name": "render", "instances": many, **job}])
+        self.assertLess(told.count("\n"), 50, told)
+        self.assertLess(self.log().count("\n"), many + 20)
+        self.assertRegex(self.meseta("ps", "render"), rf"\nRUN .*\n1 +1 +20.* {many}/{many}")
 
 
 class Choice(NamespaceCase):

@@ -29,16 +29,6 @@ FOLLOWER = "trap 'cat list' HUP; cat list; while :; do sleep 0.1; done"
 
 
 class InFolder(StackCase):
-    def test_a_service_waits_for_one_of_another_file_and_follows_it(self) -> None:
-        self.cluster()
-        user = service(command="echo $MAIN_DB_HOST $MAIN_DB_PORT $MAIN_DB_PORT_ADMIN; exec sleep 600", uses=["main-db"])
-        self.start("up", self.file(user))
-        self.until(lambda: "uses main-db, which is not up" in self.meseta("ps", status=None))
-        for version in "12":
-            self.up(service("main-db", ports=[0, {"name": "admin"}], environment={"V": version}))
-            first, second = self.ps("main-db")["instances"][0]["ports"]
-            self.says("web", f"127.0.0.1 {first} {second}")
-
     def test_templates_are_filled_again_by_a_restart_or_with_a_signal(self) -> None:
         self.cluster(agents="a")
         (self.folder / "list").write_text("{{#web}}{{task}} {{/web}}\n")
@@ -55,6 +45,40 @@ class InFolder(StackCase):
                 self.agents["a"].start()
                 self.restart_scheduler()
         self.assertEqual({name: self.tasks(name) for name in kept}, kept)
+
+    def test_secrets_reach_the_instance_and_no_page(self) -> None:
+        self.cluster(agents="")
+        (self.folder / "secrets").mkdir(mode=0o700)
+        (self.folder / "secrets/eng").mkdir()
+        (self.folder / "secrets/eng/key").write_text("sesame-1")
+        (self.folder / "token").write_text("sesame-2")
+        self.add_agent("a", "--secrets-dir", str(self.folder / "secrets"))
+        self.up(service(command="echo $KEY $TOKEN; exec sleep 600", role="eng", agent_secrets={"KEY": "key"}, secrets={"TOKEN": "token"}))
+        self.says("web", "sesame-1 sesame-2")
+        self.assertNotIn("sesame", json.dumps([self.master.page("/state"), self.agents["a"].page("/state"), self.ps()]))
+
+    def test_a_new_agent_gets_an_instance(self) -> None:
+        self.cluster()
+        self.up(service(command="echo $SERVICE_HOST; exec sleep 600", instances="all"))
+        self.says("web", "a", "b")
+        self.add_agent("c")
+        self.says("web", "a", "b", "c")
+
+
+class InNamespace(InFolder):
+    """The cases that follow are about the policy and the agent, which are the same for a folder."""
+
+    NAMESPACE = "shop"
+
+    def test_a_service_waits_for_one_of_another_file_and_follows_it(self) -> None:
+        self.cluster()
+        user = service(command="echo $MAIN_DB_HOST $MAIN_DB_PORT $MAIN_DB_PORT_ADMIN; exec sleep 600", uses=["main-db"])
+        self.start("up", self.file(user))
+        self.until(lambda: "uses main-db, which is not up" in self.meseta("ps", status=None))
+        for version in "12":
+            self.up(service("main-db", ports=[0, {"name": "admin"}], environment={"V": version}))
+            first, second = self.ps("main-db")["instances"][0]["ports"]
+            self.says("web", f"127.0.0.1 {first} {second}")
 
     def test_the_program_of_a_group_gets_the_signal(self) -> None:
         self.cluster(agents="a")
@@ -89,17 +113,6 @@ class InFolder(StackCase):
         self.until(lambda: version() == b"2\n")
         self.assertEqual(self.tasks("proxy"), proxy)
 
-    def test_secrets_reach_the_instance_and_no_page(self) -> None:
-        self.cluster(agents="")
-        (self.folder / "secrets").mkdir(mode=0o700)
-        (self.folder / "secrets/eng").mkdir()
-        (self.folder / "secrets/eng/key").write_text("sesame-1")
-        (self.folder / "token").write_text("sesame-2")
-        self.add_agent("a", "--secrets-dir", str(self.folder / "secrets"))
-        self.up(service(command="echo $KEY $TOKEN; exec sleep 600", role="eng", agent_secrets={"KEY": "key"}, secrets={"TOKEN": "token"}))
-        self.says("web", "sesame-1 sesame-2")
-        self.assertNotIn("sesame", json.dumps([self.master.page("/state"), self.agents["a"].page("/state"), self.ps()]))
-
     @for_each_release(having=Has.SERVICES, lacking=Has.SECRETS)
     def test_a_released_agent_gets_secrets_and_templates(self, release: Release) -> None:
         self.cluster(agents="")
@@ -119,13 +132,6 @@ class InFolder(StackCase):
         self.up(service("huge", templates=["huge"], backoff="1m", update={"failures": 1, "healthy_for": "1m"}), status=1)
         self.assertIn("template huge: the filled text would be too large", self.meseta("logs", "huge", "--stderr"))
 
-    def test_a_new_agent_gets_an_instance(self) -> None:
-        self.cluster()
-        self.up(service(command="echo $SERVICE_HOST; exec sleep 600", instances="all"))
-        self.says("web", "a", "b")
-        self.add_agent("c")
-        self.says("web", "a", "b", "c")
-
     def test_a_canary_waits_for_its_promotion(self) -> None:
         self.cluster(agents="a")
         for word in ("old", "new"):
@@ -134,10 +140,6 @@ class InFolder(StackCase):
         self.says("web", "old", "old", "new")
         self.meseta("promote", "web")
         self.says("web", "new", "new")
-
-
-class InNamespace(InFolder):
-    NAMESPACE = "shop"
 
 
 if __name__ == "__main__":

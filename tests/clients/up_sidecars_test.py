@@ -28,7 +28,7 @@ class SidecarCase(StackCase):
         self.assertEqual([file.read_text() for file in work.glob(pattern)], [text])
 
 
-class Plain(SidecarCase):
+class InFolder(SidecarCase):
     def add_agent_without_root(self) -> None:
         if os.geteuid() != 0:
             return self.add_agent("a")
@@ -63,6 +63,12 @@ class Plain(SidecarCase):
         self.prints("", "all file changed uri x 1 2 row\nall file changed uri xx 1 2 row\n")
         self.meseta("restart", "web")
         self.prints(".side", "side file changed uri xx 1 2 row row\n")
+
+
+class InNamespace(InFolder):
+    """The cases that follow are about the policy and the agent, which are the same for a folder."""
+
+    NAMESPACE = "shop"
 
     def test_failures_are_named(self) -> None:
         self.cluster(agents="a")
@@ -105,10 +111,6 @@ class Plain(SidecarCase):
                       self.up(service(command=never, before=[{"name": "step", "command": never}], update=WARY), status=1))
         self.until(lambda: "sidecars-and-steps-need-a-newer-agent" in self.meseta("logs", "web", "--stderr", status=None))
         self.assertFalse((self.folder / "ran").exists())
-
-
-class InNamespace(Plain):
-    NAMESPACE = "shop"
 
 
 class WithImages(SidecarCase):
