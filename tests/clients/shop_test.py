@@ -3,6 +3,7 @@
 import collections
 import concurrent.futures
 import contextlib
+import glob
 import http.client
 import os
 import secrets
@@ -14,7 +15,10 @@ from collections.abc import Iterator
 
 from cluster import free_port
 from namespace_case import NamespaceCase
+from sizes import sized
 from two_computers import need
+
+VISIT_PAUSE, ORDER_PAUSE = sized(0.08, 0.04), sized(0.4, 0.2)  # Seconds.
 
 
 def setUpModule() -> None:
@@ -42,11 +46,11 @@ class Customers:
         self.confirmed: list[str] = []
 
     def visit(self) -> None:
-        while not self.done.wait(0.04):
+        while not self.done.wait(VISIT_PAUSE):
             self.greetings.append(ask(self.port, "GET", "/").partition(" from ")[0])
 
     def order(self) -> None:
-        while not self.done.wait(0.2):
+        while not self.done.wait(ORDER_PAUSE):
             item = secrets.token_hex(8)
             if ask(self.port, "POST", f"/orders/{item}") == f"200 ordered {item}\n":
                 self.confirmed.append(item)
@@ -89,6 +93,9 @@ class Shop(NamespaceCase):
         """With times that a crowded computer keeps."""
         settings = [f"web.environment.GREETING={greeting}", f"proxy.ports=[{{host: {self.port}}}]", "web.update.drain=5s",
                     "web.health.timeout=1m", "db.health.timeout=1m", "db.health.grace=5m", "db.health.failures=100"]
+        # Debian's psql and pg_isready in /usr/bin are a script in Perl, which costs several times as much as the program that it starts.
+        path = ":".join([*glob.glob("/usr/lib/postgresql/*/bin"), "/usr/bin", "/bin"])
+        settings += [f"web.environment.PATH={path}", f"db.environment={{PATH: '{path}'}}"]
         if os.geteuid() == 0:
             settings.append("db.user=nobody")
         return self.meseta("up", str(self.folder / "shop.yaml"), *(f"--set=services.{one}" for one in settings), *flags)

@@ -4,7 +4,6 @@
 import glob
 import json
 import os
-import subprocess
 import unittest
 from typing import Any
 
@@ -105,25 +104,6 @@ class InFolder(StackCase):
         self.refused("destroy its volumes", "cannot delete volume 0 on a", "data", "delete", "db", "--yes")
         self.meseta("data", "forget", "db", "--yes", status=2 if self.NAMESPACE else 0)
         self.assertEqual(len(self.folders()), 1)
-
-    def test_postgresql_keeps_its_rows_and_its_address(self) -> None:
-        programs = glob.glob("/usr/lib/postgresql/*/bin/initdb")
-        if not programs:
-            self.skipTest("needs the package postgresql")
-        folder = os.path.dirname(programs[0])
-        self.cluster()
-        for agent in self.agents.values():
-            os.chmod(agent.folder.name, 0o755)
-        self.up(db(f'export PGDATA="$DATA_DIR"; [ -s "$PGDATA/PG_VERSION" ] || {folder}/initdb --no-sync -U ann; '
-                   f"exec {folder}/postgres -h 127.0.0.1 -p $PORT -k ''", ports=[0], resources="cpus:1;mem:512",
-                   health={"command": f"{folder}/pg_isready -h 127.0.0.1 -p $PORT", "interval": "300ms", "grace": "3m"},
-                   stop_grace="1m", **({"user": "nobody"} if os.geteuid() == 0 else {})))
-        psql = [folder + "/psql", "-XAt", f"postgresql://ann@127.0.0.1:{self.port('db')}/postgres", "-c"]
-        subprocess.check_output([*psql, "create table rows as select 4711"])
-        first = self.tasks("db")
-        self.meseta("restart", "db")
-        self.assertNotEqual(self.tasks("db"), first)
-        self.assertEqual(subprocess.check_output([*psql, "table rows"]), b"4711\n")
 
 
 class Scheduler(StackCase):

@@ -7,7 +7,7 @@ import unittest
 import unittest.mock
 from typing import Any
 
-from cluster import MESETA, started
+from cluster import MESETA
 from docker_engine import Engine, need_engine
 from images import DockerRegistry, Image, layer, shell
 from own_network import enter_own_network
@@ -31,17 +31,20 @@ def setUpModule() -> None:
 
 class Images(StackCase):
     engine: Engine
+    registry: str
 
     @classmethod
     def setUpClass(cls) -> None:
         cls.engine = Engine()
         cls.addClassCleanup(cls.engine.close)
+        registry = DockerRegistry()
+        cls.addClassCleanup(registry.close)
+        cls.registry = registry.address
+        Image(shell(), layer(("start", START, {"mode": 0o755})), Env=["PATH=/bin"], User="web", WorkingDir="/srv",
+              Entrypoint=["/start"], Cmd=["default"]).push(cls.registry, "app")
 
     def setUp(self) -> None:
         super().setUp()
-        self.registry = started(self, DockerRegistry()).address
-        Image(shell(), layer(("start", START, {"mode": 0o755})), Env=["PATH=/bin"], User="web", WorkingDir="/srv",
-              Entrypoint=["/start"], Cmd=["default"]).push(self.registry, "app")
         self.docker = ("--containerizers", "docker,mesos", "--docker-socket", self.engine.socket)
         self.cluster(agents="")
 

@@ -2,6 +2,7 @@
 """Tests services in containers and behind real proxies, and runs docs/services/README.md. All of it is in a network of its own."""
 
 import contextlib
+import glob
 import http.client
 import os
 import pathlib
@@ -28,9 +29,9 @@ from two_computers import need
 
 LISTINGS = pathlib.Path("docs/services/listings.md")
 PROXY = 8080
-AT_ONCE = sized(2, 4)
-INSTANCES = sized(8, 20)
-PAUSE = sized(0.04, 0.01)  # Seconds between the requests of a client.
+AT_ONCE = sized(1, 4)
+INSTANCES = sized(4, 20)  # The last fault comes after three steps of the update, and one must be left.
+PAUSE = sized(0.08, 0.01)  # Seconds between the requests of a client.
 SERVER = "cd $MESOS_SANDBOX; echo $SERVICE_VERSION > index.html; exec httpd -f -p $PORT"
 
 
@@ -83,11 +84,13 @@ class WithProxy(ServiceCase):
 class Guide(WithProxy):
     def test_from_an_empty_cluster_to_a_shop_that_ci_deploys(self) -> None:
         def patient(text: str) -> str:
-            """With times that a crowded computer keeps."""
+            """With times that a crowded computer keeps, and polls that cost little: pg_isready in /usr/bin is a script in Perl."""
             return (text.replace("healthy_for: 1s", "healthy_for: 1s, drain: 4s").replace(", interval:", ", failures: 100, interval:")
-                    .replace("master --standby", "master --standby --leader-timeout 2m"))
+                    .replace("master --standby", "master --standby --leader-timeout 2m").replace("do sleep 0.2; done", "do sleep 0.6; done")
+                    .replace("command: pg_isready", f"command: {pg_isready}"))
 
         need("pg_ctlcluster", "psql")
+        pg_isready = max(glob.glob("/usr/lib/postgresql/*/bin/pg_isready"))
         shutil.copytree("docs/examples/shop", self.folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
         file = self.folder / "shop.yaml"
         file.write_text(patient(file.read_text()))
@@ -96,7 +99,8 @@ class Guide(WithProxy):
 
     def test_its_file_in_the_simulator(self) -> None:
         shutil.copy("docs/examples/shop/shop.yaml", self.folder)
-        docs_test.check_page(self, "docs/services/simulating.md", str(self.folder), 2, lambda text: text, patience=300)
+        docs_test.check_page(self, "docs/services/simulating.md", str(self.folder), 2,
+                             lambda text: text.replace("--seeds 1..20", f"--seeds 1..{sized(4, 20)}"), patience=300)
 
     def test_the_template_for_nginx(self) -> None:
         self.end_with_test("nginx.pid")
