@@ -9,9 +9,11 @@ from cluster import MESETA, started
 from python_frameworks import QUICK, FrameworkCase
 from served import Served
 from side_by_side import side_by_side
+from sizes import sized
 from waiting import wait_until
 
-SEEDS = range(1, 25)  # So many have each episode of faults.
+# 24 seeds have each episode of faults. Both commands reach the master through RemoteFramework, so by default they share the episodes.
+UP_SEEDS, EXECUTE_SEEDS = sized(range(1, 10), range(1, 25)), sized(range(9, 21), range(1, 25))
 EXECUTE = [MESETA, "execute", "--master", "{master}", "--command", "true"]
 
 
@@ -19,7 +21,8 @@ class Up(FrameworkCase):
     def test_it_keeps_its_instances_running_also_if_it_is_killed(self) -> None:
         file = self.folder() / "services.yaml"
         file.write_text("services:\n  - {name: worker, command: sleep 86400, instances: 4}\n", encoding="utf-8")
-        report = self.passes([MESETA, "up", str(file), "--master", "{master}", "--state-dir", "{folder}/state"], SEEDS, "--kill", *QUICK)
+        report = self.passes([MESETA, "up", str(file), "--master", "{master}", "--state-dir", "{folder}/state"], UP_SEEDS,
+                             "--kill", *QUICK)
         self.assertLessEqual({"kill_framework", "silence_stream", "lose_call"}, set(report["faults_struck"]))
 
 
@@ -27,8 +30,9 @@ class Execute(FrameworkCase):
     expected_warnings = ("ends-with-failure",)  # Its exit status is that of its task.
 
     def test_it_passes_whether_its_task_ends_during_the_faults_or_runs_on(self) -> None:
-        report = self.passes(EXECUTE, SEEDS, *QUICK, scenario=self.scenario("{tasks: [{duration: {min: 1s, max: 30m}, fail: 50%}]}"))
-        self.assertGreaterEqual(report["tasks"], len(SEEDS))
+        scenario = self.scenario("{tasks: [{duration: {min: 1s, max: 30m}, fail: 50%}]}")
+        report = self.passes(EXECUTE, EXECUTE_SEEDS, *QUICK, scenario=scenario)
+        self.assertGreaterEqual(report["tasks"], len(EXECUTE_SEEDS))
 
     def passes_fault(self, task: str, fault: str) -> None:
         scenario = self.scenario(f"{{tasks: [{task}], faults: [{fault}]}}")

@@ -228,7 +228,7 @@ class Forms(KubernetesTest):
         for cut in (1, 2, 30):
             self.refused("source-0: invalid JSON .the text is cut off", text[:-cut])
         self.refused("gzip file is cut off", gzip.compress(text.encode())[:-9])
-        self.refused("more than 64 MiB", gzip.compress(b'{"items": [{' + b" " * (66 << 20), 1))
+        self.refused("more than 64 MiB", gzip.compress(b'{"items": [{"' + b"\\" * (66 << 20), 1))  # Escapes are read fastest.
         self.refused("'p': tolerations is a map; expected a list", pod("p", tolerations={"key": "k"}))
         self.refused("'p': operator is 'in'; expected one of In, NotIn", pod("p", affinity=on_nodes(expression("k", "in", "v"))))
         self.refused("source-0:4:1: a Node: name is missing", "kind: List\nitems: []\n---\nkind: Node\n")

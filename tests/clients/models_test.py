@@ -19,7 +19,10 @@ def erlang_c(servers, load):
 
 
 class Queues(SimulationCase):
-    """M/M/c. The mean of 8 seeds must be within 4 standard errors of the theory, and within 10 %."""
+    """M/M/c. The mean of 8 seeds must be within 4 standard errors of the theory, and within 10 %.
+
+    tests/cli/run/models_test.cpp has one server and ten, with all offers.
+    """
 
     def expect(self, values, theory):
         error = statistics.stdev(values) / math.sqrt(len(values))
@@ -44,9 +47,6 @@ class Queues(SimulationCase):
     def test_the_formula_gives_the_values_of_small_cases(self):
         self.assertAlmostEqual(erlang_c(1, 0.7), 0.7)
         self.assertAlmostEqual(erlang_c(2, 1), 1 / 3)
-
-    def test_one_server(self):
-        self.compare(agents=1, cpus=1, between=200, offers="all")
 
     def test_four_servers_on_two_agents(self):
         self.compare(agents=2, cpus=2, between=40, offers="on_demand")

@@ -40,7 +40,7 @@ T_OF_FIVE_SEEDS = 2.776445105
 
 
 class SweepCase(unittest.TestCase):
-    whole: tuple[str, dict[str, bytes]] | None = None
+    swept: dict[tuple[str, ...], tuple[str, dict[str, bytes]]] = {}
 
     def setUp(self) -> None:
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -59,15 +59,19 @@ class SweepCase(unittest.TestCase):
         self.assertEqual(process.returncode, status, errors)
         return out, errors
 
+    def swept_once(self, out: str, *flags: str) -> str:
+        """Writes the files of this sweep into `out`, and returns its output. It runs once for all tests."""
+        if flags not in self.swept:
+            printed, _ = self.sweep(*flags, "--out", out)
+            self.swept[flags] = printed, {name: (self.folder / out / name).read_bytes() for name in FILES}
+        printed, files = self.swept[flags]
+        (self.folder / out).mkdir(exist_ok=True)
+        for name, content in files.items():
+            (self.folder / out / name).write_bytes(content)
+        return printed
+
     def undisturbed(self) -> str:
-        """Writes the files of the slow sweep into `whole`, and returns its output. It runs once for all tests."""
-        if not SweepCase.whole:
-            out, _ = self.sweep(*SLOW, "--out", "whole")
-            SweepCase.whole = out, {name: (self.folder / "whole" / name).read_bytes() for name in FILES}
-        (self.folder / "whole").mkdir(exist_ok=True)
-        for name, content in SweepCase.whole[1].items():
-            (self.folder / "whole" / name).write_bytes(content)
-        return SweepCase.whole[0]
+        return self.swept_once("whole", *SLOW)
 
     def table(self, name: str) -> list[dict[str, str]]:
         return list(csv.DictReader((self.folder / name).read_text().splitlines()))
@@ -105,7 +109,7 @@ class SweepCase(unittest.TestCase):
 
 class Rows(SweepCase):
     def test_each_row_is_the_run_of_its_cell_and_seed(self) -> None:
-        self.sweep(*GRID, "--out", "out")
+        self.swept_once("out", *GRID, "--json")
         rows = self.table("out/runs.csv")
         self.assertEqual([(row["cluster.*.count"], row["frameworks.batch.arrivals"], row["seed"]) for row in rows],
                          [(count, arrivals, seed) for count in "123" for arrivals in ["{poisson: 5s}", "{every: 5s}"] for seed in "12345"])
@@ -122,7 +126,7 @@ class Rows(SweepCase):
             self.assertEqual(float(row["waiting.mean for etl from 1m"]) < 5, ran.returncode == 0)
 
     def test_intervals_are_those_of_the_textbook(self) -> None:
-        out, _ = self.sweep(*GRID, "--out", "out", "--json")
+        out = self.swept_once("out", *GRID, "--json")
         self.assertEqual(out, (self.folder / "out/cells.jsonl").read_text())
         waits = [float(row["waiting.mean"]) for row in self.table("out/runs.csv")]
         cells = [row for row in self.table("out/cells.csv") if row["figure"] == "waiting.mean"]

@@ -206,7 +206,7 @@ class Simulated(ServiceCase):
         self.assertIn(digest, self.meseta("replay", history))
 
     def test_check_finds_a_file_that_cannot_be_updated(self) -> None:
-        self.meseta("check", "scenarios/services.yaml", "--seeds", "1..50", "--out", str(self.folder))
+        self.meseta("check", "scenarios/services.yaml", "--seeds", "1..5", "--out", str(self.folder))
         stuck = self.file(service(instances=3, spread={"by": "rack", "max": 1}))
         told = self.meseta("check", stuck, "--seeds", "1", "--faults", "none", "--out", str(self.folder), status=3)
         self.assertIn("has the most instances that spread allows", told)

@@ -191,8 +191,9 @@ class AllottedJobs(JobCase):
     ETL: Fields = {"name": "etl", "batch": {"tasks": 100, "task": {"resources": "cpus:1;mem:64"}, "duration": "1h"}}
 
     def agrees(self, scenario: Fields) -> Any:
-        """Races of messages decide between frameworks, so it compares several seeds."""
-        full, light = ([self.summary(scenario, "--seed", str(seed), *detail) for seed in range(1, 5)] for detail in ((), LIGHT))
+        """Races of messages decide between frameworks, and each seed has other clocks. So it compares several seeds of those."""
+        seeds = range(1, 5) if len(scenario["frameworks"]) > 1 or "network" in scenario else [1]
+        full, light = ([self.summary(scenario, "--seed", str(seed), *detail) for seed in seeds] for detail in ((), LIGHT))
         for run in light:
             self.assertGreater(run["messages"]["allot"], 0)
             self.assertEqual(run["violations"], [])
