@@ -79,17 +79,17 @@ class Calibrate(Case):
         self.assertGreater(self.simulate("costs.profile=meseta-costs.yaml")["sim_seconds"],
                            self.simulate("costs.profile=none")["sim_seconds"])
 
-    def begin(self):
-        """At the bounds of the flags."""
+    def begin(self, masters: int = 2):
+        """With 10 masters it is at the bounds of the flags."""
         (self.folder / "old.yaml").write_text("old", encoding="utf-8")
-        sizes = ",".join(map(str, range(40, 50)))
+        sizes = ",".join(map(str, range(40, 40 + masters)))
         process = self.start("calibrate", "--agents", sizes, "--rounds", "1000", "--out", "old.yaml")
-        wait_until(lambda: process.poll() is not None or len(masters_in(self.temporary)) >= 10)
+        wait_until(lambda: process.poll() is not None or len(masters_in(self.temporary)) >= masters)
         self.assertIsNone(process.poll())
         return process
 
     def test_an_interruption_leaves_no_master_no_folder_and_the_old_profile(self):
-        process = self.begin()
+        process = self.begin(masters=10)
         process.terminate()
         self.assertEqual(process.wait(timeout=60), -signal.SIGTERM)
         self.assertEqual((masters_in(self.temporary), os.listdir(self.temporary)), ([], []))

@@ -86,7 +86,7 @@ class Guide(WithProxy):
         def patient(text: str) -> str:
             """With times that a crowded computer keeps, and polls that cost little: pg_isready in /usr/bin is a script in Perl."""
             return (text.replace("healthy_for: 1s", "healthy_for: 1s, drain: 4s").replace(", interval:", ", failures: 100, interval:")
-                    .replace("master --standby", "master --standby --leader-timeout 2m").replace("do sleep 0.2; done", "do sleep 0.6; done")
+                    .replace("master --standby", "master --standby --leader-timeout 2m").replace("sleep 0.2", "sleep 0.5")
                     .replace("command: pg_isready", f"command: {pg_isready}"))
 
         need("pg_ctlcluster", "psql")
