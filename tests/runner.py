@@ -6,9 +6,6 @@ The exit status is that of the file, but 77 if no case ran. With REQUIRE_LINUX, 
 reason ends in "(optional)". --own-network gives the tests ports that nothing else can take, where the user may make a
 network namespace. Elsewhere they run in the computer's network. --case-timeout fails a case that takes longer, with the
 place at which it waits, and goes on with the next.
-
-WORK_FOLDERS is where daemons work that need no real disk. By default it is /dev/shm, if that has room. An empty value means
-the usual temporary folder.
 """
 
 import ctypes
@@ -29,7 +26,6 @@ OPTIONAL = "(optional)"
 NEW_NETWORK, NEW_USERS = 0x40000000, 0x10000000
 SIOCSIFFLAGS, IFF_UP = 0x8914, 1
 CAPABILITIES_VERSION_3 = 0x20080522
-MEMORY, MEMORY_FREE_MIN = "/dev/shm", 4 << 30
 LIBC = ctypes.CDLL(None, use_errno=True)
 
 
@@ -60,14 +56,6 @@ def can_enter_network() -> bool:
         os._exit(0)
     finally:
         os._exit(1)
-
-
-def is_memory_usable() -> bool:
-    """In a container it is often small, and programs cannot run from it."""
-    if not os.access(MEMORY, os.W_OK):
-        return False
-    about = os.statvfs(MEMORY)
-    return about.f_bavail * about.f_frsize >= MEMORY_FREE_MIN and not about.f_flag & os.ST_NOEXEC
 
 
 def keep_bytecode() -> None:
@@ -144,8 +132,6 @@ def main(arguments: list[str]) -> int:
         print(__doc__, file=sys.stderr)
         return 2
     keep_bytecode()
-    if is_memory_usable():
-        os.environ.setdefault("WORK_FOLDERS", MEMORY)
     if wants_network and can_enter_network():
         enter_network()
     return run(arguments[0], arguments[1:])

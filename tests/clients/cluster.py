@@ -6,7 +6,6 @@ import functools
 import json
 import os
 import random
-import re
 import select
 import shutil
 import signal
@@ -15,7 +14,6 @@ import subprocess
 import tempfile
 import time
 import urllib.request
-from collections.abc import Sequence
 
 from framework import Framework
 from waiting import PATIENCE, wait_until
@@ -24,8 +22,6 @@ MESETA = os.environ.get("MESETA", "build/meseta")
 PORTS = range(10_000, 31_000)  # Tasks get the next ones, and a client could get a higher one while a daemon is down.
 PORT_LOCKS: list[socket.socket] = []
 RESOURCES = ("--resources", "cpus:4;mem:1024;disk:1024;ports:[31000-31009]")
-# Containers can hide /dev/shm, limits of memory count the files in it, and it is no proof that a secret stays off the disk.
-NEEDS_DISK = re.compile("--.*(isolation|container(izers|.info)|docker|image|secrets.(dir|tmpfs)|cdi|disk.[a-z]|config|modules)")
 
 
 def free_port():
@@ -59,13 +55,6 @@ def program_for_all() -> str:
     return f"{folder}/meseta"
 
 
-def place_of_work(kind: str, flags: Sequence[object]) -> str | None:
-    """Files in memory cost the kernel less. None is the usual temporary folder."""
-    if kind != "master" and any(NEEDS_DISK.match(str(flag)) for flag in flags):
-        return None
-    return os.environ.get("WORK_FOLDERS") or None
-
-
 class Daemon:
     """`meseta master`, `agent` or `local`, which can be stopped and started again.
 
@@ -75,7 +64,7 @@ class Daemon:
     def __init__(self, kind, *flags, beside=None, disk=None, log=None):
         self.beside = beside
         self.folder = (beside.folder if beside else
-                       tempfile.TemporaryDirectory(prefix="meseta-", dir=disk or place_of_work(kind, flags)))
+                       tempfile.TemporaryDirectory(prefix="meseta-", dir=disk))
         self.log = log  # A file, or None for the test's own log.
         self.command = [MESETA, kind, "--work-dir", self.folder.name, *flags]
         self.process = None
