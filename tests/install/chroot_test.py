@@ -34,10 +34,15 @@ def first_steps() -> list[tuple[str, str]]:
             for command, output in re.findall(r"(?m)^    \$ (.*)\n((?:    (?!\$ ).*\n)*)", page)]
 
 
+def needs_of(*packages: Path) -> list[str]:
+    """What they need of Debian."""
+    return [entry for package in packages for entry in run("dpkg-deb", "--field", package, "Depends").strip().split(", ")
+            if entry.split()[0] != "meseta"]
+
+
 def make_stand_in(development: Path, scratch: Path, stand_in: Path) -> None:
     """An empty package that provides what meseta-dev depends on. Nothing is compiled here, and Boost alone has 15,000 files."""
-    names = [entry.split()[0] for entry in run("dpkg-deb", "--field", development, "Depends").split(",")]
-    provided = ", ".join(f"{name} (= 99:0)" for name in names if name != "meseta")
+    provided = ", ".join(f"{entry.split()[0]} (= 99:0)" for entry in needs_of(development))
     (scratch / "DEBIAN").mkdir(parents=True)
     (scratch / "DEBIAN").chmod(0o755)
     (scratch / "DEBIAN/control").write_text("Package: stand-in\nVersion: 1\nArchitecture: all\nMaintainer: Tests <tests@example.org>\n"
@@ -54,7 +59,15 @@ class CleanDebian(unittest.TestCase):
         scratch = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-")))
         cls.system = DebianSystem(scratch / "system")
         packages = make_packages(BUILD, scratch / "packages")
-        cls.system.bootstrap()
+        needs = needs_of(*(file for name, file in sorted(packages.items()) if name != "meseta-dev"))
+        # The booted system has no network, so it gets what the packages depend on now. The simulation shows that Debian has all of it.
+        cls.system.make(f"""apt-get satisfy --simulate {shlex.join(needs + needs_of(packages["meseta-dev"]))}
+                            apt-get satisfy {shlex.join(needs)}
+                            apt-get install sudo logrotate
+                            apt-get clean
+                            rm /var/lib/apt/lists/*_Packages*  # Each later call of apt would read them again.
+                            useradd --create-home newcomer
+                            echo 'newcomer ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/newcomer""")
         folder = cls.system.root / PACKAGES[1:]
         folder.mkdir(parents=True)
         for file in packages.values():
@@ -62,18 +75,10 @@ class CleanDebian(unittest.TestCase):
         cls.previous = [make_previous(packages["meseta"], release, scratch / f"previous{n}", cls.system.root / f"srv/previous{n}.deb")
                         for n, release in enumerate(previous_releases())]
         make_stand_in(packages["meseta-dev"], scratch / "stand-in", cls.system.root / "srv/stand-in.deb")
-        # The booted system has no network, so what the packages depend on stays. The simulation shows that Debian has all of it.
-        cls.system.chroot(f"""apt-get install --simulate {PACKAGES}/*.deb
-                              dpkg --install /srv/stand-in.deb
-                              apt-get install {PACKAGES}/*.deb
-                              meseta version
-                              cp /usr/bin/meseta /srv/client
-                              dpkg --purge meseta-libmesos meseta-dev meseta-modules meseta
-                              apt-get install sudo logrotate
-                              rm /var/lib/apt/lists/*_Packages*  # Each later call of apt would read them again.
-                              useradd --create-home newcomer
-                              echo 'newcomer ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/newcomer""")
         cls.enterClassContext(cls.system.booted())
+        cls.system.shell(f"""dpkg --install /srv/stand-in.deb
+                             dpkg-deb --fsys-tarfile {PACKAGES}/meseta_*.deb | tar -xO ./usr/bin/meseta > /srv/client
+                             chmod +x /srv/client""")
 
     def tearDown(self) -> None:
         self.system.shell("""systemctl stop 'test-*'
@@ -107,22 +112,27 @@ class CleanDebian(unittest.TestCase):
             self.assertRegex(output.strip(), "(?s)^" + re.escape(expected).replace(re.escape("..."), ".*") + "$", command)
 
     def test_meseta_local_runs_a_task_and_the_packages_start_no_service(self) -> None:
-        self.system.shell(f"dpkg --install {PACKAGES}/*.deb")
+        self.system.shell(f"apt-get install {PACKAGES}/*.deb")
         self.assertFalse(self.system.succeeds(f"systemctl is-active {UNITS} || systemctl is-enabled {UNITS}"))
         self.system.shell("systemd-run --unit test-local --uid newcomer -p WorkingDirectory='~' meseta local --agents 2")
         self.system.wait_for("meseta agents | grep -cw active | grep -x 2")
         self.assertEqual(self.system.shell("runuser -u newcomer -- meseta execute --master 127.0.0.1:5050 --command whoami"), "newcomer")
 
-    def test_only_the_agent_runs_as_root(self) -> None:
+    def test_the_units_work_as_they_are_installed(self) -> None:
         self.start()
+        for check in (self.only_the_agent_runs_as_root, self.the_scheduler_of_services_takes_a_file_and_continues_after_a_restart,
+                      self.logs_continue_in_new_files_after_a_rotation):
+            with self.subTest(check.__name__):
+                check()
+
+    def only_the_agent_runs_as_root(self) -> None:
         for name, user in (("master", "meseta"), ("up", "meseta-up"), ("agent", "root")):
             self.assertEqual(self.status_of(name, "Uid"), self.system.shell(f"id -u {user}"), name)
         self.assertEqual(int(self.status_of("master", "CapBnd"), 16), 0)
         self.assertLessEqual(int(self.status_of("agent", "CapBnd"), 16).bit_count(), 17)
         self.assertFalse(self.system.succeeds("runuser -u meseta -- test -w /var/lib/meseta"))
 
-    def test_the_scheduler_of_services_takes_a_file_and_continues_after_a_restart(self) -> None:
-        self.start()
+    def the_scheduler_of_services_takes_a_file_and_continues_after_a_restart(self) -> None:
         self.system.wait_for("sudo -u meseta-up meseta ps")
         self.system.shell("""echo 'services: [{name: idle, command: whoami; exec sleep 3600, resources: "cpus:0.1;mem:32"}]' >/srv/idle.yaml
                              sudo -u meseta-up meseta up /srv/idle.yaml
@@ -131,8 +141,7 @@ class CleanDebian(unittest.TestCase):
         self.assertEqual(self.system.shell("meseta tasks --all | grep -o 'TASK_[A-Z]*'").split(), ["TASK_RUNNING"] * 2)
         self.system.wait_for("sudo -u meseta-up meseta logs idle | grep meseta-up")
 
-    def test_logs_continue_in_new_files_after_a_rotation(self) -> None:
-        self.start()
+    def logs_continue_in_new_files_after_a_rotation(self) -> None:
         self.system.shell("logrotate --force /etc/logrotate.d/meseta")
         for name, port in (("master", 5050), ("agent", 5051)):
             log = f"/var/log/meseta/{name}/meseta-{name}.log"

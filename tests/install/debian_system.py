@@ -4,6 +4,8 @@ All mounts are made in namespaces that end with their processes, so none is left
 """
 
 import contextlib
+import fcntl
+import hashlib
 import os
 import platform
 import subprocess
@@ -15,28 +17,31 @@ from pathlib import Path
 from commands import require, require_namespaces, require_program, run, succeeds
 
 PATIENCE = 120  # Seconds for one step in the booted system.
+KEPT = Path("/var/cache/meseta-tests/debian")
 OWN_MOUNTS = ("unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 ENVIRONMENT = ("env", "-i", "PATH=/usr/sbin:/usr/bin", "DEBIAN_FRONTEND=noninteractive")
 SETTINGS = {"etc/apt/apt.conf.d/test": 'APT::Get::Assume-Yes "true";\nAPT::Install-Recommends "false";\nAcquire::Languages "none";\n',
             "etc/hostname": "node-1\n"}
+DPKG_OPTIONS = "etc/dpkg/dpkg.cfg.d/99mmdebstrap"
 
 
 def wait_until(what: str, holds: Callable[[], object]) -> None:
-    deadline = time.monotonic() + PATIENCE
+    deadline, pause = time.monotonic() + PATIENCE, 0.2
     while not holds():
         assert time.monotonic() < deadline, f"waited in vain until {what}"
-        time.sleep(0.2)
+        time.sleep(pause)
+        pause = min(2 * pause, 2)  # Each try starts several programs.
 
 
-def mirror_of(release: str) -> str:
-    """From the configuration of this computer's apt."""
+def mirror_of(release: str) -> tuple[str, str]:
+    """Its address, from the configuration of this computer's apt, and its index, which changes with each of its packages."""
     sources = run("apt-get", "indextargets", "--no-release-info", "--format", "$(RELEASE) $(REPO_URI)")
     mirrors = [line.split()[1] for line in sources.splitlines() if line.startswith(f"{release} ")]
     require(mirrors, f"a source of apt for {release}")
     with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
         require(succeeds("/usr/lib/apt/apt-helper", "-o", "Acquire::Retries=1", "-o", "APT::Sandbox::User=root", "download-file",
                          f"{mirrors[0].rstrip('/')}/dists/{release}/InRelease", f"{folder}/InRelease"), f"a connection to {mirrors[0]}")
-    return mirrors[0]
+        return mirrors[0], Path(folder, "InRelease").read_text(encoding="utf-8")
 
 
 def proxy_variables() -> list[str]:
@@ -65,21 +70,34 @@ class DebianSystem:
         require_program("mmdebstrap", "mmdebstrap")
         require_program("systemd-nspawn", "systemd-container")
         self.release = platform.freedesktop_os_release().get("VERSION_CODENAME", "")
-        self.mirror = mirror_of(self.release)
+        self.mirror, self.index = mirror_of(self.release)
         with own_cgroups():  # What is missing shows now, and not after the long installation.
             pass
         self.root = root
         self.init = ""  # The pid of its systemd.
 
-    def bootstrap(self) -> None:
-        run(*OWN_MOUNTS, "env", *proxy_variables(), "mmdebstrap", "--mode=root", "--variant=apt", "--include=mount",
-            "--dpkgopt=force-unsafe-io", "--skip=cleanup/apt/lists", self.release, self.root, self.mirror)
-        for path, text in SETTINGS.items():
-            (self.root / path).write_text(text, encoding="utf-8")
+    def make(self, script: str) -> None:
+        """A minimal system in which the script has run. It is a copy of that of the last run, if all its sources are the same."""
+        sources = "\0".join((self.index, script, Path(__file__).read_text(encoding="utf-8")))
+        kept = KEPT / hashlib.sha256(sources.encode()).hexdigest()[:16]
+        run("mkdir", "-p", KEPT)
+        with (KEPT / "lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if not kept.is_dir():
+                run("rm", "-rf", "--one-file-system", *(path for path in KEPT.iterdir() if path.is_dir()))
+                self.bootstrap(KEPT / "partial", script)
+                (KEPT / "partial").rename(kept)
+            run("cp", "--archive", "--reflink=auto", kept, self.root)
 
-    def chroot(self, script: str) -> str:
-        """Runs it in the system before that is booted, with the network of this computer."""
-        return run(*OWN_MOUNTS, "chroot", self.root, *ENVIRONMENT, *proxy_variables(), "sh", "-ec", f"mount -t proc proc /proc\n{script}")
+    def bootstrap(self, root: Path, script: str) -> None:
+        """The script runs with the network of this computer. Only later packages get their documentation and translations."""
+        run(*OWN_MOUNTS, "env", *proxy_variables(), "mmdebstrap", "--mode=root", "--variant=apt", "--include=mount",
+            *(f"--dpkgopt=path-exclude=/usr/share/{folder}/*" for folder in ("doc", "info", "locale", "man")),
+            "--dpkgopt=force-unsafe-io", "--skip=cleanup/apt/lists", self.release, root, self.mirror)
+        for path, text in SETTINGS.items():
+            (root / path).write_text(text, encoding="utf-8")
+        run(*OWN_MOUNTS, "chroot", root, *ENVIRONMENT, *proxy_variables(), "sh", "-ec", f"mount -t proc proc /proc\n{script}")
+        (root / DPKG_OPTIONS).write_text("force-unsafe-io\n", encoding="utf-8")
 
     @contextlib.contextmanager
     def booted(self) -> Iterator[None]:
