@@ -55,8 +55,14 @@ class Guides(unittest.TestCase):
 
     @jvm.needs_jvm
     def test_spark(self) -> None:
-        self.follow("docs/mesos/spark.md", ["meseta", "meseta-libmesos"], 7, SPARK_HOME=str(jvm.SPARK_HOME),
-                    JAVA_HOME=str(Path(jvm.JAVA).resolve().parents[1]), JAVA_TOOL_OPTIONS=" ".join(jvm.QUICK))
+        settings = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+        quick = " ".join(jvm.QUICK)
+        # Each executor is a JVM. tests/clients/spark_test.py has them on two agents.
+        (settings / "spark-defaults.conf").write_text(
+            f"spark.cores.max 1\nspark.ui.enabled false\nspark.executorEnv.JAVA_TOOL_OPTIONS {quick}\n", encoding="utf-8")
+        run("chmod", "-R", "go=rX", settings)
+        self.follow("docs/mesos/spark.md", ["meseta", "meseta-libmesos"], 7, SPARK_HOME=str(jvm.SPARK_HOME), SPARK_CONF_DIR=str(settings),
+                    JAVA_HOME=str(Path(jvm.JAVA).resolve().parents[1]), JAVA_TOOL_OPTIONS=quick)
 
     def test_v0(self) -> None:
         go_program("docs/examples/v0/job.go")  # The user gets a copy of the cache, which other tests share.
