@@ -17,8 +17,15 @@ UNIT = Path("packaging/systemd/meseta-agent.service.in").read_text(encoding="utf
 CAPABILITIES = " ".join(re.findall(r"(?m)^CapabilityBoundingSet=(.*)", UNIT)).split()
 BOUNDED = ["setpriv", "--bounding-set=-all" + "".join(f",+{name.removeprefix('CAP_').lower()}" for name in CAPABILITIES)]
 SKIPPED = 77  # The exit status of tests/runner.py.
-TESTS = {"docs": "Docs.test_containers", "exec": "Isolated", "images": "Images", "ports": "Ports", "cni": "Networks",
-         "port_mapping": "Connectivity"}
+# The other cases of these files make the agent do the same with its capabilities, only for other requests or packets.
+TESTS = {"docs": ["Docs.test_containers"], "exec": ["Isolated"], "images": ["Images"],
+         "ports": ["Ports.test_only_a_task_that_listens_on_a_foreign_port_is_killed", "Ports.test_a_detached_process_with_ipv6_is_found",
+                   "Ports.test_a_recovered_task_is_watched"],
+         "cni": ["Networks.test_the_commands_of_the_page", "Networks.test_a_port_of_the_task_is_mapped",
+                 "Networks.test_names_are_readable_for_any_user", "Networks.test_an_image_gets_the_names_unless_a_volume_replaces_them",
+                 "Networks.test_checks_run_in_the_network_and_its_ports_are_not_watched", "Networks.test_other_tasks_get_port_mapping",
+                 "Networks.test_a_custom_executor_reaches_its_agent_and_has_statistics"],
+         "port_mapping": ["Connectivity.test_tcp", "Connectivity.test_icmp", "Connectivity.test_containers_have_the_settings_of_the_host"]}
 
 
 class Capabilities(unittest.TestCase):
@@ -29,7 +36,7 @@ class Capabilities(unittest.TestCase):
         for file, tests in TESTS.items():
             with self.subTest(file):
                 said = run("sh", "-c", f'"$@" || test $? = {SKIPPED}', "sh",
-                           *BOUNDED, sys.executable, "tests/runner.py", "--own-network", f"tests/clients/{file}_test.py", tests)
+                           *BOUNDED, sys.executable, "tests/runner.py", "--own-network", f"tests/clients/{file}_test.py", *tests)
                 if "no case ran" in said:
                     self.skipTest("; ".join(re.findall(r"(?m)^skipped .*?: (.*)", said)))
 
