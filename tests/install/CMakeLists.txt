@@ -51,7 +51,7 @@ endif()
 # mistake.
 if(TARGET cli)
   add_test(NAME install.tutorial
-    COMMAND python3 tests/install/tutorial.py "${PROJECT_BINARY_DIR}"
+    COMMAND "${python}" tests/install/tutorial.py "${PROJECT_BINARY_DIR}"
             "${CMAKE_CURRENT_BINARY_DIR}/tutorial"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(install.tutorial PROPERTIES LABELS install TIMEOUT 600 ENVIRONMENT "${building}")

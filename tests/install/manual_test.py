@@ -5,6 +5,7 @@
 """
 
 import functools
+import gzip
 import os
 import pty
 import re
@@ -92,27 +93,36 @@ class Scenarios(unittest.TestCase):
 
 
 class ManPages(unittest.TestCase):
-    def page(self, name: str) -> str:
-        """With single blanks between its words. groff must have no warning."""
+    def shown(self, *command: str | Path, source: str = "") -> str:
+        """With single blanks between its words. There must be no warning."""
         require_program("man", "man-db")
-        shown = subprocess.run(["man", "--warnings=w", "-M", PREFIX / "share/man", name], capture_output=True, text=True, check=False,
+        shown = subprocess.run(command, input=source, capture_output=True, text=True, check=False,
                                env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "MANWIDTH": "80"})
-        self.assertEqual((shown.returncode, shown.stderr), (0, ""), name)
+        self.assertEqual((shown.returncode, shown.stderr), (0, ""), source[:80] or command)
         return " ".join(shown.stdout.split())
 
+    def man(self, *arguments: str) -> str:
+        return self.shown("man", "--warnings=w", "-M", PREFIX / "share/man", *arguments)
+
+    def page(self, file: str) -> str:
+        """As man shows it, which takes three times as long."""
+        return self.shown("groff", "-ww", "-man", "-Tutf8", "-P-cbou", source=gzip.decompress(Path(file).read_bytes()).decode("ascii"))
+
     def test_each_has_all_that_the_help_says(self) -> None:
-        for command in subcommands():
-            page = self.page("meseta-" + command.replace(" ", "-"))
+        files = self.man("--where", *("meseta-" + command.replace(" ", "-") for command in subcommands())).split()
+        for command, file in zip(subcommands(), files, strict=True):
+            page = self.page(file)
             # Without the headings and the list of further subcommands, which have another form.
             text = re.sub(r"(?m)^Usage: |^Subcommands:\n(  .*\n)*|^\w[\w ,]*:$", "", help_of(command))
             for line in text.splitlines():
                 self.assertIn(" ".join(line.split()), page, command)
 
     def test_the_first_leads_to_all_others(self) -> None:
+        page = functools.cache(self.man)
         for command in subcommands():
             above = ["meseta", *command.split()[:-1]]
             if len(above) > 1 or command in ("run", "version"):
-                self.assertIn(f"meseta-{command.replace(' ', '-')}(1)", self.page("-".join(above)))
+                self.assertIn(f"meseta-{command.replace(' ', '-')}(1)", page("-".join(above)))
 
 
 class Completion(unittest.TestCase):

@@ -36,7 +36,8 @@ def shared_header(targets: list[str]) -> str:
 
 def setUpModule() -> None:
     shutil.rmtree(SCRATCH, ignore_errors=True)
-    subprocess.run(["cmake", "--install", BUILD, "--prefix", PREFIX], check=True, stdout=subprocess.DEVNULL)
+    for component in ("program", "engine"):
+        subprocess.run(["cmake", "--install", BUILD, "--prefix", PREFIX, "--component", component], check=True, stdout=subprocess.DEVNULL)
     for name, text in re.findall(r"Save this as `(.*?)`:\n\n```\w+\n(.*?)```", PAGE, re.DOTALL):
         (SCRATCH / name).write_text(text, encoding="utf-8")
 

@@ -62,18 +62,18 @@ class Packages(unittest.TestCase):
         cls.unpacked = cls.scratch / "unpacked"
         cls.packages = make_packages(BUILD, cls.scratch)
         for name, file in cls.packages.items():
-            run("dpkg-deb", "-x", file, cls.unpacked)
             run("dpkg-deb", "-x", file, cls.scratch / name)
+            run("cp", "--archive", "--link", "--no-target-directory", cls.scratch / name, cls.unpacked)
 
     def install(self, name: str, *flags: str) -> Path:
-        run("cmake", "--install", BUILD, "--strip", "--prefix", "/usr", *flags, DESTDIR=str(self.scratch / name))
+        run("cmake", "--install", BUILD, "--prefix", "/usr", *flags, DESTDIR=str(self.scratch / name))
         return self.scratch / name
 
     def depends(self, package: str) -> list[str]:
         return run("dpkg-deb", "--field", self.packages[package], "Depends").strip().split(", ")
 
     def test_they_have_the_files_modes_and_contents_of_an_installation(self) -> None:
-        root = self.install("installed")
+        root = self.install("installed", "--strip")
         if os.environ.get("TUNED"):
             strip, = re.findall(r"(?m)^CMAKE_STRIP:\w+=(.+)$", (BUILD / "CMakeCache.txt").read_text(encoding="utf-8"))
             run(strip, "-o", root / "usr/bin/meseta", BUILD / "meseta-tuned")
@@ -99,8 +99,10 @@ class Packages(unittest.TestCase):
     def test_dpkg_keeps_edits_of_each_file_in_etc(self) -> None:
         self.assertEqual(set(run("dpkg-deb", "--info", self.packages["meseta"], "conffiles").split()), {f"/{file}" for file in SETTINGS})
 
-    def test_a_second_installation_keeps_them_too(self) -> None:
+    def test_the_component_program_has_the_programs_and_the_modules_and_keeps_edits_too(self) -> None:
         root = self.install("twice", "--component", "program")
+        packed = files(self.scratch / "meseta") | files(self.scratch / "meseta-modules")
+        self.assertEqual(files(root), packed - about("meseta") - about("meseta-modules"))
         for file in SETTINGS:
             (root / file).write_text("# Edited.\n", encoding="utf-8")
             os.utime(root / file, (0, 0))
@@ -115,11 +117,6 @@ class Packages(unittest.TestCase):
         for file in self.packages.values():
             for line in run("dpkg-deb", "--contents", file).splitlines():
                 self.assertRegex(line, r"^(drwxr-xr-x|-rwxr-xr-x|-rw-r--r--|lrwxrwxrwx) root/root ")
-
-    def test_the_component_program_has_the_programs_and_the_modules(self) -> None:
-        packed = files(self.scratch / "meseta") | files(self.scratch / "meseta-modules")
-        self.assertEqual(files(self.install("program", "--component", "program")),
-                         packed - about("meseta") - about("meseta-modules"))
 
     def test_the_units_start_the_program_in_usr_bin(self) -> None:
         for name in ("master", "agent", "up"):
@@ -156,7 +153,10 @@ class Packages(unittest.TestCase):
 class Lintian(unittest.TestCase):
     def test_it_reports_no_error(self) -> None:
         require_program("lintian", "lintian")
-        packages = make_packages(BUILD, Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))))
+        scratch = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+        packages = make_packages(BUILD, scratch)
+        # It formats each man page, and makes only warnings of what man says. manual_test.py allows no such warning.
+        (scratch / "man").symlink_to("/bin/true")
         # Half of its checks can report no error, and some of those are slow.
         tags = [path.read_text(encoding="utf-8") for path in Path("/usr/share/lintian/tags").rglob("*.tag")]
         checks = {check for tag in tags if re.search(r"(?m)^Severity: error", tag) for check in re.findall(r"(?m)^Check: (\S+)", tag)}
@@ -166,7 +166,8 @@ class Lintian(unittest.TestCase):
             del packages["meseta-dev"]
         # Only those of `./dev package` are compressed.
         expected = () if os.environ.get("TUNED") else ("--suppress-tags", "uses-no-compression-for-data-tarball")
-        run("lintian", "--fail-on", "error", *expected, "--check-part", ",".join(sorted(checks)), *packages.values())
+        run("lintian", "--fail-on", "error", *expected, "--check-part", ",".join(sorted(checks)), *packages.values(),
+            PATH=f"{scratch}:{os.environ['PATH']}")
 
 
 if __name__ == "__main__":
