@@ -4,7 +4,6 @@
     tests/cold_units_test.py NM LIBRARY...
 """
 
-import re
 import subprocess
 import sys
 import unittest
@@ -16,10 +15,13 @@ class ColdUnits(unittest.TestCase):
                                 check=True, text=True, stdout=subprocess.PIPE).stdout
         cold: set[str] = set()
         hot: set[str] = set()
-        for unit, function in re.findall(r"(?m)^[^|\n]*:([^:|]+): ?(_Z[^\s|]+) *\|\w+\| *W *\| *FUNC\|", listed):
-            (cold if "_cold_" in unit else hot).add(function)
-        for unit, table in re.findall(r"(?m)^[^|\n]*:([^:|]+): ?(_Z\w+_S_vtableE[^\s|]*) *\|\w+\| *V ", listed):  # Of std::visit.
-            (cold if "_cold_" in unit else hot).add(table)
+        for place, _, binding, kind, *_ in (line.split("|") for line in listed.splitlines() if "|" in line):
+            unit, _, name = place.rpartition(":")
+            name, binding = name.strip(), binding.strip()
+            is_function = binding == "W" and kind.strip() == "FUNC"
+            is_table_of_visit = binding == "V" and "_S_vtableE" in name
+            if name.startswith("_Z") and (is_function or is_table_of_visit):
+                (cold if "_cold_" in unit.rpartition(":")[2] else hot).add(name)
         self.assertTrue(cold and hot)
         self.assertEqual(sorted(cold & hot)[:5], [])
 

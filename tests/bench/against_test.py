@@ -28,18 +28,18 @@ for target; do
 done
 """
 
+# The results are lines with a name and its JSON. A script of the shell starts much faster than one of Python.
 PROGRAM = """#include "bench/parts.hpp"
-#!/usr/bin/env python3
-import json, re, sys
-results = %s
-if "--benchmark_list_tests=true" in sys.argv:
-    print(*results, sep="\\n")
-    sys.exit()
-pattern, = (flag.split("=", 1)[1] for flag in sys.argv if flag.startswith("--benchmark_filter="))
-result, = (result for name, result in results.items() if re.search(pattern, name))
-if not result:
-    sys.exit("a wrong result")
-print(json.dumps({"benchmarks": [{"real_time": 1, "cpu_time": 1, "time_unit": "us", "label": "a", **result}]}))
+#!/bin/sh
+results='%s'
+for flag; do
+  case $flag in
+    --benchmark_list_tests=true) echo "$results" | cut -d ' ' -f 1; exit ;;
+    --benchmark_filter=*) pattern=${flag#*=} ;;
+  esac
+done
+echo "$results" | awk -v pattern="$pattern" '$1 ~ pattern { found++; $1 = ""; result = $0 }
+  END { if (found != 1 || !result) { print "a wrong result" > "/dev/stderr"; exit 1 } print result }'
 """
 
 
@@ -105,7 +105,9 @@ class Command(unittest.TestCase):
         self.git("tag", tag)
 
     def write(self, part: str, results: dict[str, dict[str, object]]) -> None:
-        (self.root / f"bench/{part}.cpp").write_text(PROGRAM % json.dumps(results))
+        usual = {"real_time": 1, "cpu_time": 1, "time_unit": "us", "label": "a"}
+        lines = (f"{name} {json.dumps({'benchmarks': [usual | result]}) if result else ''}" for name, result in results.items())
+        (self.root / f"bench/{part}.cpp").write_text(PROGRAM % "\n".join(lines))
 
     def against(self, status: int, *flags: str) -> str:
         ran = subprocess.run([sys.executable, self.root / "bench/against.py", "--rounds", "5", "--against", *flags],
