@@ -35,7 +35,7 @@ class Server(http.server.ThreadingHTTPServer):
         self.over = threading.Event()
         if context:
             self.socket = context.wrap_socket(self.socket, server_side=True)
-        threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+        threading.Thread(target=self.serve_forever, args=(0.1,), daemon=True).start()
 
     def close(self):
         self.over.set()
