@@ -21,7 +21,7 @@ import debian_image_test as debian
 from cluster import MESETA, Daemon, meseta, started, wait_until
 from command_case import CommandTest
 from disk import alone
-from docker_engine import Engine, need_engine
+from docker_engine import LIGHT, Engine, need_engine
 from docker_tasks import PATIENCE
 from images import layer
 from own_network import enter_own_network
@@ -70,7 +70,7 @@ class PoweredDisk:
 
 
 def sql(statement: str, password: str = PASSWORD) -> str:
-    ran = subprocess.run(["psql", "-h", "127.0.0.1", "-p", "5433", "-U", "shop", "postgres", "-qAtc", statement],
+    ran = subprocess.run([debian.PSQL, "-h", "127.0.0.1", "-p", "5433", "-U", "shop", "postgres", "-qAtc", statement],
                          env={**os.environ, "PGPASSWORD": password}, capture_output=True, text=True, check=False)
     return ran.stdout.strip() + ran.stderr
 
@@ -168,7 +168,7 @@ class Image(CommandTest):
                                     "--docker-registry", "127.0.0.1:1")
 
     def test_with_docker(self) -> None:
-        engine = started(self, Engine())
+        engine = started(self, Engine(*LIGHT))
         engine.client("load", "--input", self.files + "/servers.tar").check_returncode()
         self.expect_rows_to_survive("--docker-image", "--containerizers", "docker", "--docker-socket", engine.socket, engine=engine)
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""Runs nginx, PostgreSQL and a JVM with `docker run` and with both containerizers, and expects the same of each.
+"""Runs nginx, PostgreSQL and a JVM with both containerizers, and expects the same of each.
 
+With FULL_SIZE=1 it also runs them with `docker run`, which tests the expectations and no code of Meseta.
 The images are made of the folder DEBIAN_TREE, which tools/debian_servers.sh makes.
 """
 
@@ -24,15 +25,20 @@ from typing import Any
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, meseta, wait_until
-from docker_engine import Engine, need_engine
+from docker_engine import NO_BRIDGE, Engine, need_engine
 from docker_tasks import PATIENCE, Tasks, docker, grace
 from images import ARCHITECTURE, digest, layer
 from own_network import enter_own_network
+from sizes import sized
 
 TREE = pathlib.Path(os.environ.get("DEBIAN_TREE", "build/debian/servers"))
-UNUSED = ("./dev/*", "./usr/share/doc", "./usr/share/man", "./usr/share/locale", "./usr/share/i18n", "./var/cache", "./var/lib/dpkg",
-          "libLLVM*", "libz3*", "bitcode", "*perl*")
+# Each byte of an image is hashed and unpacked several times. So it has only these programs, and their libraries.
+PROGRAMS = "bash cat chmod chown dash env id initdb locale nginx postgres psql sed setpriv sleep tee".split()
+UNUSED = ("./dev/*", "./etc/ssl/certs", "./usr/share/doc", "./usr/share/man", "./usr/share/locale", "./usr/share/i18n", "./usr/share/fonts",
+          "./usr/share/zoneinfo/*/*", "./var/cache", "./var/lib/dpkg", "./usr/lib/apt", "./usr/lib/systemd", "./usr/lib/*/gconv",
+          "*-linux-gnu/security", "extension/*--*--*", "bitcode", "*perl*", "classes_nocoops.jsa", "ct.sym")
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+PSQL = str(next(pathlib.Path("/usr/lib/postgresql").glob("*/bin/psql"), "psql"))  # Debian's `psql` starts Perl first.
 PORT = 8080  # In the test's own network.
 MEMORY = 256  # Megabytes.
 
@@ -92,11 +98,23 @@ def recipes() -> dict[str, tuple[bytes, dict[str, Any]]]:
             "java", "-XshowSettings:properties", "-Xlog:gc+init,gc+heap+exit", "sun.rmi.registry.RegistryImpl"]})}
 
 
+def unused_programs_and_libraries() -> list[str]:
+    folders = ("usr/bin", "usr/sbin", "usr/lib/postgresql/*/bin")
+    programs = [path.relative_to(TREE) for folder in folders for path in TREE.glob(folder + "/*") if not path.is_symlink()]
+    needs = "".join(subprocess.check_output(["chroot", TREE, "env", "LD_TRACE_LOADED_OBJECTS=1", f"/{path}"], text=True)
+                    for path in programs if path.name in PROGRAMS)
+    libraries = [path.relative_to(TREE) for path in TREE.glob("usr/lib/*-linux-gnu/lib*.so*")]
+    return [*(f"./{path}" for path in programs if path.name not in PROGRAMS),
+            *(f"./{path}" for path in libraries if path.name.partition(".so")[0] + ".so" not in needs)]
+
+
 def save_images(path: str, named: dict[str, tuple[bytes, dict[str, Any]]]) -> None:
     """One archive as `docker save` writes it, in which the images share the layer of Debian."""
     unused = UNUSED if "java" in named else (*UNUSED, "./usr/lib/jvm")
     with tempfile.NamedTemporaryFile() as base, tarfile.open(path, "w", copybufsize=1 << 20) as archive:
-        subprocess.run(["tar", "-cf", base.name, "--numeric-owner", *(f"--exclude={part}" for part in unused), "-C", TREE, "."], check=True)
+        subprocess.run(["tar", "-cf", base.name, "--numeric-owner", *(f"--exclude={part}" for part in unused),
+                        "--anchored", "--no-wildcards", "--exclude-from=-", "-C", TREE, "."],
+                       input="\n".join(unused_programs_and_libraries()), text=True, check=True)
         debian = "sha256:" + hashlib.file_digest(base, "sha256").hexdigest()
         files, images = {}, []
         for name, (own, config) in named.items():
@@ -166,7 +184,7 @@ class Servers(unittest.TestCase):
         if not TREE.is_dir():
             raise unittest.SkipTest(f"needs {TREE}: run tools/debian_servers.sh, or set DEBIAN_TREE")
         enter_own_network()
-        cls.engine = cls.enterClassContext(contextlib.closing(Engine()))
+        cls.engine = cls.enterClassContext(contextlib.closing(Engine(*NO_BRIDGE)))
         images = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-"))
         save_images(images + "/servers.tar", recipes())
         cls.engine.client("load", "--input", images + "/servers.tar").check_returncode()
@@ -179,7 +197,8 @@ class Servers(unittest.TestCase):
         """Starts, uses and stops the server in each way. `lines`: what `stdout` and `stderr` then have, in this order."""
         tasks = Tasks(self, self.cluster)
         plain = {"type": "MESOS", "mesos": {"image": {"type": "DOCKER", "docker": {"name": f"servers:{image}"}}}}
-        for way, container in (("docker run", None), ("Docker containerizer", docker(f"servers:{image}")), ("Mesos containerizer", plain)):
+        ways = {"Docker containerizer": docker(f"servers:{image}"), "Mesos containerizer": plain}
+        for way, container in sized(ways, {"docker run": None, **ways}).items():
             with self.subTest(way):
                 server = ByTask(self.cluster, tasks, image, container) if container else ByClient(self.engine, image)
                 try:

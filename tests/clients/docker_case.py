@@ -21,15 +21,14 @@ def open_folder(test: unittest.TestCase) -> pathlib.Path:
     return folder
 
 
-def start_engine(*flags: str) -> None:
-    """For all tests of a module."""
+def start_engine(*flags: str) -> Engine:
+    """For all tests of a module. It has the image `busybox`."""
     need_engine()
     enter_own_network()
     engine = Docker.engine = Engine(*flags)
     unittest.addModuleCleanup(engine.close)
     engine.add_busybox()
-    engine.add_busybox("talker", ("ENV PATH=/bin", 'ENTRYPOINT ["/bin/echo", "said"]', 'CMD ["nothing"]'))
-    engine.add_host()
+    return engine
 
 
 class Docker(unittest.TestCase):

@@ -5,6 +5,7 @@ import unittest
 
 from cluster import RESOURCES, Daemon, started
 from docker_case import Docker, start_engine
+from docker_engine import NO_SECCOMP
 from service_case import QUICK_MASTER, ServiceCase
 
 COMPOSE = """
@@ -29,7 +30,7 @@ services:
 
 
 def setUpModule() -> None:
-    start_engine()
+    start_engine(*NO_SECCOMP).add_talker()
 
 
 class Converted(ServiceCase):

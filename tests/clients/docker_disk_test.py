@@ -7,6 +7,7 @@ import unittest
 from cluster import RESOURCES, Daemon, started, wait_until
 from disk import Disk, alone
 from docker_case import Docker, start_engine
+from docker_engine import LIGHT
 from docker_proxy import Proxy
 from docker_tasks import Tasks, docker
 
@@ -15,7 +16,7 @@ FILL = "cd $MESOS_SANDBOX; { cat /dev/zero > big; i=0; while true > $i; do i=$((
 
 def setUpModule() -> None:
     alone()
-    start_engine()
+    start_engine(*LIGHT)
 
 
 class FullDisk(unittest.TestCase):

@@ -14,11 +14,16 @@ import subprocess
 import tarfile
 import tempfile
 
-from images import SECRET
+from images import SECRET, Image, digest, layer
 from two_computers import need
 from waiting import attempts
 
 BUSYBOX = "/bin/busybox"  # Of busybox-static.
+# Flags of an engine that leave out what takes long, for tests that do not depend on it. runc compiles the filter for each process.
+NO_BRIDGE = ("--bridge=none", "--iptables=false")
+NO_SECCOMP = ("--seccomp-profile", str(pathlib.Path(__file__).resolve().with_name("seccomp_allow_all.json")))
+LIGHT = (*NO_BRIDGE, *NO_SECCOMP)
+THRIFTY_GO = {"GOMAXPROCS": "1", "GOGC": "400"}  # No threads that spin for work, and fewer collections.
 
 
 def need_engine(engine="dockerd"):
@@ -55,8 +60,7 @@ class Engine:
         self.cgroups = os.path.basename(self.folder)
         self.process = None
         # The end of each container syncs the whole file system below its overlay. On a disk it would wait for all other tests.
-        os.mkdir(self.folder + "/data")
-        subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=710", "none", self.folder + "/data"], check=True)
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=700", "none", self.folder], check=True)
         self.start()
 
     def start(self, live_restore=True):
@@ -71,7 +75,7 @@ class Engine:
     def serve(self, command, **variables):
         with open(os.path.join(self.folder, "log"), "ab") as log:
             self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=self.folder,
-                                            start_new_session=True, env={**os.environ, **variables})
+                                            start_new_session=True, env={**os.environ, **THRIFTY_GO, **variables})
         for _ in attempts(f"the start of {command[0]}", 120):
             with contextlib.suppress(OSError):
                 if self.ask("GET", "/_ping")[0] == 200:
@@ -165,6 +169,15 @@ class Engine:
         status, answer = self.ask("POST", f"/images/create?fromSrc=-&repo={name}{query}", text.getvalue())
         assert status == 200 and "error" not in answer, answer
 
+    def load(self, images: dict[str, Image]) -> None:
+        """All at once, so that the layers that they share are unpacked once."""
+        about = [{"Config": name + ".json", "RepoTags": [name + ":latest"], "Layers": [digest(one) for one in image.layers]}
+                 for name, image in images.items()]
+        files = {digest(one): one for image in images.values() for one in image.layers}
+        files |= {name + ".json": image.config for name, image in images.items()}
+        status, answer = self.ask("POST", "/images/load", layer(*files.items(), ("manifest.json", json.dumps(about).encode())))
+        assert status == 200 and "error" not in answer, answer
+
     def push(self, name, repository, tag, login):
         """Sends an image to a registry, from where it has to be pulled again."""
         auth = base64.urlsafe_b64encode(json.dumps(login).encode()).decode()
@@ -178,6 +191,9 @@ class Engine:
         programs = subprocess.run([BUSYBOX, "--list"], capture_output=True, text=True, check=True).stdout.split()
         self.add_image(name, [(f"bin/{program}", "busybox") for program in programs if program != "busybox"],
                        [("bin/busybox", BUSYBOX), *files], changes)
+
+    def add_talker(self) -> None:
+        self.add_busybox("talker", ("ENV PATH=/bin", 'ENTRYPOINT ["/bin/echo", "said"]', 'CMD ["nothing"]'))
 
     def add_host(self, name="host"):
         """An image that runs this computer's programs, if /usr is a volume."""

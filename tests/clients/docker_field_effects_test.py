@@ -11,6 +11,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 import docker_case
 import field_effects
 from cluster import started, wait_until
+from docker_engine import NO_SECCOMP
 from docker_tasks import docker
 from executor_test import PROGRAM, executor
 from fetching import Server
@@ -19,7 +20,7 @@ from images import Image, layer, shell
 
 
 def setUpModule() -> None:
-    docker_case.start_engine()
+    docker_case.start_engine(*NO_SECCOMP).add_host()
 
 
 class Docker(field_effects.Contained):

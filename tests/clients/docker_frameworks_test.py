@@ -10,7 +10,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from docker_case import Docker, open_folder, start_engine
-from docker_engine import Registry
+from docker_engine import NO_SECCOMP, Registry
 from docker_tasks import docker, parameters
 from framework import scalar
 from named_volume_case import named
@@ -22,7 +22,7 @@ TERMINAL = {"tty_info": {"window_size": {"rows": 25, "columns": 80}}}
 
 
 def setUpModule() -> None:
-    start_engine()
+    start_engine(*NO_SECCOMP)
     unittest.addModuleCleanup(Registry("ann").close)
 
 

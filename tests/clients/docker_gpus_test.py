@@ -14,7 +14,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import started, wait_until
 from docker_case import Docker, start_engine
-from docker_engine import Podman, need_engine
+from docker_engine import LIGHT, Podman, need_engine
 from docker_proxy import Proxy
 from docker_tasks import docker, parameters
 from gpu_cards import GROUP, MAJOR, PYTHON_VOLUMES, GpuTest, probe
@@ -27,7 +27,7 @@ def setUpModule() -> None:
     folder = unittest.enterModuleContext(tempfile.TemporaryDirectory(prefix="meseta-"))
     pathlib.Path(folder, "nvidia-container-runtime-hook").symlink_to("/bin/true")
     with unittest.mock.patch.dict(os.environ, PATH=f"{folder}:{os.environ['PATH']}"):
-        start_engine("--bridge=none", "--iptables=false")  # tools/cgroup2.sh loads no modules for them.
+        start_engine(*LIGHT).add_host()  # tools/cgroup2.sh loads no modules for a bridge.
     Docker.engine.add_busybox("cuda", ("ENV PATH=/bin", "ENV NVIDIA_VISIBLE_DEVICES=all"))
 
 

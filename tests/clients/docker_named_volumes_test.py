@@ -8,12 +8,13 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from docker_case import Docker, open_folder, start_engine
+from docker_engine import LIGHT
 from docker_tasks import docker
 from named_volume_case import named
 
 
 def setUpModule() -> None:
-    start_engine()
+    start_engine(*LIGHT)
 
 
 class Options(Docker):

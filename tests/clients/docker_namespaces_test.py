@@ -9,9 +9,12 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from docker_case import Docker, open_folder, start_engine
+from docker_engine import LIGHT
 from docker_tasks import docker
 
-setUpModule = start_engine
+
+def setUpModule() -> None:
+    start_engine(*LIGHT)
 
 
 class Namespaces(Docker):

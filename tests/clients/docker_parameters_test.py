@@ -18,11 +18,10 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, started, wait_until
 from docker_case import NO_FOLDERS, Docker, open_folder, start_engine
-from docker_engine import client
+from docker_engine import NO_SECCOMP, client
 from docker_tasks import Tasks, docker, parameters
 from framework import scalar
 
-setUpModule = start_engine
 Pairs = list[tuple[str, str]]
 # With most of the CPUs, the next task waits for the offer that has these ports again.
 RESOURCES = [scalar("cpus", 3), {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": 31_000, "end": 31_009}]}}]
@@ -64,6 +63,10 @@ annotation=a=b health-start-interval=1s quiet=true add-host=db=[::1] device=vend
 mount=src=a,dst=/a,volume-subpath=b mount=type=bind,src=/a,dst=/b,ro,bind-recursive=writable mount=type=image,src=a,dst=/c,image-subpath=d
 net=name=blue,gw-priority=2,link-local-ip=169.254.0.9
 """.strip().splitlines()
+
+
+def setUpModule() -> None:
+    start_engine(*NO_SECCOMP)
 
 
 def pairs_of(line: str, folder: Any = "") -> Pairs:
@@ -164,12 +167,13 @@ class Parameters(Docker):
             self.engine.ask("DELETE", f"/containers/{container}?force=1&v=1")
             wait_until(lambda: container not in self.engine.containers())
             network = state["NetworkSettings"]["Networks"]["own"]
-            parts = [state["Config"], state["HostConfig"], {key: network[key] for key in ("Aliases", "IPAMConfig", "Links")}]
+            aliases = [alias for alias in network["Aliases"] or () if alias != state["Id"][:12]]  # The start adds that one.
+            parts = [state["Config"], state["HostConfig"], aliases, network["IPAMConfig"], network["Links"]]
             return essence(json.loads(json.dumps(parts).replace(state["Id"][:12], "ID")))
 
         for number, line in enumerate(COMMON):
             with self.subTest(line):
-                ran = self.engine.client("run", "-d", "--name=other", *flags_of(pairs_of(line, self.folder)), "busybox", "sleep", "1000")
+                ran = self.engine.client("create", "--name=other", *flags_of(pairs_of(line, self.folder)), "busybox", "sleep", "1000")
                 self.assertEqual(ran.returncode, 0, ran.stderr)
                 expected = described("other")
                 self.name = f"t{number}"

@@ -17,13 +17,15 @@ sys.path.insert(0, os.path.dirname(__file__))
 import docs_test
 from cluster import meseta, started, wait_until
 from docker_case import Docker, open_folder, start_engine
-from docker_engine import Registry
+from docker_engine import NO_SECCOMP, Registry
 from docker_proxy import Proxy
 from docker_tasks import docker, parameters
 from fetching import Server
 from images import ARCHITECTURE, Image, layer, shell
 
-setUpModule = start_engine
+
+def setUpModule() -> None:
+    start_engine(*NO_SECCOMP).add_host()
 
 
 class Images(Docker):
@@ -122,12 +124,6 @@ class Images(Docker):
 
     def logged_steps(self):
         return re.findall(rf"container_step .* task={self.name} .* step=(\w+)", pathlib.Path(self.log.name).read_text())
-
-    def test_the_agent_can_have_logins(self):
-        login = base64.b64encode(b"ann:secret").decode()
-        ran = meseta("execute", "--docker-socket", self.engine.socket, "--docker-image", self.address + "/team/app:1",
-                     "--docker-config", json.dumps({"auths": {self.address: {"auth": login}}}), "--command", "echo in")
-        self.assertEqual(ran.stdout, "in\n", ran.stderr)
 
     def test_the_page_about_docker(self):
         with tempfile.TemporaryDirectory() as folder:

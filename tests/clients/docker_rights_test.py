@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Tests the user, the rights and the end of the processes in Docker containers, with a real engine."""
 
+import contextlib
 import os
 import pathlib
-import shutil
 import subprocess
 import sys
 import tarfile
@@ -13,8 +13,9 @@ from typing import Any
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, Cluster, meseta, started, wait_until
+from cluster import MESETA, Cluster, meseta, program_for_all, started, wait_until
 from docker_case import NO_FOLDERS, Docker, open_folder, start_engine
+from docker_engine import NO_BRIDGE
 from docker_tasks import docker, grace, parameters
 from framework import scalar
 from images import layer
@@ -29,7 +30,7 @@ CAPABILITIES = "awk '/^Cap(Eff|Bnd)/ { print substr($2, 9) }' /proc/self/status"
 
 
 def setUpModule() -> None:
-    start_engine()
+    start_engine(*NO_BRIDGE)
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         files = {"etc/accounts": b"root:x:0:0::/:/bin/sh\nweb:x:1234:77::/:/bin/sh\n", "etc/group": b"web:x:77:\nlog:x:88:\n",
@@ -71,7 +72,7 @@ class Processes(Docker):
     def killed(self, command: Any, *pairs: tuple[str, str]) -> str:
         """Its output after the first line. The grace period is longer than the test waits."""
         self.name += "_"
-        self.started(command, confined(*pairs, image="named"))
+        self.started(command, confined(*pairs, image="paired"))
         self.cluster.first_line(self.name)
         self.framework.kill(self.name, kill_policy=grace(3600))
         self.assertEqual(self.end()[0], "TASK_KILLED")
@@ -88,29 +89,39 @@ class Processes(Docker):
         self.started("exec sleep 1000", health_check={
             "type": "COMMAND", "command": {"value": f"test -e /once && touch /twice && exit; touch /once; {line}"},
             "delay_seconds": 0, "interval_seconds": 0.1, "timeout_seconds": timeout, "grace_period_seconds": 600})
-        wait_until(lambda: "twice" in self.inside("ls", "/"))
+        wait_until((self.root() / "twice").exists)
 
-    def inside(self, *command: str) -> str:
-        return self.engine.client("exec", self.framework.container(self.name), *command).stdout
+    def root(self) -> pathlib.Path:
+        """Of the task's container."""
+        return pathlib.Path(f"/proc/{self.inspect()['State']['Pid']}/root")
+
+    def processes(self, file: str) -> str:
+        """This file of /proc for each process in the container, each after a line break."""
+        found = ""
+        for process in (self.root() / "proc").glob("[0-9]*"):
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+                found += "\n" + (process / file).read_text().replace("\0", " ")
+        self.assertTrue(found)
+        return found
 
     def test_a_check_that_times_out_ends_whole(self) -> None:
         self.check_twice("setsid sleep 777 & sleep 777 || touch /went-on", 2)
-        wait_until(lambda: self.inside("ps", "-o", "comm").count("sleep") == 1)  # Zombies count, too.
-        self.assertNotIn("went-on", self.inside("ls", "/"))
+        wait_until(lambda: self.processes("comm").count("sleep") == 1)  # Zombies count, too.
+        self.assertNotIn("went-on", os.listdir(self.root()))
 
     def test_a_session_ends_whole_with_its_client(self) -> None:
         self.started("sleep 1000; true")
         with subprocess.Popen([MESETA, "exec", "--master", f"127.0.0.1:{self.cluster.port}", self.name, "--",
                                "sh", "-c", "sleep 777; true"], stdin=subprocess.DEVNULL) as session:
             try:
-                wait_until(lambda: "\nsleep 777" in self.inside("ps", "-o", "args"))
+                wait_until(lambda: "\nsleep 777" in self.processes("cmdline"))
             finally:
                 session.kill()
-        wait_until(lambda: "sleep 777" not in self.inside("ps", "-o", "args"))
+        wait_until(lambda: "sleep 777" not in self.processes("cmdline"))
 
     def test_a_check_that_ends_leaves_nothing_running(self) -> None:
         self.check_twice("sleep 777 >/dev/null 2>&1 &", 60)
-        wait_until(lambda: "\nsleep 777" not in self.inside("ps", "-o", "args"))
+        wait_until(lambda: "\nsleep 777" not in self.processes("cmdline"))
 
 
 class AgentWithoutRoot(Processes):
@@ -120,14 +131,10 @@ class AgentWithoutRoot(Processes):
     def setUpClass(cls) -> None:
         super().setUpClass()
         cls.cluster.stop()
-        programs = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-"))  # That the user can reach.
-        for part in ("", "-init", "-fetch", "-pull", "-docker"):
-            shutil.copy(MESETA + part, programs)
-        for path in (programs, cls.cluster.folder.name):
-            subprocess.run(["chown", "-R", cls.USER, path], check=True)
+        subprocess.run(["chown", "-R", cls.USER, cls.cluster.folder.name], check=True)
         os.chmod(cls.engine.folder, 0o711)
         os.chown(cls.engine.socket, NOBODY, -1)
-        cls.cluster.command[:1] = ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", programs + "/meseta"]
+        cls.cluster.command[:1] = ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", program_for_all()]
         cls.cluster.start()
 
     def test_tasks_of_its_own_user_have_that_of_the_image(self) -> None:

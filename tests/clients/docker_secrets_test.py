@@ -12,11 +12,13 @@ sys.path.insert(0, os.path.dirname(__file__))
 import docker_case
 import secret_case
 from cluster import MESETA, started
-from docker_engine import Registry
+from docker_engine import LIGHT, Registry
 from docker_tasks import docker, grace
 from secret_case import WAITING, command, holders, mounted, named, new_marker
 
-setUpModule = docker_case.start_engine
+
+def setUpModule() -> None:
+    docker_case.start_engine(*LIGHT)
 
 
 class Docker(secret_case.InEachContainerizer):

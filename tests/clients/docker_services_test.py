@@ -10,8 +10,8 @@ import unittest
 import unittest.mock
 from typing import Any
 
-from cluster import MESETA, RESOURCES, Daemon, started
-from docker_engine import Engine, Registry, need_engine
+from cluster import RESOURCES, Daemon, program_for_all, started
+from docker_engine import LIGHT, Engine, Registry, need_engine
 from images import DockerRegistry, Image, digest, shell
 from own_network import enter_own_network
 from releases import Has, Release, for_each_release
@@ -42,7 +42,7 @@ class Images(ServiceCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.engine = Engine()
+        cls.engine = Engine(*LIGHT)
         cls.addClassCleanup(cls.engine.close)
 
     def setUp(self) -> None:
@@ -62,20 +62,23 @@ class Images(ServiceCase):
         image(build).push(self.registry.address, "web")
 
     def said(self, name: str = "web") -> list[str]:
-        def lines() -> list[str]:
-            return ["".join(agent.output(task) or "" for agent in self.agents).strip() for task in self.tasks(name)]
+        lines: list[str] = []
 
-        self.until(lambda: all(lines()))
-        return lines()
+        def all_have_spoken() -> bool:
+            lines[:] = ["".join(agent.output(task) or "" for agent in self.agents).strip() for task in self.tasks(name)]
+            return all(lines)
 
-    def as_nobody(self, meseta: str = MESETA) -> None:
+        self.until(all_have_spoken)
+        return lines
+
+    def as_nobody(self, release: Release | None = None) -> None:
         """All commands from now on, and so the scheduler, run as that user."""
-        for program in pathlib.Path(meseta).parent.glob("meseta*"):
-            (self.folder / program.name).unlink(missing_ok=True)
+        for program in pathlib.Path(release.program).parent.glob("meseta*") if release else ():
             shutil.copy(program, self.folder)
+        meseta = self.folder / "meseta" if release else program_for_all()
         wrapper = self.folder / "as-nobody"
-        wrapper.write_text(f'#!/bin/sh\nchmod a+rX {self.folder}/meseta* {self.folder}/services.yaml\n'
-                           f'exec setpriv --reuid 65534 --regid 65534 --clear-groups {self.folder}/meseta "$@"\n')
+        wrapper.write_text(f'#!/bin/sh\nchmod -f a+rX {self.folder}/meseta* {self.folder}/services.yaml\n'
+                           f'exec setpriv --reuid 65534 --regid 65534 --clear-groups {meseta} "$@"\n')
         wrapper.chmod(0o755)
         self.file()
         shutil.chown(self.folder, 65534)
@@ -171,7 +174,7 @@ class Images(ServiceCase):
         def users() -> list[list[str]]:
             return [sorted(self.said(name)) for name in ("web", "admin")]
 
-        self.as_nobody(release.program)
+        self.as_nobody(release)
         self.push("1")
         self.cluster()
         older = self.scheduler()

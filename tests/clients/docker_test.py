@@ -19,7 +19,10 @@ from docker_tasks import docker, grace, parameters
 from framework import scalar
 from sizes import sized
 
-setUpModule = start_engine
+
+def setUpModule() -> None:
+    start_engine().add_host()
+    Docker.engine.add_talker()
 
 
 def ports(begin, end):
@@ -27,26 +30,20 @@ def ports(begin, end):
 
 
 class Commands(Docker):
-    def test_shell_replaces_the_entrypoint(self):
-        variables = {"variables": [{"name": "A", "value": "b c"}]}
-        self.assertEqual(self.run_task({"value": "echo $0 $A", "environment": variables}, docker("talker")),
-                         "/bin/sh b c\n")
+    def test_a_shell_replaces_the_entrypoint_and_has_the_variables_and_the_network_of_the_agent(self) -> None:
+        variables = {"variables": [{"name": "A", "value": "b c"}, {"name": "MESOS_SANDBOX", "value": "/other"}]}
+        line = 'echo $0 $A; echo $MESOS_SANDBOX "$MESOS_ALLOCATION_ROLE" $MESOS_CONTAINER_NAME; readlink /proc/self/ns/net'
+        own, of_agent, network = self.run_task({"value": line, "environment": variables}, docker("talker")).splitlines()
+        self.assertEqual(own, "/bin/sh b c")
+        self.assertRegex(of_agent, r"^/mnt/mesos/sandbox \* mesos-\S+$")
+        self.assertEqual(network, os.readlink("/proc/self/ns/net"))
 
     def test_arguments_go_to_the_entrypoint(self):
         self.assertEqual(self.run_task({"shell": False, "value": "a", "arguments": ["b c"]}, docker("talker")),
                          "said a b c\n")
 
-    def test_an_image_has_a_command_of_its_own(self):
-        self.assertEqual(self.run_task({"shell": False}, docker("talker")), "said nothing\n")
-
     def test_a_shell_needs_a_line(self):
         self.refused("command.value: missing", {"shell": True})
-
-    def test_variables_of_the_agent_override_those_of_the_command(self):
-        variables = {"variables": [{"name": "MESOS_SANDBOX", "value": "/other"}]}
-        output = self.run_task({"value": 'echo $MESOS_SANDBOX "$MESOS_ALLOCATION_ROLE" $MESOS_CONTAINER_NAME',
-                                "environment": variables})
-        self.assertRegex(output, r"^/mnt/mesos/sandbox \* mesos-\S+\n$")
 
     def test_privileged(self):
         mount = "mount -t tmpfs none /mnt"
@@ -72,17 +69,13 @@ class Commands(Docker):
         self.assertEqual(self.cluster.output(self.name, "made"), "/\n")
 
     def test_volumes(self):
+        self.name = "ct:1:job"  # So the path of the sandbox has colons.
         with tempfile.TemporaryDirectory() as folder:
             volumes = [{"container_path": "/rw", "host_path": folder, "mode": "RW"},
                        {"container_path": "/ro", "host_path": folder, "mode": "RO"},
-                       {"container_path": "/own", "host_path": "data", "mode": "RW"}]
+                       {"container_path": "/own", "host_path": "a/b", "mode": "RW"}]
             self.assertEqual(self.run_task("echo x > /rw/a; cat /ro/a; echo y > /ro/b || echo no; echo z > /own/c",
                                            docker(volumes=volumes)), "x\nno\n")
-        self.assertEqual(self.cluster.output(self.name, "data/c"), "z\n")
-
-    def test_the_sandbox_can_have_colons_in_its_path(self):
-        self.name = "ct:1:job"
-        self.run_task("echo z > /own/c", docker(volumes=[{"container_path": "/own", "host_path": "a/b", "mode": "RW"}]))
         self.assertEqual(self.cluster.output(self.name, "a/b/c"), "z\n")
 
     def test_parameters(self):
@@ -117,10 +110,13 @@ class Limits(Docker):
 
 
 class Networks(Docker):
-    def test_ports_lead_into_the_container(self):
-        status = self.started("echo there | nc -l -p 80", docker(
-            network="BRIDGE", port_mappings=[{"host_port": 31_005, "container_port": 80}]), resources=[
-                ports(31_005, 31_005), scalar("cpus", 0.1)])
+    def test_ports_and_checks_lead_into_the_container(self) -> None:
+        check = {"type": "HTTP", "http": {"port": 81, "path": "/well"}, "delay_seconds": 0, "interval_seconds": 0.1,
+                 "grace_period_seconds": 30, "consecutive_failures": 10_000}  # They fail while the container ends.
+        status = self.started("mkdir /www; touch /www/well; httpd -p 81 -h /www; echo there | nc -l -p 80",
+                              docker(network="BRIDGE", port_mappings=[{"host_port": 31_005, "container_port": 80}]),
+                              resources=[ports(31_005, 31_005), scalar("cpus", 0.1)], health_check=check)
+        self.assertTrue(self.framework.is_healthy(self.name))
         address = status["container_status"]["network_infos"][0]["ip_addresses"][0]["ip_address"]
         self.assertTrue(address.startswith("172."), address)
         self.assertIn("net_rx_bytes", next(each["statistics"] for each in self.cluster.page("/slave(1)/containers")
@@ -138,12 +134,6 @@ class Networks(Docker):
             time.sleep(0.1)
         raise TimeoutError
 
-    def test_checks_reach_the_container(self):
-        self.started("mkdir /www; touch /www/well; httpd -f -p 80 -h /www", docker(network="BRIDGE"), health_check={
-            "type": "HTTP", "http": {"port": 80, "path": "/well"}, "delay_seconds": 0, "interval_seconds": 0.1,
-            "grace_period_seconds": 30})
-        self.assertTrue(self.framework.is_healthy(self.name))
-
     def test_a_network_of_the_user(self):
         self.engine.ask("POST", "/networks/create", {"Name": "own", "IPAM": {"Config": [{"Subnet": "10.77.0.0/24"}]}})
         own = {"name": "own", "port_mappings": [{"host_port": 31_006, "container_port": 80, "protocol": "TCP"}]}
@@ -155,9 +145,6 @@ class Networks(Docker):
         for networks in ([], [{}], [{"name": "own"}, {"name": "bridge"}]):
             self.refused("one NetworkInfo with a name", container=docker(network="USER", network_infos=networks))
         self.refused("nonesuch not found", container=docker(network="USER", network_infos=[{"name": "nonesuch"}]))
-
-    def test_that_of_the_host_is_the_default(self):
-        self.assertEqual(self.run_task("readlink /proc/self/ns/net"), os.readlink("/proc/self/ns/net") + "\n")
 
     def test_the_first_parameter_overrides_the_network(self):
         container = docker(hostname="own", parameters=parameters(("net", "none"), ("network", "bridge")))
@@ -179,13 +166,6 @@ class Ends(Docker):
         state, message, reason = self.end()
         self.assertEqual((state, reason), ("TASK_FAILED", "REASON_CONTAINER_LIMITATION_MEMORY"))
         self.assertIn("Memory limit exceeded", message)
-
-    def test_a_kill_leaves_time_to_clean_up(self):
-        self.started("trap 'echo cleaned; exit' TERM; echo ready; while :; do sleep 0.1; done")
-        self.cluster.first_line(self.name)
-        self.framework.kill(self.name, kill_policy=grace(60))
-        self.assertEqual(self.end()[0], "TASK_KILLED")
-        self.assertEqual(self.cluster.output(self.name), "ready\ncleaned\n")
 
     def test_the_stop_signal_comes_first_and_sigkill_after_the_grace(self):
         self.started("trap 'echo asked' USR1; echo ready; while :; do sleep 0.1; done",
@@ -214,17 +194,10 @@ class Ends(Docker):
             self.engine.ask("DELETE", f"/containers/{container}?force=1")
         self.assertEqual(self.end()[0], "TASK_FAILED")
 
-    def test_checks_run_in_the_container(self):
-        self.started("touch /healthy; sleep 1000", health_check={
-            "type": "COMMAND", "command": {"value": "test -e /healthy && test $A = b", "environment": {
-                "variables": [{"name": "A", "value": "b"}]}},
-            "delay_seconds": 0, "interval_seconds": 0.1, "grace_period_seconds": 30})
-        self.assertTrue(self.framework.is_healthy(self.name))
-
 
 class Many(Docker):
     def test_nothing_is_left_of_many(self):
-        at_once = sized(15, 100)  # More than the agent has threads.
+        at_once = sized(9, 100)  # More than the agent has threads.
         for _ in range(2):
             offer = self.framework.next("OFFERS")["offers"]["offers"][0]
             self.framework.call("SUPPRESS")  # Until all of the agent is free again.

@@ -12,7 +12,7 @@ from typing import Any
 import cni_test
 import debian_image_test as debian
 from cluster import started
-from docker_engine import Engine, need_engine
+from docker_engine import NO_SECCOMP, Engine, need_engine
 from images import layer
 from own_network import enter_own_network
 from service_case import Json, service
@@ -64,7 +64,7 @@ class Postgres(StackCase):
         """At the address that a user of the service has."""
         def ask(text: str) -> str:
             address = "".join(self.last_lines("web")[-1:])
-            return address and subprocess.run(["psql", f"postgresql://postgres@{address}?connect_timeout=20", "-qAtc", text],
+            return address and subprocess.run([debian.PSQL, f"postgresql://postgres@{address}?connect_timeout=20", "-qAtc", text],
                                               capture_output=True, text=True, check=False).stdout.strip()
 
         self.until(lambda: ask(first + "select count(*) from orders") == "1000")
@@ -79,7 +79,7 @@ class Postgres(StackCase):
         self.expect_rows()
 
     def test_in_docker(self) -> None:
-        engine = started(self, Engine())
+        engine = started(self, Engine(*NO_SECCOMP))
         engine.client("load", "--input", self.files + "/servers.tar").check_returncode()
         self.start_cluster("--containerizers", "docker,mesos", "--docker-socket", engine.socket)
         self.expect_rows_to_stay(database(), database(environment={"VERSION": "2"}))

@@ -13,6 +13,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 from cluster import started
 from cni_test import PLUGINS, bridge, joining
 from docker_case import Docker, start_engine
+from docker_engine import NO_SECCOMP
 from docker_tasks import docker
 from own_network import AgentTest, Json, shell
 from two_computers import need
@@ -24,7 +25,7 @@ AGENT, STRANGER = "10.77.0.1", "10.77.0.2"
 
 
 def setUpModule() -> None:
-    start_engine()
+    start_engine(*NO_SECCOMP).add_host()
     shell(f"ip address add {AGENT}/32 dev lo && ip address add {STRANGER}/32 dev lo")
 
 

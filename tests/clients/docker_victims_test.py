@@ -5,6 +5,7 @@ import unittest
 
 from cluster import wait_until
 from docker_case import Docker, start_engine
+from docker_engine import LIGHT
 from docker_tasks import docker
 from victim_case import VictimCase, task
 
@@ -12,7 +13,7 @@ WAITS = "trap 'echo asked' TERM; echo up; while test -e /control/a; do sleep 0.1
 
 
 def setUpModule() -> None:
-    start_engine()
+    start_engine(*LIGHT)
 
 
 class DockerVictims(VictimCase):

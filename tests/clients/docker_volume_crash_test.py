@@ -1,17 +1,18 @@
 #!/usr/bin/env python3
-"""PostgreSQL keeps its rows on a persistent volume, whichever step of create, mount, unmount and destroy its agent is killed at."""
+"""PostgreSQL keeps its rows on a persistent volume, whichever step of a launch, a mount or an end its agent is killed at."""
 
 import contextlib
-import itertools
 import os
 import re
-import shutil
 import signal
+import subprocess
+import tempfile
 import unittest
 from pathlib import Path
 
 import docker_case
 from cluster import wait_until
+from docker_engine import LIGHT
 from docker_tasks import docker
 from fault_points import arm
 from volume_tasks import VolumeCase, bind
@@ -22,13 +23,15 @@ SETTINGS = "export PATH=$(echo /usr/lib/postgresql/*/bin):/bin PGDATA=/srv LC_AL
 # For an executor, which has the programs of this computer, and the tree at /opt.
 FROM_OPT = ("chmod 711 .; export PGDATA=$PWD/data LC_ALL=C; postgres() { setpriv --reuid 65534 /opt/usr/lib/*/ld-linux*"
             ' --library-path /opt/usr/lib/*-linux-gnu /opt/usr/lib/postgresql/*/bin/postgres "$@"; }; ')
-CREATE = SETTINGS + "initdb -N -A trust -U u > /dev/null; echo 'create table t (step text)' | postgres --single -F postgres > log 2>&1"
+# It is copied often, so it is small: 1 and 4 are the templates.
+CREATE = (SETTINGS + "initdb -N -A trust -U u --wal-segsize 1 > /dev/null; rm -r /srv/base/[14];"
+          " echo 'create table t (step text)' | postgres --single -F postgres > log 2>&1")
 
 
 def setUpModule() -> None:
     if not TREE.is_dir():
         raise unittest.SkipTest(f"needs {TREE}: run tools/debian_servers.sh, or set DEBIAN_TREE")
-    docker_case.start_engine()
+    docker_case.start_engine(*LIGHT).add_host()
 
 
 def insertion(row: str, then: str = "true", settings: str = SETTINGS) -> str:
@@ -37,12 +40,18 @@ def insertion(row: str, then: str = "true", settings: str = SETTINGS) -> str:
             " postgres --single -F -B 128 -c dynamic_shared_memory_type=mmap postgres")
 
 
+def copy(source: Path, target: Path) -> None:
+    subprocess.run(["cp", "-aT", source, target], check=True)
+
+
 def rows_in(output: str | None) -> list[str]:
     return re.findall(r'step = "(.*?)"', output or "")
 
 
 class Mesos(VolumeCase):
     USER = "nobody"
+    STEPS_OF_MOUNTS = [point for point in POINTS if point.startswith(("mount", "unmount"))]
+    seed: Path | None = None  # A database with an empty table. The first case makes it.
 
     def flags(self) -> tuple[str, ...]:
         return ("--isolation", "filesystem/linux", "--images-dir", str(TREE.parent), "--containerizers", "docker,mesos",
@@ -57,7 +66,12 @@ class Mesos(VolumeCase):
     def setUp(self) -> None:
         self.start()
         self.volume = self.create("rows", 200)
-        self.assertEqual(self.result(CREATE, self.volume), "")
+        if Mesos.seed:
+            copy(Mesos.seed, self.folder(self.volume))
+        else:
+            self.assertEqual(self.result(CREATE, self.volume), "")
+            Mesos.seed = Path(unittest.enterModuleContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+            copy(self.folder(self.volume), Mesos.seed)
 
     def replace_agent(self) -> None:
         self.assertEqual(self.agent.process.wait(timeout=60), -signal.SIGKILL)
@@ -67,10 +81,15 @@ class Mesos(VolumeCase):
         self.forget_old_offers()
 
     def is_mounted_anywhere(self) -> bool:
-        for table in Path("/proc").glob("[0-9]*"):
+        seen = set()  # Processes with the same namespace and root have the same table.
+        for process in filter(str.isdigit, os.listdir("/proc")):
             with contextlib.suppress(OSError):
-                if re.search(rf"{self.work.name}\S*/volumes/", (table / "mountinfo").read_text(errors="replace")):
+                view = os.readlink(f"/proc/{process}/ns/mnt"), os.readlink(f"/proc/{process}/root")
+                if view in seen:
+                    continue
+                if re.search(rf"{self.work.name}\S*/volumes/", Path(f"/proc/{process}/mountinfo").read_text(errors="replace")):
                     return True
+                seen.add(view)
         return False
 
     def test_a_task_keeps_its_rows(self) -> None:
@@ -97,34 +116,29 @@ class Mesos(VolumeCase):
         self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), [*rows, "last"])
 
     def test_rows_stay_while_volumes_are_created_and_destroyed(self) -> None:
+        """volume_life_test.py kills the agent at each step of these operations."""
         def crash_in(point: str, volume: dict) -> None:
             arm(self.agent, point)
             self.accept(point.split(":")[0], volumes=[volume])
             self.replace_agent()
 
         other = {**self.volume, "disk": {**self.volume["disk"], "persistence": {"id": "other"}}}
-        seed = shutil.copytree(self.folder(self.volume), self.host / "seed")  # Faster than initdb.
-        creations = itertools.cycle(point for point in POINTS if point.startswith("create"))
-        rows = []
-        for point in (point for point in POINTS if point.startswith("destroy")):
-            rows.append(point)
-            neighbour = self.launch(insertion(point, "sleep 600"), self.volume)
-            wait_until(lambda name=neighbour: rows_in(self.agent.output(name)) == rows)
-            self.offered()
-            crash_in(next(creations), other)
-            self.assertEqual(self.result("ls -A /srv", other, user="root"), "")
-            shutil.copytree(seed, self.folder(other), dirs_exist_ok=True)
-            self.result(insertion("new"), other)
-            self.agent.process.kill()
-            self.replace_agent()
-            self.assertEqual(rows_in(self.result(insertion("again"), other)), ["new", "again"])
-            self.offered(other)
-            crash_in(point, other)
-            wait_until(lambda: not self.folder(other).exists())
-            self.framework.kill(neighbour, kill_policy={"grace_period": {"nanoseconds": 0}})
-            self.assertEqual(self.framework.end(neighbour)[0], "TASK_KILLED")
-        self.assertGreaterEqual(len(rows), 4)
-        self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), [*rows, "last"])
+        neighbour = self.launch(insertion("first", "sleep 600"), self.volume)
+        wait_until(lambda: rows_in(self.agent.output(neighbour)) == ["first"])
+        self.offered()
+        crash_in("create: folder made", other)
+        self.assertEqual(self.result("ls -A /srv", other, user="root"), "")
+        copy(self.seed, self.folder(other))
+        self.result(insertion("new"), other)
+        self.agent.process.kill()
+        self.replace_agent()
+        self.assertEqual(rows_in(self.result(insertion("again"), other)), ["new", "again"])
+        self.offered(other)
+        crash_in("destroy: entry removed", other)
+        wait_until(lambda: not self.folder(other).exists())
+        self.framework.kill(neighbour, kill_policy={"grace_period": {"nanoseconds": 0}})
+        self.assertEqual(self.framework.end(neighbour)[0], "TASK_KILLED")
+        self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), ["first", "last"])
 
     def test_an_executor_keeps_its_rows_and_loses_the_mount(self) -> None:
         executor = self.executor()
@@ -136,7 +150,7 @@ class Mesos(VolumeCase):
         rows = ["first"]
         self.assertIn('step = "first"', self.outcome(insert("first")))
         self.framework.running(self.launch("# stay", executor=executor))  # An executor that loses all tasks is shut down.
-        for point in (point for point in POINTS if point.startswith(("mount", "unmount"))):
+        for point in self.STEPS_OF_MOUNTS:
             self.assertEqual(self.result("ls", executor=executor), "stderr\nstdout\n")
             arm(self.agent, point)
             name = insert(point)
@@ -149,6 +163,9 @@ class Mesos(VolumeCase):
 
 
 class Docker(Mesos):
+    STEPS_OF_MOUNTS = ["mount: attached", "unmount: noted"]  # The steps are the same, and at these the container has the mount.
+    test_rows_stay_while_volumes_are_created_and_destroyed = None  # No containerizer takes part in those steps.
+
     def container(self, *volumes: dict) -> dict:
         return docker("host", volumes=[bind("data", "/srv"), *(bind(TREE / path, "/" + path, "RO") for path in ("usr", "etc/passwd"))])
 

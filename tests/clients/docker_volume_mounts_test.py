@@ -6,12 +6,13 @@ import unittest
 
 import docker_case
 import volume_cases
+from docker_engine import LIGHT
 from docker_tasks import docker, parameters
 from volume_tasks import NOBODY, VolumeCase, bind, used_as
 
 
 def setUpModule() -> None:
-    docker_case.start_engine()
+    docker_case.start_engine(*LIGHT).add_host()
     engine = docker_case.Docker.engine
     engine.add_busybox("user", ("ENV PATH=/bin", "USER 1234"))
     os.chmod(engine.folder, 0o711)
@@ -29,6 +30,8 @@ class InDocker(VolumeCase):
 
 
 class WithRoot(InDocker, volume_cases.WithImage):
+    test_the_next_task_finds_the_data_on_each_kind_of_disk = None  # A containerizer gets only the folder, whatever the disk is.
+
     def test_what_the_engine_would_mount_wrongly_is_refused(self) -> None:
         self.start()
         volume = self.create(shared={})

@@ -19,6 +19,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 from agent_api import SMALL, TERMINAL, WithTask, stdin
 from cluster import MESETA, Cluster, meseta, started, wait_until
 from docker_case import Docker, start_engine
+from docker_engine import LIGHT
 from docker_tasks import docker
 from two_computers import need
 
@@ -109,7 +110,7 @@ class Isolated(Plain):
 class WithDocker(Plain):
     @classmethod
     def setUpClass(cls) -> None:
-        start_engine()
+        start_engine(*LIGHT)
         cls.FLAGS = ("--containerizers", "docker", "--docker-socket", Docker.engine.socket)
         super().setUpClass()
 

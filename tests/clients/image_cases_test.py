@@ -13,18 +13,21 @@ from typing import Any, ClassVar
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import closed_port, started, wait_until
-from docker_engine import Engine, need_engine
+from docker_engine import NO_BRIDGE, Engine, need_engine
 from docker_tasks import TERMINAL, Tasks, docker, grace
 from image_cases import ACCOUNTS, MEMORY, Container, containers, link
 from images import BUSYBOX, Image, layer, shell
 from own_network import enter_own_network
-from sizes import sized
+from sizes import FULL_SIZE, sized
 from two_computers import need
 from wrapped_cluster import WrappedCluster, unit_capabilities
 
 ISOLATION = "namespaces/pid,namespaces/ipc,filesystem/linux,cgroups/cpu,cgroups/mem,cgroups/pids"
 # The umask and the capabilities of each agent.
-AGENTS = sized([("022", "all"), ("077", "unit")], [("022", "all"), ("022", "unit"), ("077", "all"), ("077", "unit")])
+# With Docker the engine builds the container, and the agent only its folders, for which the strict one is the harder case.
+USUAL, STRICT = ("022", "all"), ("077", "unit")
+ALL_AGENTS = [USUAL, ("022", "unit"), ("077", "all"), STRICT]
+AGENTS = {"mesos": sized([USUAL, STRICT], ALL_AGENTS), "docker": sized([STRICT], ALL_AGENTS)}
 NEXT = "@next@"  # Between the outputs of two cases.
 
 
@@ -40,10 +43,16 @@ def results_in(output: str) -> list[str]:
     return [" ".join(part.split()) for part in re.sub(r"\S*sh: (line \d+: )?", "", output).split(NEXT)]
 
 
+def is_foretold(container: Container) -> bool:
+    """Whether the table has the very output of `docker run`, and not only a pattern for it."""
+    return container.users == ("root",) and all(re.fullmatch(r"[\w /]*", case.result) for case in container.cases)
+
+
 class Cases(unittest.TestCase):
     engine: ClassVar[Engine]
     folder: ClassVar[str]
     table: ClassVar[dict[str, Container]]
+    foretold: ClassVar[set[str]]  # `docker run` would test only the table, so it runs these only with FULL_SIZE=1.
     reference: ClassVar[dict[tuple[str, str], list[str]]]  # The results of `docker run` by container and user.
 
     @classmethod
@@ -54,15 +63,18 @@ class Cases(unittest.TestCase):
         os.umask(0o022)
         cls.folder = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-"))
         os.chmod(cls.folder, 0o755)
-        cls.engine = Engine()
+        cls.engine = Engine(*NO_BRIDGE)
         cls.addClassCleanup(cls.engine.close)
         cls.table = containers(Path(BUSYBOX).read_bytes())
         programs = subprocess.check_output([BUSYBOX, "--list"], text=True).split()
         base = shell(), layer(*(link(f"bin/{name}", "busybox") for name in programs if name != "busybox")), ACCOUNTS
-        for name, container in cls.table.items():
-            Image(*base, *container.layers, **container.config).save(f"{cls.folder}/{name}.tar", f"{name}:latest")
-            cls.docker("load", "--input", f"{cls.folder}/{name}.tar")
-        cls.reference = {(name, user): results_in(cls.docker_run(name, user))
+        images = {name: Image(*base, *container.layers, **container.config) for name, container in cls.table.items()}
+        for name, image in images.items():
+            image.save(f"{cls.folder}/{name}.tar", f"{name}:latest")
+        cls.engine.load(images)
+        cls.foretold = {name for name, container in cls.table.items() if is_foretold(container) and not FULL_SIZE}
+        cls.reference = {(name, user): [case.result for case in container.cases] if name in cls.foretold
+                         else results_in(cls.docker_run(name, user))
                          for name, container in cls.table.items() for user in container.users}
 
     @classmethod
@@ -93,7 +105,7 @@ class Cases(unittest.TestCase):
             return cls.docker("run", "--rm", *flags, name, *container.command.get("value", "").split(),
                               *container.command.get("arguments", ()))
         running = cls.docker("run", "--detach", *flags, name).strip()
-        wait_until(lambda: "ready" in cls.docker("logs", running))
+        wait_until(lambda: "ready" in cls.engine.ask("GET", f"/containers/{running}/logs?stdout=1")[1])
         cls.docker("stop", "-t", "60", running)
         return cls.docker("logs", running)
 
@@ -142,13 +154,13 @@ class Cases(unittest.TestCase):
                     self.fail("\n".join(wrong))
 
     def test_docker_run(self) -> None:
-        for name, container in self.table.items():
-            for case, result in zip(container.cases, self.reference[name, "root"], strict=True):
+        for name in sorted(self.table.keys() - self.foretold):
+            for case, result in zip(self.table[name].cases, self.reference[name, "root"], strict=True):
                 with self.subTest(container=name, script=case.script):
                     self.assertRegex(result, f"^({case.result})$")
 
     def compare_agents(self, way: str) -> None:
-        for umask, capabilities in AGENTS:
+        for umask, capabilities in AGENTS[way]:
             with self.subTest(umask=umask, capabilities=capabilities):
                 self.compare(way, umask, *(unit_capabilities() if capabilities == "unit" else ()))
             self.doCleanups()
