@@ -13,9 +13,13 @@ from typing import Any
 from cluster import MESETA, Daemon
 
 DEBIAN_PYTHON = "/usr/bin/python3"
+HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell"  # The script in the PATH would leave it running when the driver quits.
 SCREENSHOTS = Path(MESETA).parent / "screenshots"
 ALIAS = "node.example"  # The browser takes it for 127.0.0.1.
 DESKTOP, PHONE = (1360, 900), (390, 844)
+LEAN_SHELL = ("single-process", "no-zygote", "disable-software-rasterizer")  # Else each new site starts a process.
+LEAN_BROWSER = ("headless=new", "disable-extensions", "disable-component-extensions-with-background-pages",
+                "disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup")  # These two take half of the time of its start.
 # Makes the page's own requests visible, also the requests that a policy stops.
 WATCH = """
 window.fetched = [];
@@ -32,7 +36,9 @@ def main() -> None:
 
 
 def start_chromium() -> Any:
-    found = {"chromium": shutil.which("chromium"), "chromium-driver": shutil.which("chromedriver"),
+    """The headless shell is Chromium without its own user interface, and needs less processor time. Not every system has it."""
+    shell = shutil.which(HEADLESS_SHELL)
+    found = {"chromium": shell or shutil.which("chromium"), "chromium-driver": shutil.which("chromedriver"),
              "python3-selenium": importlib.util.find_spec("selenium")}
     if missing := [package for package, there in found.items() if not there]:
         raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)("needs " + ", ".join(missing))
@@ -40,9 +46,8 @@ def start_chromium() -> Any:
     from selenium.webdriver.chrome.service import Service
     options = webdriver.ChromeOptions()
     options.binary_location = found["chromium"]
-    for flag in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "disable-background-networking", "no-proxy-server",
-                 "disable-component-update", "disable-extensions", "disable-component-extensions-with-background-pages",
-                 "disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",  # They take half of the time of its start.
+    for flag in (*(LEAN_SHELL if shell else LEAN_BROWSER), "no-sandbox", "disable-gpu", "disable-dev-shm-usage",
+                 "disable-background-networking", "no-proxy-server", "disable-component-update",
                  f"host-resolver-rules=MAP {ALIAS} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
         options.add_argument(f"--{flag}")
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
