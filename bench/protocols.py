@@ -9,7 +9,6 @@ import os
 import statistics
 import subprocess
 import sys
-import tempfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -49,11 +48,10 @@ def main() -> None:
         parser.error("expected numbers from 1 to 10000000")
     clients = [client for client in ROWS if client != "jvm" or not jvm.missing()]
     rates: dict[str, list[float]] = {}
-    with tempfile.TemporaryDirectory(prefix="meseta-") as classes:
-        classpath = jvm.compile_java(Path(classes), ROOT / "bench/daemon/TaskLoad.java") if "jvm" in clients else ""
-        for client in clients * flags.rounds:
-            for row, took in zip(ROWS[client], seconds(client, flags, classpath), strict=True):
-                rates.setdefault(row, []).append(flags.tasks / took)
+    classpath = jvm.compile_java(ROOT / "bench/daemon/TaskLoad.java") if "jvm" in clients else ""
+    for client in clients * flags.rounds:
+        for row, took in zip(ROWS[client], seconds(client, flags, classpath), strict=True):
+            rates.setdefault(row, []).append(flags.tasks / took)
     print(f"{flags.tasks} tasks on {flags.agents} agents, medians of {flags.rounds} rounds")
     for row, values in rates.items():
         ratio = statistics.median(value / v1 for value, v1 in zip(values, rates[ROWS["v1"][0]]))

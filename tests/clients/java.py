@@ -7,14 +7,12 @@
 Protobufs are dicts with the names of v0, enums are names, and bytes are texts with one character for each.
 """
 
-import atexit
 import contextlib
 import functools
 import itertools
 import json
 import re
 import shlex
-import shutil
 import socket
 import subprocess
 import tempfile
@@ -37,10 +35,8 @@ JNI_COMPLAINT = re.compile(r"in native method|WARNING: JNI|Warning: .* handler|f
 @functools.cache
 def compiled(folder: Path) -> str:
     """The class path, which begins with the folder's classes."""
-    classes = Path(tempfile.mkdtemp(prefix="meseta-classes-"))
-    atexit.register(shutil.rmtree, classes)
     rest = f"{jvm.JAR}:{next(jvm.JAR.parent.glob('gson-*.jar'))}" if folder == SOURCES else compiled(SOURCES)
-    return jvm.compile_java(classes, *folder.glob("*.java"), classpath=rest)
+    return jvm.compile_java(*folder.glob("*.java"), classpath=rest)
 
 
 def task_info(offer: dict, name: str, **more: Any) -> dict:

@@ -4,6 +4,8 @@ LIBMESOS names another library than the one beside the program, and SPARK_HOME a
 The jar is that of Mesos 1.4.3, and has protobuf in the package org.apache.mesos.protobuf.
 """
 
+import fcntl
+import hashlib
 import os
 import shutil
 import subprocess
@@ -11,14 +13,14 @@ import unittest
 from pathlib import Path
 
 from cluster import MESETA
+from java_flags import QUICK
 
 LIBRARY = Path(os.environ.get("LIBMESOS") or Path(MESETA).parent / "libmesos/lib/libmesos.so").resolve()
 SPARK_HOME = Path(subprocess.check_output([Path(__file__).resolve().parents[2] / "tools/spark.sh", "--where"], text=True).strip())
 JAR = SPARK_HOME / "jars/mesos-1.4.3-shaded-protobuf.jar"
 JAVA = shutil.which("java") or "java"
 JAVAC = shutil.which("javac") or "javac"
-# A short-lived JVM needs about half of the processor time with these.
-QUICK = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData")
+CACHE = Path("/var/cache" if os.geteuid() == 0 else os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "meseta-tests/jvm"
 
 
 def missing() -> str:
@@ -31,10 +33,21 @@ def missing() -> str:
 needs_jvm = unittest.skipIf(missing(), missing())
 
 
-def compile_java(classes: Path, *sources: Path, classpath: Path | str = JAR) -> str:
-    """Returns the class path with which they run. This is also the linter of Java: a warning is an error."""
-    subprocess.run([JAVAC, *(f"-J{flag}" for flag in QUICK), "-proc:none", "-Xlint:all", "-Werror",
-                    "-cp", classpath, "-d", classes, *sources], check=True)
+def compile_java(*sources: Path, classpath: Path | str = JAR) -> str:
+    """Returns the class path with which they run. This is also the linter of Java: a warning is an error.
+
+    All tests share the classes, for as long as the sources, the class path and the compiler are the same.
+    """
+    compiler = Path(JAVAC).resolve()
+    command = [str(compiler), *(f"-J{flag}" for flag in QUICK), "-proc:none", "-Xlint:all", "-Werror", "-cp", str(classpath)]
+    inputs = repr((command, compiler.stat().st_mtime_ns, sorted((source.name, source.read_bytes()) for source in sources)))
+    classes = CACHE / hashlib.sha256(inputs.encode()).hexdigest()[:16]
+    classes.mkdir(parents=True, exist_ok=True)
+    with (classes / "lock").open("wb") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (classes / "done").exists():
+            subprocess.run([*command, "-d", classes, *sources], check=True)
+            (classes / "done").touch()
     return f"{classes}:{classpath}"
 
 
