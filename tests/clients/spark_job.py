@@ -5,6 +5,7 @@
 Each of its two halves makes the link FOLDER/started/PID_OF_ITS_EXECUTOR to its sandbox, and waits for the file FOLDER/go.
 """
 
+import contextlib
 import json
 import operator
 import os
@@ -20,7 +21,8 @@ FOLDER = Path(sys.argv[1])
 
 def squares(numbers: Iterable[int]) -> list[tuple[int, int]]:
     executor = Path(f"/proc/{os.getppid()}/stat").read_text().rpartition(")")[2].split()[1]  # The parent forks the workers.
-    (FOLDER / "started" / executor).symlink_to(Path.cwd())
+    with contextlib.suppress(FileExistsError):  # One executor can get both halves.
+        (FOLDER / "started" / executor).symlink_to(Path.cwd())
     while FOLDER.exists() and not (FOLDER / "go").exists():
         time.sleep(0.1)
     return [(number * number % 10, number * number) for number in numbers]

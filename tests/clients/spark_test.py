@@ -1,8 +1,10 @@
-"""Real Spark runs a job on two agents, through libmesos. FULL_SIZE=1 adds its fine-grained mode and its dispatcher."""
+"""Real Spark runs a job through libmesos. FULL_SIZE=1 adds a second agent, its fine-grained mode and its dispatcher."""
 
 import contextlib
 import json
 import os
+import shlex
+import shutil
 import signal
 import subprocess
 import sys
@@ -14,6 +16,7 @@ from typing import Any
 
 import jvm
 from cluster import Daemon, free_port, started
+from sizes import sized
 from store_case import leader_of
 from store_servers import ZooKeeper
 from waiting import wait_until
@@ -21,17 +24,35 @@ from waiting import wait_until
 JOB = Path(__file__).with_name("spark_job.py").resolve()
 SUMS = [[digit, sum(n * n for n in range(1000) if n * n % 10 == digit)] for digit in (0, 1, 4, 5, 6, 9)]
 PATIENCE = 400  # Seconds. Three JVMs start, perhaps on a crowded machine.
-VARIABLES = {"SPARK_LOCAL_IP": "127.0.0.1", "PYSPARK_PYTHON": sys.executable,
+SCRATCH = tempfile.TemporaryDirectory(prefix="meseta-")
+PYTHON = Path(SCRATCH.name, "python")
+# A JVM looks for each class in one jar after the other, and Spark has 250. Most classes are in these.
+FIRST_JARS = ":".join(str(jar) for name in ("spark-core_", "scala-library-", "log4j-core-", "netty-transport-4", "netty-common-")
+                      for jar in jvm.SPARK_HOME.glob(f"jars/{name}*.jar"))
+VARIABLES = {"SPARK_LOCAL_IP": "127.0.0.1", "PYSPARK_PYTHON": str(PYTHON),
              "JAVA_HOME": str(Path(jvm.JAVA).resolve().parents[1]), "JAVA_TOOL_OPTIONS": " ".join(jvm.QUICK)}
 SETTINGS = ("ui.enabled=false", "executor.memory=512m", "mesos.coarse.shutdownTimeout=120s",
+            f"driver.extraClassPath={FIRST_JARS}", f"executor.extraClassPath={FIRST_JARS}",
             *(f"{where}.{name}={value}" for where in ("executorEnv", "mesos.driverEnv") for name, value in VARIABLES.items()))
 full_size = unittest.skipUnless(os.environ.get("FULL_SIZE"), "needs FULL_SIZE=1 (optional)")
+
+
+def tearDownModule() -> None:
+    SCRATCH.cleanup()
 
 
 @jvm.needs_jvm
 class Spark(unittest.TestCase):
     process: "subprocess.Popen[bytes]"  # The driver or the dispatcher.
     killed = 0  # Executors.
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        """Python keeps no compiled code of an archive, so each of Spark's processes would compile PySpark again."""
+        for archive in jvm.SPARK_HOME.glob("python/lib/*.zip"):
+            shutil.unpack_archive(archive, SCRATCH.name)
+        PYTHON.write_text(f'#!/bin/sh\nPYTHONPATH={shlex.quote(SCRATCH.name)}:$PYTHONPATH exec {shlex.quote(sys.executable)} "$@"\n')
+        PYTHON.chmod(0o755)
 
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
@@ -69,12 +90,12 @@ class Spark(unittest.TestCase):
             wait_until(lambda: condition() or self.process.poll() is not None or failures() > self.killed, PATIENCE)
         self.assertTrue(condition(), self.logs())
 
-    def await_executors(self, count: int) -> dict[int, Daemon]:
+    def await_executors(self, count: int, agents: int = 2) -> dict[int, Daemon]:
         """The pids of all that have begun to compute, with their agents."""
         self.expect(lambda: len(os.listdir(self.folder / "started")) >= count)
         executors = {int(link.name): agent for link in (self.folder / "started").iterdir() for agent in self.agents
                      if link.readlink().is_relative_to(Path(agent.folder.name).resolve())}
-        self.assertEqual((len(executors), len(set(executors.values()))), (count, 2))
+        self.assertEqual((len(executors), len(set(executors.values()))), (count, agents))
         return executors
 
     def finish(self, master: Daemon) -> dict[str, Any]:
@@ -101,22 +122,23 @@ class Spark(unittest.TestCase):
         flags = ("--store", url, "--credentials", str(credentials), "--authenticate-frameworks")
         leader = leader_of(started(self, Daemon("master", *flags, "--session-timeout", "10s")))
         standby = started(self, Daemon("master", *flags, "--session-timeout", "60s"))
-        self.add_agents(url)
+        agents = sized(1, 2)
+        self.add_agents(url, agents)
         self.process = self.submit(url, "mesos.principal=analyst", "mesos.secret=sesame", "mesos.role=reports")
-        victim, _ = self.await_executors(2)
+        victim, *_ = self.await_executors(agents, agents)
         before, = leader.page("/frameworks")["frameworks"]
         self.assertEqual(before["failover_timeout"], 0)
 
         leader.stop(signal.SIGKILL)
         leader_of(standby)
         self.expect(lambda: [(one["id"], one["active"], len(one["tasks"])) for one in standby.page("/frameworks")["frameworks"]]
-                    == [(before["id"], True, 2)])
+                    == [(before["id"], True, agents)])
         os.kill(victim, signal.SIGKILL)
         self.killed += 1
-        self.await_executors(3)
+        self.await_executors(agents + 1, agents)
         framework = self.finish(standby)
         self.assertEqual((framework["name"], framework["principal"], framework["role"]), ("squares", "analyst", "reports"))
-        self.expect_end(framework, "TASK_FAILED", "TASK_FINISHED", "TASK_FINISHED")
+        self.expect_end(framework, "TASK_FAILED", *["TASK_FINISHED"] * agents)
         self.assertNotIn("sesame", (self.folder / "log").read_text())
 
     @full_size
