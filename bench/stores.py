@@ -138,6 +138,7 @@ def main() -> None:
     flags = parser.parse_args()
     if min(flags.agents, flags.registry, flags.tasks, flags.session_timeout, flags.rounds, flags.timeouts + 1) < 1:
         parser.error("expected positive numbers")
+    ZooKeeper.tuning = Etcd.tuning = ()  # The servers must wait for the disk, as those of a real cluster do.
     with (contextlib.closing(ZooKeeper("tickTime=2000", "preAllocSize=65536")) as zookeeper,
           contextlib.closing(Etcd("--heartbeat-interval", "100", "--election-timeout", "1000")) as etcd):
         print(f"{flags.agents} agents, session timeout {flags.session_timeout} s; median (least to most)", flush=True)

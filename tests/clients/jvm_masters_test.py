@@ -140,7 +140,7 @@ class Faults(DriverCase):
         self.assertEqual([driver.heard.count(name) for name in ("registered", "disconnected")], [1, 1])
 
     def test_it_leaves_a_hung_leader_for_the_next(self) -> None:
-        self.kind, self.url = ZooKeeper, started(self, ZooKeeper()).new_url()
+        self.kind, self.url = Etcd, started(self, Etcd()).new_url()
         first, second = self.master(timeout="4s"), self.master()
         driver = self.registered(at(first, second))
         self.hang(first)

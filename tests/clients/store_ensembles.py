@@ -1,19 +1,25 @@
 """Three real servers of ZooKeeper or etcd, each on a machine of its own."""
 
 import contextlib
+import importlib
+import importlib.util
 import json
 import os
 import pathlib
-import re
+import secrets
 import shutil
 import socket
 import subprocess
+import sys
 import urllib.request
 
 from own_network import shell
 from routed_machines import Machine
-from store_servers import JAVA, ZOOKEEPER_JARS, need_package
-from waiting import wait_until
+from sizes import sized
+from store_servers import JAVA, LEAN_ETCD, LEAN_ZOOKEEPER, ZOOKEEPER_JARS, need_package
+from waiting import PATIENCE, wait_until
+
+sys.path.append("/usr/lib/python3/dist-packages")  # Debian's Python may not be the first in the PATH.
 
 
 class Program:
@@ -42,8 +48,12 @@ class Ensemble:
         shell(f"mount -t tmpfs -o size=2g none {self.data}")
         self.machines = [Machine() for _ in range(3)]
         self.addresses = ",".join(f"{machine.ip}:{self.port}" for machine in self.machines)
-        self.url = f"{self.scheme}://{self.addresses}/meseta"
+        self.path = self.url = ""
         self.servers = [Program(machine, self.set_up(n), folder / f"server{n}.log") for n, machine in enumerate(self.machines)]
+
+    def take_new_path(self) -> None:
+        self.path = f"/c{secrets.token_hex(4)}"
+        self.url = f"{self.scheme}://{self.addresses}{self.path}"
 
     def set_up(self, n: int) -> list[str]:
         """Writes the files of a server, and returns its command."""
@@ -96,6 +106,7 @@ class ZooKeepers(Ensemble):
 
     def __init__(self, folder: pathlib.Path) -> None:
         need_package(os.path.exists(ZOOKEEPER_JARS[0]), "zookeeper")
+        need_package(importlib.util.find_spec("kazoo"), "python3-kazoo")
         super().__init__(folder)
 
     def set_up(self, n: int) -> list[str]:
@@ -105,7 +116,7 @@ class ZooKeepers(Ensemble):
         (own / "zoo.cfg").write_text("\n".join([
             "tickTime=200", "initLimit=25", "syncLimit=10", "maxSessionTimeout=600000", "cnxTimeout=1000", "preAllocSize=1",
             "fastleader.maxNotificationInterval=1000", f"dataDir={own}", f"clientPort={self.port}", "admin.enableServer=false",
-            *(f"server.{i + 1}={machine.ip}:2888:3888" for i, machine in enumerate(self.machines))]))
+            *LEAN_ZOOKEEPER, *(f"server.{i + 1}={machine.ip}:2888:3888" for i, machine in enumerate(self.machines))]))
         return [*JAVA, "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{own}/zoo.cfg"]
 
     def leads(self, server: Program) -> bool:
@@ -117,9 +128,13 @@ class ZooKeepers(Ensemble):
         return b"Mode: leader" in answer
 
     def remove_first_election_entry(self) -> None:
-        client = [*JAVA, "org.apache.zookeeper.ZooKeeperMain", "-server", self.addresses]
-        first = min(re.findall(r"json\.info_\d+", subprocess.check_output([*client, "ls", "/meseta"], text=True)))
-        subprocess.check_output([*client, "delete", f"/meseta/{first}"])
+        with contextlib.closing(importlib.import_module("kazoo.client").KazooClient(self.addresses, timeout=PATIENCE)) as client:
+            client.start(PATIENCE)
+            try:
+                first = min(name for name in client.get_children(self.path) if name.startswith("json.info_"))
+                client.delete(f"{self.path}/{first}")
+            finally:
+                client.stop()
 
     def fill(self) -> None:
         """The disk shrinks to what it holds. That fails if a server has just written."""
@@ -142,9 +157,10 @@ class Etcds(Ensemble):
     def set_up(self, n: int) -> list[str]:
         peers = [f"http://{machine.ip}:2380" for machine in self.machines]
         client = f"http://{self.machines[n].ip}:{self.port}"
-        return ["etcd", "--name", f"e{n}", "--data-dir", f"{self.data}/{n}", "--listen-client-urls", client,
+        return [*LEAN_ETCD, "etcd", "--name", f"e{n}", "--data-dir", f"{self.data}/{n}", "--listen-client-urls", client,
                 "--advertise-client-urls", client, "--listen-peer-urls", peers[n], "--initial-advertise-peer-urls", peers[n],
-                "--initial-cluster", ",".join(f"e{i}={peer}" for i, peer in enumerate(peers)), "--quota-backend-bytes", "16000000"]
+                "--initial-cluster", ",".join(f"e{i}={peer}" for i, peer in enumerate(peers)),
+                "--quota-backend-bytes", sized("5000000", "16000000")]
 
     def status(self, server: Program) -> dict:
         direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -162,7 +178,7 @@ class Etcds(Ensemble):
                               env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
 
     def remove_first_election_entry(self) -> None:
-        first = self.etcdctl("get", "--prefix", "/meseta/masters/", "--keys-only", "--sort-by", "CREATE").stdout.split()[0]
+        first = self.etcdctl("get", "--prefix", f"{self.path}/masters/", "--keys-only", "--sort-by", "CREATE").stdout.split()[0]
         self.etcdctl("del", first).check_returncode()
 
     def fill(self) -> None:

@@ -32,12 +32,20 @@ def setUpModule() -> None:
 
 
 class Site(unittest.TestCase):
+    """A class has one store, and each test a path of its own."""
+
     kind: type[Ensemble]
+    store: Ensemble
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.store = cls.kind(pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-"))))
+        cls.addClassCleanup(cls.store.close)
 
     def begin(self, session_timeout: str) -> None:
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-", ignore_cleanup_errors=True)))
         self.random = random.Random(SEED)
-        self.store = started(self, self.kind(self.folder))
+        self.store.take_new_path()
         self.store.leader()
         self.masters = [self.daemon("master", n, "--store", self.store.url, "--session-timeout", session_timeout,
                                     "--heartbeat-interval=500ms", "--allocation-interval=100ms", "--max-completed-tasks-per-framework=0")
@@ -98,7 +106,8 @@ class Site(unittest.TestCase):
         wait_until(lambda: lasting <= running(), PATIENCE)
 
     def logs(self) -> str:
-        return "".join(f"\n== {log.name}\n{log.read_text()[-2500:]}" for log in sorted(self.folder.glob("*.log")))
+        logs = [program.log for program in self.agents + self.masters + self.store.servers]
+        return "".join(f"\n== {log.name}\n{log.read_text()[-2500:]}" for log in logs)
 
 
 class Faults(Site):

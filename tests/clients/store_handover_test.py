@@ -10,8 +10,8 @@ import unittest
 
 from cluster import RESOURCES, Daemon, started
 from master_client import MasterClient, call_of, credentials, quota, with_task
-from masters_case import MastersCase, is_leader, is_ready
-from renewal_case import Authority, await_line, curl, log_of, metric, renew, tls_flags
+from masters_case import MastersCase, body_of, is_leader, is_ready, metric
+from renewal_case import Authority, await_line, log_of, renew, tls_flags
 from store_servers import Etcd, ZooKeeper
 from two_computers import HOST_IP, Network, make_computers, need
 from waiting import wait_until
@@ -21,12 +21,12 @@ COMPUTERS: list[Network] = []
 
 
 def setUpModule() -> None:
-    need("nft", "curl", "openssl")
+    need("nft", "openssl")
     COMPUTERS.extend(make_computers())
 
 
 def reported(master: Daemon, key: str) -> list[object]:
-    return sorted(one[key] for one in json.loads(curl(master, "/masters", "--insecure"))["masters"])
+    return sorted(one[key] for one in json.loads(body_of(master, "/masters"))["masters"])
 
 
 class EachStore(MastersCase):
@@ -57,6 +57,27 @@ class EachStore(MastersCase):
         self.assertEqual(self.logged("agent_unreachable"), [0, 0, 0])
         self.assertEqual(self.logged("master_elected"), [1, 0, 1])
 
+    def send(self, master: Daemon, method: str, path: str, body: object) -> http.client.HTTPConnection:
+        connection = self.enterContext(contextlib.closing(MasterClient(master).connect()))
+        connection.request(method, path, json.dumps(body), {"Content-Type": "application/json"})
+        return connection
+
+    def fail_long_writes(self, master: Daemon) -> None:
+        del master
+        self.drop(f"tcp dport {self.server.port} meta length > 8000")
+
+    def test_a_leader_that_cannot_save_a_setting_hands_over(self) -> None:
+        first, second = self.master(timeout="4s"), self.master(timeout="60s")
+        wait_until(lambda: len(reported(first, "role")) == 2)
+        self.fail_long_writes(first)
+        connection = self.send(first, "PUT", "/whitelist", [f"agent-{number}" for number in range(2000)])
+        wait_until(lambda: is_leader(second))
+        self.assertIn(connection.getresponse().status, (500, 503))
+
+
+class EachElection(EachStore):
+    """ZooKeeper and etcd have the same election, and only carry what the masters report. So one of them is enough here."""
+
     def test_agents_that_reach_no_master_are_marked(self) -> None:
         first, second = (self.master(*PUBLIC) for _ in range(2))
         self.start_agents()
@@ -76,25 +97,8 @@ class EachStore(MastersCase):
         await_line(first, "handing_over", "certificate")
         self.assertEqual(self.logged("master_elected")[::2], [1, 1])
 
-    def send(self, master: Daemon, method: str, path: str, body: object) -> http.client.HTTPConnection:
-        connection = self.enterContext(contextlib.closing(MasterClient(master).connect()))
-        connection.request(method, path, json.dumps(body), {"Content-Type": "application/json"})
-        return connection
 
-    def fail_long_writes(self, master: Daemon) -> None:
-        del master
-        self.drop(f"tcp dport {self.server.port} meta length > 8000")
-
-    def test_a_leader_that_cannot_save_a_setting_hands_over(self) -> None:
-        first, second = self.master(timeout="4s"), self.master(timeout="60s")
-        wait_until(lambda: len(reported(first, "role")) == 2)
-        self.fail_long_writes(first)
-        connection = self.send(first, "PUT", "/whitelist", [f"agent-{number}" for number in range(2000)])
-        wait_until(lambda: is_leader(second))
-        self.assertIn(connection.getresponse().status, (500, 503))
-
-
-class InFolder(EachStore):
+class InFolder(EachElection):
     def disturb(self, master: Daemon, fault: str) -> None:
         """Its writes to the registry."""
         need("strace")
@@ -133,11 +137,11 @@ class OnZooKeeper(EachStore):
     kind = ZooKeeper
 
 
-class OnEtcd(EachStore):
+class OnEtcd(EachElection):
     kind = Etcd
 
 
-del EachStore
+del EachStore, EachElection
 
 if __name__ == "__main__":
     unittest.main()

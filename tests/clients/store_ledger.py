@@ -17,7 +17,7 @@ from sizes import sized
 PORT = 5050
 ROLES = 500  # For each master. A role gets its next weight long after the last one was checked.
 TASKS_AT_ONCE = sized(2, 4)
-PAUSE = sized(0.15, 0.05)  # Seconds between two writes to a master.
+PAUSE = sized(0.15, 0.05)  # Seconds between two writes to a master, and between two attempts to subscribe.
 LASTING_TASKS = 3
 BROKEN = (OSError, http.client.HTTPException, ValueError)
 # A master says TASK_UNKNOWN of all that its registry does not have, and that is not final.
@@ -122,7 +122,7 @@ class Tasks(Load):
 
     def follow_leader(self, *masters: str) -> None:
         addresses = itertools.cycle(masters)
-        while not self.stopped.wait(0.05):
+        while not self.stopped.wait(PAUSE):
             self.framework.address = (next(addresses), PORT)
             with contextlib.suppress(*BROKEN, Refused, AssertionError):
                 self.framework.subscribe()

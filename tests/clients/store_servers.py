@@ -13,10 +13,15 @@ import unittest
 import urllib.request
 
 from cluster import free_port
+from java_flags import QUICK
 from waiting import wait_until
 
 ZOOKEEPER_JARS = ("/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-nop.jar")
-JAVA = ("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", ":".join(ZOOKEEPER_JARS))
+JAVA = ("java", "-Xmx256m", *QUICK, "-cp", ":".join(ZOOKEEPER_JARS))
+# With these a server uses fewer threads and keeps fewer statistics. It does not wait for the disk, as no test stops the kernel.
+LEAN_ZOOKEEPER = ("nio.numWorkerThreads=0", "commitProcessor.numWorkerThreads=0", "forceSync=no",
+                  "metricsProvider.className=org.apache.zookeeper.metrics.impl.NullMetricsProvider")
+LEAN_ETCD = ("env", "GOMAXPROCS=1", "GOGC=400", "ETCD_UNSAFE_NO_FSYNC=true")
 
 
 def need_package(found: object, package: str) -> None:
@@ -29,6 +34,7 @@ class StoreServer:
     """One server on the loopback. It can be stopped and started again."""
 
     scheme = ""
+    tuning: tuple[str, ...] = ()
 
     def __init__(self, *settings: str) -> None:
         self.settings = settings
@@ -78,6 +84,7 @@ class ZooKeeper(StoreServer):
     """The settings are lines of zoo.cfg."""
 
     scheme = "zk"
+    tuning: tuple[str, ...] = LEAN_ZOOKEEPER
 
     def __init__(self, *settings: str) -> None:
         need_package(os.path.exists(ZOOKEEPER_JARS[0]), "zookeeper")
@@ -85,7 +92,7 @@ class ZooKeeper(StoreServer):
 
     def command(self) -> list[str]:
         lines = ("tickTime=200", "maxSessionTimeout=600000", f"dataDir={self.folder}/data", "clientPortAddress=127.0.0.1",
-                 f"clientPort={self.port}", "admin.enableServer=false", "preAllocSize=1024", *self.settings)
+                 f"clientPort={self.port}", "admin.enableServer=false", "preAllocSize=1024", *self.tuning, *self.settings)
         (self.folder / "zoo.cfg").write_text("\n".join(lines) + "\n")
         return [*JAVA, "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{self.folder}/zoo.cfg"]
 
@@ -99,6 +106,7 @@ class Etcd(StoreServer):
     """The settings are flags."""
 
     scheme = "etcd"
+    tuning: tuple[str, ...] = LEAN_ETCD
 
     def __init__(self, *settings: str) -> None:
         need_package(shutil.which("etcd"), "etcd-server")
@@ -106,7 +114,7 @@ class Etcd(StoreServer):
 
     def command(self) -> list[str]:
         client, peer = f"http://127.0.0.1:{self.port}", f"http://127.0.0.1:{self.peer_port}"
-        return ["etcd", "--name", "one", "--data-dir", f"{self.folder}/data", "--listen-client-urls", client,
+        return [*self.tuning, "etcd", "--name", "one", "--data-dir", f"{self.folder}/data", "--listen-client-urls", client,
                 "--advertise-client-urls", client, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
                 "--initial-cluster", f"one={peer}", "--heartbeat-interval", "40", "--election-timeout", "200", *self.settings]
 
