@@ -2,34 +2,24 @@
 
 import contextlib
 import http.client
-import json
 import pathlib
 import secrets
-import ssl
 import tempfile
 import unittest
 
 from cluster import Daemon, started
+from renewal_case import unverified
 from store_servers import StoreServer
-from waiting import PATIENCE, wait_until
+from waiting import wait_until
 
 
 def body_of(master: Daemon, path: str) -> str:
     """It is empty after an error. Any certificate is accepted."""
-    connection = http.client.HTTPConnection("127.0.0.1", master.port, timeout=PATIENCE)
-    if "--ssl-enabled" in master.command:
-        trusting = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        trusting.check_hostname, trusting.verify_mode = False, ssl.CERT_NONE
-        connection = http.client.HTTPSConnection("127.0.0.1", master.port, timeout=PATIENCE, context=trusting)
-    with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(connection):
+    with contextlib.suppress(OSError, http.client.HTTPException), unverified(master) as connection:
         connection.request("GET", path)
         answer = connection.getresponse()
         return answer.read().decode() if answer.status == 200 else ""
     return ""
-
-
-def metric(master: Daemon, key: str) -> float:
-    return float(json.loads(body_of(master, "/metrics/snapshot"))[key])
 
 
 def is_leader(master: Daemon) -> bool:

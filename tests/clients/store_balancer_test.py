@@ -15,8 +15,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Daemon, closed_port, free_port, meseta
-from masters_case import metric
-from renewal_case import RenewalCase, tls_flags
+from renewal_case import RenewalCase, metric, tls_flags
 from store_servers import Etcd, need_package
 from waiting import wait_until
 

@@ -10,8 +10,8 @@ import unittest
 
 from cluster import RESOURCES, Daemon, started
 from master_client import MasterClient, call_of, credentials, quota, with_task
-from masters_case import MastersCase, body_of, is_leader, is_ready, metric
-from renewal_case import Authority, await_line, log_of, renew, tls_flags
+from masters_case import MastersCase, body_of, is_leader, is_ready
+from renewal_case import Authority, await_line, log_of, metric, renew, tls_flags
 from store_servers import Etcd, ZooKeeper
 from two_computers import HOST_IP, Network, make_computers, need
 from waiting import wait_until
