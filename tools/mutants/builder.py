@@ -4,11 +4,13 @@ Copies of the sources with their mutants are compiled with the build's commands 
 libraries. The test programs are then linked with these libraries. The build itself is not changed.
 """
 
+import concurrent.futures
 import json
 import os
 import re
 import shutil
 import subprocess
+import threading
 from collections.abc import Iterable, Iterator
 
 import mutate
@@ -38,6 +40,7 @@ class Builder:
         self.flags = f"{optimisation} {FLAGS}"
         self.build = build
         self.out = os.path.join(build, "mutants")
+        self.archiving = threading.Lock()  # Two units can belong to one library.
         shutil.rmtree(self.out, ignore_errors=True)
 
     def compile(self, mutants: dict[int, tuple[str, Mutation]]) -> set[int]:
@@ -45,18 +48,21 @@ class Builder:
         by_path: ByPath = {}
         for number, (path, mutation) in mutants.items():
             by_path.setdefault(path, {})[number] = mutation
+        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+            return set().union(*pool.map(lambda unit: self.compile_without_bad(unit, by_path), self.units(by_path)))
+
+    def compile_without_bad(self, unit: Unit, by_path: ByPath) -> set[int]:
+        """Leaves out mutants until the unit compiles. Returns their numbers."""
         bad: set[int] = set()
-        for unit in self.units(by_path):
-            while True:
-                self.write(unit, by_path, bad)
-                output = self.compile_unit(unit)
-                if output is None:
-                    break
-                found = self.blamed(output, by_path) - bad
-                if not found:
-                    raise RuntimeError(output[:4000])
-                bad |= found
-        return bad
+        while True:
+            self.write(unit, by_path, bad)
+            output = self.compile_unit(unit)
+            if output is None:
+                return bad
+            found = self.blamed(output, by_path) - bad
+            if not found:
+                raise RuntimeError(output[:4000])
+            bad |= found
 
     def units(self, by_path: ByPath) -> Iterator[Unit]:
         """Each translation unit with a mutant."""
@@ -100,9 +106,10 @@ class Builder:
         if done.returncode != 0:
             return done.stderr
         library = self.library_of(target)
-        if not os.path.exists(os.path.join(self.out, library)):
-            shutil.copy(os.path.join(self.build, library), os.path.join(self.out, library))
-        subprocess.run(["ar", "r", os.path.join(self.out, library), new_object], check=True, capture_output=True)
+        with self.archiving:
+            if not os.path.exists(os.path.join(self.out, library)):
+                shutil.copy(os.path.join(self.build, library), os.path.join(self.out, library))
+            subprocess.run(["ar", "r", os.path.join(self.out, library), new_object], check=True, capture_output=True)
         return None
 
     def library_of(self, target: str) -> str:

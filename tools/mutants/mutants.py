@@ -14,13 +14,14 @@ file or whose tests differ from the commit.
 
 import argparse
 import collections
+import concurrent.futures
 import glob
 import os
 import random
 import re
-import resource
 import subprocess
 import sys
+import tempfile
 import time
 from collections.abc import Callable, Iterator
 
@@ -58,15 +59,11 @@ CHECKS = {"meseta": SWARM, "meseta shop": SHOP}
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
 
-def limit_memory() -> None:
-    resource.setrlimit(resource.RLIMIT_AS, (BYTES_MAX, BYTES_MAX))
-
-
 def run(command: list[str], environment: dict[str, str], seconds: float | None) -> str:
     """Returns the failure, or an empty text."""
     try:
-        done = subprocess.run(command, cwd=ROOT, env={**os.environ, **ENVIRONMENT, **environment}, timeout=seconds,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, preexec_fn=limit_memory, check=False)
+        done = subprocess.run(["prlimit", f"--as={BYTES_MAX}", *command], cwd=ROOT, env={**os.environ, **ENVIRONMENT, **environment},
+                              timeout=seconds, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     except subprocess.TimeoutExpired:
         return "it hangs"
     if done.returncode == 0:
@@ -87,19 +84,16 @@ def killer(output: str) -> str:
 class Program:
     """A test program with all mutants, with its duration and the mutants that it reaches."""
 
-    def __init__(self, builder: Builder, name: str) -> None:
-        self.name = name
-        self.command = [builder.link(name.split()[0]), *(CHECKS.get(name) or PROGRAMS[name])]
-        reached = os.path.join(builder.out, "reached")
-        with open(reached, "wb") as file:
-            file.write(bytes(1 << 16))
-        since = time.monotonic()
-        found = run(self.command, {"MUTANTS_REACHED": reached}, None)
-        if found:
-            raise RuntimeError(f"{name} fails without any mutant: {found}")
-        self.seconds = time.monotonic() - since
-        with open(reached, "rb") as file:
-            self.reached = file.read()
+    def __init__(self, command: list[str]) -> None:
+        self.command = command
+        with tempfile.NamedTemporaryFile() as reached:
+            reached.truncate(1 << 16)
+            since = time.monotonic()
+            found = run(command, {"MUTANTS_REACHED": reached.name}, None)
+            if found:
+                raise RuntimeError(f"{' '.join(command[:2])} fails without any mutant: {found}")
+            self.seconds = time.monotonic() - since
+            self.reached = reached.read()
 
     def kill(self, number: int) -> str:
         """Returns the failure, or an empty text."""
@@ -180,6 +174,14 @@ def affected(mistakes: list[dict[str, str]], commit: str, root: str = ROOT) -> l
     return kept
 
 
+def arguments_of(mistake: dict[str, str]) -> tuple[str, ...]:
+    """The program that must catch it, and its arguments. Of a program of unit tests only one test runs."""
+    name = mistake["caught_by"]
+    if name.endswith("_test"):
+        return name, f"--gtest_filter={mistake['says']}"
+    return name.split()[0], *(CHECKS.get(name) or PROGRAMS[name])
+
+
 def by_hand(options: argparse.Namespace) -> int:
     """Runs each mistake of by_hand.txt with its program. Returns the number of survivors."""
     chosen = listed("by_hand.txt")
@@ -190,15 +192,18 @@ def by_hand(options: argparse.Namespace) -> int:
     mistakes = dict(enumerate(chosen, 1))
     mutants = {number: (it["file"], mutate.by_hand(read(it["file"]), it["old"], it.get("new", "")))
                for number, it in mistakes.items()}
-    names = sorted({it["caught_by"] for it in mistakes.values()})
-    builder = Builder(ROOT, options.build, sorted({name.split()[0] for name in names}), "-O0")  # Each program runs only a few times.
+    runs = sorted({arguments_of(it) for it in chosen})
+    names = sorted({name for name, *_ in runs})
+    builder = Builder(ROOT, options.build, names, "-O0")  # Each program runs only a few times.
     if bad := builder.compile(mutants):
-        names = [mistakes[number]["mistake"] for number in sorted(bad)]
-        raise RuntimeError(f"by_hand.txt: these mistakes do not compile: {'; '.join(names)}")
-    programs = {name: Program(builder, name) for name in names}
+        wrong = [mistakes[number]["mistake"] for number in sorted(bad)]
+        raise RuntimeError(f"by_hand.txt: these mistakes do not compile: {'; '.join(wrong)}")
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        linked = dict(zip(names, pool.map(builder.link, names)))
+        programs = dict(zip(runs, pool.map(lambda words: Program([linked[words[0]], *words[1:]]), runs)))
+        failures = list(pool.map(lambda number: programs[arguments_of(mistakes[number])].kill(number), mistakes))
     survivors = 0
-    for number, it in mistakes.items():
-        found = programs[it["caught_by"]].kill(number)
+    for it, found in zip(chosen, failures):
         caught = bool(found) and it.get("says", "") in found
         survivors += not caught
         print(f"{it['mistake']}: {'caught by' if caught else 'NOT CAUGHT'} {found}".rstrip())
@@ -223,8 +228,8 @@ def by_chance(options: argparse.Namespace) -> int:
                 print(f"{about(*mutants[number])}\n    killed by {name}: {found}", flush=True)
         killed[name] = before - len(living)
 
-    for name in PROGRAMS:
-        try_all(name, Program(builder, name).kill)
+    for name, arguments in PROGRAMS.items():
+        try_all(name, Program([builder.link(name), *arguments]).kill)
     if options.check > 0:
         command = [builder.link("meseta"), *CHECK, "--for", f"{options.check}s"]
         try_all("check", lambda number: run(command, {"MUTANT": str(number)}, options.check + SPARE_SECONDS))
