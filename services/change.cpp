@@ -169,7 +169,8 @@ Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts
     if (other.removed || named.contains(other.name)) continue;
     other.job.follows = followers.contains(other.name);
     if (other.job.unrun && !recurs(other)) other.aim_at(other.target);
-    lines += other.name + ": not in the file; it stays until `meseta down " + other.name + "`\n";
+    lines += other.name + ": not in the file; it stays until `meseta down " + other.name +
+             (stack.space.empty() ? "" : " --namespace " + stack.space) + "`\n";
   }
   return lines + merge_listings(stack, facts.file, state);
 }

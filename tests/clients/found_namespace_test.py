@@ -45,8 +45,17 @@ class FoundNamespace(NamespaceCase):
         del self.variables["MESETA_STATE_DIR"]
         self.default_folder.mkdir(parents=True, mode=0o700)  # As after `meseta down`.
         self.assertEqual(self.apart("ps")[1], note)
+        for line in ("logs wbe", "exec wbe -- true", "logs wbe -n shop"):
+            self.assertIn("did you mean 'web'?", self.meseta(*line.split(), status=2), line)
+        homeless = {name: value for name, value in self.environment().items() if name not in ("HOME", "XDG_STATE_HOME")}
+        self.assertEqual(subprocess.run([MESETA, "ps"], capture_output=True, text=True, check=True, env=homeless).stderr, note)
         self.scheduler()
-        self.assertNotIn("web", self.meseta("ps"))
+        table, hint = self.apart("ps")
+        self.assertNotIn("web", table)
+        self.assertRegex(hint, "using the state folder .* add --namespace shop\n$")
+        self.assertEqual(self.apart("scale", "web=0", "--wait", "0s")[1], note)
+        self.assertIn("stays until `meseta down web --namespace shop`", self.up(service("api", instances=0), namespace="shop"))
+        self.assertEqual(self.apart("down", "api", "--master", self.masters)[1], note)
 
     def test_only_namespaces_that_the_caller_may_see_count(self) -> None:
         self.local(*credentials("ann", "bob"), "--authenticate-http-readonly", "--authenticate-http-readwrite")

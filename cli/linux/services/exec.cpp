@@ -107,6 +107,8 @@ Result<KnownTask> task_to_enter(MasterQuery& master, const Flags& flags) {
   const auto tasks = service_tasks(master, service->framework, name);
   TRY(tasks);
   const auto status = service->status.value_or(services::ServiceStatus());
+  if (tasks->empty() && !service->suggestion.empty())
+    return refuse(without_controls("unknown service '" + name + "'" + service->suggestion));
   if (tasks->empty() && status.name != name) return task;
   std::map<std::string, std::string> running;  // By instance.
   for (const ServiceTask& one : *tasks) {

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 
 #include "backends/linux/io/coordination/master_finder.hpp"
@@ -18,6 +19,8 @@ namespace {
 
 // The user may have no cluster in mind, and must not wait long for a silent address.
 constexpr const char* kFirstAnswerTimeout = "3s";
+// A list of the folder needs no master, and is most wanted while none answers.
+constexpr const char* kListHintTimeout = "500ms";
 
 // A master that runs is then awaited as usual, also through an election.
 Result<void> check_a_master_runs(Flags flags) {
@@ -47,11 +50,33 @@ Result<std::vector<VisibleNamespace>> visible_namespaces(const Flags& flags, boo
   return visible;
 }
 
+NamespaceSearch search_at(const MasterQuery& master, const Flags& flags,
+                          const SoughtScheduler& sought) {
+  return {.folder = state_path_in(flags).value_or(""),
+          .masters = master.finder()->shown(),
+          .visible = visible_namespaces(flags, sought.changes),
+          .services = sought.services,
+          .removes = sought.removes};
+}
+
+bool default_folder_lacks(const Flags& flags, const std::vector<std::string>& names) {
+  if (is_folder_given(flags)) return false;
+  if (names.empty()) return true;
+  const auto folder = state_folder_in(flags);
+  if (!folder) return false;
+  const auto stored = folder->load();
+  return stored && std::none_of(stored->state.services.begin(), stored->state.services.end(),
+                                [&](const services::Service& service) {
+                                  return std::count(names.begin(), names.end(), service.name) > 0;
+                                });
+}
+
 }  // namespace
 
 bool default_folder_is_unused(const Flags& flags) {
   const auto path = state_path_in(flags);
-  if (!path || is_folder_given(flags)) return false;
+  if (is_folder_given(flags)) return false;
+  if (!path) return true;
   const auto folder = StateFolder::open(*path);
   // A folder that cannot be read may have services, so its error must be shown.
   if (!folder) return access(path->c_str(), F_OK) != 0 && errno == ENOENT;
@@ -62,20 +87,32 @@ bool default_folder_is_unused(const Flags& flags) {
 }
 
 Result<NamespaceClient> find_namespace(const Flags& flags, const SoughtScheduler& sought) {
-  const std::string folder = state_path_in(flags).value_or("");
   auto master = MasterQuery::of(flags);
   if (!master) {
-    return refuse("there are no services in " + folder +
+    const auto folder = state_path_in(flags);
+    TRY(folder);
+    return refuse("there are no services in " + *folder +
                   ", and no master can be asked: " + master.error().message);
   }
-  const auto space = pick_namespace({.folder = folder,
-                                     .masters = master->finder()->shown(),
-                                     .visible = visible_namespaces(flags, sought.changes),
-                                     .services = sought.services,
-                                     .removes = sought.removes});
+  const auto space = pick_namespace(search_at(*master, flags, sought));
   TRY(space);
   mention_found_namespace(*master, *space);
   return NamespaceClient(*std::move(master), *space);
+}
+
+std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
+                                                    const SoughtScheduler& sought) {
+  if (!default_folder_lacks(flags, sought.services)) return std::nullopt;
+  auto master = MasterQuery::of(flags);
+  if (!master) return std::nullopt;
+  Flags asking = flags;
+  if (sought.services.empty() && !asking.add(MasterQuery::timeout_flag(), kListHintTimeout, ""))
+    return std::nullopt;
+  const OtherNamespaces others = other_namespaces(search_at(*master, asking, sought));
+  if (!others.hint.empty()) complain(without_controls(others.hint));
+  if (others.taken.empty()) return std::nullopt;
+  mention_found_namespace(*master, others.taken);
+  return NamespaceClient(*std::move(master), others.taken);
 }
 
 void mention_found_namespace(const MasterQuery& master, const std::string& space) {

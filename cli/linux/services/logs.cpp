@@ -50,7 +50,10 @@ Result<bool> print_logs_of_service(MasterQuery& master, const Flags& flags, Serv
   logs.framework = service->framework;
   logs.exists = status && status->name == logs.service;
   auto found = print_service_logs(master, logs);
-  if (!found || *found || !status || !logs.exists) return found;
+  if (!found || *found) return found;
+  if (!service->suggestion.empty())
+    return refuse(without_controls("unknown service '" + logs.service + "'" + service->suggestion));
+  if (!status || !logs.exists) return found;
   return refuse(without_controls("the master knows no task of " + to_string(*status)));
 }
 

@@ -6,6 +6,7 @@
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
 #include "cli/linux/services/service_tasks.hpp"
+#include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {
@@ -37,10 +38,20 @@ Result<std::string> namespace_of_task(const Flags& flags) {
   return "";
 }
 
+std::string similar_service_text(const std::vector<ServicesView>& views, const std::string& name) {
+  std::vector<std::string> known;
+  for (const ServicesView& view : views) {
+    for (const services::ServiceStatus& service : view.services) known.push_back(service.name);
+  }
+  const std::string similar(closest(name, known));
+  return similar.empty() || similar == name ? "" : "; did you mean '" + similar + "'?";
+}
+
 NamedService named_in(const ServicesView& view, const std::string& name) {
   NamedService named{.framework = view.framework_id.empty() ? view.space : view.framework_id,
                      .problems = view.problems};
   if (const auto* const status = view.find(name)) named.status = *status;
+  if (!named.status) named.suggestion = similar_service_text({view}, name);
   return named;
 }
 
@@ -80,15 +91,16 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
   TRY(tasks);
   const std::string handed_over =
       flags.has("framework") ? "" : default_namespace(flags).value_or("");
+  const auto views = all_namespaces(master, Detail::Brief).value_or(std::vector<ServicesView>());
   std::vector<std::string> spaces;
-  for (const ServicesView& view :
-       all_namespaces(master, Detail::Brief).value_or(std::vector<ServicesView>())) {
+  for (const ServicesView& view : views) {
     if (view.find(name) == nullptr) continue;
     if (view.framework_id == *framework || view.space == handed_over)
       return named_in(master, view.space, name);
     spaces.push_back(view.space);
   }
-  if (spaces.empty() || flags.has("framework") || !tasks->empty()) return NamedService{*framework};
+  if (spaces.empty() || flags.has("framework") || !tasks->empty())
+    return NamedService{.framework = *framework, .suggestion = similar_service_text(views, name)};
   if (spaces.size() > 1)
     return refuse("several namespaces have '" + name + "'; " + namespace_advice(spaces));
   mention_found_namespace(master, spaces.front());

@@ -14,6 +14,7 @@ struct NamedService {
   std::string framework;  // Its id. A name, if the master knows no such framework.
   std::optional<services::ServiceStatus> status;  // Nothing: only tasks can tell of it.
   std::vector<std::string> problems;              // Of its scheduler.
+  std::string suggestion;  // If there is no status: `; did you mean 'web'?`, or empty.
 };
 
 // The id or name of the framework among whose tasks the argument is sought. Empty: any.

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t kAdvisedNamespacesMax = 10;
 
-// The names of those that have all these services. For no services that is each namespace.
+// The names of the namespaces with all these services. If no service is named, each one fits.
 std::vector<std::string> namespaces_with(const std::vector<VisibleNamespace>& visible,
                                          const std::vector<std::string>& services) {
   std::vector<std::string> names;
@@ -23,10 +23,16 @@ std::vector<std::string> namespaces_with(const std::vector<VisibleNamespace>& vi
   return names;
 }
 
+std::string with_services(const NamespaceSearch& search) {
+  return search.services.empty() ? "" : " with '" + separated(search.services, "' and '") + "'";
+}
+
 }  // namespace
 
 Result<std::string> pick_namespace(const NamespaceSearch& search) {
-  const std::string no_services = "there are no services in " + search.folder;
+  const std::string no_services = search.folder.empty()
+                                      ? "HOME is not set, so there is no default for --state-dir"
+                                      : "there are no services in " + search.folder;
   const std::string master = "the master " + search.masters;
   const std::string list_command = "`meseta ps --master " + search.masters + "`";
   if (!search.visible) {
@@ -47,14 +53,24 @@ Result<std::string> pick_namespace(const NamespaceSearch& search) {
   // If it lacks the service, the master says so, and suggests a similar name.
   if (all.size() == 1) return all.front();
   if (candidates.size() == 1) return candidates.front();
-  const std::string with =
-      search.services.empty() ? "" : " with '" + separated(search.services, "' and '") + "'";
+  const std::string with = with_services(search);
   if (candidates.empty()) {
     return refuse(no_services + ", and " + master + " has no namespace" + with +
                   " that you may see; see " + list_command);
   }
   return refuse(master + " has several namespaces" + with + "; " + namespace_advice(candidates) +
                 ", or see " + list_command);
+}
+
+OtherNamespaces other_namespaces(const NamespaceSearch& search) {
+  if (!search.visible) return {};
+  const std::vector<std::string> candidates = namespaces_with(*search.visible, search.services);
+  if (candidates.empty()) return {};
+  if (candidates.size() == 1 && !search.services.empty() && !search.removes)
+    return {.taken = candidates.front()};
+  return {.hint = "using the state folder " + search.folder + "; for the namespaces" +
+                  with_services(search) + " at " + search.masters + ", " +
+                  namespace_advice(candidates)};
 }
 
 std::string namespace_advice(const std::vector<std::string>& names) {

@@ -1,5 +1,5 @@
 // A NamespaceSearch is what a command knows when it names neither a namespace nor a folder, and the
-// default folder has no services. From that it takes a namespace, or says why it takes none.
+// default folder lacks its services. From that it takes a namespace, or says why it takes none.
 //
 //   1. It takes the only namespace that the caller sees, or else the only one with all services
 //      that the command names.
@@ -22,15 +22,23 @@ struct VisibleNamespace {
 };
 
 struct NamespaceSearch {
-  std::string folder;
+  std::string folder;  // Empty: there is none, as HOME is not set.
   std::string masters;
   // An error says why the masters have listed none.
   Result<std::vector<VisibleNamespace>> visible;
-  std::vector<std::string> services;  // Those that the command names.
+  std::vector<std::string> services;  // The services that the command names.
   bool removes = false;
 };
 
+// For a default folder without any services.
 [[nodiscard]] Result<std::string> pick_namespace(const NamespaceSearch& search);
+
+// For a default folder with other services. The command stays with it unless a namespace is taken.
+struct OtherNamespaces {
+  std::string taken;
+  std::string hint;  // If namespaces fit, but none is taken.
+};
+[[nodiscard]] OtherNamespaces other_namespaces(const NamespaceSearch& search);
 
 // How to choose among these, as `add --namespace blog or shop`.
 [[nodiscard]] std::string namespace_advice(const std::vector<std::string>& names);

@@ -22,7 +22,8 @@ Result<std::vector<ServicesView>> views_to_show(const Flags& flags, bool of_clus
   const std::string& name = flags.argument();
   const Detail detail = flags.has("json") || !name.empty() ? Detail::Full : Detail::Brief;
   if (of_cluster) return views_of_cluster(flags, detail);
-  SoughtScheduler sought{.may_be_empty = name.empty()};
+  SoughtScheduler sought{.may_be_empty = name.empty(),
+                         .lists_all = name.empty() && !flags.has("json")};
   if (!name.empty()) sought.services.push_back(name);
   const auto link = chosen_scheduler(flags, sought);
   TRY(link);
@@ -150,8 +151,9 @@ Command ps_command() {
        .argument_optional = true,
        .summary = "List the services and jobs, or the instances and runs of one.",
        .about = "Without a namespace it lists the state folder. If the default folder has no "
-                "services, it takes the only namespace that you may see, or the only one with "
-                "SERVICE. With --master it lists all namespaces that you may see."});
+                "services, it takes the only namespace that you may see. If it lacks SERVICE, it "
+                "takes the only one with that. With --master it lists all namespaces that you may "
+                "see."});
 }
 
 Command history_command() {

@@ -91,7 +91,8 @@ std::string missing_namespace_text(const Flags& flags) {
          (names.empty() ? "`meseta ps --master` lists them" : namespace_advice(names));
 }
 
-ChosenLink only_scheduler_of(const Flags& flags, const std::vector<std::string>& names) {
+ChosenLink only_scheduler_of(const Flags& flags, const SoughtScheduler& sought) {
+  const std::vector<std::string>& names = sought.services;
   if (names.empty()) return refuse(missing_namespace_text(flags));
   auto views = views_of_cluster(flags, Detail::Brief);
   TRY(views);
@@ -116,6 +117,7 @@ ChosenLink only_scheduler_of(const Flags& flags, const std::vector<std::string>&
   if (views->front().space.empty()) return folder_link(state_folder_in(flags));
   auto master = MasterQuery::of(flags);
   TRY(master);
+  if (sought.changes) mention_found_namespace(*master, views->front().space);
   return namespace_link({*std::move(master), views->front().space});
 }
 
@@ -170,12 +172,14 @@ bool means_whole_cluster(const Flags& flags) {
 }
 
 ChosenLink chosen_scheduler(const Flags& flags, const SoughtScheduler& sought) {
-  if (sought.of_file.empty() && means_whole_cluster(flags))
-    return only_scheduler_of(flags, sought.services);
+  if (sought.of_file.empty() && means_whole_cluster(flags)) return only_scheduler_of(flags, sought);
   auto client = chosen_namespace(flags, sought.of_file);
   TRY(client);
   std::optional<NamespaceClient>& space = *client;
   if (!space && default_folder_is_unused(flags)) return in_place_of_unused_folder(flags, sought);
+  if (!space && (sought.lists_all || !sought.services.empty())) {
+    if (auto other = find_other_namespace(flags, sought)) return namespace_link(*std::move(other));
+  }
   if (!space) return chosen_folder(flags, sought);
   if (sought.changes) TRY(check_empty_master(flags));
   return namespace_link(*std::move(space));

@@ -28,6 +28,7 @@ struct SoughtScheduler {
   bool changes = false;
   bool removes = false;       // The change removes services or data.
   bool may_be_empty = false;  // The command succeeds in a folder that has no services.
+  bool lists_all = false;     // A person reads its list, and could take that for all services.
 };
 // For all commands but `up`.
 [[nodiscard]] Result<std::unique_ptr<SchedulerLink>> chosen_scheduler(

@@ -38,6 +38,25 @@ TEST(NamespaceSearch, OfSeveralTheOnlyOneWithAllNamedServicesIsTaken) {
   EXPECT_EQ(picked({.visible = blog_and_shop(), .services = {"web", "cache"}}), "blog");
 }
 
+TEST(NamespaceSearch, BesideAFolderInUseOnlyTheOneNamespaceWithANamedServiceIsTaken) {
+  const auto found = [](NamespaceSearch search) {
+    search.folder = "/state";
+    search.masters = "m:5050";
+    const OtherNamespaces others = other_namespaces(search);
+    return others.taken + "|" + others.hint;
+  };
+  const std::string stays = "|using the state folder /state; for the namespaces";
+  EXPECT_EQ(found({.visible = blog_and_shop(), .services = {"db"}}), "shop|");
+  EXPECT_EQ(found({.visible = blog_and_shop(), .services = {"db"}, .removes = true}),
+            stays + " with 'db' at m:5050, add --namespace shop");
+  EXPECT_EQ(found({.visible = blog_and_shop(), .services = {"web"}}),
+            stays + " with 'web' at m:5050, add --namespace blog or shop");
+  EXPECT_EQ(found({.visible = Visible{{"shop", {"web"}}}}),
+            stays + " at m:5050, add --namespace shop");
+  EXPECT_EQ(found({.visible = blog_and_shop(), .services = {"wbe"}}), "|");
+  EXPECT_EQ(found({.visible = refuse("refused"), .services = {"db"}}), "|");
+}
+
 TEST(NamespaceSearch, SeveralCandidatesAreListedWithTheFlagThatChooses) {
   Visible three = blog_and_shop();
   three.push_back({"wiki", {"pages"}});
