@@ -12,6 +12,7 @@
 #include "planning/money/money_book.hpp"
 #include "planning/report/run_layout.hpp"
 #include "planning/run/module_arguments.hpp"
+#include "planning/sweep/program_id.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "planning/trials/trial.hpp"
 
@@ -27,7 +28,8 @@ void fold_text(Digest& digest, const std::string& text) {
 const Digest& digest_of_program() {
   static const Digest kDigest = [] {
     Digest digest;
-    fold_text(digest, bytes_of_file("/proc/self/exe"));
+    const std::string id = program_id();
+    fold_text(digest, id.empty() ? bytes_of_file("/proc/self/exe") : id);
     for (const std::string& argument : module_arguments()) fold_text(digest, argument);
     return digest;
   }();
