@@ -139,8 +139,16 @@ class JsonObjects {
         return text.substr(0, length);
       }
       if (text.size() > kObjectBytesMax) return invalid("a value has more than 64 MiB");
-    } while (text_.more());
+    } while (read_twice_as_much());
     return invalid("the text is cut off");
+  }
+
+  // A value is scanned again from its start, so smaller steps would take quadratic time.
+  bool read_twice_as_much() {
+    const std::size_t before = text_.view().size();
+    while (text_.more() && text_.view().size() < std::min(2 * before, kObjectBytesMax + 1)) {
+    }
+    return text_.view().size() > before;
   }
 
   Result<void> pass(simdjson::simdjson_result<Json> parsed, std::string_view list) {
