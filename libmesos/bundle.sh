@@ -11,12 +11,11 @@ of_glibc='^(ld-linux.*|ld64|lib(c|m|dl|rt|pthread|resolv))[.]so'
 
 copy_notice() { # FILE NAME
   local package
-  # dpkg knows some files of /usr/lib by their path in /lib.
-  if package=$(dpkg-query --search "$1" 2>/dev/null || dpkg-query --search "${1#/usr}" 2>/dev/null) &&
-    [[ -f /usr/share/doc/${package%%:*}/copyright ]]; then
+  package=$(awk -F ': ' -v file="$1" '$2 == file || "/usr" $2 == file { print $1; exit }' <<<"$owners")
+  if [[ -n $package && -f /usr/share/doc/${package%%:*}/copyright ]]; then
     {
       # shellcheck disable=SC2016  # dpkg-query's own format.
-      dpkg-query --show --showformat 'From the package ${Package} ${Version}, whose source is ${source:Package}.\n\n' "${package%%: *}"
+      dpkg-query --show --showformat 'From the package ${Package} ${Version}, whose source is ${source:Package}.\n\n' "$package"
       cat "/usr/share/doc/${package%%:*}/copyright"
     } >"$new/$2.copyright"
   else
@@ -46,6 +45,9 @@ adopt() { # NAME
 
 umask 022
 found=$(ldd "$library")
+mapfile -t files < <(sed -n 's/^\t.* => \(.*\) (0x.*/\1/p' <<<"$found" | xargs -r -d '\n' realpath -e)
+# One search for all, as each reads the lists of all packages. dpkg knows some files of /usr/lib by their path in /lib.
+owners=$(dpkg-query --search "${files[@]}" "${files[@]#/usr}" 2>/dev/null || true)
 new=$folder.new
 rm -rf "$new"
 install -D -m 644 "$library" "$new/libmesos.so"
