@@ -38,7 +38,7 @@ class JobRunner::ImitatedTurns final : public TurnTaker {
   [[nodiscard]] bool has_free_room() const;
 
   OwnOffers& offers_;
-  Time idle_turn_ = kTimeMax;  // It sleeps through its turns, from the one that begins then.
+  Time idle_turn_ = kTimeMax;  // The start of the first turn that is skipped as idle.
   bool asked_ = false;
   bool listens_ = false;
 };

@@ -1,4 +1,4 @@
-// AgentProbes is how a standby knows which agents it reaches: those that ask it for the leader.
+// AgentProbes is how a standby knows which agents it reaches: each one asks it for the leader.
 //
 // Agents make the connections, so no other direction matters. They ask each second while no leader
 // answers them. One that asks only for a moment has found its leader, and does not count.

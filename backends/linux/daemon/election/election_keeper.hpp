@@ -2,8 +2,8 @@
 // entries.
 //
 // It does a round ten times in each session timeout, and whenever the store hints at a change. If
-// nobody takes what it has seen for a session timeout, the master hangs, and it leaves the entry:
-// ZooKeeper's client would keep the session alive.
+// the master does not fetch the result for a session timeout, it hangs. The keeper then gives up
+// the entry, as ZooKeeper's client would keep the session alive.
 #pragma once
 
 #include <condition_variable>
