@@ -69,6 +69,13 @@ endif()
 # Before bench, whose programs are tests too.
 if(BUILD_TESTING)
   enable_testing()
+  # The system's Python, if it is new enough. It has the packages that tests need, and starts in a fraction of the time that
+  # one behind a launcher such as pyenv takes.
+  set(python /usr/bin/python3)
+  execute_process(COMMAND ${python} -c "import sys; sys.exit(sys.version_info < (3, 11))" RESULT_VARIABLE unfit)
+  if(unfit)
+    set(python python3)
+  endif()
   add_subdirectory(tests)
 endif()
 if(BUILD_BENCHMARKS)

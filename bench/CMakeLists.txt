@@ -20,22 +20,22 @@ meseta_bench(policies policies.cpp DEPS engine_allocator modules_loader)
 meseta_bench(preemption preemption/main.cpp preemption/full_cluster.cpp DEPS engine_master modules_loader)
 
 if(TARGET tiny_limiter)
-  add_test(NAME bench.parts COMMAND python3 tests/bench/parts_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  add_test(NAME bench.against COMMAND python3 tests/bench/against_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  add_test(NAME bench.parts COMMAND "${python}" tests/bench/parts_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  add_test(NAME bench.against COMMAND "${python}" tests/bench/against_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(bench.parts bench.against PROPERTIES LABELS bench TIMEOUT 300 ENVIRONMENT "PART=$<TARGET_FILE:tiny_limiter>")
 endif()
 
 if(TARGET tiny_daemon AND MESETA_WITH_ZOOKEEPER AND MESETA_WITH_ETCD)
-  add_test(NAME bench.stores COMMAND python3 bench/stores.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  add_test(NAME bench.stores COMMAND "${python}" bench/stores.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(bench.stores PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2 SKIP_REGULAR_EXPRESSION "^skipped: "
                        ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
 endif()
 
 if(TARGET tiny_daemon)
-  add_test(NAME bench.services COMMAND python3 bench/services.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  add_test(NAME bench.protocols COMMAND python3 bench/protocols.py --tasks 200 --agents 2 --rounds 1 --load $<TARGET_FILE:tiny_daemon>
+  add_test(NAME bench.services COMMAND "${python}" bench/services.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  add_test(NAME bench.protocols COMMAND "${python}" bench/protocols.py --tasks 200 --agents 2 --rounds 1 --load $<TARGET_FILE:tiny_daemon>
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  add_test(NAME bench.serve COMMAND python3 bench/serve.py --agents 20 --tasks 200 --rounds 1 --seeds 0 --load $<TARGET_FILE:tiny_daemon>
+  add_test(NAME bench.serve COMMAND "${python}" bench/serve.py --agents 20 --tasks 200 --rounds 1 --seeds 0 --load $<TARGET_FILE:tiny_daemon>
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(bench.serve bench.services bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2
                        ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")

@@ -6,7 +6,7 @@ endif()
 # The commands that need only the simulator.
 meseta_library(cli EXCEPT memory ${unused} INTERNAL command_reference empty_variables packing_flags wanted_files
   external_flags junit_file shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
-  COLD * !replay/*)
+  COLD * !replay/* EXCEPTIONS flags/flags)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 
 # The program finds the scenarios by this link in the build, and by this relative path in an installation.

@@ -1,6 +1,6 @@
 # Precompiles the headers that nearly all sources include, once for all units with the same flags.
 #
-#   meseta_precompile(engine_limiter engine UNITS units...)    kinds: engine, other, tests; see common.hpp
+#   meseta_precompile(engine_limiter events UNITS units...)    each kind is made once; see common.hpp
 #
 # CMake's own precompiled headers contain full paths, so clones could not share the compiler cache. Here the
 # cache identifies the precompiled header by a digest of its text. It is only used with joined sources

@@ -22,14 +22,16 @@ if(MESETA_WERROR)
   list(APPEND meseta_warnings -Werror)
 endif()
 
-# These libraries call no function that throws, and compile faster without exceptions. Tests that derive from their
-# classes need RTTI.
-set(meseta_without_exceptions "^(engine_[a-z]+|placement|services|model_(workload|scenario|results)|backends_sim)$")
+# Most units of these libraries include the master and the agent, so their precompiled header has both.
+set(meseta_libraries_with_nodes "^(backends_.*|cli.*|external|model_components|planning|planning_dry_run)$")
 
-# A fused multiply-add rounds once where two operations round twice: a report that differs between
-# processors is not reproducible.
+# meseta_compile_options(TARGET [UNSANITIZED] [EXCEPTIONS])
+# Only with EXCEPTIONS can its code throw and catch: other code is a seventh smaller, and compiles faster. RTTI stays, as tests derive
+# from its classes.
 function(meseta_compile_options target)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "UNSANITIZED" "" "")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "UNSANITIZED;EXCEPTIONS" "" "")
+  # A fused multiply-add rounds once where two operations round twice: a report that differs between
+  # processors is not reproducible.
   target_compile_options(${target} PRIVATE ${meseta_warnings} -ffp-contract=off)
   get_target_property(type ${target} TYPE)
   if(MESETA_SANITIZE AND NOT type STREQUAL "EXECUTABLE" AND NOT arg_UNSANITIZED)
@@ -42,9 +44,13 @@ function(meseta_compile_options target)
      AND target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$")
     target_compile_options(${target} PRIVATE -mllvm -inline-threshold=700)
   endif()
+  # The loops of these call functions and build texts. Unrolling or vectorising them takes a tenth of the compiler's time, for nothing.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND target MATCHES "^(api|backends_linux|cli.*|external|mesos_jni|model_reader|services)$")
+    target_compile_options(${target} PRIVATE -fno-unroll-loops -fno-vectorize -fno-slp-vectorize)
+  endif()
   # Some libraries need it, and all users of a precompiled header must have the same flags.
   target_compile_options(${target} PRIVATE -pthread)
-  if(target MATCHES "${meseta_without_exceptions}")
+  if(NOT arg_EXCEPTIONS)
     target_compile_options(${target} PRIVATE -fno-exceptions)
   endif()
 endfunction()
@@ -61,20 +67,19 @@ endfunction()
 # Tests are compiled more often than run, so they are not optimised: that saves a third of the time.
 # Nor are they sanitized, so the compiler cache has them for the sanitized libraries too.
 function(meseta_compile_as_tests target)
-  meseta_compile_options(${target} UNSANITIZED)
+  meseta_compile_options(${target} UNSANITIZED EXCEPTIONS)
   target_compile_options(${target} PRIVATE -Wno-conversion -O0)
   meseta_join(${target} PRECOMPILED tests COLD ALL)
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${target} PRIVATE GTest::gmock rapidcheck_gtest rapidcheck)
 endfunction()
 
-# meseta_library(NAME [OWN_FLAGS] [FOLDER folder] [EXCEPT names...] [INTERNAL names...] [COLD patterns...] [DEPS libraries...])
+# meseta_library(NAME [FOLDER folder] [EXCEPT names...] [INTERNAL names...] [COLD patterns...] [EXCEPTIONS patterns...] [DEPS libraries...])
 # The .cpp and .hpp files below this folder as one static library; of headers only, an interface one.
-# main.cpp never belongs to a library, nor does a folder with a CMakeLists.txt of its own. COLD: see meseta_join().
+# main.cpp never belongs to a library, nor does a folder with a CMakeLists.txt of its own. COLD, EXCEPTIONS: see meseta_join().
 # EXCEPT: files that do not belong to it. INTERNAL: headers that are not installed. Both are names without suffix.
-# OWN_FLAGS: its flags differ from those of the precompiled headers.
 function(meseta_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "OWN_FLAGS" "FOLDER" "EXCEPT;INTERNAL;COLD;DEPS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "FOLDER" "EXCEPT;INTERNAL;COLD;EXCEPTIONS;DEPS")
   cmake_path(APPEND CMAKE_CURRENT_SOURCE_DIR ${arg_FOLDER} OUTPUT_VARIABLE folder)
   file(GLOB_RECURSE sources RELATIVE "${folder}" CONFIGURE_DEPENDS "${folder}/*.cpp")
   file(GLOB_RECURSE headers RELATIVE "${folder}" CONFIGURE_DEPENDS "${folder}/*.hpp")
@@ -95,14 +100,14 @@ function(meseta_library name)
     add_library(${name} STATIC ${sources})
     meseta_compile_options(${name})
     # Folders below engine/event, which come before it, must not see it.
-    if(NOT TARGET engine_event OR arg_OWN_FLAGS)
+    if(NOT TARGET engine_event)
       set(precompiled "")
-    elseif(name MATCHES "${meseta_without_exceptions}")
-      set(precompiled PRECOMPILED engine)
+    elseif(name MATCHES "${meseta_libraries_with_nodes}")
+      set(precompiled PRECOMPILED nodes)
     else()
-      set(precompiled PRECOMPILED other)
+      set(precompiled PRECOMPILED events)
     endif()
-    meseta_join(${name} ${precompiled} COLD ${arg_COLD})
+    meseta_join(${name} ${precompiled} COLD ${arg_COLD} EXCEPTIONS ${arg_EXCEPTIONS})
     set(scope PUBLIC)
   else()
     add_library(${name} INTERFACE)
@@ -157,7 +162,7 @@ function(meseta_proto name)
   add_library(${name} STATIC ${generated})
   meseta_join_generated(${name} ${generated})
   # There is a lot of it, and it is read once a message.
-  target_compile_options(${name} PRIVATE "$<IF:$<BOOL:${MESETA_ALL_COLD}>,-O0,-O1>")
+  target_compile_options(${name} PRIVATE "$<IF:$<BOOL:${MESETA_ALL_COLD}>,-O0,-O1>" -fno-exceptions)
   add_library(meseta::${name} ALIAS ${name})
   target_include_directories(${name} SYSTEM PUBLIC "$<BUILD_INTERFACE:${out}>")
   target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
@@ -192,7 +197,7 @@ function(meseta_test folder)
     list(JOIN arg_EXCEPT_TESTS ":" patterns)
     set(filter TEST_FILTER "-${patterns}")
   endif()
-  # Some of those that start processes take long, so they come before the other programs' tests.
+  # Tests that start processes can take long, so they come first.
   set(cost)
   if(arg_LABEL STREQUAL "linux" OR folder STREQUAL "cli")
     set(cost COST 5)
@@ -263,7 +268,7 @@ function(meseta_bench name)
   set_target_properties(bench_${name} PROPERTIES OUTPUT_NAME ${name})
   add_dependencies(benches bench_${name})
   meseta_compile_options(bench_${name})
-  meseta_join(bench_${name} PRECOMPILED other)
+  meseta_join(bench_${name} PRECOMPILED events)
   target_include_directories(bench_${name} PRIVATE "${PROJECT_SOURCE_DIR}")
   meseta_link(bench_${name} PRIVATE ${arg_DEPS} benchmark::benchmark)
   meseta_memory(bench_${name})

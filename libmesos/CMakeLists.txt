@@ -19,7 +19,7 @@ file(GLOB_RECURSE headers CONFIGURE_DEPENDS *.hpp)
 
 add_library(mesos_jni SHARED ${borrowed} ${sources})
 target_sources(mesos_jni PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${headers})
-meseta_compile_options(mesos_jni UNSANITIZED)
+meseta_compile_options(mesos_jni UNSANITIZED EXCEPTIONS)
 meseta_join(mesos_jni COLD state/* jni/future_natives jni/java_variable jni/library_natives jni/refused_natives jni/state_natives
   drivers/executor_environment drivers/framework_terms drivers/master_access drivers/subscriber drivers/tls_variables
   ../api/error_texts ../api/json/* ../api/master_info ../api/v0/* ../backends/linux/io/coordination/* ../backends/linux/io/net/address

@@ -6,7 +6,8 @@ meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator
            offer_collector offer_turns own_offers rule_book single_tasks turn_taker whole_jobs)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD scenario/external_kinds
   INTERNAL external_kinds longest_chain price priorities)
-meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL external_figures loss_text money_figures)
+meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL external_figures loss_text money_figures
+  COLD results/chart results/comparison results/loss_text results/money_figures results/summary_*)
 meseta_library(model_components FOLDER components INTERNAL booked_services scenario_rule_index simulated_team COLD *simulated_team
   DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
@@ -17,7 +18,7 @@ if(reader)
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
                       reader/build_service* reader/build_stages reader/cost_profile reader/overrides reader/priority_warnings
                       reader/foreign_format reader/older_import reader/services_file reader/short_forms reader/zone_rule
-                      reader/build_external reader/external_section reader/full_detail
+                      reader/build_external reader/external_section reader/full_detail reader/reduction reader/trace_formats
                  INTERNAL build_rules build_service_parts every_agent foreign_format older_import priority_warnings rule_warnings
                           external_section full_detail services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")

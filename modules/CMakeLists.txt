@@ -10,7 +10,7 @@ endforeach()
 function(meseta_own_module name)
   file(GLOB sources CONFIGURE_DEPENDS *.cpp)
   meseta_add_module(${name} ${sources})
-  meseta_compile_options(${name})
+  meseta_compile_options(${name} EXCEPTIONS)
   meseta_join(${name})
   target_link_libraries(${name} PRIVATE ${ARGN})
   # The program looks for modules in the folder `modules` beside it.

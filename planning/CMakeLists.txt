@@ -3,13 +3,15 @@ if(MESETA_ONLY_RUN)
 endif()
 # Hot is what runs for each event, task or agent.
 meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
-  INTERNAL "(import|manifests|money|moves|search)/.*" critical_path large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation
+  INTERNAL "(import|manifests|money|moves|search)/.*" critical_path large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation program_id
            "answers/.*_answer" fit_sample move_list packed_plan
   COLD answers/* !answers/drain_answer !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/figure_words report/run_answer report/summary_figures search/goal_* search/missing_agents
        import/history_reader import/master_preemption import/price_table import/renamed_properties
-       import/kubernetes_budgets import/slurm_features import/slurm_records manifests/* run/critical_path run/large_jobs
+       import/history_of_* import/kubernetes_budgets import/slurm_* !import/slurm_json !import/slurm_text !import/slurm_values
+       manifests/* moves/rolling_update moves/wanted_workloads report/course_json report/run_layout
+       run/cost_warning run/critical_path run/large_jobs run/recorded_figures run/run_outcome run/workload_figures
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)
 
 # Reports need no Linux backend, so they look for dygraphs themselves.

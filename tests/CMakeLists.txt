@@ -96,16 +96,16 @@ foreach(folder properties contracts)
   meseta_test(${folder} DEPS ${libraries} ${support})
 endforeach()
 
-add_test(NAME tidy COMMAND python3 tools/tidy/tidy.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-add_test(NAME tidy_test COMMAND python3 tools/tidy/tidy_test.py
+add_test(NAME tidy COMMAND "${python}" tools/tidy/tidy.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+add_test(NAME tidy_test COMMAND "${python}" tools/tidy/tidy_test.py
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 set_tests_properties(tidy tidy_test PROPERTIES LABELS tidy)
 
 # Every rule of rules/ is shown by a test that there is.
-add_test(NAME rules COMMAND python3 tools/rules/rules.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-add_test(NAME rules_test COMMAND python3 tools/rules/rules_test.py
+add_test(NAME rules COMMAND "${python}" tools/rules/rules.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+add_test(NAME rules_test COMMAND "${python}" tools/rules/rules_test.py
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-add_test(NAME mutants_test COMMAND python3 tools/mutants/mutants_test.py
+add_test(NAME mutants_test COMMAND "${python}" tools/mutants/mutants_test.py
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 set_tests_properties(rules rules_test mutants_test PROPERTIES LABELS tidy)
 
@@ -117,17 +117,9 @@ if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
       list(APPEND archives "$<TARGET_FILE:${library}>")
     endif()
   endforeach()
-  add_test(NAME cold_units COMMAND python3 tests/cold_units_test.py "${CMAKE_NM}" ${archives}
+  add_test(NAME cold_units COMMAND "${python}" tests/cold_units_test.py "${CMAKE_NM}" ${archives}
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(cold_units PROPERTIES LABELS tidy)
-endif()
-
-# The system's Python, if it is new enough. It has the packages that tests need, and starts in a fraction of the time that
-# one behind a launcher such as pyenv takes.
-set(python /usr/bin/python3)
-execute_process(COMMAND ${python} -c "import sys; sys.exit(sys.version_info < (3, 11))" RESULT_VARIABLE unfit)
-if(unfit)
-  set(python python3)
 endif()
 
 add_subdirectory(clients)

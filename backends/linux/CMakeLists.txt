@@ -15,17 +15,26 @@ endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
-               COLD io/client/* io/coordination/* daemon/election/* daemon/scenario/* containers/secrets/* daemon/usage/usage_folder daemon/usage/usage_writer containers/volumes/* daemon/web/* daemon/log/log_toggle containers/common/persistent_volume
-                    daemon/process/* !daemon/process/daemon !daemon/process/local_master !daemon/process/agent_transport !daemon/process/task_changes !daemon/process/master_endpoints !daemon/process/request_path
-                    daemon/endpoints/agent/* !daemon/endpoints/agent/*_feed daemon/endpoints/operators/*setting*
-                    daemon/metrics/preemption_metrics daemon/metrics/service_metrics daemon/pages/cluster_timeline
-                    daemon/endpoints/scheduler_tap daemon/why/* daemon/endpoints/v0/cram_* daemon/endpoints/v0/executor_pid_file daemon/pages/group_usage daemon/pages/network_statistics daemon/pages/volumes_page
-                    io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect io/net/request_pipeline io/net/socket_file io/net/tls
+               # Classes of Asio have another layout without exceptions, and spdlog catches those of its sinks.
+               EXCEPTIONS io/net/* io/reactor/* io/coordination/etcd/* daemon/log/event_log
+               COLD io/client/* io/coordination/* io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
+                    io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect
+                    io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/signal_name io/os/temporary_folder
                     services/* !services/folder/services_scheduler !services/folder/state_folder
-                    io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
-                    daemon/transport/leader_search daemon/transport/registration_size daemon/transport/remote_master daemon/transport/security_watch
+                    daemon/election/* daemon/scenario/* daemon/web/* daemon/why/* daemon/usage/usage_folder daemon/usage/usage_writer
+                    daemon/process/* !daemon/process/daemon !daemon/process/local_master !daemon/process/agent_transport
+                    !daemon/process/task_changes !daemon/process/master_endpoints !daemon/process/request_path
+                    daemon/endpoints/agent/* !daemon/endpoints/agent/*_feed daemon/endpoints/*executor* daemon/endpoints/daemon_calls
+                    daemon/endpoints/operators/*setting* daemon/endpoints/operators/operator_session daemon/endpoints/scheduler_tap
+                    daemon/endpoints/v0/cram_* daemon/log/log_toggle daemon/log/preemption_log
+                    daemon/metrics/agent_metrics daemon/metrics/preemption_metrics daemon/metrics/service_metrics
+                    daemon/pages/agent_*page* daemon/pages/cluster_timeline daemon/pages/container_page daemon/pages/group_usage
+                    daemon/pages/network_statistics daemon/pages/sandbox_files daemon/pages/volumes_page
+                    daemon/transport/leader_search daemon/transport/registration_size daemon/transport/remote_master
+                    daemon/transport/security_watch
                     # What each start and end of a task runs is hot.
+                    containers/secrets/* containers/volumes/* containers/hooks/lost_agent_hook containers/common/persistent_volume
                     containers/common/container_namespace containers/common/image_reference containers/common/kept_files
                     containers/common/leftover_processes containers/common/network_folder containers/common/network_members containers/common/registry_login
                     containers/containerizers/checks containers/containerizers/docker/* containers/containerizers/fetch_command containers/containerizers/known_isolators

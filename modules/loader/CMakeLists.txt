@@ -1,4 +1,4 @@
-meseta_library(modules_loader OWN_FLAGS COLD * !guarded_access !guarded_hooks !guarded_policy DEPS module)
+meseta_library(modules_loader COLD * !guarded_access !guarded_hooks !guarded_policy EXCEPTIONS ALL DEPS module)
 target_link_libraries(modules_loader PUBLIC ${CMAKE_DL_LIBS})
 # These checks compare the addresses of type information, of which each module has its own copy.
 if(MESETA_SANITIZE MATCHES "undefined" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")

@@ -12,10 +12,10 @@ function(meseta_instrument name folder)
   file(GLOB sources CONFIGURE_DEPENDS ${patterns})
   add_library(fuzzed_${name} OBJECT EXCLUDE_FROM_ALL ${sources})
   # Not optimised, as CI builds them for one short run.
-  target_compile_options(fuzzed_${name} PRIVATE -O0 -g1 -D_GLIBCXX_ASSERTIONS -fno-sanitize-recover=all
+  target_compile_options(fuzzed_${name} PRIVATE -O0 -g1 -pthread -D_GLIBCXX_ASSERTIONS -fno-sanitize-recover=all
                          -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=vptr,function,null,alignment)
   set_target_properties(fuzzed_${name} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)  # Lint has them already.
-  meseta_join(fuzzed_${name})
+  meseta_join(fuzzed_${name} PRECOMPILED fuzzed)
   meseta_link(fuzzed_${name} PRIVATE backends_linux)
 endfunction()
 
@@ -24,8 +24,8 @@ add_custom_target(fuzzers)
 function(meseta_fuzzer name)
   add_executable(fuzz_${name} EXCLUDE_FROM_ALL ${name}_fuzzer.cpp)
   set_target_properties(fuzz_${name} PROPERTIES OUTPUT_NAME ${name} UNITY_BUILD OFF)
-  meseta_compile_options(fuzz_${name})
-  meseta_precompile(fuzz_${name} other UNITS ${name}_fuzzer.cpp)
+  meseta_compile_options(fuzz_${name} EXCEPTIONS)
+  meseta_precompile(fuzz_${name} fuzzer UNITS ${name}_fuzzer.cpp)
   list(TRANSFORM ARGN PREPEND fuzzed_ OUTPUT_VARIABLE objects)
   target_link_libraries(fuzz_${name} PRIVATE ${objects} meseta::backends_linux)
   target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer,address,undefined LINKER:--allow-multiple-definition)

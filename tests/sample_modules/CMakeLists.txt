@@ -1,6 +1,6 @@
 foreach(name samples kind_samples other_samples crashing_sample)
   meseta_add_module(${name} ${name}.cpp)
-  meseta_compile_options(${name})
+  meseta_compile_options(${name} EXCEPTIONS)
   target_compile_options(${name} PRIVATE -O0)
 endforeach()
 

@@ -77,7 +77,7 @@ int print_events(const Flags& flags) {
     begun = record.has_value();
     if (!record) {
       complain("warning: " + record.error().message + "; subscribing again, events may be missed");
-      stream = resubscribe(*master);
+      resubscribe(*master).swap(stream);
       continue;
     }
     Json event;

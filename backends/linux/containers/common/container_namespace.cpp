@@ -2,6 +2,7 @@
 
 #include <map>
 #include <mutex>
+#include <optional>
 
 #include "engine/base/try.hpp"
 
@@ -47,8 +48,12 @@ Result<NamespacePattern> make_pattern() {
 
 Result<NetworkNamespace> make_container_namespace() {
   static std::mutex mutex;
-  static Result<NamespacePattern> pattern = refuse("");
-  if (const std::scoped_lock lock(mutex); !pattern) TRY(pattern = make_pattern());
+  static std::optional<NamespacePattern> pattern;
+  if (const std::scoped_lock lock(mutex); !pattern) {
+    auto first = make_pattern();
+    TRY(first);
+    pattern.emplace(*std::move(first));
+  }
   auto made = pattern->parent.run(NetworkNamespace::make);
   TRY(made);
   TRY(made->run([]() -> Result<void> {

@@ -110,7 +110,7 @@ void forget_images_with(const std::vector<std::string>& layers, const std::strin
     const std::string path = store + "/names/" + name;
     const std::string config = read_file(path).value_or("");
     const auto has = [&](const auto& layer) { return config.find(layer) != std::string::npos; };
-    if (std::any_of(layers.begin(), layers.end(), has)) unlink(path.c_str());
+    if (std::any_of(layers.begin(), layers.end(), has)) ::unlink(path.c_str());
   }
 }
 

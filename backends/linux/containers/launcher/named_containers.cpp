@@ -159,7 +159,7 @@ NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& 
                           .role = role_of_nested(parent)};
   const auto process = std::make_shared<Result<NestedStart::Process>>();
   reactor_.run_in_background(
-      Reactor::BackgroundQueue::General, [start, process] { *process = start.run(); },
+      Reactor::BackgroundQueue::General, [start, process] { start.run().swap(*process); },
       [this, container, process] {
         if (!*process) {
           const ContainerEnd end{.how = ContainerEnd::How::Unlaunchable,

@@ -67,7 +67,7 @@ void FolderRoster::Files::read_others() {
     const std::string other = file->path().string();
     if (other == path) continue;
     if (!is_locked(other)) {
-      unlink(other.c_str());
+      ::unlink(other.c_str());
       continue;
     }
     Entry& entry = earlier[other];

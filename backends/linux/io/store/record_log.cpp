@@ -112,9 +112,9 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open(const std::string& path,
   fs::rename(path, path + ".damaged", error);
   if (error) return refuse(path + ": " + error.message());
   for (const char* const other : {"-wal", "-shm"}) fs::remove(path + other, error);
-  log = open_file(path, options, damaged);
-  if (log) (*log)->replaced_ = true;
-  return log;
+  auto empty = open_file(path, options, damaged);
+  if (empty) (*empty)->replaced_ = true;
+  return empty;
 }
 
 Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,

@@ -7,7 +7,8 @@ meseta_borrow(sources backends/linux/containers/common image_reference registry_
 meseta_borrow(sources backends/linux/containers/devices device_plan)
 meseta_borrow(sources backends/linux/containers/init agent_watch duty ending error_pipe fetcher grace output privileges program)
 meseta_borrow(sources engine/resources json_value text_cursor)
-meseta_borrow(sources text base64)
+meseta_borrow(sources text base64 boost_errors)
+meseta_borrow(sources engine/base check)
 add_executable(meseta_docker ${sources} ${volume_sources})
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_docker)
