@@ -28,6 +28,7 @@ find_pattern() { # NAME
     pkg-config) pattern='pkg-config|pkgconf' ;;
     docker.io) pattern='docker\.io|docker-ce' ;;
     chromium) pattern='chromium|chromium-browser' ;;
+    chromium-headless-shell) pattern='chromium-headless-shell|chromium-browser' ;;
     chromium-driver) pattern='chromium-driver|chromium-chromedriver' ;;
     gnuplot-nox) pattern='gnuplot-(nox|qt|x11)' ;;
     nginx-light) pattern='nginx-light|nginx' ;;

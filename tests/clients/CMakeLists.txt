@@ -6,14 +6,15 @@ set(busy bounded_memory calibrate database_image debian_image detail docker dock
          kubernetes_answers large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages spark store_faults
          store_mesos_go sweep trace web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
 # Seconds on an idle computer, for those that take more than 10.
-set(costs bounded_memory 15 cni 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 90
-          docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 100 dry_run 15
-          external_check 20 external_commands 25 external_correct 40 external_go 85 external_guide 55 external_java 40
-          external_mistakes 25 external_processes 30 fetch 20 hosted_framework 25 hosted_state 35 identity 20 image_cases 50
+set(costs bounded_memory 15 cni 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 45
+          docker_fault_steps 50 docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 35
+          dry_run 15 external_check 20 external_commands 25 external_correct 40 external_go 85 external_guide 55 external_java 40
+          external_mistakes 25 external_processes 30 fetch 20 hosted_framework 25 hosted_state 35 identity 20 image_cases 30
           jvm_masters 30 listings_client 20 master_events 70 mesos_go 20 operating 20 passing_errors 35 port_mapping 15
-          priorities_upgrade 55 readme 70 registry 20 serve_time 15 service_commands 25 service_drain 20 shop 70 spark 40 store_faults 100
-          store_finding 20 store_guide 20 store_handover 55 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15 up_addresses 90
-          up_data 25 up_failover 30 up_proxy 80 up_sidecars 25 usage 30 web_page 40 web_planning 20 web_report 30 web_services 20)
+          priorities_upgrade 55 readme 70 registry 20 serve_time 15 service_commands 25 service_drain 20 shop 70 spark 40
+          store_faults 100 store_finding 20 store_guide 20 store_handover 55 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15
+          up_addresses 60 up_data 25 up_failover 30 up_proxy 80 up_sidecars 25 usage 30 web_page 40 web_planning 20 web_report 30
+          web_services 20)
 
 if(TARGET meseta)
   file(GLOB tests RELATIVE "${PROJECT_SOURCE_DIR}/tests/clients" CONFIGURE_DEPENDS *_test.py)

@@ -15,7 +15,11 @@ function(meseta_instrument name folder)
   target_compile_options(fuzzed_${name} PRIVATE -O0 -g1 -pthread -D_GLIBCXX_ASSERTIONS -fno-sanitize-recover=all
                          -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=vptr,function,null,alignment)
   set_target_properties(fuzzed_${name} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)  # Lint has them already.
-  meseta_join(fuzzed_${name} PRECOMPILED fuzzed)
+  if(folder STREQUAL "engine/resources")  # It must not see engine/event, which the precompiled header has.
+    meseta_join(fuzzed_${name})
+  else()
+    meseta_join(fuzzed_${name} PRECOMPILED fuzzed)
+  endif()
   meseta_link(fuzzed_${name} PRIVATE backends_linux)
 endfunction()
 

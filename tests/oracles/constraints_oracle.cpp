@@ -1,7 +1,8 @@
 #include "tests/oracles/constraints_oracle.hpp"
 
 #include <optional>
-#include <stdexcept>
+
+#include "engine/base/check.hpp"
 
 namespace meseta::oracles {
 
@@ -42,8 +43,8 @@ bool holds(const AttributeConstraint& constraint, const AgentFacts& agent,
   if (kind == Kind::TextEquals) return entry->text == operand;
   if (kind == Kind::TextNotEquals) return entry->text != operand;
   if (kind == Kind::TextMatches) return matches(operand, entry->text);
-  if (kind == Kind::TextNotMatches) return !matches(operand, entry->text);
-  throw std::logic_error("a constraint without predicate");
+  CHECK(kind == Kind::TextNotMatches);
+  return !matches(operand, entry->text);
 }
 
 bool excludes(const OfferConstraints& constraints, const std::string& role, const AgentFacts& agent,

@@ -10,7 +10,7 @@ meseta_link(tests_transcripts PUBLIC engine_master engine_agent engine_scheduler
 
 add_executable(transcripts main.cpp)
 add_dependencies(quick_tests transcripts)
-meseta_compile_options(transcripts)
+meseta_compile_options(transcripts EXCEPTIONS)
 meseta_join(transcripts COLD ALL)
 meseta_link(transcripts PRIVATE tests_transcripts)
 set_target_properties(transcripts PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
