@@ -50,9 +50,13 @@ class FoundNamespace(NamespaceCase):
         homeless = {name: value for name, value in self.environment().items() if name not in ("HOME", "XDG_STATE_HOME")}
         self.assertEqual(subprocess.run([MESETA, "ps"], capture_output=True, text=True, check=True, env=homeless).stderr, note)
         self.scheduler()
+        self.variables["MESETA_REQUEST_TIMEOUT"] = "60s"  # A hint is left out if the master is slow.
         table, hint = self.apart("ps")
         self.assertNotIn("web", table)
         self.assertRegex(hint, "using the state folder .* add --namespace shop\n$")
+        elsewhere = {**self.environment(), "MESETA_MASTER": self.masters.replace("127.0.0.1", "localhost")}  # Not the folder's address.
+        refused = subprocess.run([MESETA, "scale", "web=0"], capture_output=True, text=True, check=False, env=elsewhere)
+        self.assertEqual((refused.returncode, "namespace" in refused.stderr), (2, False), refused.stderr)
         self.assertEqual(self.apart("scale", "web=0", "--wait", "0s")[1], note)
         self.assertIn("stays until `meseta down web --namespace shop`", self.up(service("api", instances=0), namespace="shop"))
         self.assertEqual(self.apart("down", "api", "--master", self.masters)[1], note)

@@ -59,12 +59,9 @@ NamespaceSearch search_at(const MasterQuery& master, const Flags& flags,
           .removes = sought.removes};
 }
 
-bool default_folder_lacks(const Flags& flags, const std::vector<std::string>& names) {
-  if (is_folder_given(flags)) return false;
+bool folder_lacks(const StateFolder& folder, const std::vector<std::string>& names) {
   if (names.empty()) return true;
-  const auto folder = state_folder_in(flags);
-  if (!folder) return false;
-  const auto stored = folder->load();
+  const auto stored = folder.load();
   return stored && std::none_of(stored->state.services.begin(), stored->state.services.end(),
                                 [&](const services::Service& service) {
                                   return std::count(names.begin(), names.end(), service.name) > 0;
@@ -102,9 +99,14 @@ Result<NamespaceClient> find_namespace(const Flags& flags, const SoughtScheduler
 
 std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
                                                     const SoughtScheduler& sought) {
-  if (!default_folder_lacks(flags, sought.services)) return std::nullopt;
+  const auto folder = state_folder_in(flags);
+  if (is_folder_given(flags) || !folder || !folder_lacks(*folder, sought.services))
+    return std::nullopt;
   auto master = MasterQuery::of(flags);
-  if (!master) return std::nullopt;
+  const auto report = folder->report();
+  // MESETA_MASTER must not lead a command that is meant for the folder to another cluster.
+  if (!master || !report || !share_a_master(report->framework.masters, master->finder()->shown()))
+    return std::nullopt;
   Flags asking = flags;
   if (sought.services.empty() && !asking.add(MasterQuery::timeout_flag(), kListHintTimeout, ""))
     return std::nullopt;

@@ -18,7 +18,8 @@ namespace meseta::cli {
                                                      const SoughtScheduler& sought);
 
 // For a default folder that is in use, but has none of the sought services. Nothing: the command
-// stays with the folder. On stderr it says which namespace it takes, or which others there are.
+// stays with the folder. Only the folder's own cluster is asked. On stderr it says which namespace
+// it takes, or which others there are.
 [[nodiscard]] std::optional<NamespaceClient> find_other_namespace(const Flags& flags,
                                                                   const SoughtScheduler& sought);
 

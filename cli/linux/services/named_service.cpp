@@ -91,7 +91,7 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
   TRY(tasks);
   const std::string handed_over =
       flags.has("framework") ? "" : default_namespace(flags).value_or("");
-  const auto views = all_namespaces(master, Detail::Brief).value_or(std::vector<ServicesView>());
+  auto views = all_namespaces(master, Detail::Brief).value_or(std::vector<ServicesView>());
   std::vector<std::string> spaces;
   for (const ServicesView& view : views) {
     if (view.find(name) == nullptr) continue;
@@ -99,8 +99,12 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
       return named_in(master, view.space, name);
     spaces.push_back(view.space);
   }
-  if (spaces.empty() || flags.has("framework") || !tasks->empty())
+  if (flags.has("framework") || !tasks->empty()) return NamedService{*framework};
+  if (spaces.empty()) {
+    if (auto folder = folder_link(state_folder_in(flags))->look(Detail::Brief, ""))
+      views.push_back(*std::move(folder));
     return NamedService{.framework = *framework, .suggestion = similar_service_text(views, name)};
+  }
   if (spaces.size() > 1)
     return refuse("several namespaces have '" + name + "'; " + namespace_advice(spaces));
   mention_found_namespace(master, spaces.front());

@@ -150,10 +150,10 @@ Command ps_command() {
        .argument = "SERVICE",
        .argument_optional = true,
        .summary = "List the services and jobs, or the instances and runs of one.",
-       .about = "Without a namespace it lists the state folder. If the default folder has no "
-                "services, it takes the only namespace that you may see. If it lacks SERVICE, it "
-                "takes the only one with that. With --master it lists all namespaces that you may "
-                "see."});
+       .about =
+           "Without a namespace it lists the state folder. If the default folder has no services, "
+           "it takes the only namespace that you may see. A SERVICE that the default folder lacks "
+           "is sought in the namespaces. With --master it lists all namespaces that you may see."});
 }
 
 Command history_command() {
