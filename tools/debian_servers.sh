@@ -2,15 +2,20 @@
 # Makes a Debian with nginx, PostgreSQL and a JVM in a folder. tests/clients/debian_image_test.py
 # makes images of it. It needs root, and keeps a folder that is there.
 #
-# usage: tools/debian_servers.sh [FOLDER]     default: build/debian/servers
+# usage: tools/debian_servers.sh [FOLDER]     default: /var/cache/meseta-tests/debian-servers
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=tools/debian_tree.sh
 source tools/debian_tree.sh
 
-tree=$(realpath -m "${1:-build/debian/servers}")
+tree=$(realpath -m "${1:-/var/cache/meseta-tests/debian-servers}")
 if [[ -d $tree ]]; then exit; fi
 need_root
+# All clones share it.
+mkdir -p "${tree%/*}"
+exec {lock}>"$tree.lock"
+flock "$lock"
+if [[ -d $tree ]]; then exit; fi
 make_tree bookworm "$tree.base"
 cp -L --remove-destination /etc/hosts /etc/resolv.conf "$tree.base/etc/"
 # As in images of PostgreSQL, the entrypoint makes the database.

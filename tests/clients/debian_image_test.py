@@ -31,7 +31,7 @@ from images import ARCHITECTURE, digest, layer
 from own_network import enter_own_network
 from sizes import sized
 
-TREE = pathlib.Path(os.environ.get("DEBIAN_TREE", "build/debian/servers"))
+TREE = pathlib.Path(os.environ.get("DEBIAN_TREE", "/var/cache/meseta-tests/debian-servers"))
 # Each byte of an image is hashed and unpacked several times. So it has only these programs, and their libraries.
 PROGRAMS = "bash cat chmod chown dash env id initdb locale nginx postgres psql sed setpriv sleep tee".split()
 UNUSED = ("./dev/*", "./etc/ssl/certs", "./usr/share/doc", "./usr/share/man", "./usr/share/locale", "./usr/share/i18n", "./usr/share/fonts",

@@ -17,7 +17,7 @@ from docker_tasks import docker
 from fault_points import arm
 from volume_tasks import VolumeCase, bind
 
-TREE = Path(os.environ.get("DEBIAN_TREE", "build/debian/servers")).absolute()
+TREE = Path(os.environ.get("DEBIAN_TREE", "/var/cache/meseta-tests/debian-servers")).absolute()
 POINTS = re.findall(r'"(\w+: [a-z ]+)"', Path("backends/linux/io/os/fault_point.hpp").read_text(encoding="utf-8"))
 SETTINGS = "export PATH=$(echo /usr/lib/postgresql/*/bin):/bin PGDATA=/srv LC_ALL=C; "
 # For an executor, which has the programs of this computer, and the tree at /opt.
