@@ -104,11 +104,12 @@ void ChangeRequests::add(Asked asked, const std::shared_ptr<HttpExchange>& excha
 }
 
 void ChangeRequests::begin(const Job& job) {
-  in_background([job] { job->request = read_services_request(job->space, job->verb, job->body); },
-                [this, job] {
-                  if (!job->request) return finish(job, refused(400, job->request.error().message));
-                  copy(job);
-                });
+  in_background(
+      [job] { read_services_request(job->space, job->verb, job->body).swap(job->request); },
+      [this, job] {
+        if (!job->request) return finish(job, refused(400, job->request.error().message));
+        copy(job);
+      });
 }
 
 void ChangeRequests::copy(const Job& job) {

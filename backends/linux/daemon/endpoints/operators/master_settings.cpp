@@ -1,9 +1,9 @@
 #include "backends/linux/daemon/endpoints/operators/master_settings.hpp"
 
-#include <boost/locale/encoding_utf.hpp>
 #include <utility>
 
 #include "engine/authorizer/acls_json.hpp"
+#include "engine/base/utf8.hpp"
 
 namespace meseta {
 
@@ -127,9 +127,11 @@ HttpResponse MasterSettings::get(std::string_view path, const Subject& client) c
 
 void MasterSettings::put(std::string_view path, const std::string& json, const Subject& client,
                          const OperatorSession::Answer& answer) {
-  // The conversion leaves out invalid bytes. get() could not show a name that has them.
-  if (boost::locale::conv::utf_to_utf<char>(json) != json) {
-    return answer(refused(400, "The body is not encoded in UTF-8; expected UTF-8"));
+  // get() could not show a name with invalid bytes.
+  for (std::string_view rest = json; !rest.empty();) {
+    const std::size_t size = first_character_size(rest);
+    if (size == 0) return answer(refused(400, "The body is not encoded in UTF-8; expected UTF-8"));
+    rest.remove_prefix(size);
   }
   if (path == "/acls") {
     if (!is_admin(client)) {
