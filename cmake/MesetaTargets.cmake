@@ -44,8 +44,8 @@ function(meseta_compile_options target)
      AND target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$")
     target_compile_options(${target} PRIVATE -mllvm -inline-threshold=700)
   endif()
-  # The loops of these call functions and build texts. Unrolling or vectorising them takes a tenth of the compiler's time, for nothing.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND target MATCHES "^(api|backends_linux|cli.*|external|mesos_jni|model_reader|services)$")
+  # The loops of these call functions and build texts. Unrolling or vectorising them would only cost the compiler time.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND target MATCHES "^(api|backends_linux|cli.*|external|mesos_jni|model_reader)$")
     target_compile_options(${target} PRIVATE -fno-unroll-loops -fno-vectorize -fno-slp-vectorize)
   endif()
   # Some libraries need it, and all users of a precompiled header must have the same flags.

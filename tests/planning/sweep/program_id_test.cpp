@@ -11,10 +11,11 @@ namespace {
 
 TEST(ProgramId, IsTheContentOfTheLinkersNote) {
   const std::string id = program_id();
-  if (id.empty()) GTEST_SKIP() << "the linker writes no build id";
   const std::string type_and_owner("\3\0\0\0GNU\0", 8);
+  const std::string first_page = bytes_of_file("/proc/self/exe").substr(0, 4096);
+  if (first_page.find(type_and_owner) == std::string::npos) GTEST_SKIP() << "has no build id";
   EXPECT_GE(id.size(), 8U);
-  EXPECT_NE(bytes_of_file("/proc/self/exe").find(type_and_owner + id), std::string::npos);
+  EXPECT_NE(first_page.find(type_and_owner + id), std::string::npos);
 }
 
 }  // namespace
