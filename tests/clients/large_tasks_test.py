@@ -83,7 +83,7 @@ class LargeTasks(WornAgentCase):
             for folder in (draft, draft + "/runs", draft + "/runs/one"):
                 os.mkdir(folder)
             os.symlink("one", draft + "/runs/latest")
-        for number, draft in enumerate(drafts):  # All at once: the agent rereads each existing file.
+        for number, draft in enumerate(drafts):  # All at once: the agent scans each existing folder again and again.
             os.rename(draft, f"{executors}/t{number}")
         wait_until(lambda: self.agent.page("/metrics/snapshot")["gc/path_removals_pending"] == 20_000)
         framework = self.agent.page("/state")["frameworks"][0]
