@@ -1,14 +1,14 @@
 # In the direction of dependencies.
 meseta_library(model_traces FOLDER traces DEPS text engine_event COLD traces/even_model
   INTERNAL drawn_days job_links odd_rows sacct sacct_row slurm_words usage_record usage_sums)
-meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_demand workload/volume_churn
+meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_demand
   INTERNAL agent_blocks all_offers allotted_jobs imitated_turns job_chains job_demand job_graph job_host job_starter
            offer_collector offer_turns own_offers rule_book single_tasks turn_taker whole_jobs)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD scenario/external_kinds
   INTERNAL external_kinds longest_chain price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL external_figures loss_text money_figures
   COLD results/chart results/comparison results/loss_text results/money_figures results/summary_*)
-meseta_library(model_components FOLDER components INTERNAL booked_services scenario_rule_index simulated_team COLD *simulated_team
+meseta_library(model_components FOLDER components INTERNAL booked_services scenario_rule_index simulated_team
   DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
 # The simulator knows only the plain structs of a scenario, so it builds without the reader and protobuf.

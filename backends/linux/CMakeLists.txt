@@ -27,8 +27,8 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     !daemon/process/task_changes !daemon/process/master_endpoints !daemon/process/request_path
                     daemon/endpoints/agent/* !daemon/endpoints/agent/*_feed daemon/endpoints/*executor* daemon/endpoints/daemon_calls
                     daemon/endpoints/operators/*setting* daemon/endpoints/operators/operator_session daemon/endpoints/scheduler_tap
-                    daemon/endpoints/v0/cram_* daemon/log/log_toggle daemon/log/preemption_log
-                    daemon/metrics/agent_metrics daemon/metrics/preemption_metrics daemon/metrics/service_metrics
+                    daemon/endpoints/v0/cram_* daemon/log/log_toggle
+                    daemon/metrics/preemption_metrics daemon/metrics/service_metrics
                     daemon/pages/agent_*page* daemon/pages/cluster_timeline daemon/pages/container_page daemon/pages/group_usage
                     daemon/pages/network_statistics daemon/pages/sandbox_files daemon/pages/volumes_page
                     daemon/transport/leader_search daemon/transport/registration_size daemon/transport/remote_master
