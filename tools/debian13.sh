@@ -4,15 +4,15 @@
 #
 # usage: tools/debian13.sh [COMMAND...]     with a command: runs only that on Debian 13
 #
-# The system and its build are kept in DEBIAN13_DIR, by default build-debian13. Remove the folder to
-# start again; nothing is mounted in it.
+# The builds are kept in build-debian13, and the system, which all clones share, in /var/cache/meseta-tests/debian13.
+# Remove the folders to start again; nothing is mounted in them.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=tools/debian_tree.sh
 source tools/debian_tree.sh
 
-folder=$(realpath -m "${DEBIAN13_DIR:-build-debian13}")
-tree=$folder/root
+folder=$PWD/build-debian13
+tree=/var/cache/meseta-tests/debian13
 
 scenarios=(
   quickstart.yaml
@@ -25,8 +25,8 @@ scenarios=(
 
 # The first process in the namespaces. The checkout is at /meseta, with builds of its own.
 # shellcheck disable=SC2317  # It is called by its name.
-enter() { # FOLDER COMMAND...
-  local root=$1/root
+enter() { # FOLDER TREE COMMAND...
+  local root=$2
   mount --bind "$root" "$root"
   mount --bind . "$root/meseta"
   mount --bind "$1/build" "$root/meseta/build"
@@ -40,7 +40,7 @@ enter() { # FOLDER COMMAND...
   umount -l .
   cd /meseta
   # Not with exec: this shell reaps orphans.
-  "${@:2}"
+  "${@:3}"
   exit
 }
 
@@ -52,7 +52,7 @@ on_debian13() { # COMMAND...
   done
   "${own_namespaces[@]}" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=~root LANG=C.UTF-8 \
     PYTHONDONTWRITEBYTECODE=1 "${variables[@]}" \
-    bash -ec "$(declare -f enter); enter \"\$@\"" bash "$folder" "$@"
+    bash -ec "$(declare -f enter); enter \"\$@\"" bash "$folder" "$tree" "$@"
 }
 
 digest() { # COMMAND...
@@ -80,6 +80,10 @@ compare_digests() {
 }
 
 need_root
+# One clone at a time, as each may install packages.
+mkdir -p "${tree%/*}"
+exec {lock}>"$tree.lock"
+flock --nonblock "$lock" || { say "waiting for another clone that uses $tree" && flock "$lock"; }
 make_tree trixie "$tree"
 mkdir -p build build-first "$folder"/build{,-first} "$tree/meseta"
 chown --reference=. build build-first
