@@ -197,15 +197,15 @@ function(meseta_test folder)
     list(JOIN arg_EXCEPT_TESTS ":" patterns)
     set(filter TEST_FILTER "-${patterns}")
   endif()
-  # Tests that start processes can take long, so they come first.
-  set(cost)
+  # Tests that start processes can wait long, so they come first, and more of them run at once.
+  set(schedule PROCESSORS 2)
   if(arg_LABEL STREQUAL "linux" OR folder STREQUAL "cli")
-    set(cost COST 5)
+    set(schedule COST 5)
   endif()
   gtest_discover_tests(${name} ${filter}
     DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
-    PROPERTIES LABELS ${arg_LABEL} TIMEOUT 300 PROCESSORS 2 ${cost})
+    PROPERTIES LABELS ${arg_LABEL} TIMEOUT 300 ${schedule})
 endfunction()
 
 # meseta_schedule_test(NAME SECONDS [BUSY]): when ctest starts a test that takes about so long. The longest starts first.
