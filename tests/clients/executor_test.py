@@ -133,9 +133,10 @@ class CustomExecutors(ExecutorTest):
         framework = self.subscribed()
         self.start(framework, "a", "hello", command=PLAIN)
         self.assertEqual(framework.state_of("a", *DONE)["state"], "TASK_FINISHED")
+        # Read first, as the executor exits when another connection takes its subscription.
+        shown, = self.cluster.page("/slave(1)/containers")
         status, event = self.subscribe_executor(framework.info["id"], "worker")
         self.assertEqual((status, event["type"]), (200, "SUBSCRIBED"))
-        shown, = self.cluster.page("/slave(1)/containers")
         self.assertEqual(event["subscribed"]["container_id"], {"value": shown["container_id"]})
         self.assertEqual(self.subscribe_executor(framework.info["id"], "other")[0], 400)
 
