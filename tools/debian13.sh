@@ -5,14 +5,15 @@
 # usage: tools/debian13.sh [COMMAND...]     with a command: runs only that on Debian 13
 #
 # The builds are kept in build-debian13, and the system, which all clones share, in /var/cache/meseta-tests/debian13.
-# Remove the folders to start again; nothing is mounted in them.
+# With DEBIAN13_DIR both are in that folder. Remove the folders to start again; nothing is mounted in them.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=tools/debian_tree.sh
 source tools/debian_tree.sh
 
-folder=$PWD/build-debian13
+folder=$(realpath -m "${DEBIAN13_DIR:-build-debian13}")
 tree=/var/cache/meseta-tests/debian13
+if [[ -n ${DEBIAN13_DIR:-} ]]; then tree=$folder/root; fi
 
 scenarios=(
   quickstart.yaml
