@@ -1,7 +1,6 @@
 """Three real servers of ZooKeeper or etcd, each on a machine of its own."""
 
 import contextlib
-import importlib
 import importlib.util
 import json
 import os
@@ -10,16 +9,13 @@ import secrets
 import shutil
 import socket
 import subprocess
-import sys
 import urllib.request
 
 from own_network import shell
 from routed_machines import Machine
 from sizes import sized
-from store_servers import JAVA, LEAN_ETCD, LEAN_ZOOKEEPER, ZOOKEEPER_JARS, need_package
-from waiting import PATIENCE, wait_until
-
-sys.path.append("/usr/lib/python3/dist-packages")  # Debian's Python may not be the first in the PATH.
+from store_servers import JAVA, LEAN_ETCD, LEAN_ZOOKEEPER, ZOOKEEPER_JARS, etcdctl, need_package
+from waiting import wait_until
 
 
 class Program:
@@ -61,9 +57,6 @@ class Ensemble:
 
     def leads(self, server: Program) -> bool:
         """OSError if it does not serve."""
-        raise NotImplementedError
-
-    def remove_first_election_entry(self) -> None:
         raise NotImplementedError
 
     def fill(self) -> None:
@@ -127,15 +120,6 @@ class ZooKeepers(Ensemble):
             raise OSError("it does not serve")
         return b"Mode: leader" in answer
 
-    def remove_first_election_entry(self) -> None:
-        with contextlib.closing(importlib.import_module("kazoo.client").KazooClient(self.addresses, timeout=PATIENCE)) as client:
-            client.start(PATIENCE)
-            try:
-                first = min(name for name in client.get_children(self.path) if name.startswith("json.info_"))
-                client.delete(f"{self.path}/{first}")
-            finally:
-                client.stop()
-
     def fill(self) -> None:
         """The disk shrinks to what it holds. That fails if a server has just written."""
         wait_until(lambda: subprocess.run(["mount", "-o", f"remount,size={shutil.disk_usage(self.data).used + 8192}", self.data],
@@ -173,22 +157,14 @@ class Etcds(Ensemble):
             raise OSError("it knows no leader")
         return status["leader"] == status["header"]["member_id"]
 
-    def etcdctl(self, *arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
-        return subprocess.run(["etcdctl", "--endpoints", self.addresses, "--command-timeout", "30s", *arguments], input=text,
-                              env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
-
-    def remove_first_election_entry(self) -> None:
-        first = self.etcdctl("get", "--prefix", f"{self.path}/masters/", "--keys-only", "--sort-by", "CREATE").stdout.split()[0]
-        self.etcdctl("del", first).check_returncode()
-
     def fill(self) -> None:
-        wait_until(lambda: "space exceeded" in self.etcdctl("put", "/other", text="x" * 1_400_000).stderr)
+        wait_until(lambda: "space exceeded" in etcdctl(self.addresses, "put", "/other", text="x" * 1_400_000).stderr)
 
     def make_room(self) -> None:
         """A write that is under way can raise the alarm again."""
         def writes_again() -> bool:
             revision = self.status(self.leader())["header"]["revision"]
             steps = (("compact", "--physical", revision), ("defrag",), ("alarm", "disarm"), ("put", "/other", "x"))
-            return [self.etcdctl(*step).returncode for step in steps][1:] == [0, 0, 0]
+            return [etcdctl(self.addresses, *step).returncode for step in steps][1:] == [0, 0, 0]
 
         wait_until(writes_again)

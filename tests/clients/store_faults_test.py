@@ -20,6 +20,7 @@ from cluster import MESETA, RESOURCES, meseta, started
 from routed_machines import Machine, become_router, drop_no_packets, drop_packets
 from sizes import sized
 from store_ensembles import Ensemble, Etcds, Program, ZooKeepers
+from store_servers import remove_first_election_entry
 from store_ledger import Tasks, Write, Writes, ask, page
 from waiting import attempts, wait_until
 
@@ -209,7 +210,7 @@ class Faults(Site):
                 connection.request("GET", "/leaderz")
                 connection.getresponse().read()
                 old.process.send_signal(signal.SIGSTOP)
-                self.store.remove_first_election_entry()
+                remove_first_election_entry(self.store.url)
                 self.await_write()
                 connection.request("PUT", "/weights", '[{"role": "too-late", "weight": 2}]')
                 old.process.send_signal(signal.SIGCONT)

@@ -9,7 +9,7 @@ from unittest import mock
 from cluster import RESOURCES, Daemon, started
 from service_case import QUICK_MASTER, ServiceCase, service
 from store_case import StoreCase, leader_of
-from store_servers import Etcd, ZooKeeper
+from store_servers import Etcd, ZooKeeper, remove_first_election_entry
 from waiting import wait_until
 
 
@@ -33,8 +33,13 @@ class FindingCase(StoreCase, ServiceCase):
                                     *flags, log=self.enterContext((self.folder / "agent").open("w"))))
 
     def hang(self, master: Daemon) -> None:
+        """The test ends its lead. A session that is short enough to wait for could end too early on a busy machine."""
         master.process.send_signal(signal.SIGSTOP)
         self.addCleanup(master.process.send_signal, signal.SIGCONT)
+        remove_first_election_entry(self.url)
+
+    def two_masters(self) -> tuple[Daemon, Daemon]:
+        return leader_of(self.master(*QUICK_MASTER, timeout="5m")), self.master(*QUICK_MASTER, timeout="5m")
 
     def await_text(self, file: str, text: str, count: int = 1) -> None:
         wait_until(lambda: (self.folder / file).read_text().count(text) >= count)
@@ -50,8 +55,6 @@ class FindingCase(StoreCase, ServiceCase):
         self.await_text("log", "begun\n")
         logs = self.start("logs", "-f", "one")
         self.await_text("log", "begun\n", 2)
-        if leader_of(first, second) is second:  # The short session has ended on a busy machine.
-            first, second = second, first
         self.hang(first)
         self.meseta("weights", "set", "eng=2")
         wait_until(lambda: has_agent(second))
@@ -64,7 +67,7 @@ class FindingCase(StoreCase, ServiceCase):
 
 class EachStore(FindingCase):
     def test_all_leave_a_leader_that_hangs(self) -> None:
-        self.all_leave_a_leader_that_hangs(leader_of(self.master(*QUICK_MASTER, timeout="4s")), self.master(*QUICK_MASTER))
+        self.all_leave_a_leader_that_hangs(*self.two_masters())
 
     def test_a_command_says_that_the_store_has_no_master(self) -> None:
         self.assertIn(f"{self.url}: no master is listed there", self.meseta("state", status=2))
@@ -116,7 +119,7 @@ class OnEtcd(EachStore):
     kind = Etcd
 
     def test_all_leave_a_leader_that_hangs_with_a_list(self) -> None:
-        first, second = leader_of(self.master(*QUICK_MASTER, timeout="4s")), self.master(*QUICK_MASTER)
+        first, second = self.two_masters()
         self.masters = listed(first, second)
         self.all_leave_a_leader_that_hangs(first, second)
 
@@ -127,7 +130,7 @@ class OnEtcd(EachStore):
         self.scheduler()
         self.up(service())
         self.url = self.server.new_url()
-        self.master()
+        leader_of(self.master())
         self.assertIn("does not know them", self.meseta("up", self.file(service()), "--master", self.url, status=2))
         self.meseta("up", self.file(service()), "--master", f"file://{self.folder}/url")
 

@@ -1,6 +1,8 @@
 """Real servers of ZooKeeper and etcd for tests, each with its own folder and ports."""
 
 import contextlib
+import importlib
+import importlib.util
 import os
 import pathlib
 import secrets
@@ -8,13 +10,16 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import unittest
 import urllib.request
 
 from cluster import free_port
 from java_flags import QUICK
-from waiting import wait_until
+from waiting import PATIENCE, wait_until
+
+sys.path.append("/usr/lib/python3/dist-packages")  # Debian's Python may not be the first in the PATH.
 
 ZOOKEEPER_JARS = ("/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-nop.jar")
 JAVA = ("java", "-Xmx256m", *QUICK, "-cp", ":".join(ZOOKEEPER_JARS))
@@ -28,6 +33,29 @@ def need_package(found: object, package: str) -> None:
     if not found:
         assert not os.environ.get("REQUIRE_LINUX"), f"the package {package} is missing"
         raise unittest.SkipTest(f"needs the package {package}")
+
+
+def etcdctl(addresses: str, *arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
+    need_package(shutil.which("etcdctl"), "etcd-client")
+    return subprocess.run(["etcdctl", "--endpoints", addresses, "--command-timeout", "30s", *arguments], input=text,
+                          env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
+
+
+def remove_first_election_entry(url: str) -> None:
+    """The store does the same when the leader's session ends. The URL has no login."""
+    scheme, _, addresses, path = url.split("/", 3)
+    if scheme == "etcd:":
+        first = etcdctl(addresses, "get", "--prefix", f"/{path}/masters/", "--keys-only", "--sort-by", "CREATE").stdout.split()[0]
+        etcdctl(addresses, "del", first).check_returncode()
+        return
+    need_package(importlib.util.find_spec("kazoo"), "python3-kazoo")
+    with contextlib.closing(importlib.import_module("kazoo.client").KazooClient(addresses, timeout=PATIENCE)) as client:
+        client.start(PATIENCE)
+        try:
+            first = min(name for name in client.get_children(f"/{path}") if name.startswith("json.info_"))
+            client.delete(f"/{path}/{first}")
+        finally:
+            client.stop()
 
 
 class StoreServer:
