@@ -1,5 +1,6 @@
 #include "api/codec/ids.hpp"
 
+#include <boost/endian/conversion.hpp>
 #include <charconv>
 #include <cstddef>
 #include <cstdint>
@@ -53,21 +54,18 @@ Result<Uuid> uuid(std::string_view bytes) {
   if (bytes.size() != kUuidBytes) {
     return refuse("expected 16 bytes, not " + std::to_string(bytes.size()));
   }
-  Uuid uuid;
-  for (std::size_t i = 0; i < kUuidBytes; ++i) {
-    std::uint64_t& half = i < kUuidBytes / 2 ? uuid.high : uuid.low;
-    half = half << 8U | static_cast<unsigned char>(bytes[i]);
-  }
+  const auto* const halves = reinterpret_cast<const unsigned char*>(bytes.data());
+  const Uuid uuid{boost::endian::load_big_u64(halves),
+                  boost::endian::load_big_u64(halves + kUuidBytes / 2)};
   if (!uuid.valid()) return refuse("expected a UUID, not only zeros");
   return uuid;
 }
 
 std::string bytes_of(const Uuid& uuid) {
   std::string bytes(kUuidBytes, '\0');
-  auto next = bytes.begin();
-  for (const std::uint64_t half : {uuid.high, uuid.low}) {
-    for (int shift = 56; shift >= 0; shift -= 8) *next++ = static_cast<char>(half >> shift);
-  }
+  auto* const halves = reinterpret_cast<unsigned char*>(bytes.data());
+  boost::endian::store_big_u64(halves, uuid.high);
+  boost::endian::store_big_u64(halves + kUuidBytes / 2, uuid.low);
   return bytes;
 }
 
