@@ -61,6 +61,18 @@ class FoundNamespace(NamespaceCase):
         self.assertIn("stays until `meseta down web --namespace shop`", self.up(service("api", instances=0), namespace="shop"))
         self.assertEqual(self.apart("down", "api", "--master", self.masters)[1], note)
 
+    def test_exec_refuses_an_instance_that_two_namespaces_have_and_logs_says_that_it_chooses(self) -> None:
+        self.local()
+        for space in ("shop", "blog"):
+            self.up(service(command=f"echo {space} | tee space; exec sleep 600"), namespace=space)
+        advice = "several namespaces have 'web.1'; add --namespace blog or shop\n"
+        self.assertEqual(self.meseta("exec", "web.1", "--", "true", status=2), "meseta: " + advice)
+        self.until(lambda: self.meseta("exec", "web.1", "-n", "shop", "--", "cat", "space", status=None) == "shop\n")
+        self.until(lambda: self.apart("logs", "web.1") == ("blog\n", "meseta: taking the newest task, as " + advice))
+        self.assertIn("unknown service '../web.yaml'", self.meseta("ps", "../web.yaml", "-n", "shop", status=2))
+        self.meseta("down", "--yes", "-n", "blog")
+        self.assertEqual(self.apart("exec", "web.1", "--", "cat", "space"), ("shop\n", ""))
+
     def test_only_namespaces_that_the_caller_may_see_count(self) -> None:
         self.local(*credentials("ann", "bob"), "--authenticate-http-readonly", "--authenticate-http-readwrite")
         for principal, space in (("bob", "blog"), ("ann", "shop")):

@@ -20,17 +20,11 @@ const CommandLine kKillLine{
 
 // The id of the one framework that runs such a task. Empty if there is none.
 Result<std::string> only_owner(MasterQuery& master, const std::string& name) {
-  const auto page = master.get("/tasks", "limit=-1&task_id=" + percent_encoded(name));
-  TRY(page);
-  std::string owner;
-  for (const Json task : list_in(*page, "tasks")) {
-    if (names_terminal_state(text_in(task, "state"))) continue;
-    if (!owner.empty() && owner != text_in(task, "framework_id")) {
-      return refuse("several frameworks run a task '" + name + "'; name one with --framework");
-    }
-    owner = text_in(task, "framework_id");
-  }
-  return owner;
+  const auto owners = frameworks_running(master, name);
+  TRY(owners);
+  if (owners->size() > 1)
+    return refuse("several frameworks run a task '" + name + "'; name one with --framework");
+  return owners->empty() ? "" : owners->front();
 }
 
 Result<void> kill_task(const Flags& flags) {

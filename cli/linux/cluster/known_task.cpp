@@ -1,5 +1,7 @@
 #include "cli/linux/cluster/known_task.hpp"
 
+#include <set>
+
 #include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/task_state.hpp"
@@ -55,6 +57,16 @@ ErrorOr<KnownTask> find_task(MasterQuery& master, const std::string& name,
                    .container = container_of_task(task),
                    .ended = names_terminal_state(state),
                    .started = state != "TASK_STAGING" && state != "TASK_STARTING"};
+}
+
+Result<std::vector<std::string>> frameworks_running(MasterQuery& master, const std::string& name) {
+  const auto page = master.get("/tasks", "limit=-1&task_id=" + percent_encoded(name));
+  TRY(page);
+  std::set<std::string> ids;
+  for (const Json task : list_in(*page, "tasks")) {
+    if (!names_terminal_state(text_in(task, "state"))) ids.insert(text_in(task, "framework_id"));
+  }
+  return std::vector(ids.begin(), ids.end());
 }
 
 Result<std::string> find_framework(MasterQuery& master, const std::string& name) {

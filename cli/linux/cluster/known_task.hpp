@@ -27,6 +27,10 @@ struct KnownTask {
 [[nodiscard]] ErrorOr<KnownTask> find_task(MasterQuery& master, const std::string& name,
                                            const std::string& framework);
 
+// The ids of the frameworks that have a task with this id which has not ended.
+[[nodiscard]] Result<std::vector<std::string>> frameworks_running(MasterQuery& master,
+                                                                  const std::string& name);
+
 // --framework
 [[nodiscard]] Flag framework_flag();
 

@@ -100,6 +100,12 @@ Result<KnownTask> task_to_enter(MasterQuery& master, const Flags& flags) {
   const std::string& name = flags.argument();
   const auto framework = framework_of_task(master, flags);
   TRY(framework);
+  if (framework->empty()) {
+    const auto running = frameworks_running(master, name);
+    TRY(running);
+    if (running->size() > 1) return refuse(several_tasks_text(master, name, *running));
+    if (!running->empty()) return find_task(master, name, running->front());
+  }
   auto task = find_task(master, name, *framework);
   if (!failed_as(task, ErrorKind::NotFound)) return task;
   const auto service = find_service(master, flags);

@@ -79,6 +79,11 @@ Result<void> print_logs(const Flags& flags) {
     if (*found) return {};
   }
   TRY(task);
+  if (framework->empty()) {
+    const auto running = frameworks_running(*master, name);
+    if (running && running->size() > 1)
+      complain("taking the newest task, as " + several_tasks_text(*master, name, *running));
+  }
   const auto agent = master->agent(task->agent);
   TRY(agent);
   TaskOutput output(*agent, task->framework, task->executor, task->member);

@@ -1,5 +1,7 @@
 #include "cli/linux/services/named_service.hpp"
 
+#include <algorithm>
+
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/services/found_namespace.hpp"
 #include "cli/linux/services/namespace_search.hpp"
@@ -8,6 +10,7 @@
 #include "cli/linux/services/service_tasks.hpp"
 #include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
+#include "text/screen.hpp"
 
 namespace meseta::cli {
 
@@ -75,6 +78,18 @@ Result<std::string> framework_of_task(MasterQuery& master, const Flags& flags) {
   if (!flags.has("namespace") && !is_instance && !(named && named->status)) return "";
   TRY(named);
   return named->framework;
+}
+
+std::string several_tasks_text(const MasterQuery& master, const std::string& name,
+                               const std::vector<std::string>& frameworks) {
+  std::vector<std::string> spaces;
+  for (const ServicesView& view :
+       all_namespaces(master, Detail::Brief).value_or(std::vector<ServicesView>())) {
+    if (std::ranges::count(frameworks, view.framework_id) > 0) spaces.push_back(view.space);
+  }
+  if (spaces.size() == frameworks.size())
+    return without_controls("several namespaces have '" + name + "'; " + namespace_advice(spaces));
+  return "several frameworks run a task '" + name + "'; name one with --framework";
 }
 
 Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {

@@ -20,6 +20,10 @@ struct NamedService {
 // The id or name of the framework among whose tasks the argument is sought. Empty: any.
 [[nodiscard]] Result<std::string> framework_of_task(MasterQuery& master, const Flags& flags);
 
+// Says that these frameworks all run a task with this id, and how to choose one.
+[[nodiscard]] std::string several_tasks_text(const MasterQuery& master, const std::string& name,
+                                             const std::vector<std::string>& frameworks);
+
 // Without a namespace: in the framework of a folder, or else in the only namespace that has it.
 [[nodiscard]] Result<NamedService> find_service(MasterQuery& master, const Flags& flags);
 

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "api/error_texts.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "text/known_names.hpp"
 
@@ -91,8 +92,9 @@ std::optional<HttpResponse> ReadRequests::answer_to(const Reader& reader) const 
   if (std::binary_search(names.begin(), names.end(), reader.service)) {
     return namespace_answer(*shown);
   }
-  return refused(404, std::string(api::kUnknownServiceText) + " " + quote_input(reader.service) +
-                          known_names(reader.service, names, "none"));
+  const std::string asked = percent_decoded(reader.service);
+  return refused(404, std::string(api::kUnknownServiceText) + " " + quote_input(asked) +
+                          known_names(asked, names, "none"));
 }
 
 bool ReadRequests::serve(const Reader& reader) const {
