@@ -25,6 +25,9 @@ endif()
 # Most units of these libraries include the master and the agent, so their precompiled header has both.
 set(meseta_libraries_with_nodes "^(backends_.*|cli.*|external|model_components|planning|planning_dry_run)$")
 
+# With sanitizers these are cold as a whole. That saves half of the compiler's time, and the tests spend little time in them.
+set(meseta_libraries_cold_with_sanitizers "^(model_(components|results|scenario|traces)|modules_.*|services|text)$")
+
 # meseta_compile_options(TARGET [UNSANITIZED] [EXCEPTIONS])
 # Only with EXCEPTIONS can its code throw and catch: other code is a seventh smaller, and compiles faster. RTTI stays, as tests derive
 # from its classes.
@@ -38,6 +41,10 @@ function(meseta_compile_options target)
     target_compile_options(${target} PRIVATE
       "-fsanitize=${MESETA_SANITIZE}" -fno-sanitize-recover=all -fno-omit-frame-pointer -O1 -g1
       -UNDEBUG -D_GLIBCXX_ASSERTIONS)
+  endif()
+  # g++ would look for garbage in its memory again and again, which takes a fifth of its time for unoptimised units.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    target_compile_options(${target} PRIVATE --param=ggc-min-heapsize=1500000)
   endif()
   # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT MESETA_SANITIZE
@@ -106,6 +113,9 @@ function(meseta_library name)
       set(precompiled PRECOMPILED nodes)
     else()
       set(precompiled PRECOMPILED events)
+    endif()
+    if(MESETA_SANITIZE AND name MATCHES "${meseta_libraries_cold_with_sanitizers}")
+      set(arg_COLD ALL)
     endif()
     meseta_join(${name} ${precompiled} COLD ${arg_COLD} EXCEPTIONS ${arg_EXCEPTIONS})
     set(scope PUBLIC)
