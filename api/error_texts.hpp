@@ -2,8 +2,8 @@
 // depends.
 //
 // An ERROR event has only a message, and one status of HTTP has several causes. So the words are a
-// part of the protocol: Mesos and earlier releases send them too, and they must not change. No
-// other code compares them.
+// part of the protocol: Mesos and earlier releases send them too, and they must not change. The
+// texts of task statuses and of pages are not here: a client compares them where it reads them.
 #pragma once
 
 #include <cstdint>

@@ -20,7 +20,7 @@ if(reader)
                       reader/foreign_format reader/older_import reader/services_file reader/short_forms reader/zone_rule
                       reader/build_external reader/external_section reader/full_detail reader/reduction reader/trace_formats
                  INTERNAL build_rules build_service_parts every_agent foreign_format older_import priority_warnings rule_warnings
-                          external_section full_detail services_file short_forms zone_rule)
+                          endless_run external_section full_detail services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
   if(MESETA_WITH_LINUX)
     meseta_library(model_convert FOLDER convert DEPS model_reader COLD convert/*)

@@ -32,7 +32,7 @@ void sum_up_misfits(Service& service) {
       service.obstacle += "and more";
       return;
     }
-    const char* const kind = reason.ends_with("spread allows") ? " places" : " agents";
+    const char* const kind = reason == kPlaceIsFull ? " places" : " agents";
     service.obstacle +=
         (who.second == 1 ? who.first : each + std::to_string(who.second) + kind) + " " + reason;
   }

@@ -9,6 +9,7 @@
 namespace meseta::services {
 
 inline constexpr const char* kHasMaintenance = "has a maintenance";
+inline constexpr const char* kPlaceIsFull = "has the most instances that spread allows";
 
 // `reason` follows the name, as in `lacks mem`.
 void note_misfit(Service& service, const std::string& name, std::string reason);

@@ -121,7 +121,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     const bool compares =
         !disk.empty() || (!task.spread.empty() && counts.places.staying.in(best->in_place) > 0);
     if (place_is_full) {
-      note_misfit(service, best->place, "has the most instances that spread allows");
+      note_misfit(service, best->place, kPlaceIsFull);
     } else if (violates_rules(service, offer)) {
       if (!preemption_) service.compares_from = {};
     } else if (!share || no_better) {

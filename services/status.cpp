@@ -5,6 +5,7 @@
 #include "engine/resources/text_form.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
+#include "services/misfits.hpp"
 #include "services/port_check.hpp"
 #include "services/rollout.hpp"
 #include "services/version_history.hpp"
@@ -79,7 +80,7 @@ std::string lack_of_room(const Service& service) {
   const TaskSpec& task = service.target.task;
   const bool one_each = task.spread == "hostname" && task.spread_max == 1 && !service.has_data() &&
                         service.instances.size() < service.terms.instances &&
-                        service.obstacle.ends_with("spread allows");
+                        service.obstacle.ends_with(kPlaceIsFull);
   if (one_each) return "no room: " + service.obstacle + "; `instances: all` runs one on each agent";
   return "no room: " + service.obstacle +
          (replaces ? "; update.unavailable lets old instances stop first" : "");

@@ -8,6 +8,7 @@
 #include "cli/flags/module_flags.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
+#include "model/reader/endless_run.hpp"
 #include "model/reader/full_detail.hpp"
 #include "planning/trials/trial.hpp"
 #include "text/output_file.hpp"
@@ -76,8 +77,7 @@ Result<planning::Question> read_question(const CommandLine& line, const Flags& f
   std::vector<std::string> overrides = flags.all("set");
   auto plan = planning::plan_trial(flags.argument(), overrides, &warnings);
   // A question about one moment needs no end of the run.
-  if (!plan && line.find("at") != nullptr &&
-      plan.error().message.ends_with("expected a duration in the scenario")) {
+  if (!plan && line.find("at") != nullptr && plan.error().message.ends_with(kRunNeverEnds)) {
     const auto at = parse_duration(flags.get("at").value_or(""));
     const std::string duration = print_duration(std::max(at.value_or(0), hours(1).ns));
     overrides.push_back("duration=" + duration);

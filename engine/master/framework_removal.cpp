@@ -97,7 +97,7 @@ void on_durable(State& m, const FrameworkRemoved& record, const Turn& turn) {
   if (framework.session.valid()) {
     m.sessions.erase(framework.session);
     if (framework.subscription) {
-      refuse_framework(m, framework.session, "Framework has been removed", turn);
+      refuse_framework(m, framework.session, kFrameworkWasRemoved, turn);
     } else {
       turn.out.close(framework.session);
     }

@@ -266,7 +266,7 @@ void on(State& m, const Subscribe& call, const Turn& turn) {
   }
   if (slot == kNoSlot) {
     if (is_removed(m, id)) {
-      return refuse_framework(m, session, "Framework has been removed", turn);
+      return refuse_framework(m, session, kFrameworkWasRemoved, turn);
     }
     if (m.frameworks.holds(id)) {
       return refuse_framework(

@@ -13,6 +13,8 @@ namespace meseta::master {
 // Sent to the older session if two sessions subscribe with the same framework id. The newer session
 // is served, in whatever order the calls arrive.
 inline constexpr const char* kFailedOver = "Framework failed over";
+// Sent to a framework at its removal, and if it subscribes again.
+inline constexpr const char* kFrameworkWasRemoved = "Framework has been removed";
 
 void on(State& m, const Subscribe& call, const Turn& turn);
 void on_durable(State& m, const FrameworkAdmitted& record, const Turn& turn);

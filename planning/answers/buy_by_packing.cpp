@@ -102,13 +102,8 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
         "Tasks can be placed again, whatever their budgets say. With --keep '*' they stay, and "
         "agents are only added.");
   }
-  input.describe(answer, found.exposed, found.held_back);
-  if (future.waiting) {
-    std::erase_if(answer.notes, [](const std::string& note) {
-      return note.starts_with("No room") && note.find("waiting") != std::string::npos;
-    });
-    answer.losses.clear();  // The waiting tasks include those whose agent is missing.
-  }
+  input.describe(answer, found.exposed, found.held_back, future.waiting);
+  if (future.waiting) answer.losses.clear();  // They include tasks whose agent is missing.
   answer.losses.insert(answer.losses.end(), remarks.losses.begin(), remarks.losses.end());
   answer.certainty += bought.bound_text();
   if (found.mix)

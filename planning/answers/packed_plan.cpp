@@ -5,7 +5,7 @@
 namespace meseta::planning {
 
 void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& exposed,
-                          std::uint64_t held_back) const {
+                          std::uint64_t held_back, bool places_waiting) const {
   answer.notes.push_back(domains.of_class.empty()
                              ? "No room is kept for a failure."
                              : "Room is kept for the loss of any one " + domains.noun +
@@ -18,8 +18,7 @@ void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& expose
                            counted(held_back, "task") +
                            " until the lost agents are removed from the cluster.");
   }
-  source.describe(answer, {.exact = false});
-  if (!source.recorded()) answer.certainty.erase(answer.certainty.rfind(" One seed"));
+  source.describe(answer, {.exact = false, .takes_seeds = false, .places_waiting = places_waiting});
   Answer::Table table{.title = "Tasks without a place after a loss",
                       .left = 3,
                       .rows = {{"task", "lost " + domains.noun, "why"}}};

@@ -12,8 +12,8 @@ namespace meseta::planning {
 
 struct PackedPlan {
   // Sets the certainty, and adds what the plan does about failures.
-  void describe(Answer& answer, const std::vector<ExposedTask>& exposed,
-                std::uint64_t held_back) const;
+  void describe(Answer& answer, const std::vector<ExposedTask>& exposed, std::uint64_t held_back,
+                bool places_waiting = false) const;
   // These two add keys to the open object.
   void write(JsonWriter& json, const std::vector<ExposedTask>& exposed,
              std::uint64_t held_back) const;

@@ -116,16 +116,19 @@ void StateSource::describe(Answer& answer, Method method) const {
     const auto [first, last] = std::ranges::minmax(facts_, {}, &StateFacts::at);
     std::string when = to_text(first.at);
     if (to_text(last.at) != when) when += " to " + to_text(last.at);
-    answer.certainty =
-        "Simulated " + (at_ ? "until " + when : "without faults until the peak, after " + when) +
-        ", with " + content + ". " +
-        (facts_.size() == 1
-             ? "One seed gives no confidence interval; use more --seeds."
-             : "Figures are means of " + counted(facts_.size(), "seed") +
-                   ", ± their 95 % confidence interval. Without ±, all seeds agree.");
+    answer.certainty = "Simulated " +
+                       (at_ ? "until " + when : "without faults until the peak, after " + when) +
+                       ", with " + content + ".";
+    if (facts_.size() > 1) {
+      answer.certainty += " Figures are means of " + counted(facts_.size(), "seed") +
+                          ", ± their 95 % confidence interval. Without ±, all seeds agree.";
+    } else if (method.takes_seeds) {
+      answer.certainty += " One seed gives no confidence interval; use more --seeds.";
+    }
   }
   add_preemption_notes(scenario, answer, method.preempts);
-  if (const Estimate waiting = figure(&StateFacts::waiting); waiting.max > 0) {
+  if (const Estimate waiting = figure(&StateFacts::waiting);
+      waiting.max > 0 && !method.places_waiting) {
     answer.notes.push_back("No room is kept for " + waiting.words("waiting task") + ".");
     if (recorded_) add_loss_of_missing_agents(scenario, answer);
   }

@@ -78,6 +78,8 @@ class StateSource {
   struct Method {
     bool exact = true;  // No order and no heuristic has decided.
     bool preempts = false;
+    bool takes_seeds = true;      // More seeds would give a confidence interval.
+    bool places_waiting = false;  // The answer has room for the tasks that wait.
   };
   void describe(Answer& answer, Method method) const;
   void describe(Answer& answer) const { describe(answer, Method{}); }

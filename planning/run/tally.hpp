@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "engine/base/int128.hpp"
+#include "engine/master/frameworks.hpp"
 #include "model/results/quantiles.hpp"
 #include "model/results/sample.hpp"
 #include "model/results/summary.hpp"
@@ -24,7 +25,7 @@ namespace meseta::planning {
 
 // What the master answers a framework that subscribes again after its removal, and why it removed
 // it.
-inline constexpr const char* kRefusedLate = "Framework has been removed";
+inline constexpr const char* kRefusedLate = master::kFrameworkWasRemoved;
 inline constexpr const char* kTimedOut = "it was disconnected for longer than its failover_timeout";
 
 class RunRecorder;

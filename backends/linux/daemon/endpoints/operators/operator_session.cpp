@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "api/error_texts.hpp"
+#include "engine/master/operate_on_agent.hpp"
 
 namespace meseta {
 
@@ -67,7 +68,8 @@ Result<void> check_storable(const api::MasterChange& change, std::uint32_t encod
 // A reply has only a text, so that tells a valid call for which resources are lacking.
 unsigned refusal_status(const api::MasterChange& change, std::string_view error) {
   if (is_change<KillFrameworkTask>(change) || is_change<MarkAgentGone>(change)) return 404;
-  if (is_change<OperateOnAgent>(change) && !error.starts_with("operation.")) return 409;
+  if (is_change<OperateOnAgent>(change) && !error.starts_with(master::kInvalidOperation))
+    return 409;
   const bool too_high = api::classify_error(error) == ErrorKind::Unavailable;
   return change.has_quota && too_high ? 409 : 400;
 }

@@ -192,7 +192,7 @@ void V0Schedulers::ended(DriverSession& driver, DriverSession::End how) {
                               api::v0::framework_error(kDriverDisconnected));
     } else if (how == End::Closed &&
                options_.gate.options().master.registry().removed(driver.claimed())) {
-      driver.send_error("Framework has been removed");
+      driver.send_error(master::kFrameworkWasRemoved);
     }
   }
   authenticator_.forget(pid);
