@@ -35,6 +35,7 @@ ROOT = os.path.dirname(os.path.dirname(HERE))
 FOLDERS = ["allocator", "limiter", "authorizer", "master", "agent"]
 BYTES_MAX = 8 << 30  # Of memory, as a mutant may allocate without end.
 SPARE_SECONDS = 10
+SEARCH_SECONDS_MAX = 900
 
 # The test programs with their arguments. The fastest come first and kill most mutants.
 PROGRAMS: dict[str, list[str]] = {
@@ -59,16 +60,20 @@ CHECKS = {"meseta": SWARM, "meseta shop": SHOP}
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
 
-def run(command: list[str], environment: dict[str, str], seconds: float | None) -> str:
-    """Returns the failure, or an empty text."""
+def failed_output(command: list[str], environment: dict[str, str], seconds: float | None) -> tuple[str, str]:
+    """How the program has failed, and its output. Both are empty if it has not."""
     try:
         done = subprocess.run(["prlimit", f"--as={BYTES_MAX}", *command], cwd=ROOT, env={**os.environ, **ENVIRONMENT, **environment},
                               timeout=seconds, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     except subprocess.TimeoutExpired:
-        return "it hangs"
-    if done.returncode == 0:
-        return ""
-    return killer(done.stdout.decode(errors="replace")) or f"exit status {done.returncode}"
+        return "it hangs", ""
+    return (f"exit status {done.returncode}", done.stdout.decode(errors="replace")) if done.returncode else ("", "")
+
+
+def run(command: list[str], environment: dict[str, str], seconds: float | None) -> str:
+    """Returns the failure, or an empty text."""
+    how, output = failed_output(command, environment, seconds)
+    return killer(output) or how
 
 
 def killer(output: str) -> str:
@@ -100,6 +105,23 @@ class Program:
         if not self.reached[number]:
             return ""
         return run(self.command, {"MUTANT": str(number)}, 3 * self.seconds + SPARE_SECONDS)
+
+
+class SeedSearch:
+    """`meseta check` with all mutants. Only a seed that fails also runs without its mutant, as all seeds would take minutes."""
+
+    def __init__(self, command: list[str]) -> None:
+        self.command = command
+
+    def kill(self, number: int) -> str:
+        """Returns the failure, or an empty text."""
+        how, output = failed_output(self.command, {"MUTANT": str(number)}, SEARCH_SECONDS_MAX)
+        if seed := re.search(r"^seed (\d+): ", output, re.MULTILINE):
+            alone = list(self.command)
+            alone[alone.index("--seeds") + 1] = f"{seed[1]}..{seed[1]}"
+            if found := run(alone, {}, SEARCH_SECONDS_MAX):
+                raise RuntimeError(f"seed {seed[1]} of {self.command[2]} fails without any mutant: {found}")
+        return killer(output) or how
 
 
 def sample(count: int, seed: int) -> dict[int, tuple[str, Mutation]]:
@@ -200,7 +222,12 @@ def by_hand(options: argparse.Namespace) -> int:
         raise RuntimeError(f"by_hand.txt: these mistakes do not compile: {'; '.join(wrong)}")
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         linked = dict(zip(names, pool.map(builder.link, names)))
-        programs = dict(zip(runs, pool.map(lambda words: Program([linked[words[0]], *words[1:]]), runs)))
+
+        def program_of(words: tuple[str, ...]) -> Program | SeedSearch:
+            command = [linked[words[0]], *words[1:]]
+            return SeedSearch(command) if words[0] == "meseta" else Program(command)
+
+        programs = dict(zip(runs, pool.map(program_of, runs)))
         failures = list(pool.map(lambda number: programs[arguments_of(mistakes[number])].kill(number), mistakes))
     survivors = 0
     for it, found in zip(chosen, failures):
