@@ -11,6 +11,7 @@ function(meseta_flags_of target out)
   string(TOUPPER "${CMAKE_BUILD_TYPE}" type)
   separate_arguments(flags UNIX_COMMAND "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${type}}")
   get_target_property(options ${target} COMPILE_OPTIONS)
+  list(FILTER options EXCLUDE REGEX "^SHELL:-mllvm ")  # They are for the optimiser.
   set(${out} ${flags} ${options} "-std=c++${CMAKE_CXX_STANDARD}" PARENT_SCOPE)
 endfunction()
 

@@ -46,14 +46,8 @@ function(meseta_compile_options target)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(${target} PRIVATE --param=ggc-min-heapsize=1500000)
   endif()
-  # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT MESETA_SANITIZE
-     AND target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$")
-    target_compile_options(${target} PRIVATE -mllvm -inline-threshold=700)
-  endif()
-  # The loops of these call functions and build texts. Unrolling or vectorising them would only cost the compiler time.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND target MATCHES "^(api|backends_linux|cli.*|external|mesos_jni|model_reader)$")
-    target_compile_options(${target} PRIVATE -fno-unroll-loops -fno-vectorize -fno-slp-vectorize)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    meseta_optimiser_options(${target})
   endif()
   # Some libraries need it, and all users of a precompiled header must have the same flags.
   target_compile_options(${target} PRIVATE -pthread)
@@ -180,7 +174,7 @@ function(meseta_proto name)
 endfunction()
 
 # meseta_test(FOLDER [LABEL label] [EXCEPT files...] [EXCEPT_TESTS patterns...] [DEPS libraries...])
-# The .cpp files below tests/FOLDER as one binary, each TEST a ctest. Without any it is skipped.
+# The .cpp files below tests/FOLDER as one binary, each TEST a ctest (with sanitizers: the binary). Without any it is skipped.
 # Tests run from the root of the repository, so they name its files by relative paths. EXCEPT: paths
 # below tests/ that are not compiled. EXCEPT_TESTS: names, as for --gtest_filter, that ctest does not run.
 function(meseta_test folder)
@@ -203,9 +197,15 @@ function(meseta_test folder)
     add_dependencies(quick_tests ${name})
   endif()
   set(filter)
-  if(arg_EXCEPT_TESTS)
-    list(JOIN arg_EXCEPT_TESTS ":" patterns)
+  list(JOIN arg_EXCEPT_TESTS ":" patterns)
+  if(patterns)
     set(filter TEST_FILTER "-${patterns}")
+  endif()
+  # A sanitized program needs longer to start and to end than most cases do to run.
+  if(MESETA_SANITIZE AND arg_LABEL STREQUAL "unit" AND NOT patterns)
+    add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+    set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 3600)
+    return()
   endif()
   # Tests that start processes can wait long, so they come first, and more of them run at once.
   set(schedule PROCESSORS 2)

@@ -55,7 +55,7 @@ function(meseta_variant name)
       set_property(TARGET ${target} PROPERTY ${property} ${value})
     endforeach()
     get_target_property(options ${library} COMPILE_OPTIONS)
-    list(FILTER options EXCLUDE REGEX "^-mllvm$|^-inline-threshold=")  # The profile says what to inline.
+    list(FILTER options EXCLUDE REGEX "^SHELL:-mllvm ")  # The profile says what to inline.
     # Without the last, the profile would know a function of one file by the folder of the copy.
     target_compile_options(${target} PRIVATE ${options} ${arg_COMPILE} "SHELL:-mllvm -static-func-full-module-prefix=false")
     set_target_properties(${target} PROPERTIES EXPORT_COMPILE_COMMANDS OFF UNITY_BUILD OFF)

@@ -19,14 +19,14 @@ endforeach()
 
 # What needs an optional part, in folders that do not.
 set(files_left_out)
-set(tests_left_out)
+set(cli_tests_left_out)
 if(NOT MESETA_WITH_LINUX)
   file(GLOB_RECURSE files_left_out RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" cli/linux/* planning/calibrate/* planning/dry_run/*)
   list(APPEND files_left_out cli/help_test.cpp)
-  list(APPEND tests_left_out MesetaRun.UnsupportedPartsAreRefusedAtTheirPlace MesetaRun.AnUnknownBackendIsRefusedWithTheKnownOnes)
+  list(APPEND cli_tests_left_out MesetaRun.UnsupportedPartsAreRefusedAtTheirPlace MesetaRun.AnUnknownBackendIsRefusedWithTheKnownOnes)
 endif()
 if(NOT MESETA_WITH_LUA)
-  list(APPEND tests_left_out Readme.ItsLargestRunsWorkInASmallerSize)
+  list(APPEND cli_tests_left_out Readme.ItsLargestRunsWorkInASmallerSize)
 endif()
 
 # The mirror: tests/engine/limiter is the test of engine/limiter, and linked with it. Those of the
@@ -44,7 +44,7 @@ foreach(library IN LISTS mirrored_libraries)
     elseif(folder STREQUAL "backends/linux")
       set(label linux)
     endif()
-    meseta_test(${folder} LABEL ${label} EXCEPT ${files_left_out} EXCEPT_TESTS ${tests_left_out}
+    meseta_test(${folder} LABEL ${label} EXCEPT ${files_left_out} EXCEPT_TESTS ${${library}_tests_left_out}
                 DEPS ${library} ${support})
   endif()
 endforeach()
