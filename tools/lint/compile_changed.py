@@ -21,6 +21,8 @@ ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)
 # Generated code, and CMake's units that check whether a header compiles alone. Of each benchmark the tiny copy is enough.
 LEFT_OUT = re.compile(r"[.]pb[.]cc$|/embedded/|/build_info[.]cpp$|_verify_interface_header_sets/|CMakeFiles/bench_(?!allocator_workloads)")
 OUTPUT = re.compile(r" -o \S+ -c ")
+# As no code is generated, the precompiled headers of cold units serve the hot ones too.
+HOT_HEADER = re.compile(r"(-include-pch common/(?:events|nodes))[.]pch")
 
 
 @functools.cache
@@ -44,7 +46,8 @@ def is_affected(unit: str, changed: set[str]) -> bool:
 
 
 def errors(entry: dict[str, str]) -> str:
-    command = OUTPUT.sub(" -fsyntax-only -Wno-unused-command-line-argument ", entry["command"])
+    command = HOT_HEADER.sub(r"-O0 \1_cold.pch", entry["command"])
+    command = OUTPUT.sub(" -fsyntax-only -Wno-unused-command-line-argument ", command)
     done = subprocess.run(command, shell=True, cwd=entry["directory"], capture_output=True, text=True, check=False)
     return (done.stderr or f"{entry['file']}: exit status {done.returncode}\n") if done.returncode else ""
 
