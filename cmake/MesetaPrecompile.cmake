@@ -31,6 +31,29 @@ function(meseta_add_common_code precompiled flags)
   add_dependencies(meseta_common_code meseta_common_tests)
 endfunction()
 
+# The target meseta_common_NAME makes common/NAME.pch, with the flags of `target` and these ones. `with_code`: a flag, or empty.
+function(meseta_add_precompiled name target header with_code)
+  set(precompiled "${PROJECT_BINARY_DIR}/common/${name}.pch")
+  file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/common")
+  meseta_flags_of(${target} flags)
+  set(compiler "${CMAKE_CXX_COMPILER}" ${flags} ${ARGN} -x c++-header)
+  # Relative, as the compiler cache makes it: failed CHECKs name their file.
+  file(RELATIVE_PATH root "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
+  file(RELATIVE_PATH relative "${PROJECT_BINARY_DIR}" "${header}")
+  set(compile ${compiler} "-I${root}" "${relative}")
+  add_custom_command(OUTPUT "${precompiled}" "${precompiled}.sum"
+    COMMAND ${compile} -Xclang -fno-pch-timestamp -fpch-instantiate-templates ${with_code} -o "${precompiled}"
+    COMMAND ${compile} -E -P -o "${precompiled}.txt"
+    COMMAND "${CMAKE_COMMAND}" -E sha256sum "common/${name}.pch.txt" > "${precompiled}.sum"
+    COMMAND ${compiler} "-I${PROJECT_SOURCE_DIR}" "${header}" -M -MQ "${precompiled}" -MF "${precompiled}.d"
+    DEPENDS "${header}" DEPFILE "${precompiled}.d" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}"
+    COMMENT "Precompiling common headers (${name})" VERBATIM)
+  add_custom_target(meseta_common_${name} DEPENDS "${precompiled}")
+  if(with_code)
+    meseta_add_common_code("${precompiled}" "${flags}")
+  endif()
+endfunction()
+
 # meseta_precompile(TARGET KIND [COLD] UNITS units...). COLD: the units are not optimised.
 function(meseta_precompile target kind)
   cmake_parse_arguments(PARSE_ARGV 2 arg "COLD" "" "UNITS")
@@ -39,45 +62,35 @@ function(meseta_precompile target kind)
   endif()
   string(TOUPPER "-DMESETA_COMMON_${kind}" define)
   set(header "${PROJECT_SOURCE_DIR}/cmake/common.hpp")
+  set(name ${kind})
+  set(more)
   set(with_code)
   if(kind STREQUAL "tests")
-    list(APPEND define -DGTEST_HAS_PTHREAD=1)  # As GoogleTest's targets want it.
+    set(more -DGTEST_HAS_PTHREAD=1)  # As GoogleTest's targets want it.
     # With clang 19, units call a constructor of <compare> that neither they nor the header's code have.
     if(meseta_has_cold_units AND NOT MESETA_ALL_COLD AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15)
       set(header "${PROJECT_SOURCE_DIR}/cmake/common_code.hpp")
       set(with_code -fpch-codegen)
     endif()
   elseif(arg_COLD)
-    string(APPEND kind _cold)
-    list(APPEND define -O0)
+    set(name ${kind}_cold)
+    set(more -O0)
   endif()
-  set(precompiled "${PROJECT_BINARY_DIR}/common/${kind}.pch")
-  if(NOT TARGET meseta_common_${kind})
-    file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/common")
-    meseta_flags_of(${target} flags)
-    set(compiler "${CMAKE_CXX_COMPILER}" ${flags} ${define} -x c++-header)
-    # Relative, as the compiler cache makes it: failed CHECKs name their file.
-    file(RELATIVE_PATH root "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
-    file(RELATIVE_PATH relative "${PROJECT_BINARY_DIR}" "${header}")
-    set(compile ${compiler} "-I${root}" "${relative}")
-    add_custom_command(OUTPUT "${precompiled}" "${precompiled}.sum"
-      COMMAND ${compile} -Xclang -fno-pch-timestamp -fpch-instantiate-templates ${with_code} -o "${precompiled}"
-      COMMAND ${compile} -E -P -o "${precompiled}.txt"
-      COMMAND "${CMAKE_COMMAND}" -E sha256sum "common/${kind}.pch.txt" > "${precompiled}.sum"
-      COMMAND ${compiler} "-I${PROJECT_SOURCE_DIR}" "${header}" -M -MQ "${precompiled}" -MF "${precompiled}.d"
-      DEPENDS "${header}" DEPFILE "${precompiled}.d" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}"
-      COMMENT "Precompiling common headers (${kind})" VERBATIM)
-    add_custom_target(meseta_common_${kind} DEPENDS "${precompiled}")
-    if(with_code)
-      meseta_add_common_code("${precompiled}" "${flags}")
+  if(NOT TARGET meseta_common_${name})
+    meseta_add_precompiled(${name} ${target} "${header}" "${with_code}" ${define} ${more})
+    # Ninja works in the order of the folders. In that of its first user, all units that are left would wait for this header.
+    if(kind STREQUAL "events")
+      string(REPLACE events nodes later ${name})
+      meseta_add_precompiled(${later} ${target} "${header}" "" -DMESETA_COMMON_NODES ${more})
     endif()
   endif()
-  add_dependencies(${target} meseta_common_${kind})
+  set(precompiled "${PROJECT_BINARY_DIR}/common/${name}.pch")
+  add_dependencies(${target} meseta_common_${name})
   if(with_code)
     target_link_libraries(${target} PRIVATE meseta_common_code)
     set_property(SOURCE ${arg_UNITS} APPEND PROPERTY OBJECT_DEPENDS "${precompiled}.names")
   endif()
   # Ninja compiles in the build's folder, so the path is the same in every clone.
-  set_property(SOURCE ${arg_UNITS} APPEND PROPERTY COMPILE_OPTIONS -include-pch "common/${kind}.pch")
+  set_property(SOURCE ${arg_UNITS} APPEND PROPERTY COMPILE_OPTIONS -include-pch "common/${name}.pch")
   set_property(SOURCE ${arg_UNITS} APPEND PROPERTY OBJECT_DEPENDS "${precompiled}")
 endfunction()
