@@ -1,3 +1,4 @@
+#include <charconv>
 #include <utility>
 
 #include "api/codec/descriptions.hpp"
@@ -20,8 +21,10 @@ void write_url(const AgentInfo& agent, std::uint32_t number, wire::URL& to) {
   to.set_scheme("http");
   to.mutable_address()->set_hostname(agent.hostname.str());
   if (!agent.ip.empty()) to.mutable_address()->set_ip(agent.ip.str());
-  const auto port = parse_quantity(agent.port.view());
-  to.mutable_address()->set_port(port ? static_cast<std::int32_t>(port->milli / 1'000) : 0);
+  const std::string_view digits = agent.port.view();
+  std::int32_t port = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), port);
+  to.mutable_address()->set_port(port);
   to.set_path("/slave(" + std::to_string(number) + ")");
 }
 

@@ -14,17 +14,25 @@ namespace {
 constexpr std::size_t kEpochDigits = 16;  // With the cluster.
 constexpr std::size_t kUuidBytes = 16;
 
-// An id that is not written as to_string() writes it was not given by a master.
+// An id that is not written as to_string() writes it was not given by a master. Its number is
+// filled with zeros to `digits` digits.
 template <class Id>
-Id id_of(std::string_view text, std::string_view mark) {
-  if (text.size() <= kEpochDigits + mark.size()) return {};
+Id id_of(std::string_view text, std::string_view mark, std::size_t digits = 1) {
+  if (text.size() < kEpochDigits + mark.size() + digits) return {};
+  if (text.substr(kEpochDigits, mark.size()) != mark) return {};
   std::uint64_t epoch = 0;
-  std::from_chars(text.data(), text.data() + kEpochDigits, epoch, 16);
+  for (const char c : text.substr(0, kEpochDigits)) {
+    const bool is_decimal = c >= '0' && c <= '9';
+    if (!is_decimal && (c < 'a' || c > 'f')) return {};
+    epoch = epoch << 4U | static_cast<unsigned>(is_decimal ? c - '0' : c - 'a' + 10);
+  }
   Id id{.epoch = static_cast<std::uint32_t>(epoch),
         .cluster = {static_cast<std::uint32_t>(epoch >> 32U)}};
   const std::string_view number = text.substr(kEpochDigits + mark.size());
-  std::from_chars(number.data(), number.data() + number.size(), id.number);
-  return to_string(id) == text ? id : Id{};
+  if (number.size() > digits && number.front() == '0') return {};
+  const char* const end = number.data() + number.size();
+  const auto read = std::from_chars(number.data(), end, id.number);
+  return read.ec == std::errc() && read.ptr == end ? id : Id{};
 }
 
 }  // namespace
@@ -34,7 +42,7 @@ AgentId agent_id(std::string_view text) {
   return id.epoch > kEpochMax.value ? AgentId{} : id;
 }
 FrameworkId framework_id(std::string_view text) {
-  const auto assigned = id_of<FrameworkId>(text, "-");
+  const auto assigned = id_of<FrameworkId>(text, "-", 4);
   if (assigned.valid() || text.empty()) return assigned;
   Digest digest;
   digest.fold_bytes(text.data(), text.size());

@@ -74,6 +74,13 @@ TEST(Ids, OfAFrameworkCanBeItsOwn) {
   EXPECT_TRUE(framework_id("0000000000000000-0000").valid());
 }
 
+TEST(Ids, OfAFrameworkHaveFourDigitsOrNoLeadingZero) {
+  EXPECT_EQ(framework_id("0000000000000001-0007"), (FrameworkId{1, 7}));
+  EXPECT_EQ(framework_id("0000000000000001-12345"), (FrameworkId{1, 12'345}));
+  for (const char* const own : {"0000000000000001-7", "0000000000000001-00007"})
+    EXPECT_GT(framework_id(own).epoch, kEpochMax.value) << own;
+}
+
 TEST(Ids, NotGivenByAMasterAreInvalid) {
   for (const char* const text :
        {"", "S1", "0000000000000001-S", "0000000000000001-S01", "0000000000000001-S-1",
