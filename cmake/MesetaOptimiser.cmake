@@ -15,7 +15,7 @@ function(meseta_optimiser_options target)
   if(target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$" AND NOT MESETA_SANITIZE)
     # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
     list(APPEND options -inline-threshold=700)
-  elseif(target MATCHES "^(backends_linux|cli.*|external|mesos_jni|model_reader)$")
+  elseif(target MATCHES "^(backends_linux|cli.*|external|mesos_jni)$")
     # Their time goes into the kernel and other libraries, so only short functions are inlined.
     list(APPEND options -inline-threshold=125 -inlinehint-threshold=175)
   endif()
