@@ -1,5 +1,7 @@
 #include "modules/jwt/token_check.hpp"
 
+#include <strings.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <memory>
@@ -24,6 +26,12 @@ std::optional<std::string> header_field(const Result<JsonValue>& header, std::st
   return field == nullptr ? std::nullopt : std::optional(field->text);
 }
 
+// Some versions of libjwt check this, and others do not.
+bool has_plain_type(jwt_t* token) {
+  const char* const type = jwt_get_header(token, "typ");
+  return type == nullptr || strcasecmp(type, "JWT") == 0;
+}
+
 Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
   const auto header = parse_json(from_base64url(token.substr(0, token.find('.'))));
   const auto id = header_field(header, "kid");
@@ -39,7 +47,7 @@ Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
         jwt_decode(&read, token.c_str(), reinterpret_cast<const unsigned char*>(key.bytes.data()),
                    static_cast<int>(key.bytes.size()));
     OwnedToken owned(read, jwt_free);
-    if (error == 0 && jwt_get_alg(read) == algorithm) return owned;
+    if (error == 0 && jwt_get_alg(read) == algorithm && has_plain_type(read)) return owned;
   }
   if (expected.empty()) return refuse("the token is signed with an unknown key");
   std::string names;
