@@ -6,6 +6,8 @@ import subprocess
 import tempfile
 import unittest
 
+from two_computers import need
+
 NEW_MOUNTS = 0x20000  # CLONE_NEWNS, for unshare(2).
 
 
@@ -51,6 +53,7 @@ class Ext4Disk(Disk):
     """It has no blocks that only root can use."""
 
     def __init__(self, megabytes: int, inodes: int) -> None:
+        need("mkfs.ext4")
         self.folder = tempfile.mkdtemp(prefix="meseta-disk-")
         with tempfile.NamedTemporaryFile(dir="/dev/shm") as image:
             subprocess.run(["mkfs.ext4", "-q", "-m0", "-b4096", f"-N{inodes}", image.name, f"{megabytes}m"], check=True)

@@ -37,7 +37,7 @@ class Transfers(FetchTest):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(certificate, key)
         server = self.serve(context)
-        server.pages["/a"] = (200, {}, b"text")
+        server.pages["/a"] = (200, {"Content-Length": "4"}, b"text")  # The server closes without a message of TLS.
         uri = f"https://127.0.0.1:{server.server_port}/a"
         self.refused("certificate", "--uri", uri)
         self.fetched("--uri", uri, env={**os.environ, "SSL_CERT_FILE": certificate})
@@ -57,7 +57,7 @@ class Transfers(FetchTest):
         for why, uri in (("answered 404", self.url + "/none"),
                          ("answered 304", self.page("/304", b"", 304)),
                          ("connect", f"http://127.0.0.1:{closed_port(self)}/a"),
-                         ("remaining", self.page("/cut", b"short", **{"Content-Length": "100"})),
+                         ("with 95 bytes", self.page("/cut", b"short", **{"Content-Length": "100"})),
                          ("No such file", self.outside + "/none"),
                          ("not a regular file", "file:///dev/zero"),
                          ("not a regular file", self.outside),

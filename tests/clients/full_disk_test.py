@@ -226,6 +226,7 @@ class KindsOfTasks(WornAgentCase):
         self.check_kept(self.sandbox("task") / "kept")
 
     def test_a_file_outside_keeps_its_attributes(self) -> None:
+        need("chattr")
         self.start(agent_disk=self.disk.folder)
         theirs = Path(self.disk.folder, "theirs")
         theirs.touch()

@@ -38,7 +38,8 @@ class Authority:
         folder.mkdir()
         (folder / "config").write_text(CA_CONFIG)
         (folder / "index").touch()
-        self.openssl(f"req -x509 {NEW_KEY} -days 3650 -subj /CN={folder.name} -keyout ca.key -out ca.pem")
+        self.openssl(f"req -x509 {NEW_KEY} -days 3650 -subj /CN={folder.name} -addext keyUsage=keyCertSign,cRLSign "
+                     "-keyout ca.key -out ca.pem")
 
     def openssl(self, arguments: str) -> None:
         subprocess.run(["openssl", *arguments.split()], cwd=self.folder, check=True, capture_output=True)
