@@ -95,6 +95,11 @@ class Tally(unittest.TextTestResult):
         super().addSubTest(test, subtest, err)
         Tally.ran += 1
 
+    def addError(self, test: unittest.TestCase, err: Any) -> None:
+        """An error in setUpClass is no case for unittest, which can then end as if the file had none."""
+        super().addError(test, err)
+        Tally.ran += 1
+
     def addSkip(self, test: unittest.TestCase, reason: str) -> None:
         super().addSkip(test, reason)
         Tally.skips.append((str(test), reason))
@@ -107,7 +112,9 @@ def run(file: str, arguments: list[str]) -> int:
     try:
         runpy.run_path(file, run_name="__main__")
     except SystemExit as end:
-        if end.code and (end.code != NO_TESTS or Tally.ran):
+        if end.code == NO_TESTS and Tally.ran:
+            return 1
+        if end.code and end.code != NO_TESTS:
             raise
     for test, reason in Tally.skips:
         print(f"skipped {test}: {reason}", file=sys.stderr)
