@@ -1,4 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
+if(POLICY CMP0174)
+  cmake_policy(SET CMP0174 NEW)  # A keyword may have no value. Otherwise CMake 3.31 warns.
+endif()
 project(meseta VERSION 0.3.0 DESCRIPTION "A deterministic cluster scheduler core" LANGUAGES CXX)
 
 option(BUILD_TESTING "Build the tests" ${PROJECT_IS_TOP_LEVEL})
