@@ -55,7 +55,8 @@ make_tree() { # RELEASE FOLDER
     die "debootstrap failed: $(tail -n 5 "$2.log")"
   rm -f "$2.new"/var/cache/apt/archives/*.deb
   echo force-unsafe-io >"$2.new/etc/dpkg/dpkg.cfg.d/quick"
-  printf '%s\n' 'path-exclude=/usr/share/doc/*' 'path-exclude=/usr/share/locale/*' >>"$2.new/etc/dpkg/dpkg.cfg.d/quick"
+  # libmesos comes with the copyright notices of its libraries.
+  printf '%s\n' 'path-exclude=/usr/share/'{doc,locale}'/*' 'path-include=/usr/share/doc/*/copyright' >>"$2.new/etc/dpkg/dpkg.cfg.d/quick"
   echo 'Acquire::Languages "none";' >"$2.new/etc/apt/apt.conf.d/quick"
   # No package starts a service.
   printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$2.new/usr/sbin/policy-rc.d"
