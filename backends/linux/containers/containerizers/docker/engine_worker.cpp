@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <ctime>
 #include <iterator>
 
 #include "backends/linux/containers/common/task_folder.hpp"
@@ -110,8 +111,10 @@ void EngineWorker::take_jobs() {
 
 void EngineWorker::follow_events(DockerEngine& engine) {
   if (!events_) {
-    auto call = engine.begin(
-        "GET", "/events?" + agents_filter({{"type", "container"}, {"event", "create"}}));
+    // Podman can answer before it follows its events. So it must also send those from now on.
+    const std::string path = "/events?since=" + std::to_string(std::time(nullptr)) + "&";
+    auto call =
+        engine.begin("GET", path + agents_filter({{"type", "container"}, {"event", "create"}}));
     if (!call) return;
     events_ = *std::move(call);
     lines_ = {};
