@@ -19,7 +19,7 @@ endforeach()
 
 # What needs an optional part, in folders that do not.
 set(files_left_out)
-set(cli_tests_left_out)
+set(cli_tests_left_out)  # LIBRARY_tests_left_out applies to the tests of that library only.
 if(NOT MESETA_WITH_LINUX)
   file(GLOB_RECURSE files_left_out RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" cli/linux/* planning/calibrate/* planning/dry_run/*)
   list(APPEND files_left_out cli/help_test.cpp)

@@ -21,7 +21,7 @@ Id id_of(std::string_view text, std::string_view mark, std::size_t digits = 1) {
   if (text.size() < kEpochDigits + mark.size() + digits) return {};
   if (text.substr(kEpochDigits, mark.size()) != mark) return {};
   std::uint64_t epoch = 0;
-  for (const char c : text.substr(0, kEpochDigits)) {
+  for (const char c : text.substr(0, kEpochDigits)) {  // from_chars() would take capitals too.
     const bool is_decimal = c >= '0' && c <= '9';
     if (!is_decimal && (c < 'a' || c > 'f')) return {};
     epoch = epoch << 4U | static_cast<unsigned>(is_decimal ? c - '0' : c - 'a' + 10);

@@ -38,6 +38,8 @@ CommandLine exec_line() {
           "this program or the task does. The exit status is that of the command, or 128 plus the "
           "signal that ended it. "
           "TASK can also be a service, for one of its instances, or SERVICE.NAME for a sidecar. "
+          "If several frameworks run a task with this id, --namespace or --framework must name "
+          "one. "
           "Example: meseta exec web -it -- sh",
       .flags = {{.name = "interactive",
                  .help = "Pass the standard input on to the command.",

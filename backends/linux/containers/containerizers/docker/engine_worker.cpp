@@ -111,7 +111,7 @@ void EngineWorker::take_jobs() {
 
 void EngineWorker::follow_events(DockerEngine& engine) {
   if (!events_) {
-    // Podman can answer before it follows its events. So it must also send those from now on.
+    // An engine may answer before it follows its events. With `since` it also sends those between.
     const std::string path = "/events?since=" + std::to_string(std::time(nullptr)) + "&";
     auto call =
         engine.begin("GET", path + agents_filter({{"type", "container"}, {"event", "create"}}));
