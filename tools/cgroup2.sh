@@ -67,8 +67,10 @@ if grep -qw amx_tile /proc/cpuinfo; then
 fi
 
 : >"$shared/output" # Here already, as `tail` can be faster than the second Linux.
+# Its processes take turns at each system call, which is faster on one processor of the host. This is the one that the script runs on.
+read -ra stat </proc/self/stat
 # The kernel's messages are printed only if it fails.
-LD_PRELOAD=$preload linux.uml mem=2G root=/dev/root rootfstype=hostfs rootflags=/ ro ubda="$shared/disk" \
+LD_PRELOAD=$preload taskset --cpu-list "${stat[38]}" linux.uml mem=2G root=/dev/root rootfstype=hostfs rootflags=/ ro ubda="$shared/disk" \
   init="$shared/init" uml_dir="$shared" con=null con0=null,fd:2 con1=null,fd:1 loglevel=1 \
   </dev/null >"$shared/output" 2>"$shared/log" &
 second=$! # It is the leader of a process group.
