@@ -13,6 +13,7 @@ import concurrent.futures
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import time
@@ -72,12 +73,24 @@ def stem(path: str) -> str:
     return os.path.splitext(path)[0]
 
 
-def findings(unit: str, build: str, end: float) -> str | None:
+def plugin_flags(build: str) -> list[str]:
+    """Builds own_code.cpp with the compiler and the headers that lie beside clang-tidy. Without them it only takes longer."""
+    prefix = os.path.dirname(os.path.dirname(os.path.realpath(shutil.which("clang-tidy") or "")))
+    source, plugin = os.path.join(ROOT, "tools/lint/own_code.cpp"), os.path.join(build, "lint", f"own_code-{os.path.basename(prefix)}.so")
+    if not os.path.isdir(f"{prefix}/include/clang"):
+        return []
+    if not os.path.exists(plugin) or os.path.getmtime(plugin) < os.path.getmtime(source):
+        flags = ["-std=c++17", "-shared", "-fPIC", "-fno-rtti", "-isystem", f"{prefix}/include"]
+        subprocess.run([f"{prefix}/bin/clang++", *flags, "-o", plugin, source], check=True)
+    return [f"--load={plugin}"]
+
+
+def findings(unit: str, build: str, flags: list[str], end: float) -> str | None:
     """The output of clang-tidy for a unit, or None if the time was over."""
     if time.monotonic() > end:
         return None
     checks = CHECKS + (TEST_CHECKS if unit.startswith((f"{build}/tests/", f"{ROOT}/tests/")) else "")
-    command = ["clang-tidy", "--quiet", "-p", os.path.join(build, "lint"), f"--header-filter={OWN}", f"--checks={checks}", unit]
+    command = ["clang-tidy", "--quiet", *flags, "-p", os.path.join(build, "lint"), f"--header-filter={OWN}", f"--checks={checks}", unit]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     return done.stdout + (done.stderr if done.returncode != 0 and not done.stdout else "")
 
@@ -92,9 +105,10 @@ def main() -> int:
     build = os.path.abspath(options.build)
     units = chosen(units_of(build), options.files)
     end = time.monotonic() + options.seconds
+    flags = plugin_flags(build)
     found = missed = 0
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        for text in pool.map(lambda unit: findings(unit, build, end), units):
+        for text in pool.map(lambda unit: findings(unit, build, flags, end), units):
             if text:
                 print(text, end="", flush=True)
             found += bool(text)
