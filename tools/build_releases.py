@@ -19,12 +19,13 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/clients"))
 
 from releases import FOLDER, RELEASES, ROOT, Release
 
-# Nothing is optimised, and the warnings of a newer compiler are no errors.
-SETTINGS = ("CMAKE_CXX_FLAGS_RELEASE=-O0 -DNDEBUG", "MESETA_ALL_COLD=ON", "BUILD_TESTING=OFF", "BUILD_BENCHMARKS=OFF", "DEVELOPER=OFF",
+# Nothing is optimised, and the warnings of a newer compiler are no errors. With MESETA_ALL_COLD, names in 0.2.0 would clash.
+SETTINGS = ("CMAKE_CXX_FLAGS_RELEASE=-O0 -DNDEBUG", "BUILD_TESTING=OFF", "BUILD_BENCHMARKS=OFF", "DEVELOPER=OFF",
             "MESETA_WERROR=OFF", "MESETA_LIBMESOS=OFF")
 # Each is made in the releases that have its text.
 EDITS = (
     ("cmake/MesetaTargets.cmake", "PRIVATE -O1)", "PRIVATE -O0)"),
+    ("cmake/MesetaTargets.cmake", ",-O0,-O1>", ",-O0,-O0>"),
     ("model/traces/swf.cpp", "+ quoted(links_", "+ meseta::quoted(links_"),  # With the libraries of Debian 13 it finds std::quoted.
 )
 
