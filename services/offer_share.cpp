@@ -8,6 +8,8 @@ namespace meseta::services {
 
 namespace {
 
+constexpr std::uint64_t kSystemPortMax = 1023;
+
 Ranges only(std::uint64_t port) { return Ranges({{port, port}}); }
 
 // `ports` is not empty.
@@ -65,6 +67,8 @@ Result<Share> share_of(const Resources& offered, const Quantities& amounts,
     if (!free.contains(port.host)) return refuse("port " + std::to_string(port.host));
     free.subtract(only(port.host));
   }
+  // An operator who offers these means them for the service that names them, such as a proxy.
+  free.subtract(Ranges({{0, kSystemPortMax}}));
   for (Port& port : share.ports) {
     if (port.host == 0) {
       if (free.empty()) return refuse("ports");

@@ -79,12 +79,18 @@ class Cutter {
   }
 
   bool take_ports(std::uint64_t count, std::uint64_t turn) {
-    if (count == 0) return true;
-    for (Resource part : sources(Resource::of(KnownName::Ports, Ranges()))) {
-      const std::uint64_t some = std::min(count, part.ranges.count());
-      part.ranges = some_of(part.ranges, some, turn);
-      count -= some;
-      keep(part);
+    // Ports such as 443 come last, as a task that names them may follow.
+    constexpr std::uint64_t kSystemPortMax = 1023;
+    for (const bool system : {false, true}) {
+      if (count == 0) return true;
+      for (Resource part : sources(Resource::of(KnownName::Ports, Ranges()))) {
+        if (!system) part.ranges.subtract(Ranges({{0, kSystemPortMax}}));
+        const std::uint64_t some = std::min(count, part.ranges.count());
+        if (some == 0) continue;
+        part.ranges = some_of(part.ranges, some, turn);
+        count -= some;
+        keep(part);
+      }
     }
     return count == 0;
   }

@@ -104,12 +104,20 @@ TEST(AgentFilter, ComparesTextsNumbersAndPropertiesThatAreNoAttributes) {
   }
 }
 
+TEST(OfferShare, GivesAPortBelow1024OnlyToAServiceThatNamesIt) {
+  const Resources offered = *parse_resources("ports:[443,1023-1024]");
+  EXPECT_EQ(share_of(offered, {}, {{}, {.host = 443}}, 0)->resources,
+            *parse_resources("ports:[443,1024]"));
+  EXPECT_EQ(share_of(offered, {}, {{}, {}}, 0).error().message, "ports");
+}
+
 TEST(OfferShare, TakesReservedResourcesFirstAndKeepsTheirReservation) {
-  const Resources offered = *parse_resources("cpus:4;cpus(web):0.5;ports(web):[80];ports:[90-91]");
+  const Resources offered =
+      *parse_resources("cpus:4;cpus(web):0.5;ports(web):[80];ports:[9000-9001]");
   const Quantities one = parse_resources("cpus:1")->scalars();
   const auto share = share_of(offered, one, {{}, {.host = 80}}, 1);
   EXPECT_EQ(share->resources,
-            *parse_resources("cpus:0.5;cpus(web):0.5;ports(web):[80];ports:[91]"));
+            *parse_resources("cpus:0.5;cpus(web):0.5;ports(web):[80];ports:[9001]"));
   EXPECT_EQ(share_of(offered, one, {{.host = 81}}, 0).error().message, "port 81");
   EXPECT_EQ(share_of(offered, one, {{}, {}, {}, {}}, 0).error().message, "ports");
 }

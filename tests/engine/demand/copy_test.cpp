@@ -57,6 +57,12 @@ TEST(Copy, HasThePortsThatItNamesAndSoManyMore) {
   EXPECT_EQ(cut(wanted, resources("ports:[102-110]")), "no room");
 }
 
+TEST(Copy, GetsPortsBelow1024Last) {
+  const Resources free = resources("ports:[80-80, 443-443, 31000-31000]");
+  EXPECT_EQ(cut(copies(1, "", {.ports = 1}), free, 1), as_text("ports:[31000-31000]"));
+  EXPECT_EQ(cut(copies(1, "", {.ports = 2}), free), as_text("ports:[80-80, 31000-31000]"));
+}
+
 TEST(Copy, GetsOtherPortsInEachTurn) {
   const CountedShape wanted = copies(1, "cpus:1", {.ports = 2});
   const Resources free = resources("cpus:1;ports:[100-102, 106-106]");
