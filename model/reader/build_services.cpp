@@ -38,13 +38,29 @@ void refuse_keys_of_the_other(const Definition& from, bool job, const Building& 
   }
 }
 
+// Crontabs have these forms too. They are replaced here, as a scheduler of an earlier release would
+// never run a job that has one.
+std::string usual_schedule(std::string text) {
+  if (text == "@midnight") return "@daily";
+  if (text == "@annually") return "@yearly";
+  std::size_t begin = 0;
+  for (const std::string_view whole : {"*/60", "*/24"}) {
+    begin = text.find_first_not_of(" \t", begin);
+    const std::size_t end = text.find_first_of(" \t", begin);
+    if (end == std::string::npos) break;
+    if (text.substr(begin, end - begin) == whole) text.replace(begin, whole.size(), "0");
+    begin = text.find_first_of(" \t", begin);
+  }
+  return text;
+}
+
 services::Terms build_service_terms(const Definition& from, bool job, const Building& building) {
   services::Terms made{.job = job,
                        .instances = from.instances(),
                        .depends_on = {from.depends_on().begin(), from.depends_on().end()},
                        .backoff = nanoseconds(from.backoff()),
                        .backoff_max = nanoseconds(from.backoff_max()),
-                       .schedule = from.schedule(),
+                       .schedule = usual_schedule(from.schedule()),
                        .retries = from.retries(),
                        .everywhere = building.places.given(from, "instances: all"),
                        .at_once = from.at_once(),
@@ -76,7 +92,7 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
   if (const auto valid = services::Schedule::parse(made.schedule);
       !made.schedule.empty() && !valid) {
     building.refuse(from, "schedule",
-                    "schedule is " + quote_input(made.schedule) + ": " + valid.error().message);
+                    "schedule is " + quote_input(from.schedule()) + ": " + valid.error().message);
   }
   return made;
 }

@@ -33,6 +33,18 @@ services::ServiceSpec spec_in(const std::string& yaml) {
               : services::ServiceSpec();
 }
 
+TEST(ServicesFiles, TakeTheRareFormsOfACrontab) {
+  for (const auto& [written, meant] : {std::pair{"@midnight", "@daily"},
+                                       {"@annually", "@yearly"},
+                                       {"*/60 * * * *", "0 * * * *"},
+                                       {"*/60  */24 * * *", "0  0 * * *"},
+                                       {"*/24 * */24 * *", "*/24 * */24 * *"}}) {
+    EXPECT_EQ(spec_in(job("schedule: '" + std::string(written) + "'")).terms.schedule, meant);
+  }
+  EXPECT_THAT(error_of(job("schedule: '*/60 */60 * * *'")),
+              HasSubstr("'*/60 */60 * * *': invalid hour"));
+}
+
 TEST(ServicesFiles, NeedNothingElseToBeSimulated) {
   const Scenario made = *read(web(""), {"cluster.rack-2.count=7", "duration=1h"});
   ASSERT_EQ(made.cluster.size(), 3);
