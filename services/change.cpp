@@ -6,6 +6,7 @@
 
 #include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/text_form.hpp"
 #include "services/change_facts.hpp"
 #include "services/data_changes.hpp"
 #include "services/dependency_graph.hpp"
@@ -65,11 +66,23 @@ Version version_for(Service& service, const TaskSpec& task, const ImageChoice& i
   return {++service.versions, task, image};
 }
 
+// In 0.1.0, resources that named only some amounts lacked the defaults of the others.
+bool only_gains_defaults(TaskSpec stored, const TaskSpec& task) {
+  Resources amounts = parse_resources(stored.resources).value_or(Resources());
+  const Quantities named = amounts.scalars();
+  amounts += parse_resources("cpus:0.1;mem:128")->filter([&](const Resource& one) {
+    return named.get(one.name) == Quantity{};
+  });
+  stored.resources = meseta::to_string(amounts);
+  return stored == task;
+}
+
 std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice& image, bool is_new,
                        bool follows) {
   const bool recurred = recurs(job);
   const Terms before = std::exchange(job.terms, spec.terms);
   const bool followed = std::exchange(job.job.follows, follows);
+  if (only_gains_defaults(job.target.task, spec.task)) job.target.task = spec.task;
   const bool changed = is_new || job.target.task != spec.task;
   if (is_new || before.schedule != spec.terms.schedule || before.zone_rule != spec.terms.zone_rule)
     job.scheduled = kTimeMax;

@@ -53,6 +53,16 @@ class JobRuns : public testing::Test {
   State state_;
 };
 
+TEST_F(JobRuns, AFinishedJobDoesNotRunAgainForTheDefaultsOfItsResources) {
+  define("");
+  job().stage = Stage::Done;
+  ServiceSpec spec{"job", job().target.task, job().terms};
+  spec.task.resources = "cpus:1;mem:128";
+  EXPECT_EQ(bring_up(state_, {spec}), "job: unchanged\n");
+  spec.task.resources = "cpus:1;mem:256";
+  EXPECT_EQ(bring_up(state_, {spec}), "job: runs once\n");
+}
+
 TEST_F(JobRuns, BeginAtTheirTime) {
   define("0 3 * * *");
   EXPECT_FALSE(runs_at(hours(1)));
