@@ -5,8 +5,21 @@
 #include <utility>
 
 #include "services/instance_launch.hpp"
+#include "services/job_runs.hpp"
 
 namespace meseta::services {
+
+namespace {
+
+// Its update has failed or waits for a promotion, which can last for days, and it has an instance.
+bool serves_until_a_user_acts(const Service& service) {
+  const bool rests = service.stage == Service::Stage::Stopped || service.canaries() > 0;
+  return !service.terms.job && service.stable && rests &&
+         std::any_of(service.instances.begin(), service.instances.end(),
+                     [](const Instance& one) { return one.listed(); });
+}
+
+}  // namespace
 
 void Backoff::fail(const Terms& terms, Time now) {
   if (now < until_) return;  // Instances that fail together count once.
@@ -78,14 +91,17 @@ std::vector<std::string> State::used_by(const TaskSpec& task) const {
 const Service* State::awaited_by(const Service& service) const {
   for (const std::string& name : service.terms.depends_on) {
     const Service* const other = find(name);
-    if (other != nullptr && (other->stage != Service::Stage::Done || other->job.unrun))
-      return other;
+    if (other == nullptr || (recurs(service) && serves_until_a_user_acts(*other))) continue;
+    if (other->stage != Service::Stage::Done || other->job.unrun) return other;
   }
   for (const std::string& name : used_by(service.target.task)) {
     const Service* const other = find(name);
     if (other == nullptr || other->removed) continue;
     const bool changes = other->stage == Service::Stage::Rolling && other->canaries() == 0;
     if (!other->stable || (changes && !service.terms.job)) return other;
+    // A job that runs once belongs to the change, and would lose its instance in the middle.
+    const bool runs_once = service.terms.job && !recurs(service);
+    if (runs_once && (changes || other->stage == Service::Stage::Waiting)) return other;
   }
   return nullptr;
 }

@@ -165,7 +165,7 @@ struct State {
   [[nodiscard]] const Service* find(std::string_view name) const;
   // The services whose addresses it needs to start. Some may not exist.
   [[nodiscard]] std::vector<std::string> used_by(const TaskSpec& task) const;
-  // The first dependency that is not Done, or null.
+  // The first dependency that is not ready for it, or null.
   [[nodiscard]] const Service* awaited_by(const Service& service) const;
   // The roles in which tasks can be launched, sorted.
   [[nodiscard]] std::vector<Text> roles() const;

@@ -71,6 +71,30 @@ TEST_F(DependencyGraph, AJobWaitsForTheFirstRunOfEachBeforeIt) {
   EXPECT_TRUE(is_settled(state_, *state_.find("c")));
 }
 
+TEST_F(DependencyGraph, AScheduleGoesOnWhileTheOldVersionOfADependencyServes) {
+  ready_service(state_, spec_of("db", 1));
+  bring_up(state_, {spec_of("db", 1, "two"), job("backup", {"db"}, "@daily"), job("once", {"db"})});
+  end("db", Service::Stage::Rolling);
+  EXPECT_NE(state_.awaited_by(*state_.find("backup")), nullptr);
+  end("db", Service::Stage::Stopped);
+  EXPECT_EQ(state_.awaited_by(*state_.find("backup")), nullptr);
+  EXPECT_EQ(line("once"), "once: waiting; depends on db");
+  state_.find("db")->instances.front().healthy = false;
+  EXPECT_NE(state_.awaited_by(*state_.find("backup")), nullptr);
+}
+
+TEST_F(DependencyGraph, AJobThatRunsOnceWaitsForTheUpdateOfAServiceThatItUses) {
+  ready_service(state_, spec_of("db", 1));
+  ServiceSpec migrate = job("migrate", {});
+  migrate.task.uses = {"db"};
+  bring_up(state_, {spec_of("db", 1, "two"), migrate});
+  EXPECT_EQ(line("migrate"), "migrate: waiting; depends on db");
+  end("db", Service::Stage::Rolling);
+  EXPECT_EQ(line("migrate"), "migrate: waiting; depends on db");
+  end("db");
+  EXPECT_EQ(state_.awaited_by(*state_.find("migrate")), nullptr);
+}
+
 TEST_F(DependencyGraph, NoJobFollowsOneThatRunsOnce) {
   bring_up(state_, {job("a", {}), job("b", {"a"})});
   for (const char* name : {"a", "b"}) end(name);
