@@ -11,8 +11,19 @@
 #include "services/instance_shape.hpp"
 #include "services/misfits.hpp"
 #include "services/rollout.hpp"
+#include "services/suspicion.hpp"
 
 namespace meseta::services {
+
+namespace {
+
+bool starts_on(const Service& service, AgentId agent) {
+  return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
+    return one.phase == Instance::Phase::Launched && one.agent == agent;
+  });
+}
+
+}  // namespace
 
 struct OfferPool::Candidate {
   std::size_t offer;
@@ -20,11 +31,17 @@ struct OfferPool::Candidate {
   std::string place;
   std::uint32_t in_place;
   std::uint32_t on_host;
-  std::tuple<bool, std::uint32_t, std::uint32_t, std::uint32_t, std::size_t> rank = {};
+  std::uint32_t failures = 0;  // Of this service, lately.
+  bool failing = false;        // A launch of some service has failed.
+  bool on_trial = false;       // One of this service has. It gets one instance at a time.
+  bool untried = false;        // Another agent would show better whether the version can start.
+  std::tuple<std::uint32_t, bool, bool, std::uint32_t, bool, std::uint32_t, std::uint32_t,
+             std::size_t>
+      rank = {};
 
   // Returns whether the rank has changed.
   bool rank_again(const InstanceCounts& counts) {
-    const std::tuple present(leaves, counts.places.staying.in(in_place),
+    const std::tuple present(failures, failing, leaves, counts.places.staying.in(in_place), untried,
                              counts.hosts.staying.in(on_host), counts.hosts.all.in(on_host), offer);
     return std::exchange(rank, present) != present;
   }
@@ -48,6 +65,10 @@ void OfferPool::clear() { held_.clear(); }
 bool OfferPool::has_copies() const {
   return std::any_of(held_.begin(), held_.end(),
                      [](const Held& held) { return !held.offer.shape.empty(); });
+}
+
+std::size_t OfferPool::avoided_by(const Service& service) const {
+  return failing_.size() + service.suspects.agents.size();
 }
 
 bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offer) {
@@ -84,10 +105,17 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     const auto place = task.spread.empty() ? std::string() : property_of(agent, task.spread);
     if (!place) {
       note_misfit(service, host, "has no " + task.spread + " to spread by");
-    } else {
-      found.push_back({i, !offer.unavailability.empty(), *place, counts.places.number(*place),
-                       counts.hosts.number(host)});
+      continue;
     }
+    Candidate one{i, !offer.unavailability.empty(), *place, counts.places.number(*place),
+                  counts.hosts.number(host)};
+    if (const Suspect* const suspect = suspect_of(service, offer.agent)) {
+      one.failures = suspect->failures;
+      one.on_trial = suspect->blame != Suspect::Blame::Version;
+    }
+    one.failing = failing_.contains(offer.agent);
+    one.untried = !service.suspects.failures.empty() && counts.hosts.all.in(one.on_host) == 0;
+    if (!one.on_trial || !starts_on(service, offer.agent)) found.push_back(std::move(one));
   }
   return found;
 }
@@ -117,9 +145,11 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     const bool place_is_full = counts.is_full(task, best->in_place);
     const bool moves = counts.only_moves(service, placed.size());
     const bool no_better = moves && offer.unavailability.start <= horizon_;
+    // An agent is offered to one role at a time, so all offers can begin with only the suspect's.
+    const bool avoids = best->on_trial || (best->failures > 0 && offer.shape.empty());
     // A volume of an earlier state may be in an offer that has not come yet.
-    const bool compares =
-        !disk.empty() || (!task.spread.empty() && counts.places.staying.in(best->in_place) > 0);
+    const bool compares = !disk.empty() || avoids ||
+                          (!task.spread.empty() && counts.places.staying.in(best->in_place) > 0);
     if (place_is_full) {
       note_misfit(service, best->place, kPlaceIsFull);
     } else if (violates_rules(service, offer)) {
@@ -137,8 +167,10 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       counts.hosts.add(best->on_host, true);
       if (rules_ != nullptr) rules_->add(service, *offer.info);
       placed.push_back({best->offer, best->place, *std::move(share)});
-      std::push_heap(left.begin(), left.end());
-      continue;
+      if (!best->on_trial) {
+        std::push_heap(left.begin(), left.end());
+        continue;
+      }
     }
     left.pop_back();
   }

@@ -1,10 +1,11 @@
 // OfferPool is the set of offers that the scheduler of services holds. It chooses the agent for
 // each new instance.
 //
-// Of the agents that fit it takes, in this order: one without planned maintenance, one in the place
-// with the fewest instances, one with the fewest instances. Offers do not all come at once. So a
-// second instance in a place waits until offers were collected for kGathering. An offer on demand
-// serves only the service that asked for it.
+// Of the agents that fit it takes, in this order: one on which the service has not failed
+// (suspicion.hpp), one on which no launch of another has, one without planned maintenance, one in
+// the place with the fewest instances, one with the fewest instances. Offers do not all come at
+// once. So a second instance in a place, and one on an agent where it has failed, waits until
+// offers were collected for kGathering. An offer on demand serves only the service that asked.
 #pragma once
 
 #include <cstdint>
@@ -41,6 +42,10 @@ class OfferPool {
   void obey(AgentRules& rules) { rules_ = &rules; }
   // With preemption, tasks may have ended for a copy. So planned maintenance does not count there.
   void set_preemption(bool enabled) { preemption_ = enabled; }
+  // Launches have failed on these agents.
+  void avoid(std::set<AgentId> agents) { failing_ = std::move(agents); }
+  // At least the number of agents that the service uses last.
+  [[nodiscard]] std::size_t avoided_by(const Service& service) const;
   [[nodiscard]] bool has_copies() const;  // Whether an offer was made on demand.
 
   // Finds room for up to `count` instances, and sets the service's obstacle. launch() must follow
@@ -85,6 +90,7 @@ class OfferPool {
   bool preemption_ = false;
   Time horizon_{INT64_MIN};
   AgentRules* rules_ = nullptr;
+  std::set<AgentId> failing_;
 };
 
 }  // namespace meseta::services

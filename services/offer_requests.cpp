@@ -53,7 +53,8 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
     RoleDemand& demand = demands[role];
     demand.role = Text(role);
     demand.placement = PreferredPlacement::Spread;
-    auto copies = copies_for(*need.service, need.missing + need.service->instances.size());
+    auto copies =
+        copies_for(*need.service, need.missing + need.service->instances.size() + need.avoided);
     if (copies && now < need.service->compares_from) {
       demand.shapes.push_back(*std::move(copies));
       next_ = std::min(next_, need.service->compares_from);

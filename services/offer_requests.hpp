@@ -49,6 +49,7 @@ class OfferRequests {
     std::vector<Room> rooms = {};
     std::uint32_t unseen = 0;  // How many things only all offers show. More of them get a look.
     bool reviews = false;      // It gets further looks.
+    std::size_t avoided = 0;   // Agents that it uses last. It asks for so many more copies.
   };
 
   // Makes the calls for these needs. `used`: offers on demand were answered since the last call.

@@ -14,6 +14,7 @@
 #include "services/job_runs.hpp"
 #include "services/room_shapes.hpp"
 #include "services/status.hpp"
+#include "services/suspicion.hpp"
 
 namespace meseta::services {
 
@@ -51,6 +52,15 @@ std::string reason_in(const StatusUpdate& status) {
   }
   if (status.message.empty()) return std::string(meseta::to_string(status.state));
   return std::string(status.message.view().substr(0, kReasonSizeMax));
+}
+
+// A step of a job may have done its work before a later task of the group could not be launched.
+bool never_started(const Service& service, const Instance& ended, const StatusUpdate& status) {
+  if (status.reason != StatusReason::ContainerLaunchFailed) return false;
+  const Version* const version = service.version(ended.version);
+  if (!service.terms.job || version == nullptr) return true;
+  const std::vector<Companion>& steps = version->task.before;
+  return status.task.view() == ended.task.str() + (steps.empty() ? "" : "." + steps.front().name);
 }
 
 // A task of an instance that stops was given up, and runs after all.
@@ -230,7 +240,10 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
   } else if (instance == nullptr) {
     on_given_up(service, status, now, calls);
   } else if (instance->task == status.task && instance->version != 0) {
+    const bool was_starting = instance->phase == Instance::Phase::Launched;
     instance->hear(status, now);
+    if (was_starting && instance->phase == Instance::Phase::Running)
+      note_start(*service, *instance);
     if (status.state == TaskState::Running) {
       note_pulled(*service, *instance);
       if (DataVolume* const volume = volume_of(*service, instance->index)) volume->proven = true;
@@ -314,6 +327,12 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
   // Only earlier releases have these words. See api/group_labels.hpp.
   if (ended.end && why.find("some files could not be fetched") != std::string::npos) {
     why = "sidecars and steps need a newer agent than that of " + ended.hostname;
+  }
+  if (never_started(service, ended, status)) {
+    return note_failed_launch(service, ended, std::move(why), now);
+  }
+  if (is_failure(status) && !(service.terms.job && status.state == TaskState::Finished)) {
+    note_failed_program(service, ended, now);
   }
   if (service.terms.job) {
     const bool drained =

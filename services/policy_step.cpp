@@ -15,6 +15,7 @@
 #include "services/policy.hpp"
 #include "services/port_check.hpp"
 #include "services/room_shapes.hpp"
+#include "services/suspicion.hpp"
 
 namespace meseta::services {
 
@@ -91,6 +92,7 @@ void ServicesPolicy::publish(const Service& service) {
 
 Time ServicesPolicy::step(Time now, Calls& calls) {
   if (owner_.in_cluster) offers_.set_horizon(host_->wall_time(now) + AgentRoster::kMaintenanceLead);
+  offers_.avoid(failing_agents(state_));
   std::vector<OfferRequests::Need> needs;
   bool needs_new_ones = false;
   for (Service* const due : due_services(now)) {
@@ -135,10 +137,11 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
     service.stage = Service::Stage::Rolling;
   }
   const Service::Stage before = service.stage;
+  const Time judged = judge_failures(service, now);
   const Time next = service.terms.job ? advance_runs(service, now) : advance_service(service, now);
   const Time repeat = send_kills(service, now, calls);
   // A service that has had its turn may wait for this one.
-  return service.stage != before ? now : std::min(next, repeat);
+  return service.stage != before ? now : std::min({judged, next, repeat});
 }
 
 // A run is put off while jobs that follow it still work with the results of the one before.
@@ -194,13 +197,15 @@ bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const
 }
 
 OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
-  if (now < service.backoff.until()) return {&service, 0};
+  if (now < service.backoff.until() || awaits_verdict(service)) return {&service, 0};
   const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
   if (count == 0 || lacks_address(service, launched_version(service)->task)) {
     clear_misfits(service);
     return {&service, 0};
   }
   if (!service.asked) service.compares_from = now + OfferRequests::kPatience;
+  // Only all offers show whether an agent is left to try.
+  if (!service.suspects.failures.empty() && !host_->master_preempts()) service.compares_from = {};
   const Version& version = *launched_version(service);
   const auto placed = offers_.place(service, version.task, count, state_.launches, now);
   const auto indexes =
@@ -210,6 +215,7 @@ OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   if (!placed.empty() && now < service.compares_from)
     service.compares_from = now + OfferRequests::kPatience;
   OfferRequests::Need need{&service, count - static_cast<std::uint32_t>(placed.size())};
+  need.avoided = offers_.avoided_by(service);
   if (need.missing > 0 && host_->master_preempts())
     rooms_->add_free(need, version.task, need.missing, now);
   return need;

@@ -5,6 +5,7 @@
 
 #include "engine/base/number_text.hpp"
 #include "services/port_check.hpp"
+#include "services/suspicion.hpp"
 #include "services/version_history.hpp"
 
 namespace meseta::services {
@@ -24,8 +25,15 @@ Time watch_health(Service& service, Time now) {
       std::string why = "not healthy within " + print_duration(update.timeout.ns);
       if (const std::string advice = port_advice(service, instance); !advice.empty())
         why += ": " + advice;
+      const bool has_started = instance.phase == Instance::Phase::Running;
       instance.stop();
-      note_failure(service, instance.version, std::move(why), now);
+      if (has_started) {
+        note_failed_program(service, instance, now);
+        note_failure(service, instance.version, std::move(why), now);
+      } else {
+        note_failed_launch(service, instance, std::move(why), now);
+        next = now;
+      }
     }
   }
   return next;

@@ -47,6 +47,7 @@ void Service::aim_at(Version version) {
   backoff = {};
   asked = false;
   misfits.clear();
+  suspects = {.agents = std::move(suspects.agents)};
 }
 
 std::uint32_t Service::canaries() const {

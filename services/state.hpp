@@ -20,6 +20,7 @@
 #include "services/instance.hpp"
 #include "services/job_record.hpp"
 #include "services/stack.hpp"
+#include "services/suspect.hpp"
 
 namespace meseta::services {
 
@@ -101,6 +102,7 @@ struct Service {
   Time due{INT64_MIN};                         // Steps before this time leave it out,
   bool watchful = false;       // unless it waits for offers, listings or other services.
   std::uint64_t revision = 0;  // It gets a new one whenever it may have changed.
+  Suspects suspects;
 
   [[nodiscard]] bool has_data() const { return !target.task.data.empty(); }
   // Each instance belongs to a volume or to an agent, see instance_slots.hpp.

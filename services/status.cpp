@@ -8,6 +8,7 @@
 #include "services/misfits.hpp"
 #include "services/port_check.hpp"
 #include "services/rollout.hpp"
+#include "services/suspicion.hpp"
 #include "services/version_history.hpp"
 
 namespace meseta::services {
@@ -202,8 +203,8 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .history = history_of(service),
                        .runs = service.job.runs};
   if (status.detail.empty() && !service.removed) status.detail = service.pull_warning;
-  if (!service.preemption.empty() && !service.removed) {
-    status.detail += (status.detail.empty() ? "" : "; ") + service.preemption;
+  if (!service.removed) {
+    status.detail = joined(joined(status.detail, suspicion_text(service)), service.preemption);
   }
   for (const Instance& instance : service.instances) {
     if (instance.listed()) ++status.healthy;

@@ -1,3 +1,3 @@
 meseta_library(backends_sim
-  INTERNAL light_agents sim_jobs range_capacity world_host guest_launcher preemption_books cycle_checker loan_checker room_checker victim_checker data_checker drain_checker
+  INTERNAL light_agents sim_jobs range_capacity world_host guest_launcher preemption_books cycle_checker loan_checker room_checker victim_checker data_checker drain_checker availability_checker
   DEPS model_components model_results)

@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "backends/sim/checkers/availability_checker.hpp"
 #include "backends/sim/checkers/leadership_checker.hpp"
 #include "backends/sim/checkers/volume_checker.hpp"
 #include "backends/sim/light_agents.hpp"
@@ -157,6 +158,9 @@ void World::begin() {
                                                    store_, launcher_, election_, checkers_},
                                      scenario_, options_.start);
   if (volumes_) volumes_->suffer(faults_->troubles());
+  if (options_.thorough && AvailabilityChecker::applies_to(scenario_)) {
+    checkers_.own(std::make_unique<AvailabilityChecker>(*this, faults_->troubles()));
+  }
   if (!hands_over(scenario_)) return;
   std::function<void()> check;
   if (options_.thorough) {

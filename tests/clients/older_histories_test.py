@@ -67,8 +67,21 @@ class OlderHistories(unittest.TestCase):
 
     @for_each_release(having=Has.NAMESPACES | Has.PRIORITIES)
     def test_services_and_preemption_under_faults(self, release: Release) -> None:
-        for name in ("services", "shop", "swarm-tiny", "preemption-swarm"):
+        for name in ("services", "swarm-tiny", "preemption-swarm"):
             self.assert_replays(release, str(ROOT / f"scenarios/{name}.yaml"), "--set", "goals=[]")
+        # Until just before its broken version.
+        self.assert_replays(release, str(ROOT / "scenarios/shop.yaml"), "--set", "goals=[]", "--set", "duration=479s")
+
+    @for_each_release(having=Has.NAMESPACES | Has.PRIORITIES)
+    def test_a_failed_instance_is_now_placed_elsewhere_and_its_history_still_prints(self, release: Release) -> None:
+        self.last_line(release.program, "run", str(ROOT / "scenarios/shop.yaml"), "--history", "history")
+        printed = subprocess.run([release.program, "replay", "history", "--print"], cwd=self.folder, capture_output=True, text=True,
+                                 check=True).stdout
+        ran = subprocess.run([Path(MESETA).resolve(), "replay", "history", "--print"], cwd=self.folder, capture_output=True, text=True,
+                             check=False)
+        self.assertEqual(ran.stdout.splitlines()[:-1], printed.splitlines()[:-2])  # All events, without the summary.
+        self.assertEqual(ran.returncode, 3)
+        self.assertIn("the digests differ", ran.stderr)
 
 
 if __name__ == "__main__":

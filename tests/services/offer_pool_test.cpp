@@ -29,7 +29,8 @@ class OfferPoolTest : public testing::Test {
     const AgentInfo agent{.hostname = Text(host),
                           .attributes = *parse_attributes(attributes),
                           .domain = Text("eu/west")};
-    const Offer made{.info = make_ref(agent),
+    const Offer made{.agent = {1, static_cast<std::uint32_t>(*host)},
+                     .info = make_ref(agent),
                      .role = Text("*"),
                      .resources = *parse_resources(resources),
                      .unavailability = away};
@@ -77,6 +78,23 @@ TEST_F(OfferPoolTest, KeepsTheLimitOfAPlace) {
   task_.spread = "zone";
   task_.spread_max = 1;
   EXPECT_EQ(place(2), "a: west has the most instances that spread allows");
+}
+
+TEST_F(OfferPoolTest, UsesAgentsWhereLaunchesHaveFailedLastAndOneAtATime) {
+  state_.find("web")->suspects.agents[{1, 'a'}] = {.version = 1, .failures = 1, .avoided = true};
+  pool_.avoid({{1, 'a'}, {1, 'b'}});
+  offer("a", "cpus:9");
+  offer("b", "cpus:1");
+  offer("c", "cpus:2");
+  EXPECT_EQ(place(9), "ccba: each of 2 agents lacks cpus");
+}
+
+TEST_F(OfferPoolTest, WaitsForOtherOffersBeforeItRepeatsAFailure) {
+  state_.find("web")->suspects.agents[{1, 'a'}] = {
+      .version = 1, .blame = Suspect::Blame::Version, .failures = 1, .avoided = true};
+  offer("a", "cpus:9");
+  EXPECT_EQ(place(2, OfferPool::kGathering - Duration{1}), "");
+  EXPECT_EQ(place(2), "aa");
 }
 
 TEST_F(OfferPoolTest, UsesAgentsWithMaintenanceLast) {

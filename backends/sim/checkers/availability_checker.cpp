@@ -1,0 +1,154 @@
+#include "backends/sim/checkers/availability_checker.hpp"
+
+#include <algorithm>
+
+#include "backends/sim/world.hpp"
+#include "model/components/scenario_rule_index.hpp"
+#include "services/agent_filter.hpp"
+#include "services/instance_launch.hpp"
+#include "services/rollout.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kReplacementMax = minutes(1);
+constexpr std::uint32_t kFailingAgentsMin = 3;  // With so many, a version may be blamed.
+
+// Each task of a group counts the ports of its executor, so there is rather more room than this.
+Quantities held_by(const TaskInfo& task) {
+  Quantities held = task.resources->quantities();
+  if (task.executor) held += task.executor->resources.quantities();
+  return held;
+}
+
+bool can_run_anywhere(const services::Service& service, const services::TaskSpec& task) {
+  const auto is_fixed = [](const services::Port& port) { return port.host != 0; };
+  return !service.has_slots() && task.constraints.empty() && task.spread_max == 0 &&
+         std::none_of(task.ports.begin(), task.ports.end(), is_fixed) &&
+         services::resources_of(task).scalars().get(KnownName::Disk) == Quantity{};
+}
+
+}  // namespace
+
+bool AvailabilityChecker::applies_to(const Scenario& scenario) {
+  const PolicySpec& policy = scenario.policy;
+  const auto fails_launches = [](const FaultSpec& one) {
+    return one.kind == Trouble::FailLaunches;
+  };
+  return scenario.frameworks.size() == 1 &&
+         scenario.frameworks.front().policy == FrameworkSpec::kServices &&
+         std::any_of(scenario.faults.begin(), scenario.faults.end(), fails_launches) &&
+         !has_rules(scenario) && policy.quotas.empty() && !policy.whitelist &&
+         policy.max_offer.empty() && policy.acls == Acls{} && policy.rate_limits == RateLimits{};
+}
+
+AvailabilityChecker::AvailabilityChecker(const World& world, const Troubles& troubles)
+    : world_(world),
+      troubles_(troubles),
+      first_agent_(world.cast().count(Boot::Role::Master)),
+      machines_(world.cast().count(Boot::Role::Agent)) {
+  for (const FaultSpec& fault : world.scenario().faults) {
+    if (fault.kind != Trouble::FailLaunches) until_ = std::min(until_, world.start() + fault.at);
+  }
+}
+
+bool AvailabilityChecker::has_room(const services::Service& service) const {
+  const services::Version* const version = services::launched_version(service);
+  if (version == nullptr || !can_run_anywhere(service, version->task)) return false;
+  const services::TaskSpec& task = version->task;
+  Quantities needed = services::resources_of(task).scalars();
+  needed.add(KnownName::Ports, Quantity::whole(static_cast<std::int64_t>(task.ports.size())));
+  for (std::uint32_t i = 0; i < machines_.size(); ++i) {
+    if (machines_[i].has_failed || troubles_.at({first_agent_ + i}, Trouble::FailLaunches))
+      continue;
+    const AgentInfo& agent = *world_.cast().agent(i);
+    if (!task.spread.empty() && !services::property_of(agent, task.spread)) continue;
+    // A master keeps agents with GPUs for the frameworks that use some.
+    if (agent.resources.gpus() > Quantity{} && needed.get(KnownName::Gpus) == Quantity{}) continue;
+    if ((agent.resources.unreserved().quantities() - machines_[i].used).contains(needed))
+      return true;
+  }
+  return false;
+}
+
+void AvailabilityChecker::launched(const Run& run, Time now) {
+  if (now >= until_) return;
+  Machine& machine = machines_[run.place.value - first_agent_];
+  machine.used += held_by(run.task);
+  const std::string name = services::service_of(run.task.name);
+  Course& course = courses_[name];
+  if (run.starts) {
+    course.running += services::instance_of(run.task.name) == run.task.name ? 1U : 0U;
+    course.short_since = kTimeMax;
+    return;
+  }
+  if (!std::exchange(machine.has_failed, true)) ++failed_machines_;
+  course.launch_failed = true;
+  const services::Service* const service = world_.cast().services()->find(name);
+  // The other tasks of a job's group have started, and a run that has started counts.
+  course.excused = course.excused || service == nullptr || !has_room(*service) ||
+                   (service->terms.job && run.task.executor);
+}
+
+void AvailabilityChecker::ended(const Run& run, TaskState state, Time now) {
+  if (now >= until_ || !run.starts || state == TaskState::Finished) return;
+  const std::string name = services::service_of(run.task.name);
+  const services::Service* const service = world_.cast().services()->find(name);
+  if (state == TaskState::Failed || (service != nullptr && service->terms.job)) {
+    courses_[name].excused = true;
+  }
+}
+
+void AvailabilityChecker::gone(const Run& run, Time now) {
+  if (now >= until_) return;
+  machines_[run.place.value - first_agent_].used -= held_by(run.task);
+  if (run.starts && services::instance_of(run.task.name) == run.task.name) {
+    --courses_[services::service_of(run.task.name)].running;
+  }
+}
+
+void AvailabilityChecker::look(const Sight& sight) {
+  const services::State* const state = world_.cast().services();
+  if (sight.now >= until_ || state == nullptr) return;
+  for (const services::Service& service : state->services) {
+    Course& course = courses_[service.name];
+    if (!service.terms.job) check_count(service, course, sight.now);
+    check_blame(service, course, sight.now);
+  }
+}
+
+void AvailabilityChecker::check_count(const services::Service& service, Course& course,
+                                      Time now) const {
+  const services::Terms& terms = service.terms;
+  const bool is_short =
+      course.running < terms.instances && service.hindrance.empty() && has_room(service);
+  course.short_since = is_short ? std::min(course.short_since, now) : kTimeMax;
+  const Duration bound =
+      kReplacementMax + service.target.task.stop_grace + terms.backoff_max * (failed_machines_ + 1);
+  if (!is_short || now - course.short_since <= bound) return;
+  violated(now, {},
+           "availability: service " + service.name + " has had " + std::to_string(course.running) +
+               " of " + std::to_string(terms.instances) + " instances for " +
+               std::to_string((now - course.short_since) / seconds(1)) +
+               " s, although a working agent has room");
+  course.short_since = kTimeMax;
+}
+
+void AvailabilityChecker::check_blame(const services::Service& service, Course& course,
+                                      Time now) const {
+  const bool has_failed = service.stage == services::Service::Stage::Stopped || service.undone != 0;
+  if (!has_failed || !course.launch_failed || course.excused) return;
+  course.excused = true;
+  const services::Version* const version =
+      service.version(service.undone != 0 ? service.undone : service.target.number);
+  if (failed_machines_ >= kFailingAgentsMin || version == nullptr ||
+      version->task.simulated.outcome != services::Behavior::Outcome::Works) {
+    return;
+  }
+  violated(now, {},
+           "availability: version " + std::to_string(version->number) + " of " + service.name +
+               " has failed because of its agents, although a working agent had room");
+}
+
+}  // namespace meseta

@@ -1,0 +1,192 @@
+#include "services/suspicion.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "services/job_runs.hpp"
+#include "services/rollout.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+using Blame = Suspect::Blame;
+
+// One or two broken agents are usual, and each further try delays the news of a broken version.
+constexpr std::size_t kAgentsTriedMax = 3;
+constexpr std::size_t kSuspectsMax = 1'000;  // Of one service.
+
+bool holds_for(const Suspect& suspect, std::uint32_t version) {
+  return suspect.avoided && (suspect.blame == Blame::Agent || suspect.version == version);
+}
+
+bool stops_launches(const Suspect& suspect) {
+  return suspect.avoided && suspect.blame != Blame::Version;
+}
+
+bool runs_elsewhere(const Service& service, const Instance& failed) {
+  return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
+    return one.phase == Instance::Phase::Running && one.version == failed.version &&
+           one.agent != failed.agent;
+  });
+}
+
+bool is_starting(const Service& service, std::uint32_t version) {
+  return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
+    return one.phase == Instance::Phase::Launched && one.version == version;
+  });
+}
+
+// Returns whether the agent was a suspect when the instance was launched.
+bool accuse(Service& service, const Instance& failed, Blame blame, std::string why, Time now) {
+  auto& agents = service.suspects.agents;
+  if (agents.size() == kSuspectsMax && !agents.contains(failed.agent)) agents.erase(agents.begin());
+  Suspect& suspect = agents[failed.agent];
+  const bool is_later = launch_number_of(failed.task) > suspect.last_launch;
+  const bool was_known = is_later && holds_for(suspect, failed.version);
+  if (!suspect.avoided || suspect.blame != Blame::Agent) suspect.blame = blame;
+  if (!why.empty()) suspect.why = std::move(why);
+  suspect.hostname = failed.hostname;
+  suspect.version = failed.version;
+  suspect.avoided = true;
+  if (is_later) {
+    const Instance& latest = service.instances.empty() ? failed : service.instances.back();
+    suspect.last_launch = std::max(launch_number_of(failed.task), launch_number_of(latest.task));
+    ++suspect.failures;
+  }
+  constexpr std::uint32_t kDoublingsMax = 10;
+  const std::int64_t factor = std::int64_t{1} << std::min(suspect.failures - 1, kDoublingsMax);
+  suspect.until = now + std::min(kFirstSuspicion * factor, kSuspicionMax);
+  return was_known;
+}
+
+void count_failure(Service& service, const Instance& failed, std::string why, Time now) {
+  if (service.terms.job) {
+    note_run_end(service, failed, TaskState::Failed, std::move(why), now);
+  } else {
+    note_failure(service, failed.version, std::move(why), now);
+  }
+}
+
+void settle_blame(Service& service, std::uint32_t version, Blame blame) {
+  for (auto& [agent, suspect] : service.suspects.agents) {
+    if (suspect.blame == Blame::Open && suspect.version == version) suspect.blame = blame;
+  }
+}
+
+std::size_t agents_tried(const Suspects& suspects) {
+  std::set<AgentId> agents;
+  for (const Suspects::Failure& one : suspects.failures) agents.insert(one.instance.agent);
+  return agents.size();
+}
+
+void note_failed_slot(Service& service, const Instance& instance, std::string why, Time now) {
+  if (!runs_elsewhere(service, instance)) {
+    return count_failure(service, instance, std::move(why), now);
+  }
+  accuse(service, instance, Blame::Agent, std::move(why), now);
+  service.backoff.fail(service.terms, now);
+}
+
+}  // namespace
+
+void note_start(Service& service, const Instance& instance) {
+  Suspects& suspects = service.suspects;
+  const auto own = suspects.agents.find(instance.agent);
+  if (own != suspects.agents.end() && own->second.blame != Blame::Version) {
+    suspects.agents.erase(own);
+    service.asked = false;  // Its offers were declined while this instance was starting.
+  }
+  settle_blame(service, instance.version, Blame::Agent);
+  if (suspects.failing_version == instance.version) suspects.failing_version = 0;
+  if (suspects.failures.empty() || suspects.failures.front().instance.version != instance.version)
+    return;
+  suspects.failures.clear();
+  suspects.exhausted = false;
+}
+
+void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now) {
+  if (service.has_slots()) return note_failed_slot(service, instance, std::move(why), now);
+  Suspects& suspects = service.suspects;
+  if (suspects.failing_version == instance.version) {
+    accuse(service, instance, Blame::Version, "", now);
+    return count_failure(service, instance, std::move(why), now);
+  }
+  if (!suspects.failures.empty() &&
+      suspects.failures.front().instance.version != instance.version) {
+    suspects.failures.clear();
+    suspects.exhausted = false;
+  }
+  const Blame blame = runs_elsewhere(service, instance) ? Blame::Agent : Blame::Open;
+  const bool was_known = accuse(service, instance, blame, why, now);
+  suspects.failures.push_back({instance, std::move(why)});
+  suspects.exhausted = suspects.exhausted || was_known || agents_tried(suspects) >= kAgentsTriedMax;
+}
+
+// The agent of an instance that was healthy for long is no worse than another.
+void note_failed_program(Service& service, const Instance& instance, Time now) {
+  if (!instance.proven && !service.has_slots()) accuse(service, instance, Blame::Version, "", now);
+}
+
+Time judge_failures(Service& service, Time now) {
+  Suspects& suspects = service.suspects;
+  if (suspects.exhausted && !is_starting(service, suspects.failures.front().instance.version)) {
+    suspects.exhausted = false;
+    std::vector<Suspects::Failure> failures = std::exchange(suspects.failures, {});
+    const Instance& latest = failures.back().instance;
+    if (runs_elsewhere(service, latest)) {
+      service.backoff.fail(service.terms, now);
+    } else {
+      suspects.failing_version = latest.version;
+      settle_blame(service, latest.version, Blame::Version);
+      for (auto& [failed, why] : failures) count_failure(service, failed, std::move(why), now);
+    }
+  }
+
+  // One that fails again soon after its suspicion has ended is avoided for longer.
+  std::erase_if(suspects.agents,
+                [&](const auto& one) { return now >= one.second.until + kSuspicionMax; });
+  Time next = kTimeMax;
+  for (auto& [agent, suspect] : suspects.agents) {
+    suspect.avoided = now < suspect.until;
+    if (suspect.avoided) next = std::min(next, suspect.until);
+  }
+  return next;
+}
+
+bool awaits_verdict(const Service& service) {
+  const Suspects& suspects = service.suspects;
+  return suspects.exhausted && !runs_elsewhere(service, suspects.failures.back().instance);
+}
+
+const Suspect* suspect_of(const Service& service, AgentId agent) {
+  const auto found = service.suspects.agents.find(agent);
+  if (found == service.suspects.agents.end()) return nullptr;
+  const Version* const version = launched_version(service);
+  return version != nullptr && holds_for(found->second, version->number) ? &found->second : nullptr;
+}
+
+std::set<AgentId> failing_agents(const State& state) {
+  std::set<AgentId> agents;
+  for (const Service& service : state.services) {
+    for (const auto& [agent, suspect] : service.suspects.agents) {
+      if (stops_launches(suspect)) agents.insert(agent);
+    }
+  }
+  return agents;
+}
+
+std::string suspicion_text(const Service& service) {
+  const Suspect* latest = nullptr;
+  std::size_t count = 0;
+  for (const auto& [agent, suspect] : service.suspects.agents) {
+    if (!stops_launches(suspect)) continue;
+    if (latest == nullptr || suspect.last_launch > latest->last_launch) latest = &suspect;
+    ++count;
+  }
+  if (latest == nullptr) return "";
+  return (service.has_slots() ? "cannot start on " : "avoids ") + latest->hostname +
+         (count == 1 ? "" : " and " + std::to_string(count - 1) + " more") + ": " + latest->why;
+}
+
+}  // namespace meseta::services
