@@ -14,6 +14,7 @@ void Instance::hear(const StatusUpdate& status, Time now) {
   // A repeated STARTING can follow the RUNNING that has answered a reconciliation.
   if (phase == Phase::Stopping || status.state != TaskState::Running) return;
   phase = Phase::Running;
+  started = true;
   const std::optional<bool> said = status.details ? status.details->healthy : std::nullopt;
   const bool is_healthy = !checked || said.value_or(healthy);
   if (is_healthy != healthy) unchanged = now;

@@ -58,6 +58,7 @@ struct Instance {
   Time refill_at{INT64_MIN};        // When its agent is asked again to refill its templates.
   std::uint64_t refill_ticket = 0;  // Of the latest such request,
   std::uint64_t refill_digest = 0;  // and what it sets `refilled` to.
+  bool started = false;             // Its program was heard to run.
 
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }

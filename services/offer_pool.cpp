@@ -45,6 +45,14 @@ struct OfferPool::Candidate {
                              counts.hosts.staying.in(on_host), counts.hosts.all.in(on_host), offer);
     return std::exchange(rank, present) != present;
   }
+  // After the first instance, which is enough to show whether the version can start.
+  static void forget_untried(std::vector<Candidate>& heap, const InstanceCounts& counts) {
+    for (Candidate& one : heap) {
+      one.untried = false;
+      one.rank_again(counts);
+    }
+    std::make_heap(heap.begin(), heap.end());
+  }
   // The lowest rank is at the top of a heap.
   bool operator<(const Candidate& other) const { return rank > other.rank; }
 };
@@ -167,10 +175,14 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       counts.hosts.add(best->on_host, true);
       if (rules_ != nullptr) rules_->add(service, *offer.info);
       placed.push_back({best->offer, best->place, *std::move(share)});
-      if (!best->on_trial) {
+      if (best->on_trial) {
+        left.pop_back();
+      } else {
         std::push_heap(left.begin(), left.end());
-        continue;
       }
+      if (placed.size() == 1 && !service.suspects.failures.empty())
+        Candidate::forget_untried(left, counts);
+      continue;
     }
     left.pop_back();
   }

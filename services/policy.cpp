@@ -54,9 +54,10 @@ std::string reason_in(const StatusUpdate& status) {
   return std::string(status.message.view().substr(0, kReasonSizeMax));
 }
 
-// A step of a job may have done its work before a later task of the group could not be launched.
+// Sidecars are launched after the program. And a step of a job may have done its work before a
+// later task of the group could not be launched.
 bool never_started(const Service& service, const Instance& ended, const StatusUpdate& status) {
-  if (status.reason != StatusReason::ContainerLaunchFailed) return false;
+  if (status.reason != StatusReason::ContainerLaunchFailed || ended.started) return false;
   const Version* const version = service.version(ended.version);
   if (!service.terms.job || version == nullptr) return true;
   const std::vector<Companion>& steps = version->task.before;

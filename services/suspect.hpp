@@ -39,6 +39,8 @@ struct Suspects {
   std::vector<Failure> failures;      // Before the start, of one version, since its latest start.
   bool exhausted = false;             // They were on three agents, or on all that have room.
   std::uint32_t failing_version = 0;  // It was blamed for such failures, and has not started since.
+  // Of a job: where an instance of this run has started last, until a launch fails there too.
+  AgentId started_on;
 };
 
 }  // namespace meseta::services

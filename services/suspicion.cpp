@@ -25,6 +25,7 @@ bool stops_launches(const Suspect& suspect) {
 }
 
 bool runs_elsewhere(const Service& service, const Instance& failed) {
+  if (service.suspects.started_on.valid()) return true;
   return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
     return one.phase == Instance::Phase::Running && one.version == failed.version &&
            one.agent != failed.agent;
@@ -37,13 +38,18 @@ bool is_starting(const Service& service, std::uint32_t version) {
   });
 }
 
-// Returns whether the agent was a suspect when the instance was launched.
+// Returns whether the instance was launched there although the agent had failed.
 bool accuse(Service& service, const Instance& failed, Blame blame, std::string why, Time now) {
   auto& agents = service.suspects.agents;
   if (agents.size() == kSuspectsMax && !agents.contains(failed.agent)) agents.erase(agents.begin());
   Suspect& suspect = agents[failed.agent];
   const bool is_later = launch_number_of(failed.task) > suspect.last_launch;
-  const bool was_known = is_later && holds_for(suspect, failed.version);
+  // A launch that hangs can outlast the suspicion.
+  const auto& failures = service.suspects.failures;
+  const bool is_repeated = std::any_of(failures.begin(), failures.end(), [&](const auto& one) {
+    return one.instance.agent == failed.agent;
+  });
+  const bool was_known = is_later && (is_repeated || holds_for(suspect, failed.version));
   if (!suspect.avoided || suspect.blame != Blame::Agent) suspect.blame = blame;
   if (!why.empty()) suspect.why = std::move(why);
   suspect.hostname = failed.hostname;
@@ -80,6 +86,33 @@ std::size_t agents_tried(const Suspects& suspects) {
   return agents.size();
 }
 
+void drop_failures(Suspects& suspects) {
+  suspects.failures.clear();
+  suspects.exhausted = false;
+}
+
+void give_verdict(Service& service, Time now) {
+  Suspects& suspects = service.suspects;
+  const Instance latest = suspects.failures.back().instance;
+  if (runs_elsewhere(service, latest)) {
+    service.backoff.fail(service.terms, now);
+  } else if (is_starting(service, latest.version)) {
+    return;
+  } else {
+    suspects.failing_version = latest.version;
+    settle_blame(service, latest.version, Blame::Version);
+    for (const auto& [failed, why] : suspects.failures) count_failure(service, failed, why, now);
+  }
+  drop_failures(suspects);
+}
+
+// They say nothing about the next launch.
+bool are_outdated(const Service& service, const Instance& latest) {
+  const bool is_launched = service.terms.job || is_acceptable(service, {.version = latest.version});
+  return !is_launched ||
+         (!service.suspects.agents.contains(latest.agent) && !is_starting(service, latest.version));
+}
+
 void note_failed_slot(Service& service, const Instance& instance, std::string why, Time now) {
   if (!runs_elsewhere(service, instance)) {
     return count_failure(service, instance, std::move(why), now);
@@ -99,10 +132,11 @@ void note_start(Service& service, const Instance& instance) {
   }
   settle_blame(service, instance.version, Blame::Agent);
   if (suspects.failing_version == instance.version) suspects.failing_version = 0;
-  if (suspects.failures.empty() || suspects.failures.front().instance.version != instance.version)
-    return;
-  suspects.failures.clear();
-  suspects.exhausted = false;
+  if (service.terms.job) suspects.started_on = instance.agent;
+  if (!suspects.failures.empty() &&
+      suspects.failures.front().instance.version == instance.version) {
+    drop_failures(suspects);
+  }
 }
 
 void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now) {
@@ -112,11 +146,13 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
     accuse(service, instance, Blame::Version, "", now);
     return count_failure(service, instance, std::move(why), now);
   }
+  // A canary and the stable version take turns. If both fail, only the backoff slows them down.
   if (!suspects.failures.empty() &&
       suspects.failures.front().instance.version != instance.version) {
-    suspects.failures.clear();
-    suspects.exhausted = false;
+    drop_failures(suspects);
+    service.backoff.fail(service.terms, now);
   }
+  if (suspects.started_on == instance.agent) suspects.started_on = {};
   const Blame blame = runs_elsewhere(service, instance) ? Blame::Agent : Blame::Open;
   const bool was_known = accuse(service, instance, blame, why, now);
   suspects.failures.push_back({instance, std::move(why)});
@@ -130,17 +166,9 @@ void note_failed_program(Service& service, const Instance& instance, Time now) {
 
 Time judge_failures(Service& service, Time now) {
   Suspects& suspects = service.suspects;
-  if (suspects.exhausted && !is_starting(service, suspects.failures.front().instance.version)) {
-    suspects.exhausted = false;
-    std::vector<Suspects::Failure> failures = std::exchange(suspects.failures, {});
-    const Instance& latest = failures.back().instance;
-    if (runs_elsewhere(service, latest)) {
-      service.backoff.fail(service.terms, now);
-    } else {
-      suspects.failing_version = latest.version;
-      settle_blame(service, latest.version, Blame::Version);
-      for (auto& [failed, why] : failures) count_failure(service, failed, std::move(why), now);
-    }
+  if (suspects.exhausted) give_verdict(service, now);
+  if (!suspects.failures.empty() && are_outdated(service, suspects.failures.back().instance)) {
+    drop_failures(suspects);
   }
 
   // One that fails again soon after its suspicion has ended is avoided for longer.

@@ -10,7 +10,8 @@
 //     after each further one. It gets an instance only if no other agent has room.
 //  3. So a launch that fails on a suspect shows that all agents with room were tried.
 //  4. The backoff follows only a failure after which no agent is left to try, or the third agent.
-//  5. An instance with a slot cannot try another agent. Its failure counts unless the version runs
+//  5. For a job it is enough that an instance of the run has started elsewhere.
+//  6. An instance with a slot cannot try another agent. Its failure counts unless the version runs
 //     elsewhere.
 #pragma once
 

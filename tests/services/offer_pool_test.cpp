@@ -89,6 +89,14 @@ TEST_F(OfferPoolTest, UsesAgentsWhereLaunchesHaveFailedLastAndOneAtATime) {
   EXPECT_EQ(place(9), "ccba: each of 2 agents lacks cpus");
 }
 
+TEST_F(OfferPoolTest, AfterAFailedLaunchOneInstanceGoesWhereTheServiceRuns) {
+  Service& web = *state_.find("web");
+  add_instance(web, 0, "c");
+  web.suspects.failures.emplace_back();
+  for (const char* const host : {"a", "b", "c"}) offer(host, "cpus:9");
+  EXPECT_EQ(place(3), "cab");
+}
+
 TEST_F(OfferPoolTest, WaitsForOtherOffersBeforeItRepeatsAFailure) {
   state_.find("web")->suspects.agents[{1, 'a'}] = {
       .version = 1, .blame = Suspect::Blame::Version, .failures = 1, .avoided = true};

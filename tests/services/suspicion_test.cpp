@@ -1,8 +1,11 @@
 #include "services/suspicion.hpp"
 
+#include "engine/scheduler/driver.hpp"
 #include "services/job_runs.hpp"
+#include "services/policy.hpp"
 #include "services/rollout.hpp"
 #include "services/status.hpp"
+#include "tests/builders/subscription.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services::suspicion_test {
@@ -127,6 +130,40 @@ TEST_F(Suspicion, AnInstanceWithASlotCountsUnlessItsVersionRunsElsewhere) {
   EXPECT_EQ(suspicion_text(web()), "cannot start on node-1: no space");
 }
 
+TEST_F(Suspicion, ASecondFailureOnAnAgentCountsAlsoAfterItsSuspicion) {
+  fail(launch(1));
+  const Text slow = launch(1);
+  wait(days(1));
+  fail(slow);
+  EXPECT_EQ(web().failures, 2);
+}
+
+TEST_F(Suspicion, TheBackoffDoesNotWaitForAnInstanceThatStartsSlowly) {
+  start(launch(2));
+  launch(3);
+  fail(launch(1));
+  fail(launch(1));
+  EXPECT_GT(web().backoff.until(), now_);
+}
+
+TEST_F(Suspicion, TheFailuresOfAVersionEndWithItsUpdate) {
+  fail(launch(1));
+  web().stage = Service::Stage::Stopped;
+  wait({});
+  EXPECT_TRUE(web().suspects.failures.empty());
+}
+
+TEST_F(Suspicion, AFinishedInstanceSpeaksForItsJobUntilItsAgentFailsToo) {
+  web().terms = {.job = true, .instances = 2};
+  start(launch(4));
+  web().instances.clear();
+  for (const std::uint32_t on : {1U, 2U, 3U}) fail(launch(on));
+  EXPECT_EQ(web().failures, 0);
+  fail(launch(4));
+  fail(launch(4));
+  EXPECT_EQ(web().failures, 1);
+}
+
 TEST_F(Suspicion, AJobWithoutRetriesTriesThreeAgents) {
   web().terms = {.job = true};
   web().instances.clear();
@@ -135,6 +172,28 @@ TEST_F(Suspicion, AJobWithoutRetriesTriesThreeAgents) {
   EXPECT_EQ(launchable_runs(web()), 1);
   fail(launch(3));
   EXPECT_EQ(to_string(status_of(state_, web())), "web: failed; no space");
+}
+
+TEST_F(Suspicion, ASidecarThatCannotBeLaunchedAfterTheProgramHasStartedCounts) {
+  struct EmptyHost final : Host {
+    Text payload(const Service&, const TaskSpec&, const Instance&) override { return {}; }
+  };
+  const Text program = launch(1);
+  const Text sidecar(program.str() + ".logs");
+  web().find(program)->members = {sidecar, program};
+  ServicesPolicy policy(state_, std::make_shared<EmptyHost>(), nullptr);
+  Driver driver({.info = make_ref(FrameworkInfo{.roles = {Text("*")}})}, policy);
+  Stage stage;
+  stage.enter(driver);
+  constexpr SessionId kSession{31};
+  subscribe(stage, kSession);
+  const auto hear = [&](const Text& task, TaskState state, StatusReason reason) {
+    stage.say(kSession, UpdateForward{.status = {.task = task, .state = state, .reason = reason}});
+  };
+  hear(program, TaskState::Running, StatusReason::None);
+  hear(sidecar, TaskState::Failed, StatusReason::ContainerLaunchFailed);
+  hear(program, TaskState::Killed, StatusReason::None);
+  EXPECT_EQ(policy.state().find("web")->failures, 1);
 }
 
 }  // namespace

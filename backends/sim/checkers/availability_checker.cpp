@@ -81,6 +81,8 @@ void AvailabilityChecker::launched(const Run& run, Time now) {
   if (run.starts) {
     course.running += services::instance_of(run.task.name) == run.task.name ? 1U : 0U;
     course.short_since = kTimeMax;
+    // Another task of its group may fail there, and that is after the start.
+    if (run.task.executor && troubles_.at(run.place, Trouble::FailLaunches)) course.excused = true;
     return;
   }
   if (!std::exchange(machine.has_failed, true)) ++failed_machines_;
