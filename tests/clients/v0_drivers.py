@@ -67,6 +67,7 @@ class Scheduler(Driver):
         self.sends_calls = at_least(version, "0.24")
         self.acknowledges = True
         self.is_aborted = False
+        self.accepted_by = ""  # The master of the latest registration.
         self.agent_pids: dict[str, str] = {}
         super().__init__(version)
         self.link(master)
@@ -85,6 +86,7 @@ class Scheduler(Driver):
         if message.name in REGISTERED and not self.is_registered:
             assert message.name == "FrameworkRegistered" or content["framework_id"] == self.id, "it has another id"
             self.info["id"], self.is_registered, self.force = content["framework_id"], True, False
+            self.accepted_by = message.sender
         elif message.name == "ResourceOffers":
             self.agent_pids.update(zip((offer["slave_id"] for offer in content["offers"]), content["pids"], strict=True))
         elif message.name == "StatusUpdate":
@@ -97,10 +99,9 @@ class Scheduler(Driver):
         elif message.name == "FrameworkError":
             self.abort()
 
-    @staticmethod
-    def may_be_early(message: Message) -> bool:
-        """Mesos rescinds before FrameworkReregistered, too."""
-        return message.name == "RescindResourceOffer"
+    def may_be_early(self, message: Message) -> bool:
+        """Mesos rescinds before FrameworkReregistered, too. And a master can send more before it reads a repeated registration."""
+        return message.name == "RescindResourceOffer" or message.sender == self.accepted_by
 
     def call(self, kind: str, **fields: Any) -> None:
         self.send(self.master, "Call", type=kind, **({"framework_id": self.id} if "id" in self.info else {}), **fields)
