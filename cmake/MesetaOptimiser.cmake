@@ -12,12 +12,7 @@ function(meseta_optimiser_options target)
   if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
     list(APPEND options -instcombine-max-iterations=1)
   endif()
-  get_target_property(flags ${target} COMPILE_OPTIONS)
-  if(flags MATCHES "-fsanitize=")
-    # The checks make the code much larger, and polishing its instructions takes longer than it saves in a run of the tests.
-    list(APPEND options -fast-isel -enable-misched=false -disable-cgp -disable-lsr -disable-machine-licm -disable-machine-sink
-         -disable-block-placement -disable-branch-fold)
-  elseif(target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$")
+  if(target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$" AND NOT MESETA_SANITIZE)
     # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
     list(APPEND options -inline-threshold=700)
   elseif(target MATCHES "^(backends_linux|cli.*|external|mesos_jni)$")
