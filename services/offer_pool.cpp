@@ -31,10 +31,10 @@ struct OfferPool::Candidate {
   std::string place;
   std::uint32_t in_place;
   std::uint32_t on_host;
-  std::uint32_t failures = 0;  // Of this service, lately.
-  bool failing = false;        // A launch of some service has failed.
-  bool on_trial = false;       // One of this service has. It gets one instance at a time.
-  bool untried = false;        // Another agent would show better whether the version can start.
+  std::uint32_t failures = 0;  // The service has failed there so often.
+  bool failing = false;        // A launch of any service has failed there.
+  bool limited = false;        // A launch of this service has: it gets one instance at a time.
+  bool untried = false;        // After a failed launch: the service has no instance there.
   std::tuple<std::uint32_t, bool, bool, std::uint32_t, bool, std::uint32_t, std::uint32_t,
              std::size_t>
       rank = {};
@@ -45,7 +45,7 @@ struct OfferPool::Candidate {
                              counts.hosts.staying.in(on_host), counts.hosts.all.in(on_host), offer);
     return std::exchange(rank, present) != present;
   }
-  // After the first instance, which is enough to show whether the version can start.
+  // One instance on a known agent is enough to show whether the version can start.
   static void forget_untried(std::vector<Candidate>& heap, const InstanceCounts& counts) {
     for (Candidate& one : heap) {
       one.untried = false;
@@ -119,11 +119,11 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
                   counts.hosts.number(host)};
     if (const Suspect* const suspect = suspect_of(service, offer.agent)) {
       one.failures = suspect->failures;
-      one.on_trial = suspect->blame != Suspect::Blame::Version;
+      one.limited = suspect->blame != Suspect::Blame::Version;
     }
     one.failing = failing_.contains(offer.agent);
     one.untried = !service.suspects.failures.empty() && counts.hosts.all.in(one.on_host) == 0;
-    if (!one.on_trial || !starts_on(service, offer.agent)) found.push_back(std::move(one));
+    if (!one.limited || !starts_on(service, offer.agent)) found.push_back(std::move(one));
   }
   return found;
 }
@@ -154,7 +154,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     const bool moves = counts.only_moves(service, placed.size());
     const bool no_better = moves && offer.unavailability.start <= horizon_;
     // An agent is offered to one role at a time, so all offers can begin with only the suspect's.
-    const bool avoids = best->on_trial || (best->failures > 0 && offer.shape.empty());
+    const bool avoids = best->limited || (best->failures > 0 && offer.shape.empty());
     // A volume of an earlier state may be in an offer that has not come yet.
     const bool compares = !disk.empty() || avoids ||
                           (!task.spread.empty() && counts.places.staying.in(best->in_place) > 0);
@@ -175,7 +175,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       counts.hosts.add(best->on_host, true);
       if (rules_ != nullptr) rules_->add(service, *offer.info);
       placed.push_back({best->offer, best->place, *std::move(share)});
-      if (best->on_trial) {
+      if (best->limited) {
         left.pop_back();
       } else {
         std::push_heap(left.begin(), left.end());

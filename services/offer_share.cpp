@@ -2,13 +2,12 @@
 
 #include <string>
 
+#include "engine/demand/copy.hpp"
 #include "services/data_volume.hpp"
 
 namespace meseta::services {
 
 namespace {
-
-constexpr std::uint64_t kSystemPortMax = 1023;
 
 Ranges only(std::uint64_t port) { return Ranges({{port, port}}); }
 

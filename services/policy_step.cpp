@@ -137,7 +137,7 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
     service.stage = Service::Stage::Rolling;
   }
   const Service::Stage before = service.stage;
-  const Time judged = judge_failures(service, now);
+  const Time judged = review_failures(service, now);
   const Time next = service.terms.job ? advance_runs(service, now) : advance_service(service, now);
   const Time repeat = send_kills(service, now, calls);
   // A service that has had its turn may wait for this one.
@@ -197,7 +197,7 @@ bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const
 }
 
 OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
-  if (now < service.backoff.until() || awaits_verdict(service)) return {&service, 0};
+  if (now < service.backoff.until() || awaits_starts(service)) return {&service, 0};
   const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
   if (count == 0 || lacks_address(service, launched_version(service)->task)) {
     clear_misfits(service);

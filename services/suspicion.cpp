@@ -39,7 +39,7 @@ bool is_starting(const Service& service, std::uint32_t version) {
 }
 
 // Returns whether the instance was launched there although the agent had failed.
-bool accuse(Service& service, const Instance& failed, Blame blame, std::string why, Time now) {
+bool add_suspect(Service& service, const Instance& failed, Blame blame, std::string why, Time now) {
   auto& agents = service.suspects.agents;
   if (agents.size() == kSuspectsMax && !agents.contains(failed.agent)) agents.erase(agents.begin());
   Suspect& suspect = agents[failed.agent];
@@ -91,7 +91,7 @@ void drop_failures(Suspects& suspects) {
   suspects.exhausted = false;
 }
 
-void give_verdict(Service& service, Time now) {
+void assign_blame(Service& service, Time now) {
   Suspects& suspects = service.suspects;
   const Instance latest = suspects.failures.back().instance;
   if (runs_elsewhere(service, latest)) {
@@ -106,7 +106,7 @@ void give_verdict(Service& service, Time now) {
   drop_failures(suspects);
 }
 
-// They say nothing about the next launch.
+// Whether the failures, of which this is the latest, say nothing about the next launch.
 bool are_outdated(const Service& service, const Instance& latest) {
   const bool is_launched = service.terms.job || is_acceptable(service, {.version = latest.version});
   return !is_launched ||
@@ -117,7 +117,7 @@ void note_failed_slot(Service& service, const Instance& instance, std::string wh
   if (!runs_elsewhere(service, instance)) {
     return count_failure(service, instance, std::move(why), now);
   }
-  accuse(service, instance, Blame::Agent, std::move(why), now);
+  add_suspect(service, instance, Blame::Agent, std::move(why), now);
   service.backoff.fail(service.terms, now);
 }
 
@@ -143,7 +143,7 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
   if (service.has_slots()) return note_failed_slot(service, instance, std::move(why), now);
   Suspects& suspects = service.suspects;
   if (suspects.failing_version == instance.version) {
-    accuse(service, instance, Blame::Version, "", now);
+    add_suspect(service, instance, Blame::Version, "", now);
     return count_failure(service, instance, std::move(why), now);
   }
   // A canary and the stable version take turns. If both fail, only the backoff slows them down.
@@ -154,24 +154,25 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
   }
   if (suspects.started_on == instance.agent) suspects.started_on = {};
   const Blame blame = runs_elsewhere(service, instance) ? Blame::Agent : Blame::Open;
-  const bool was_known = accuse(service, instance, blame, why, now);
+  const bool was_known = add_suspect(service, instance, blame, why, now);
   suspects.failures.push_back({instance, std::move(why)});
   suspects.exhausted = suspects.exhausted || was_known || agents_tried(suspects) >= kAgentsTriedMax;
 }
 
 // The agent of an instance that was healthy for long is no worse than another.
 void note_failed_program(Service& service, const Instance& instance, Time now) {
-  if (!instance.proven && !service.has_slots()) accuse(service, instance, Blame::Version, "", now);
+  if (!instance.proven && !service.has_slots())
+    add_suspect(service, instance, Blame::Version, "", now);
 }
 
-Time judge_failures(Service& service, Time now) {
+Time review_failures(Service& service, Time now) {
   Suspects& suspects = service.suspects;
-  if (suspects.exhausted) give_verdict(service, now);
+  if (suspects.exhausted) assign_blame(service, now);
   if (!suspects.failures.empty() && are_outdated(service, suspects.failures.back().instance)) {
     drop_failures(suspects);
   }
 
-  // One that fails again soon after its suspicion has ended is avoided for longer.
+  // An agent is remembered after its suspicion, so that a new failure is avoided for longer.
   std::erase_if(suspects.agents,
                 [&](const auto& one) { return now >= one.second.until + kSuspicionMax; });
   Time next = kTimeMax;
@@ -182,7 +183,7 @@ Time judge_failures(Service& service, Time now) {
   return next;
 }
 
-bool awaits_verdict(const Service& service) {
+bool awaits_starts(const Service& service) {
   const Suspects& suspects = service.suspects;
   return suspects.exhausted && !runs_elsewhere(service, suspects.failures.back().instance);
 }

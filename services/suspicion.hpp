@@ -1,15 +1,14 @@
 // Suspicion is the rule that says whether a failure is the agent's or the version's, and which
 // agents a service then avoids.
 //
-//     a launch fails --+-- the version runs or starts elsewhere ----> the agent's: it does not
-//     count
-//                      +-- it fails on three agents, or on all -----> the version's: each counts
+//     a launch fails --+-- the version runs or starts elsewhere --> the agent's: none counts
+//                      +-- it fails on three agents, or on all ---> the version's: each counts
 //
 //  1. A failure after the start always counts.
 //  2. An agent is a suspect for kFirstSuspicion after its first failure, and for twice as long
 //     after each further one. It gets an instance only if no other agent has room.
 //  3. So a launch that fails on a suspect shows that all agents with room were tried.
-//  4. The backoff follows only a failure after which no agent is left to try, or the third agent.
+//  4. The backoff begins only when three agents have failed, or all agents with room.
 //  5. For a job it is enough that an instance of the run has started elsewhere.
 //  6. An instance with a slot cannot try another agent. Its failure counts unless the version runs
 //     elsewhere.
@@ -28,17 +27,17 @@ inline constexpr Duration kSuspicionMax = hours(1);
 // The program of the instance has started.
 void note_start(Service& service, const Instance& instance);
 
-// The instance has failed before its program started. judge_failures() must follow.
+// The instance has failed before its program started. review_failures() must follow.
 void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now);
 
 // The instance has failed after its start. That only makes a suspect, and the caller counts it.
 void note_failed_program(Service& service, const Instance& instance, Time now);
 
 // Counts the failures that are the version's, and ends suspicions. Returns when the next one ends.
-[[nodiscard]] Time judge_failures(Service& service, Time now);
+[[nodiscard]] Time review_failures(Service& service, Time now);
 
-// No instance may be launched until those that are starting have shown who is to blame.
-[[nodiscard]] bool awaits_verdict(const Service& service);
+// Whether launches must wait. The instances that are starting will show whether the version works.
+[[nodiscard]] bool awaits_starts(const Service& service);
 
 // Null unless the next instance should avoid this agent.
 [[nodiscard]] const Suspect* suspect_of(const Service& service, AgentId agent);

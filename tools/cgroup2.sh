@@ -67,7 +67,8 @@ if grep -qw amx_tile /proc/cpuinfo; then
 fi
 
 : >"$shared/output" # Here already, as `tail` can be faster than the second Linux.
-# Its processes take turns at each system call, which is faster on one processor of the host. This is the one that the script runs on.
+# The second Linux switches between host processes at each system call, which is faster on a single processor.
+# Field 39 of this file is the processor on which the script runs.
 read -ra stat </proc/self/stat
 # The kernel's messages are printed only if it fails.
 LD_PRELOAD=$preload taskset --cpu-list "${stat[38]}" linux.uml mem=2G root=/dev/root rootfstype=hostfs rootflags=/ ro ubda="$shared/disk" \

@@ -80,7 +80,6 @@ class Cutter {
 
   bool take_ports(std::uint64_t count, std::uint64_t turn) {
     // Ports such as 443 come last, as a task that names them may follow.
-    constexpr std::uint64_t kSystemPortMax = 1023;
     for (const bool system : {false, true}) {
       if (count == 0) return true;
       for (Resource part : sources(Resource::of(KnownName::Ports, Ranges()))) {

@@ -9,6 +9,8 @@
 
 namespace meseta {
 
+inline constexpr std::uint64_t kSystemPortMax = 1023;  // Only root may listen up to this port.
+
 // No value if `free` has no room. The role must be allowed to use all of `free`. `turn` chooses
 // among free ports, so that a port is rarely used again right after its task has ended.
 [[nodiscard]] std::optional<Resources> copy_of(const DemandShape& shape, const Resources& free,

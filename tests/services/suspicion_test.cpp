@@ -42,7 +42,7 @@ class Suspicion : public testing::Test {
   }
   void wait(Duration span) {
     now_ = now_ + span;
-    static_cast<void>(judge_failures(web(), now_));
+    static_cast<void>(review_failures(web(), now_));
   }
   std::string detail() { return status_of(state_, web()).detail; }
 
@@ -88,12 +88,12 @@ TEST_F(Suspicion, LaunchesThatWereMadeTogetherAreOneTry) {
   EXPECT_EQ(suspect_of(web(), agent(1))->failures, 1);
 }
 
-TEST_F(Suspicion, TheVerdictWaitsForLaunchesThatAreUnderWay) {
+TEST_F(Suspicion, TheBlameWaitsForLaunchesThatAreUnderWay) {
   const Text slow = launch(4);
   for (const std::uint32_t on : {1U, 2U, 3U}) fail(launch(on));
-  EXPECT_TRUE(awaits_verdict(web()));
+  EXPECT_TRUE(awaits_starts(web()));
   start(slow);
-  EXPECT_FALSE(awaits_verdict(web()));
+  EXPECT_FALSE(awaits_starts(web()));
   EXPECT_EQ(web().failures, 0);
 }
 

@@ -1,9 +1,9 @@
 // AvailabilityChecker is the check that agents whose launches fail do not take a service down.
 //
-// A working agent is one that has no such fault, and on which no launch has failed. While one has
+// An agent works if it has no such fault and no launch has failed on it. While a working agent has
 // room for an instance:
-//   1. a service that is below its count starts an instance within a minute, its `stop_grace`, and
-//      its `backoff_max` once and for each agent that has failed;
+//   1. a service that is below its count starts an instance within
+//      1 minute + `stop_grace` + `backoff_max` * (1 + the number of agents that have failed);
 //   2. no update and no run of a job fails, unless launches have failed on three agents.
 //
 // Room is worked out from what runs. So the rules are for a cluster that offers the services all
