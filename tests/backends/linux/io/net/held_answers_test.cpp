@@ -85,6 +85,13 @@ class HeldAnswersTest : public testing::Test {
     return text;
   }
 
+  // hear() can return before the turn that would close the last one.
+  [[nodiscard]] std::vector<std::string> batches() const {
+    std::vector<std::string> all = batches_;
+    if (!batch_.empty()) all.push_back(batch_);
+    return all;
+  }
+
   Reactor reactor_;
   std::optional<HttpServer> server_;
   int socket_ = socket(AF_INET, SOCK_STREAM, 0);
@@ -102,14 +109,14 @@ TEST_F(HeldAnswersTest, CallsThatArriveTogetherAreHandledTogether) {
   start();
   say(call("a") + call("b") + kLastCall);
   EXPECT_EQ(hear(), kAccepted + kAccepted + kLastAnswer);
-  EXPECT_THAT(batches_, ElementsAre("abz"));
+  EXPECT_THAT(batches(), ElementsAre("abz"));
 }
 
 TEST_F(HeldAnswersTest, ABatchHasALimit) {
   start({.held_answers_max = 2});
   say(call("a") + call("b") + call("c") + call("d") + kLastCall);
   EXPECT_THAT(hear(), EndsWith(kLastAnswer));
-  EXPECT_THAT(batches_, ElementsAre("ab", "cd", "z"));
+  EXPECT_THAT(batches(), ElementsAre("ab", "cd", "z"));
 }
 
 // It may read what the calls before it have changed.
@@ -117,7 +124,7 @@ TEST_F(HeldAnswersTest, ARequestForAnotherPathComesAfterATurn) {
   start();
   say(call("a") + call("b", "/calls2") + kLastCall);
   EXPECT_THAT(hear(), EndsWith(kLastAnswer));
-  EXPECT_THAT(batches_, ElementsAre("a", "b", "z"));
+  EXPECT_THAT(batches(), ElementsAre("a", "b", "z"));
 }
 
 TEST_F(HeldAnswersTest, ARefusalKeepsItsPlace) {
@@ -153,7 +160,7 @@ TEST_F(HeldAnswersTest, TheyDoNotWaitForASlowHandler) {
   say(call("a") + call("later") + kLastCall);
   EXPECT_EQ(hear(kAccepted.size()), kAccepted);
   later_->answer({.status = 202});
-  EXPECT_THAT(batches_, ElementsAre("alater"));
+  EXPECT_THAT(batches(), ElementsAre("alater"));
   EXPECT_EQ(hear(), kAccepted + kLastAnswer);
 }
 
