@@ -55,6 +55,15 @@ class AgentRestarts(Faults):
         wait_until(lambda: set(self.engine.containers()) == {own, "mesos-others"})
         self.expect_own_end()
 
+    def test_a_removal_that_the_engine_refuses_is_repeated(self) -> None:
+        self.begin(proxy=True)
+        own = self.run_gated()
+        self.proxy.refused = ["DELETE"] * 3
+        self.restart_with_orphans()
+        wait_until(lambda: set(self.engine.containers()) == {own, "mesos-others"})
+        self.assertEqual(self.proxy.refused, [])
+        self.expect_own_end()
+
     def test_orphans_can_be_kept(self):
         self.begin("--docker_kill_orphans=false", proxy=True)
         own = self.run_gated()

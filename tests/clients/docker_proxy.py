@@ -40,6 +40,7 @@ class Proxy(socketserver.ThreadingUnixStreamServer):
         self.engine = engine
         self.holds = []
         self.answers = {}   # Bodies that the proxy sends itself, by the path of the request.
+        self.refused = []   # Methods whose next request gets the status 500.
         self.rewrite = lambda answer: answer
         self.answered = []  # Requests, such as `GET /version`.
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
@@ -76,6 +77,10 @@ class Relay(socketserver.StreamRequestHandler):
         body = self.rfile.read(int(re.search(rb"Content-Length: (\d+)", head)[1]))
         method, path = head.decode().split()[:2]
         with contextlib.suppress(OSError):
+            if method in self.server.refused:
+                self.server.refused.remove(method)
+                self.wfile.write(b"HTTP/1.1 500 Internal Server Error\r\n\r\n")
+                return
             if path in self.server.answers:
                 self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n" + self.server.answers[path])
             else:

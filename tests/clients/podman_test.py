@@ -82,10 +82,11 @@ class WithPodman(unittest.TestCase):
 
     def test_an_orphan_is_removed(self):
         label = os.path.realpath(self.cluster.folder.name + "/agents/0")
-        status, text = self.engine.ask("POST", "/containers/create?name=mesos-lost", {
-            "Image": REGISTRY + "/busybox", "Cmd": ["true"], "Labels": {"meseta.agent": label}})
-        self.assertEqual(status, 201, text)
-        wait_until(lambda: not self.engine.containers(), 40)
+        for _ in range(2):  # The agent may find the first one in its list at the start, but the second one only by its event.
+            status, text = self.engine.ask("POST", "/containers/create", {
+                "Image": REGISTRY + "/busybox", "Cmd": ["true"], "Labels": {"meseta.agent": label}})
+            self.assertEqual(status, 201, text)
+            wait_until(lambda: not self.engine.containers(), 40)
 
 
 if __name__ == "__main__":

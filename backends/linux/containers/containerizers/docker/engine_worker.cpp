@@ -19,6 +19,7 @@ namespace {
 
 constexpr int kEngineRetryMs = 1'000;
 constexpr Duration kLastRemoval = seconds(2);  // The agent's process ends meanwhile.
+constexpr int kRefusalsMax = 60;               // Then the container is left to the next sweep.
 constexpr std::size_t kRemovalsMax = 10'000;   // Further containers are found as orphans.
 
 // Whether there is a record of a container. The label says `ID FOLDER`.
@@ -27,12 +28,17 @@ bool has_folder(const std::string& label) {
   return TaskFolder::records(label.substr(space + 1), label.substr(0, space));
 }
 
-// The query for containers of agents. `more` has further fields of the filter, each with one value.
+// Each field of the filter has one value.
 using DockerFilter = std::vector<std::pair<std::string, std::string>>;
+std::string query_of(const DockerFilter& filter) {
+  const auto listed = [](const std::string& value) { return json_array({json_quoted(value)}); };
+  return "filters=" + percent_encoded(json_object(filter, listed));
+}
+
+// For containers of agents.
 std::string agents_filter(DockerFilter more) {
   more.emplace(more.begin(), "label", kAgentLabel);
-  const auto listed = [](const std::string& value) { return json_array({json_quoted(value)}); };
-  return "filters=" + percent_encoded(json_object(more, listed));
+  return query_of(more);
 }
 
 }  // namespace
@@ -113,8 +119,7 @@ void EngineWorker::follow_events(DockerEngine& engine) {
   if (!events_) {
     // An engine may answer before it follows its events. With `since` it also sends those between.
     const std::string path = "/events?since=" + std::to_string(std::time(nullptr)) + "&";
-    auto call =
-        engine.begin("GET", path + agents_filter({{"type", "container"}, {"event", "create"}}));
+    auto call = engine.begin("GET", path + query_of({{"type", "container"}, {"event", "create"}}));
     if (!call) return;
     events_ = *std::move(call);
     lines_ = {};
@@ -125,9 +130,20 @@ void EngineWorker::follow_events(DockerEngine& engine) {
   if (!subscribed && events_->status() == 200) jobs_.sweep = true;
   for (const JsonValue& event : lines_.read(events_->take())) {
     const JsonValue* const actor = event.find("Actor");
-    if (actor != nullptr) note_if_orphan(value_at(*actor, "ID"), actor->find("Attributes"));
+    if (actor != nullptr) note_created(engine, value_at(*actor, "ID"), actor->find("Attributes"));
   }
   if (!open) events_.reset();
+}
+
+// The event of Podman 4 lacks the labels of the container.
+void EngineWorker::note_created(DockerEngine& engine, const std::string& id,
+                                const JsonValue* labels) {
+  if (labels != nullptr && labels->find(kAgentLabel) != nullptr) return note_if_orphan(id, labels);
+  const auto answer = engine.ask("GET", "/containers/" + percent_encoded(id) + "/json");
+  jobs_.sweep = jobs_.sweep || !answer;
+  const auto container = parse_json(answer ? answer->body : "").value_or(JsonValue());
+  if (const JsonValue* const config = container.find("Config"))
+    note_if_orphan(id, config->find("Labels"));
 }
 
 // Page by page, the newest containers first, as an answer can have only kJsonSizeMax bytes.
@@ -172,10 +188,15 @@ void EngineWorker::send_removals(WaitLimit wait_limit) {
   std::erase_if(jobs_.removals, [&](const auto& removal) {
     const auto& [name, socket] = removal;
     if (away.contains(socket)) return false;
-    // If the engine refuses, the next sweep finds the container.
-    const bool answered = DockerEngine(socket, wait_limit).remove(name).has_value();
-    if (!answered) away.insert(socket);
-    return answered;
+    const auto answer = DockerEngine(socket, wait_limit).remove(name);
+    if (!answer) {
+      away.insert(socket);
+      return false;
+    }
+    // A refusal can pass, as when a file system of the container is busy.
+    if (!answer->good() && answer->status != 404 && ++refusals_[name] < kRefusalsMax) return false;
+    refusals_.erase(name);
+    return true;
   });
 }
 

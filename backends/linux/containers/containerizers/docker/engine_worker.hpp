@@ -49,6 +49,7 @@ class EngineWorker {
   void take_jobs();
   void follow_events(DockerEngine& engine);
   void sweep(DockerEngine& engine);
+  void note_created(DockerEngine& engine, const std::string& id, const JsonValue* labels);
   void note_if_orphan(const std::string& id, const JsonValue* labels);
   void send_updates(DockerEngine& engine);
   void send_removals(WaitLimit wait_limit);
@@ -60,6 +61,7 @@ class EngineWorker {
   Jobs incoming_;       // Guarded by the mutex.
   std::thread thread_;  // Started by the first job. It owns the members below.
   Jobs jobs_;
+  std::map<std::string, int> refusals_;  // Of removals, by the name of the container.
   std::optional<HttpCall> events_;
   JsonLines lines_;  // Of the events.
 };
