@@ -8,6 +8,7 @@
 #include "backends/linux/containers/common/task_folder.hpp"
 #include "backends/linux/containers/devices/gpus.hpp"
 #include "backends/linux/io/os/machine.hpp"
+#include "cli/flags/exit_status.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {
@@ -94,6 +95,12 @@ Result<void> add_gpus(bool counted, DaemonOptions& options) {
   TRY(gpus);
   Cards found;
   for (const std::uint32_t number : gpus->numbers()) found.set(number, Cards::kMilliMax);
+  if (!gpus->problem().empty()) {
+    complain("warning: the agent goes on with " + to_string(found.total()) +
+             " of its GPUs: " + gpus->problem());
+    if (options.resources.gpus() > found.total())
+      options.resources = options.resources.shrink_to(KnownName::Gpus, found.total());
+  }
   containers.gpus = std::make_shared<const Gpus>(*std::move(gpus));
   options.docker.gpus = containers.gpus;
   if (counted) {

@@ -10,6 +10,7 @@
 #include "backends/linux/containers/devices/device_rules.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/cards.hpp"
 #include "text/text_encoding.hpp"
 
 namespace meseta {
@@ -93,6 +94,10 @@ Result<CdiDevices> cdi_devices_in(const std::string& folder, const CdiSearch& se
 // Some device numbers change at each boot. An old number would give a task another device.
 Result<void> number_nodes(const std::string& file, DeviceEdits& edits,
                           std::set<DeviceNumber>& numbers) {
+  // They stay closed to tasks, also if the device is of no use.
+  for (const DeviceNode& node : edits.nodes) {
+    if (const auto real = device_at(node.source)) numbers.insert(*real);
+  }
   for (DeviceNode& node : edits.nodes) {
     const auto real = device_at(node.source);
     const bool given = node.number.major != 0;
@@ -108,6 +113,51 @@ Result<void> number_nodes(const std::string& file, DeviceEdits& edits,
     numbers.insert(node.number);
   }
   return {};
+}
+
+bool has_all_nodes(const CdiCard& device) {
+  return std::all_of(device.edits.nodes.begin(), device.edits.nodes.end(),
+                     [](const DeviceNode& node) { return device_at(node.source).has_value(); });
+}
+
+// Adds the devices of the earlier folders that still count.
+void add_earlier(CdiDevices earlier, CdiDevices& later) {
+  std::set<std::string> taken;
+  for (const auto& [name, device] : later) {
+    for (const DeviceNode& node : device.edits.nodes) taken.insert(node.source);
+  }
+  const auto is_taken = [&](const DeviceNode& node) { return taken.contains(node.source); };
+  std::erase_if(earlier, [&](const auto& one) {
+    const std::vector<DeviceNode>& nodes = one.second.edits.nodes;
+    return !later.empty() &&
+           (!has_all_nodes(one.second) || std::any_of(nodes.begin(), nodes.end(), is_taken));
+  });
+  later.merge(earlier);
+}
+
+// One for each set of nodes.
+std::vector<CdiCard> usable_devices(CdiDevices devices, CdiCards& found) {
+  std::vector<CdiCard> distinct;
+  std::map<std::set<DeviceNumber>, std::size_t> places;
+  for (auto& entry : devices) {
+    CdiCard& device = entry.second;
+    auto numbered = number_nodes(device.file, device.edits, device.nodes);
+    if (numbered) numbered = number_nodes(device.file, device.common, found.nodes);
+    found.nodes.insert(device.nodes.begin(), device.nodes.end());
+    if (device.names.front() == "all" && devices.size() > 1) continue;
+    if (!numbered) {
+      if (found.problem.empty()) found.problem = numbered.error().message;
+      found.unusable.push_back(std::move(device));
+      continue;
+    }
+    const auto [place, is_new] = places.try_emplace(device.nodes, distinct.size());
+    if (is_new) {
+      distinct.push_back(std::move(device));
+    } else {
+      distinct[place->second].names.push_back(device.names.front());
+    }
+  }
+  return distinct;
 }
 
 // Whether a device stands for several others: for a set of cards, or for a card that has parts.
@@ -155,33 +205,24 @@ Result<CdiCards> find_cdi_cards(const CdiSearch& search) {
   for (const std::string& folder : search.folders) {
     auto later = cdi_devices_in(folder, search, found.kind);
     TRY(later);
-    later->merge(devices);
+    add_earlier(std::move(devices), *later);
     devices = *std::move(later);
     folders.append(folders.empty() ? "" : " or ").append(folder);
   }
-  std::vector<CdiCard> distinct;
-  for (auto& entry : devices) {
-    CdiCard& device = entry.second;
-    TRY(number_nodes(device.file, device.edits, device.nodes));
-    TRY(number_nodes(device.file, device.common, found.nodes));
-    found.nodes.insert(device.nodes.begin(), device.nodes.end());
-    if (device.names.front() == "all" && devices.size() > 1) continue;
-    const auto same = std::find_if(distinct.begin(), distinct.end(),
-                                   [&](const CdiCard& card) { return card.nodes == device.nodes; });
-    if (same == distinct.end()) {
-      distinct.push_back(std::move(device));
-    } else if (same->file == device.file) {  // An overridden file may know a former card.
-      same->names.push_back(device.names.front());
-    }
+  const std::vector<CdiCard> distinct = usable_devices(std::move(devices), found);
+  // Each device is compared with all others. Some stand for others, and are no cards.
+  if (distinct.size() > Cards::kCountMax + Cards::kCountMax / 4) {
+    return refuse(distinct.front().file + ": expected at most " + std::to_string(Cards::kCountMax) +
+                  " cards");
   }
   for (const CdiCard& device : distinct) {
     if (!stands_for_others(device, distinct)) found.cards.push_back(device);
   }
-  if (found.cards.empty()) {
-    return refuse(
+  if (found.cards.empty() && found.problem.empty()) {
+    found.problem =
         "no *.json or *.yaml in " + folders + " has a card of the kind " +
         (search.kind.empty() ? "VENDOR/gpu" : search.kind) +
-        "; run `nvidia-ctk cdi generate` or `amd-ctk cdi generate`, or set --cdi-spec-dirs");
+        "; run `nvidia-ctk cdi generate` or `amd-ctk cdi generate`, or set --cdi-spec-dirs";
   }
   TRY(check_separable(found.cards));
   return found;

@@ -5,6 +5,9 @@
 //     0, GPU-5f3a...     the same nodes: two names of one card
 //     all                the nodes of several cards: no card
 //     1:0, 1:1           parts of a card (MIG): a card each, and then `1` is none
+//
+// An earlier folder may have an outdated file. Its devices count only if all their nodes exist, and
+// no card of a later folder has one of them.
 #pragma once
 
 #include <set>
@@ -36,8 +39,10 @@ struct CdiCard {
 
 struct CdiCards {
   std::string kind;
-  std::vector<CdiCard> cards;    // At least one, by name.
-  std::set<DeviceNumber> nodes;  // Of all devices in the files.
+  std::vector<CdiCard> cards;     // By name.
+  std::set<DeviceNumber> nodes;   // Of all devices in the files.
+  std::vector<CdiCard> unusable;  // A node is missing, or has another number than the file says.
+  std::string problem;  // That of the first of those, or why there is no card. Empty: none.
 };
 
 [[nodiscard]] Result<CdiCards> find_cdi_cards(const CdiSearch& search);

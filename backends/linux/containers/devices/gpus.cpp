@@ -1,6 +1,7 @@
 #include "backends/linux/containers/devices/gpus.hpp"
 
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <utility>
@@ -62,11 +63,13 @@ Result<void> settle_kind(Gpus::Options& options) {
   return {};
 }
 
-Result<void> keep_named_cards(const std::vector<std::string>& names, std::vector<CdiCard>& cards) {
+Result<void> keep_named_cards(const std::vector<std::string>& names,
+                              const std::vector<CdiCard>& unusable, std::vector<CdiCard>& cards) {
   std::set<std::string> kept;
   for (const std::string& name : names) {
     std::string known = "all";
-    bool found = false;
+    bool found = std::any_of(unusable.begin(), unusable.end(),
+                             [&](const CdiCard& card) { return card.answers_to(name); });
     for (const CdiCard& card : cards) {
       known.append(", ").append(card.names.front());
       if (name != "all" && !card.answers_to(name)) continue;
@@ -86,13 +89,16 @@ Result<Gpus> Gpus::find(Options options) {
   TRY(settle_kind(options));
   auto found = find_cdi_cards(options.search);
   TRY(found);
-  TRY(keep_named_cards(options.names, found->cards));
   auto known = CardNumbers::read(options.numbers_file);
   TRY(known);
+  if (!found->problem.empty() && access(options.numbers_file.c_str(), F_OK) != 0)
+    return refuse(found->problem);
+  if (!found->cards.empty()) TRY(keep_named_cards(options.names, found->unusable, found->cards));
   Gpus gpus;
   gpus.search_ = {std::move(options.search.folders), found->kind};
-  gpus.numbers_ = known->assign(found->cards, options.in_use);
-  if (*gpus.numbers_.rbegin() >= Cards::kCountMax) {
+  gpus.problem_ = found->problem;
+  gpus.numbers_ = known->assign(found->cards, options.in_use || !found->problem.empty());
+  if (!gpus.numbers_.empty() && *gpus.numbers_.rbegin() >= Cards::kCountMax) {
     return refuse("--gpu-devices: expected at most " + std::to_string(Cards::kCountMax) + " cards");
   }
   TRY(known->write(options.numbers_file));
@@ -100,6 +106,20 @@ Result<Gpus> Gpus::find(Options options) {
   for (const auto& [card, nodes] : known->nodes()) gpus.guarded_.insert(nodes.begin(), nodes.end());
   gpus.known_ = *std::move(known);
   return gpus;
+}
+
+// A card may gain or lose nodes. But parts of a card and the whole one must not be taken for each
+// other, or two tasks would share it.
+CdiCard* Gpus::present_card(std::uint32_t number, std::vector<CdiCard>& cards) const {
+  if (!numbers_.contains(number)) return nullptr;
+  const std::set<DeviceNumber>& nodes = known_.nodes().at(number);
+  const auto is_it = [&](const CdiCard& card) { return card.was(nodes); };
+  const auto card = std::find_if(cards.begin(), cards.end(), is_it);
+  if (card == cards.end()) return nullptr;
+  const auto is_its = [&](const auto& earlier) { return card->was(earlier.second); };
+  const bool is_clear = std::count_if(card, cards.end(), is_it) == 1 &&
+                        std::count_if(known_.nodes().begin(), known_.nodes().end(), is_its) == 1;
+  return is_clear || card->nodes == nodes ? &*card : nullptr;
 }
 
 Result<DevicePlan> Gpus::plan(const ContainerConfig& container, Reach reach) const {
@@ -115,14 +135,12 @@ Result<DevicePlan> Gpus::plan(const ContainerConfig& container, Reach reach) con
   TRY(now);
   add_new_edits({now->nodes.begin(), now->nodes.end()}, plan.rules.guarded);
   for (const std::uint32_t number : wanted) {
-    const auto its = [&](const CdiCard& card) {
-      return numbers_.contains(number) && card.nodes == known_.nodes().at(number);
-    };
-    const auto card = std::find_if(now->cards.begin(), now->cards.end(), its);
-    if (card == now->cards.end()) {
+    CdiCard* const card = present_card(number, now->cards);
+    if (card == nullptr) {
       if (!allocated.contains(number)) continue;
       return refuse("gpus: the CDI files no longer have card " + std::to_string(number) +
-                    "; restart the agent");
+                    "; restart the agent" +
+                    (now->problem.empty() ? "" : " (" + now->problem + ")"));
     }
     if (reach == Reach::AllCards) card->edits.variables.clear();
     add_edits(card->common, plan.edits);

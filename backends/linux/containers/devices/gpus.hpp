@@ -23,10 +23,13 @@ class Gpus {
     std::string numbers_file;        // See CardNumbers.
     bool in_use = false;             // Containers of an earlier process still run.
   };
+  // An agent that has had cards goes on without those that are missing. Any other is refused then.
   [[nodiscard]] static Result<Gpus> find(Options options);
 
   [[nodiscard]] const std::set<std::uint32_t>& numbers() const { return numbers_; }
   [[nodiscard]] const std::string& kind() const { return search_.kind; }
+  // Why some cards are not offered. Empty: all are.
+  [[nodiscard]] const std::string& problem() const { return problem_; }
 
   enum class Reach : std::uint8_t { Allocated, AllCards };
   // Without a cgroup. It has the variables of single cards only for `Allocated`, as they cannot be
@@ -34,10 +37,14 @@ class Gpus {
   [[nodiscard]] Result<DevicePlan> plan(const ContainerConfig& container, Reach reach) const;
 
  private:
+  // Null if there is no such card now.
+  [[nodiscard]] CdiCard* present_card(std::uint32_t number, std::vector<CdiCard>& cards) const;
+
   CdiSearch search_;
   CardNumbers known_;
   std::set<std::uint32_t> numbers_;
   std::set<DeviceNumber> guarded_;
+  std::string problem_;
 };
 
 // The rules for the container while it has these cards, as far as they are in its plan.
