@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "api/container_status.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/task_demand.hpp"
 #include "cli/linux/cluster/task_output.hpp"
@@ -98,6 +99,12 @@ void SingleTask::report_waiting() const {
   if (launched_ || interrupted_ != 0) return;
   std::string latest = offered_.empty() ? "" : "; the latest had " + offered_;
   if (demands_) latest = "; see `meseta why --framework " + without_controls(framework_.id()) + "`";
+  // Nothing else shows what keeps all offers away, such as agents that are kept for GPUs.
+  if (offered_.empty() && framework_.subscribed()) {
+    MasterQuery masters = masters_->copy();
+    const auto why = masters.get("/why", "framework_id=" + percent_encoded(framework_.id()));
+    if (why) latest += ". " + without_controls(text_in(*why, "sentence"));
+  }
   complain("waiting for an offer with at least " + to_string(task_.resources) + latest);
 }
 
