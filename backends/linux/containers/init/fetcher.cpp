@@ -5,6 +5,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -16,6 +17,14 @@
 #include "backends/linux/io/os/pointers.hpp"
 
 namespace meseta::init {
+
+namespace {
+
+bool is_proxy_variable(std::string_view variable) {
+  return is_download_variable(variable) && !variable.starts_with("SSL_");
+}
+
+}  // namespace
 
 // Not a file on the disk, which may be full.
 Fetcher::Fetcher() : report_(memfd_create("fetch", MFD_CLOEXEC)) {}
@@ -37,6 +46,11 @@ void Fetcher::exec(const ContainerPlan& plan, const Ids& user) const {
   }
   std::vector<std::string> variables = plan.pull_variables;
   std::erase_if(variables, [](const auto& each) { return !is_download_variable(each); });
+  if (std::none_of(variables.begin(), variables.end(), is_proxy_variable)) {
+    for (char** next = environ; *next != nullptr; ++next) {
+      if (is_proxy_variable(*next)) variables.emplace_back(*next);
+    }
+  }
   execve(words.front().c_str(), pointers(words).data(), pointers(variables).data());
   ErrorPipe(report_.get()).fail(words.front() + ": " + strerror(errno));
 }
