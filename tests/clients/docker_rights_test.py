@@ -223,7 +223,7 @@ class Rights(Docker):
     def test_capabilities(self) -> None:
         for self.name, container, sets in (
                 ("none", confined(effective=[]), "00000000 00000000"),
-                ("some", confined(("cap-drop", "kill"), effective=["CHOWN", "KILL", "NET_ADMIN"]), "00001001 00001001"),
+                ("some", confined(("cap-drop", "kill"), effective=["CHOWN", "KILL", "NET_ADMIN"]), "00000001 00000001"),
                 ("bound", confined(image="named", bounding=["KILL"]), "00000000 00000020")):
             self.assertEqual(self.run_task(CAPABILITIES, container).split(), sets.split())
         self.refused("effective_capabilities: Docker gives them only to root", container=confined(image="named", effective=["KILL"]))

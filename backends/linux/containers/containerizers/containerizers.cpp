@@ -106,6 +106,7 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
         options.disk_enforced ? std::optional(options.disk_interval) : std::nullopt);
   }
   engine.cfs_quota = options.cfs_quota;
+  engine.allowed_capabilities = options.bounding.value_or(options.capabilities.value_or(0));
   engine.seccomp_folder = options.seccomp_folder;
   engine.seccomp_profile = options.seccomp_profile;
   engine.no_new_privileges =

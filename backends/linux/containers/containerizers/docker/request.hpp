@@ -35,7 +35,8 @@ struct DockerOptions {
   std::string seccomp_folder;
   std::string seccomp_profile;
   std::shared_ptr<const Gpus> gpus;
-  bool no_new_privileges = false;  // The agent has the isolator `linux/nnp`.
+  bool no_new_privileges = false;          // The agent has the isolator `linux/nnp`.
+  std::uint64_t allowed_capabilities = 0;  // For `linux_info`, beyond the usual ones of Docker.
 };
 
 // What a container's labels say, so that its agent finds it again.

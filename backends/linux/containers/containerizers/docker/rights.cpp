@@ -74,15 +74,26 @@ Result<void> check_rights(const api::Container& wants, const RightsByParameters&
   return {};
 }
 
+// Mesos ignores `linux_info` with Docker, so some frameworks list there what they mean to drop.
+std::uint64_t grantable_capabilities(const DockerOptions& options) {
+  std::uint64_t set = options.allowed_capabilities;
+  for (const int usual : {CAP_AUDIT_WRITE, CAP_CHOWN, CAP_DAC_OVERRIDE, CAP_FOWNER, CAP_FSETID,
+                          CAP_KILL, CAP_MKNOD, CAP_NET_BIND_SERVICE, CAP_NET_RAW, CAP_SETFCAP,
+                          CAP_SETGID, CAP_SETPCAP, CAP_SETUID, CAP_SYS_CHROOT}) {
+    set |= std::uint64_t{1} << usual;
+  }
+  return set;
+}
+
 // The engine has one set: root has it, and others can get no more.
 Result<void> set_capabilities(const ContainerConfig& container, const RightsByParameters& asked,
-                              DockerBody& body) {
+                              const DockerOptions& options, DockerBody& body) {
   ContainerPlan plan;
   TRY(CapabilitySets(std::nullopt, std::nullopt).prepare(container, plan));
   if (!plan.bounding) return {};
   const std::uint64_t set = plan.capabilities.value_or(*plan.bounding);
   body.host.add_text("CapDrop", "ALL");
-  list_capabilities("CapAdd", set & ~asked.dropped, body.host);
+  list_capabilities("CapAdd", set & ~asked.dropped & grantable_capabilities(options), body.host);
   if (container.wants.capabilities.value_or(0) != 0) {
     body.order(keeper_protocol::kNeedsRoot, "effective_capabilities");
   }
@@ -131,7 +142,7 @@ Result<void> set_rights(const ContainerConfig& container, const DockerOptions& o
   if (no_new_privileges && !asked.new_privileges) {
     body.host.add_text("SecurityOpt", "no-new-privileges");
   }
-  TRY(set_capabilities(container, asked, body));
+  TRY(set_capabilities(container, asked, options, body));
   if (!asked.seccomp) TRY(set_seccomp(container, options, body));
   return set_process_limits(container, body);
 }
