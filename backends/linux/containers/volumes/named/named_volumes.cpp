@@ -1,5 +1,9 @@
 #include "backends/linux/containers/volumes/named/named_volumes.hpp"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
@@ -106,6 +110,28 @@ Result<void> admit_to_volume(const std::string& path, const std::string& role, b
   return refuse("belongs to another role; choose another name, or add '" + role + "' to " + path);
 }
 
+std::uint64_t mount_of(const std::string& path) {
+  struct statx about {};
+  if (statx(AT_FDCWD, path.c_str(), 0, STATX_MNT_ID, &about) != 0) return 0;
+  return (about.stx_mask & STATX_MNT_ID) != 0 ? about.stx_mnt_id
+                                              : makedev(about.stx_dev_major, about.stx_dev_minor);
+}
+
+// Without its disk a volume would begin again, empty.
+Result<void> check_disk_of(const std::string& work, const std::string& name) {
+  const std::string all = named_volumes_in(work);
+  const std::string note = all + "/on_disks/" + name;
+  std::error_code error;
+  const bool is_noted = std::filesystem::exists(note, error);
+  if (mount_of(all + "/local/" + name) == mount_of(all)) {
+    if (!is_noted) return {};
+    return refuse("its disk is not mounted; mount it, or remove " + note + " to begin anew");
+  }
+  if (is_noted) return {};
+  TRY(make_in_named_volumes(work, "on_disks"));
+  return write_durably(note, "");
+}
+
 }  // namespace
 
 Result<NamedVolumes> NamedVolumes::take_from(ContainerConfig& container,
@@ -125,6 +151,7 @@ Result<void> NamedVolumes::make_local(const ContainerConfig& container, const st
   for (const std::string& name : local) {
     const std::string folder = named_volumes_in(container.work) + "/local/" + name;
     auto made = make_in_named_volumes(container.work, "local/" + name);
+    if (made) made = check_disk_of(container.work, name);
     if (made)
       made = admit_to_volume(folder + "/roles", role.empty() ? "*" : role,
                              has_agent_rights(container));

@@ -2,6 +2,7 @@
 //
 //     WORK/named_volumes/local/NAME/roles    the roles that can use it, one a line
 //                                  /...      see init/named_volumes.hpp
+//                       /on_disks/NAME       it was on another file system, which it needs
 //                       /mounts/ID           see mount_record.hpp
 //
 // Nothing is made, and no plugin is called, before a containerizer has accepted the container.
