@@ -27,6 +27,8 @@ struct WindowSize {
 // In the Mesos containerizer, a task of root with this label and the value `true` stays root,
 // whatever user its image has. Docker has the parameter `user` for that.
 inline constexpr const char* kIgnoreImageUserLabel = "meseta.ignore_image_user";
+// With this one, the arguments of a task replace the whole command of its image, as in Docker.
+inline constexpr const char* kReplacesCommandLabel = "meseta.replaces_command";
 
 struct Container {
   enum class Type : std::uint8_t { Any, Mesos, Docker };

@@ -59,6 +59,12 @@ void write_supervision(const Supervision& from, mesos::v1::TaskInfo& to) {
   if (from.completion_max > Duration{}) {
     to.mutable_max_completion_time()->set_nanoseconds(from.completion_max.ns);
   }
+  if (from.status.kind != CheckKind::None) {
+    mesos::v1::CheckInfo& check = *to.mutable_check();
+    check.set_delay_seconds(in_seconds(from.status.delay));
+    check.set_interval_seconds(in_seconds(from.status.interval));
+    check.set_timeout_seconds(in_seconds(from.status.timeout));
+  }
   if (from.health.kind == CheckKind::None) return;
   mesos::v1::HealthCheck& health = *to.mutable_health_check();
   health.set_delay_seconds(in_seconds(from.health.delay));
@@ -183,7 +189,11 @@ class FrameworkCodec::Reader {
                         .source = static_cast<StatusSource>(from.source()),
                         .message = Text(from.message())};
     if (from.has_reason()) status.reason = static_cast<StatusReason>(from.reason());
-    if (from.has_healthy()) status.details = make_ref(StatusDetails{.healthy = from.healthy()});
+    StatusDetails details;
+    if (from.has_healthy()) details.healthy = from.healthy();
+    if (const auto& tcp = from.check_status().tcp(); tcp.has_succeeded())
+      details.check = {CheckKind::Tcp, tcp.succeeded() ? 1 : 0};
+    if (details != StatusDetails()) status.details = make_ref(std::move(details));
     status.uuid = remember_uuid(from.uuid());
     return UpdateForward{std::move(status)};
   }
@@ -211,6 +221,7 @@ class FrameworkCodec::Writer {
       api::write(message.as<RequestOffers>().demand, *call_.mutable_request()->mutable_demand());
       return typed(WireCall::REQUEST);
     }
+    if (message.is<DeclareServices>()) return declare(message.as<DeclareServices>());
     if (message.is<Revive>()) return with_roles(message.as<Revive>(), *call_.mutable_revive());
     if (message.is<Suppress>()) {
       return with_roles(message.as<Suppress>(), *call_.mutable_suppress());
@@ -353,6 +364,18 @@ class FrameworkCodec::Writer {
     to.mutable_executor_id()->set_value(from.executor.str());
     to.set_data(from.data.str());
     return !to.agent_id().value().empty() && typed(WireCall::MESSAGE);
+  }
+
+  bool declare(const DeclareServices& from) {
+    auto& all = *call_.mutable_request()->mutable_services();
+    for (const DeclaredService& service : from.services) {
+      auto& to = *all.add_services();
+      to.set_name(service.name.str());
+      to.set_instances(service.instances);
+      to.set_at_least(service.at_least);
+      to.set_keeps_room(service.keeps_room);
+    }
+    return typed(WireCall::REQUEST);
   }
 
   bool decline(const Decline& from) {

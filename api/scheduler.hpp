@@ -18,6 +18,7 @@
 #include "api/task_defaults.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/body.hpp"
+#include "engine/event/declared_services.hpp"
 #include "engine/event/executor_messages.hpp"
 #include "engine/event/maintenance_messages.hpp"
 #include "engine/event/operation_messages.hpp"
@@ -41,7 +42,7 @@ struct SchedulerCall {
   bool is_update = false;      // The Subscribe changes a framework that has a stream.
   std::variant<NoEffect, Subscribe, Teardown, Accept, Decline, AcceptInverse, DeclineInverse,
                Revive, Suppress, Kill, Ack, OperationAck, Reconcile, ReconcileOperations,
-               ShutdownExecutor, MessageToExecutor, RequestOffers>
+               ShutdownExecutor, MessageToExecutor, RequestOffers, DeclareServices>
       content;
   EventFormat format;  // Of a Subscribe. The encoding is not set: it follows from `Accept`.
   std::vector<OperationStatus> refused;     // Of an Accept: its invalid operations.

@@ -118,6 +118,14 @@ Kill kill(const Call::Kill& from, SchedulerCall& read) {
 }
 
 Result<Content> request(const Call::Request& from) {
+  if (from.has_services()) {
+    DeclareServices call;
+    for (const Call::Request::Service& one : from.services().services()) {
+      call.services.push_back(
+          {Text(one.name()), one.instances(), one.at_least(), one.keeps_room()});
+    }
+    return call;
+  }
   if (!from.has_demand()) return NoEffect{};
   auto demand = role_demand(from.demand());
   if (!demand) return refuse("request.demand." + demand.error().message);

@@ -53,6 +53,7 @@ void become_companion(const services::Companion& one, services::TaskSpec& task,
   task.command = one.command;
   task.arguments.clear();
   task.health = {};
+  instance.port_closed = false;
   if (!one.image.empty() && one.image != task.image) {
     task.image = one.image;
     instance.digest.clear();
@@ -76,21 +77,32 @@ struct ServiceGroupWriter {
   bool job;
   mesos::v1::ExecutorInfo executor;
 
-  // `companion`: null for the program. `after`: the value of the label `order`; empty for the
-  // first.
-  Text member(const services::Companion* companion, const char* order, const std::string& after) {
+  const char* order = kAfterLabel;  // The label with which the next task waits for `after`.
+  std::string after = {};
+
+  // Each waits for the one before. `companion`: null for the program.
+  Text next(const services::Companion* companion, bool is_step) {
+    const Text payload = member(companion);
+    order = is_step ? kAfterLabel : kAfterStartLabel;
+    after = instance.task.str() + (companion == nullptr ? "" : "." + companion->name);
+    return payload;
+  }
+
+  Text member(const services::Companion* companion) {
     services::TaskSpec spec = task;
     services::Instance its = instance;
     spec.files.clear();
     spec.templates.clear();
     spec.uris = {kGroupLabelsUri};
     if (after.empty()) spec.uris.insert(spec.uris.end(), task.uris.begin(), task.uris.end());
+    if (companion != nullptr && companion->restarts) spec.uris.emplace_back(kRestartLabelUri);
     if (companion != nullptr) become_companion(*companion, spec, its);
     mesos::v1::TaskInfo info;
     static_cast<void>(info.ParsePartialFromString(service_payload(service, spec, its, job).str()));
     if (companion != nullptr) {
       info.set_name(service + "." + companion->name);
       info.clear_discovery();
+      if (companion->restarts) add_group_label(kRestartLabel, "true", info);
     }
     add_group_label(kSharedSandboxLabel, "true", info);
     if (after.empty()) {
@@ -115,15 +127,18 @@ services::Payloads group_payloads(const std::string& service, const services::Ta
                                   const services::Instance& instance, bool job) {
   ServiceGroupWriter writer{service, task, instance, job, {}};
   services::Payloads all;
-  std::string last;
-  for (const services::Companion& step : task.before) {
-    all.companions.push_back(writer.member(&step, kAfterLabel, last));
-    last = instance.task.str() + "." + step.name;
-  }
-  all.task = writer.member(nullptr, kAfterLabel, last);
-  for (const services::Companion& sidecar : task.sidecars) {
-    all.companions.push_back(writer.member(&sidecar, kAfterStartLabel, instance.task.str()));
-  }
+  all.companions.resize(task.before.size() + task.sidecars.size());
+  const auto add_sidecars = [&](bool before_steps) {
+    for (std::size_t i = 0; i < task.sidecars.size(); ++i) {
+      if (task.sidecars[i].before_steps != before_steps) continue;
+      all.companions[task.before.size() + i] = writer.next(&task.sidecars[i], false);
+    }
+  };
+  add_sidecars(true);
+  for (std::size_t i = 0; i < task.before.size(); ++i)
+    all.companions[i] = writer.next(&task.before[i], true);
+  add_sidecars(false);
+  all.task = writer.next(nullptr, false);
   writer.executor.set_name(service);
   all.executor = Text(writer.executor.SerializePartialAsString());
   return all;

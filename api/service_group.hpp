@@ -1,6 +1,6 @@
 // group_payloads() is the executor and the tasks of an instance that has steps or sidecars.
 //
-//     step --finishes--> step --finishes--> program --starts--> all sidecars
+//     sidecars with `before_steps` --start--> steps --finish--> other sidecars --start--> program
 //
 // They share one sandbox, and the first of them brings the files. The executor has the network and
 // the volume.

@@ -1,11 +1,14 @@
 #include "api/service_task.hpp"
 
 #include <cctype>
+#include <charconv>
 #include <map>
 
 #include "api/container.hpp"
 #include "api/refill.hpp"
 #include "mesos/v1/mesos.pb.h"
+#include "services/offer_share.hpp"
+#include "services/port_check.hpp"
 
 namespace meseta::api {
 
@@ -246,6 +249,10 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   writer.write_command(service, job, *info.mutable_command());
   if (writer.needs_container()) writer.write_container(*info.mutable_container());
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
+  if (instance.port_closed) {
+    info.mutable_check()->set_type(mesos::v1::CheckInfo::TCP);
+    info.mutable_check()->mutable_tcp()->set_port(services::mapped_port(instance).host);
+  }
   writer.write_discovery(service, *info.mutable_discovery());
   const auto set_label = [&](const char* key) {
     mesos::v1::Label& label = *info.mutable_labels()->add_labels();
@@ -257,7 +264,31 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   if (!task.image.empty() &&
       (!task.templates.empty() || (!task.files.empty() && task.command.empty())))
     set_label(kReadableSandboxLabel);
+  if (!task.image.empty() && !instance.docker && !task.arguments.empty())
+    set_label(kReplacesCommandLabel);
   return Text(info.SerializePartialAsString());
+}
+
+services::ChangeFacts::RunningTask running_task(const TaskInfo& task) {
+  mesos::v1::TaskInfo info;
+  static_cast<void>(info.ParsePartialFromArray(task.payload.view().data(),
+                                               static_cast<int>(task.payload.size())));
+  services::ChangeFacts::RunningTask running{
+      .name = task.name.str(),
+      .docker = info.container().type() == mesos::v1::ContainerInfo::DOCKER && info.has_container(),
+      .checked = info.has_health_check()};
+  const std::string& version = info.discovery().version();
+  std::from_chars(version.data(), version.data() + version.size(), running.version);
+  for (const mesos::v1::Port& port : info.discovery().ports().ports()) {
+    running.ports.push_back(
+        {.host = port.number(), .name = port.name(), .udp = port.protocol() == "udp"});
+  }
+  const auto note_volume = [&](const Resource& one) {
+    if (one.persistent_volume()) running.volume_mark = services::volume_mark(one);
+  };
+  task.resources->for_each(note_volume);
+  if (task.executor) task.executor->resources.for_each(note_volume);
+  return running;
 }
 
 }  // namespace meseta::api

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "engine/base/text.hpp"
+#include "services/change_facts.hpp"
 #include "services/instance.hpp"
 #include "services/stack.hpp"
 
@@ -19,5 +20,8 @@ namespace meseta::api {
 [[nodiscard]] std::string address_for(const services::TaskSpec& task,
                                       const services::Instance& instance,
                                       const std::string& address);
+
+// What a task of a service says of its instance. It lacks the agent, and shares no memory with it.
+[[nodiscard]] services::ChangeFacts::RunningTask running_task(const TaskInfo& task);
 
 }  // namespace meseta::api

@@ -17,6 +17,7 @@ struct Address {
   std::string hostname;
   std::string address;
   std::vector<Port> ports;
+  bool unconfirmed = false;  // It is listed only because no instance is healthy. Not stored.
 
   friend bool operator==(const Address&, const Address&) = default;
   template <class Self, class V>

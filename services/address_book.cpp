@@ -38,11 +38,15 @@ const TaskSpec* following_task(const Service& service, const Instance& instance)
 
 std::vector<Address> listed_addresses(const Service& service) {
   std::vector<Address> all;
-  for (const bool lost : {false, true}) {
+  for (const bool unconfirmed : {false, true}) {
     for (const Instance& one : service.instances) {
-      const bool may_serve = one.phase == Instance::Phase::Lost && one.healthy && !one.replaced;
-      if (!(lost ? may_serve : one.listed())) continue;
-      all.push_back({one.task.str(), one.version, one.index, one.hostname, one.address, one.ports});
+      const bool may_serve =
+          one.phase == Instance::Phase::Lost
+              ? one.healthy && !one.replaced
+              : one.phase == Instance::Phase::Running && one.proven && !one.draining;
+      if (!(unconfirmed ? may_serve : one.listed())) continue;
+      all.push_back({one.task.str(), one.version, one.index, one.hostname, one.address, one.ports,
+                     unconfirmed});
     }
     if (!all.empty()) break;
   }

@@ -15,8 +15,9 @@
 
 namespace meseta::services {
 
-// The healthy instances. If there is none, those that were healthy when their agents became
-// unreachable: it may be the master that is cut off.
+// The healthy instances. If there is none, those that were healthy until their checks failed or
+// their agents became unreachable: it may be the check that is wrong, or the master that is cut
+// off.
 [[nodiscard]] std::vector<Address> listed_addresses(const Service& service);
 
 class AddressBook {

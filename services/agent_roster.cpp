@@ -79,9 +79,18 @@ std::string AgentRoster::absence(AgentId agent) const {
   return found->second.offered ? "" : "is drained or deactivated";
 }
 
-bool AgentRoster::drains(AgentId agent) const {
-  const auto [first, last] = leaving_.equal_range(agent);
-  return std::any_of(first, last, [](const auto& one) { return one.second.drains; });
+const InverseOffer* AgentRoster::drain_of(AgentId agent) const {
+  const InverseOffer* latest = nullptr;
+  for (auto [one, end] = leaving_.equal_range(agent); one != end; ++one) {
+    if (one->second.drains) latest = &one->second;
+  }
+  return latest;
+}
+
+bool AgentRoster::has_gpus(AgentId agent) const {
+  const auto found = agents_.find(agent);
+  return found != agents_.end() && found->second.info &&
+         found->second.info->resources.gpus() > Quantity{};
 }
 
 void AgentRoster::note_leaving(std::span<const InverseOffer> offers) {
@@ -93,15 +102,26 @@ void AgentRoster::note_staying(std::span<const OfferId> offers) {
   std::erase_if(leaving_, [&](const auto& one) { return ids.contains(one.second.id); });
 }
 
-Time AgentRoster::mark_moves(Service& service, Time wall) const {
+Time AgentRoster::mark_moves(Service& service, Time wall, bool ends_drains) const {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
     instance.move = Instance::Move::None;
+    instance.forced = instance.overdue = false;
     const auto found = leaving_.find(instance.agent);
     if (found == leaving_.end()) continue;
     const Time start = found->second.unavailability.start;
     if (drains(instance.agent)) {
       instance.move = Instance::Move::Drain;
+      const InverseOffer& drain = *drain_of(instance.agent);
+      instance.forced = drain.forced();
+      // Whoever forces a drain that `at_least` holds up has waited for a replacement already.
+      instance.overdue = instance.forced && service.terms.at_least > 0 &&
+                         (service.has_slots() || !service.obstacle.empty());
+      if (!ends_drains || instance.forced) continue;
+      instance.overdue = drain.unavailability.start <= wall;
+      if (!instance.overdue) next = std::min(next, drain.unavailability.start);
+    } else if (service.stops_first()) {
+      continue;  // It would be down for nothing if no other agent has room.
     } else if (start <= wall + kMaintenanceLead) {
       instance.move = Instance::Move::Maintenance;
     } else {

@@ -35,13 +35,15 @@ class AgentRoster {
   // The agents that should have an instance of a service with `instances: all`, sorted.
   [[nodiscard]] std::vector<AgentId> matching(const Service& service, Time now);
   [[nodiscard]] std::string hostname(AgentId agent) const;
+  [[nodiscard]] bool has_gpus(AgentId agent) const;
   // Why it is not offered, such as `is away`. Empty if there is no known reason.
   [[nodiscard]] std::string absence(AgentId agent) const;
 
   void note_leaving(std::span<const InverseOffer> offers);
   void note_staying(std::span<const OfferId> offers);
   // Sets the `move` of each instance. Returns when one changes, by the wall clock.
-  [[nodiscard]] Time mark_moves(Service& service, Time wall) const;
+  // `ends_drains`: the master may leave it to the scheduler to end instances in time.
+  [[nodiscard]] Time mark_moves(Service& service, Time wall, bool ends_drains = false) const;
   // Accepts the inverse offers of agents that have no instance left.
   void release(const State& state, Calls& calls);
 
@@ -52,7 +54,8 @@ class AgentRoster {
     Time seen;
   };
 
-  [[nodiscard]] bool drains(AgentId agent) const;
+  [[nodiscard]] const InverseOffer* drain_of(AgentId agent) const;  // Null: there is none.
+  [[nodiscard]] bool drains(AgentId agent) const { return drain_of(agent) != nullptr; }
 
   AgentFilter filter_;
   std::map<AgentId, Entry> agents_;

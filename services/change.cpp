@@ -13,6 +13,8 @@
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
 #include "services/listing_merge.hpp"
+#include "services/recovery.hpp"
+#include "services/rollout.hpp"
 #include "services/state.hpp"
 #include "services/version_history.hpp"
 
@@ -104,16 +106,38 @@ std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice&
          (spec.terms.time_zone.empty() ? "" : " in " + spec.terms.time_zone);
 }
 
+// Such as `; changes image, secrets`.
+std::string changes_text(const TaskSpec& before, const TaskSpec& after) {
+  std::string keys;
+  for (const std::string& key : changed_keys(before, after))
+    keys += (keys.empty() ? "" : ", ") + key;
+  if (differ_in_secrets(before, after)) keys += ", secrets";
+  return keys.empty() ? "" : "; changes " + keys;
+}
+
+std::string count_text(std::uint32_t before, std::uint32_t after) {
+  if (before == after) return "";
+  return "; scales from " + std::to_string(before) + " to " + std::to_string(after);
+}
+
 std::string update_service(Service& service, const ServiceSpec& spec, const ImageChoice& image,
                            bool is_new) {
   const Terms before = std::exchange(service.terms, spec.terms);
-  if (spec.terms.everywhere) service.terms.instances = before.instances;
+  service.scaled = service.scaled && spec.keeps_scale && !is_new && before.instances > 0;
+  if (spec.terms.everywhere || service.scaled) service.terms.instances = before.instances;
   const bool has_failed = service.stage == Service::Stage::Stopped;
   const bool repaired = has_failed && image.digest != service.target.image.digest;
-  if (is_new || repaired || service.target.task != spec.task) {
+  if (is_new || repaired || service.adopted || service.target.task != spec.task) {
+    const std::string changes = changes_text(service.target.task, spec.task) +
+                                count_text(before.instances, service.terms.instances);
+    if (is_new || before.everywhere) service.instances_before.reset();
+    if (!is_new && !before.everywhere && before.instances != service.terms.instances)
+      service.instances_before = service.instances_before.value_or(before.instances);
     service.aim_at(version_for(service, spec.task, image));
-    return (is_new ? "starts with " : "updates to ") + version_text(service.target);
+    return is_new ? "starts with " + version_text(service.target)
+                  : "updates to " + version_text(service.target) + changes;
   }
+  if (before.instances != service.terms.instances) service.instances_before.reset();
   if (has_failed) {
     service.pulled.clear();
     service.aim_at(service.target);
@@ -165,7 +189,9 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
   if (is_new && service->has_data()) drop_stable(*service);
   const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
   return done + image_text(*service, image, service->versions != versions) +
-         (idles ? "; without image and command, only its sidecars run" : "");
+         (idles ? "; without image and command, only its sidecars run" : "") +
+         (service->scaled ? "; keeps " + std::to_string(service->terms.instances) + " instances"
+                          : "");
 }
 
 Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts& facts) {
@@ -193,6 +219,8 @@ Result<std::string> scale(Service& service, std::uint32_t instances) {
   if (service.terms.everywhere) {
     return refuse("'" + service.name + "' runs on all agents; change `instances` in its file");
   }
+  service.scaled = instances != 1 && (service.scaled || service.terms.instances == 1);
+  service.instances_before.reset();
   service.terms.instances = instances;
   return "scales to " + std::to_string(instances);
 }
@@ -222,10 +250,14 @@ Result<std::string> restart(State& state, Service& service,
 
 Result<std::string> return_to(Service& service, const Version& earlier) {
   TRY(check_same_data(service, earlier.task));
+  const std::uint32_t instances = service.terms.instances;
+  std::string changes = changes_text(service.target.task, earlier.task);
+  if (service.stable && service.stable->number == earlier.number) restore_count(service);
+  changes += count_text(instances, service.terms.instances);
   service.aim_at(earlier);
   service.promoted = service.target.number;
   service.stage = Service::Stage::Rolling;  // A repair does not wait for other services.
-  return "rolls back to " + version_text(service.target);
+  return "rolls back to " + version_text(service.target) + changes;
 }
 
 Result<std::string> promote(Service& service) {
@@ -262,6 +294,10 @@ Result<std::string> roll_back(Service& service, std::uint32_t number) {
 std::string take_down(Service& service) {
   service.removed = true;
   service.terms.instances = 0;
+  if (!service.bindings.empty()) {
+    return "stops; its folder stays on " + service.bindings.front().hostname +
+           ", but the next `meseta up` can choose another agent";
+  }
   if (service.volumes.empty()) return "stops";
   return "stops; its data stay until `meseta data delete " + service.name + "`";
 }
@@ -289,6 +325,11 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
     const std::string near(closest(subject.name, names));
     return refuse("unknown service '" + subject.name + "'; " +
                   (near.empty() ? "see `meseta ps`" : "did you mean '" + near + "'?"));
+  }
+  if (service->adopted && kind != Change::Kind::Down && subject.version == 0) {
+    return refuse("'" + subject.name +
+                  "' runs a version that the restored backup lacks; use "
+                  "`meseta up` with its file");
   }
   switch (kind) {
     case Change::Kind::Scale:
@@ -344,6 +385,17 @@ Result<void> check_canary_stays(const Service* before, const Service& service) {
                 "` or `meseta rollback " + service.name + "`");
 }
 
+Result<void> check_not_held(const Change& change, const State& state) {
+  const auto is_instance = [](const Change::Subject& one) {
+    return one.name.find('.') != std::string::npos;
+  };
+  const bool stops_unknown =
+      change.kind == Change::Kind::Down && !change.subjects.empty() &&
+      std::all_of(change.subjects.begin(), change.subjects.end(), is_instance);
+  if (!state.held || stops_unknown) return {};
+  return refuse(std::string("the namespace takes no change: ") + kHeldText);
+}
+
 Result<void> check_whole(const State& before, const State& state) {
   std::uint64_t instances = 0;
   std::uint64_t of_jobs = 0;
@@ -351,6 +403,10 @@ Result<void> check_whole(const State& before, const State& state) {
     if (service.removed) continue;
     TRY(check_uses(before, state, service));
     TRY(check_canary_stays(before.find(service.name), service));
+    const Service* const old = before.find(service.name);
+    if (old == nullptr || old->terms != service.terms ||
+        old->target.number != service.target.number)
+      TRY(check_updates_can_end(service));
     if (service.terms.job) of_jobs += service.terms.instances;
     if (!service.terms.job && !service.terms.everywhere) instances += service.terms.instances;
     for (const std::string& name : service.terms.depends_on) {
@@ -381,6 +437,11 @@ Result<std::string> make_change(const Change& change, State& state) {
 }
 
 Result<std::string> make_change(const Change& change, const ChangeFacts& facts, State& state) {
+  if (change.resumes()) {
+    if (state.held) return resume(state, change.kind, facts);
+    return std::string("nothing is held\n");
+  }
+  TRY(check_not_held(change, state));
   State next = state;
   auto lines = change.kind == Change::Kind::Up ? bring_up(next, change.stack, facts)
                                                : change_each(change, facts, next);

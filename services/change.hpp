@@ -23,7 +23,9 @@ struct Change {
     Down,
     Promote,
     DeleteData,
-    ForgetData,  // Gives a volume up whose agent is away, so that the instance gets a new one.
+    ForgetData,     // Gives a volume up whose agent is away, so that the instance gets a new one.
+    ResumeRunning,  // These two end the hold after a restore, see recovery.hpp.
+    ResumeStored,
   };
 
   struct Subject {
@@ -47,6 +49,10 @@ struct Change {
   Duration at;                    // In a simulation: when it is made, from the start.
 
   friend bool operator==(const Change&, const Change&) = default;
+  [[nodiscard]] bool resumes() const {
+    return kind == Kind::ResumeRunning || kind == Kind::ResumeStored;
+  }
+
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.kind, self.stack, self.subjects, self.at);

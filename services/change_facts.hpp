@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/event/info.hpp"
 #include "services/change.hpp"
 #include "services/image_choice.hpp"
 
@@ -22,10 +23,22 @@ struct ChangeFacts {
     }
   };
 
+  // A task of the namespace, as the master knows it.
+  struct RunningTask {
+    std::string name;
+    std::uint32_t version = 0;
+    Ref<AgentInfo> agent;
+    std::vector<Port> ports;
+    bool docker = false;
+    bool checked = false;
+    std::string volume_mark;  // Empty: it has no volume.
+  };
+
   std::string file;  // The absolute path of the services file. Empty: it has none, as a pipe.
   std::vector<Image> images;
-  std::string author;  // The principal, or else the user.
-  Time at;             // By the wall clock.
+  std::string author;                // The principal, or else the user.
+  Time at;                           // By the wall clock.
+  std::vector<RunningTask> running;  // For a resumption. Not encoded.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

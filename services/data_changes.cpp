@@ -4,6 +4,27 @@
 
 namespace meseta::services {
 
+namespace {
+
+Result<std::string> forget_bindings(Service& service, const Change::Subject& subject) {
+  const auto is_named = [&](const auto& one) {
+    return subject.index.value_or(one.index) == one.index;
+  };
+  for (const Instance& one : service.instances) {
+    if (!is_named(one) || one.phase == Instance::Phase::Lost || one.lost_since != kTimeMax)
+      continue;
+    return refuse(one.task.str() + " uses its folder on " + one.hostname +
+                  "; name another with --index, or stop it first with `meseta scale`");
+  }
+  const std::size_t count = std::erase_if(service.bindings, is_named);
+  if (count == 0) return refuse("'" + service.name + "' has no such folder; see `meseta ps`");
+  std::erase_if(service.instances, is_named);
+  service.asked = false;
+  return "forgets " + std::to_string(count) + (count == 1 ? " folder" : " folders");
+}
+
+}  // namespace
+
 Result<void> check_same_data(const Service& service, const TaskSpec& task) {
   const TaskSpec& present = service.target.task;
   const std::string name = "'" + service.name + "'";
@@ -29,6 +50,11 @@ Result<void> check_same_data(const Service& service, const TaskSpec& task) {
 
 Result<std::string> drop_data(Service& service, Change::Kind kind, const Change::Subject& subject) {
   const bool forgets = kind == Change::Kind::ForgetData;
+  if (!service.bindings.empty()) {
+    if (forgets) return forget_bindings(service, subject);
+    return refuse("'" + service.name + "' has its data in a folder of " +
+                  service.bindings.front().hostname + "; delete that there");
+  }
   const auto is_named = [&](const DataVolume& one) {
     return subject.index.value_or(one.index) == one.index;
   };

@@ -96,6 +96,7 @@ State FrameworkSubscription::after_removal(State state) {
   }
   state.strays.clear();
   state.gaps.clear();
+  state.held = false;
   state.edited = true;
   forget();
   return state;

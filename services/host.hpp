@@ -32,6 +32,12 @@ struct Payloads {
   std::vector<Text> companions;  // Its steps, then its sidecars.
 };
 
+// The timeouts of the master for its agents.
+struct AgentTimeouts {
+  Duration silence = seconds(75);  // Then it calls an agent unreachable.
+  Duration absence = minutes(10);  // So long it expects one to reregister.
+};
+
 class Host {
  public:
   Host() = default;
@@ -60,6 +66,13 @@ class Host {
   // done. Otherwise refilled() of the policy can follow. Tickets grow; a repetition has the same.
   [[nodiscard]] virtual bool refill(const InstanceFacts& /*facts*/, std::uint64_t /*ticket*/) {
     return false;
+  }
+  [[nodiscard]] virtual AgentTimeouts agent_timeouts() const { return {}; }
+  // The hostname of an agent that can be offered and has a volume with this id in this role. Empty:
+  // none is known.
+  [[nodiscard]] virtual std::string host_of_volume(const std::string& /*id*/,
+                                                   const std::string& /*role*/) const {
+    return "";
   }
 };
 

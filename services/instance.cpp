@@ -1,11 +1,15 @@
 #include "services/instance.hpp"
 
+#include <algorithm>
 #include <charconv>
+#include <utility>
 
 namespace meseta::services {
 
 void Instance::hear(const StatusUpdate& status, Time now) {
   confirmed = true;
+  unknown = false;
+  lost_since = kTimeMax;
   if (phase == Phase::Lost) {
     phase = healthy ? Phase::Running : Phase::Launched;
     unchanged = now;
@@ -16,7 +20,20 @@ void Instance::hear(const StatusUpdate& status, Time now) {
   phase = Phase::Running;
   started = true;
   const std::optional<bool> said = status.details ? status.details->healthy : std::nullopt;
-  const bool is_healthy = !checked || said.value_or(healthy);
+  if (status.details && status.details->check.kind == CheckKind::Tcp)
+    port_closed = !status.details->check.healthy();
+  bool passes = said.value_or(healthy);
+  if (said == true) {
+    failed_checks = 0;
+  } else if (said && status.reason == StatusReason::TaskHealthCheckStatusUpdated) {
+    // An agent repeats an update until it is acknowledged.
+    if (std::exchange(latest_check, status.uuid) != status.uuid) ++failed_checks;
+    passes = healthy && failed_checks < 2;
+  } else if (said) {
+    passes = healthy && failed_checks == 1;  // With 0, nothing says how many have failed.
+    failed_checks = std::max(failed_checks, 1U);
+  }
+  const bool is_healthy = !checked || (passes && !port_closed);
   if (is_healthy != healthy) unchanged = now;
   healthy = is_healthy;
 }

@@ -35,7 +35,7 @@ struct Instance {
   bool docker = false;
   bool checked = false;  // It has a health check.
   Phase phase = Phase::Launched;
-  bool healthy = false;  // It runs, and has passed its latest check if it has one.
+  bool healthy = false;  // It runs, and has passed one of its two latest checks if it has any.
   bool proven = false;   // It has been healthy for `healthy_for`.
 
   bool confirmed = false;         // Its state was heard or decided during this subscription.
@@ -59,6 +59,16 @@ struct Instance {
   std::uint64_t refill_ticket = 0;  // Of the latest such request,
   std::uint64_t refill_digest = 0;  // and what it sets `refilled` to.
   bool started = false;             // Its program was heard to run.
+  std::uint32_t failed_checks = 0;  // In a row.
+  Uuid latest_check;                // The update that has told of the latest of them.
+  bool port_closed = false;         // By a port check beside its health check.
+  bool unhealthy = false;           // It is stopped for its health, and that will be a failure.
+  bool unknown = false;  // No agent has confirmed it for a while. See policy_silence.cpp.
+  Time lost_since = kTimeMax;
+  bool forced = false;   // Its agent is drained whatever `at_least` says.
+  bool overdue = false;  // The time of that drain is over.
+  bool stays = false;    // It is to go, but `at_least` does not allow that now.
+  bool ended = false;    // Only while the state is held. See recovery.hpp.
 
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }
@@ -66,7 +76,7 @@ struct Instance {
   [[nodiscard]] bool listed() const { return phase == Phase::Running && healthy && !draining; }
   // Others may stop because of it.
   [[nodiscard]] bool reliable() const {
-    return phase == Phase::Running && confirmed && healthy && proven;
+    return phase == Phase::Running && confirmed && healthy && proven && failed_checks == 0;
   }
 
   // Takes an update that says that the task is on an agent, and has not ended.

@@ -31,8 +31,14 @@ struct InstanceCounts {
       places.add(places.number(volume.place), true);
       hosts.add(hosts.number(volume.hostname), true);
     }
+    for (const Binding& binding : service.bindings) {
+      if (binding.index >= service.terms.instances) continue;
+      places.add(places.number(binding.place), true);
+      hosts.add(hosts.number(binding.hostname), true);
+    }
+    const bool has_own_places = service.has_data() || service.has_bindings();
     for (const Instance& instance : service.instances) {
-      if (instance.phase == Instance::Phase::Lost || service.has_data()) continue;
+      if (instance.phase == Instance::Phase::Lost || has_own_places) continue;
       const bool acceptable = is_acceptable(service, instance);
       if (acceptable && instance.move <= Instance::Move::Maintenance) ++serving;
       const bool stays = acceptable && instance.move == Instance::Move::None;

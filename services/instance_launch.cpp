@@ -5,6 +5,7 @@
 
 #include "engine/resources/text_form.hpp"
 #include "services/offer_share.hpp"
+#include "services/port_check.hpp"
 
 namespace meseta::services {
 
@@ -12,7 +13,7 @@ namespace {
 
 constexpr Duration kFirstCheck = milliseconds(500);
 
-Ref<Supervision> supervision_of(const TaskSpec& task) {
+Ref<Supervision> supervision_of(const TaskSpec& task, const Instance& instance) {
   Supervision terms{.completion_max = task.run_time_max};
   if (const Health& health = task.health; health.kind != CheckKind::None) {
     terms.health = {.kind = health.kind,
@@ -20,8 +21,9 @@ Ref<Supervision> supervision_of(const TaskSpec& task) {
                     .interval = health.interval,
                     .timeout = health.timeout};
     terms.health_grace = health.grace;
-    terms.failures_max = health.failures_max;
+    terms.failures_max = INT32_MAX;  // The scheduler counts them, and kills one at a time.
   }
+  if (instance.port_closed) terms.status = kPortCheck;
   return terms == Supervision() ? nullptr : make_ref(terms);
 }
 
@@ -58,7 +60,7 @@ Operation launch_of(const TaskSpec& task, const Instance& instance, const Resour
                 .user = Text(task.user),
                 .kill_grace = task.stop_grace,
                 .payload = payloads.task,
-                .supervision = supervision_of(task),
+                .supervision = supervision_of(task, instance),
                 .priority = task.priority};
   if (!task.is_group()) return {.content = Operation::Launch{{make_ref(std::move(main))}}};
   Resources left = resources;

@@ -1,12 +1,17 @@
-// An InstanceSlot is the place of one instance of a service with `data` or with `instances: all`: a
-// volume, or an agent. So the rollout of such a service has other rules:
+// An InstanceSlot is the place of one instance of a service with `data`, with bindings or with
+// `instances: all`: a volume, or an agent. So the rollout of such a service has other rules:
 //
 //  1. An instance is launched only when the one before it in its slot has ended.
 //  2. A healthy instance is stopped for a new one only while fewer than `at_once` or `unavailable`
-//     other slots lack a healthy one. The last slot is the first, and the last ones are the canary.
+//     other slots lack a healthy one, and `at_least` have one. The last slot is the first, and the
+//     last ones are the canary.
+//  3. With `instances: all` an update passes an agent that has no room or fails its launches. A
+//     version that fits nowhere must not stop the service everywhere. So of the agents whose
+//     instance it has stopped it passes only two, or one in ten.
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -15,8 +20,8 @@
 namespace meseta::services {
 
 struct InstanceSlot {
-  std::uint32_t index = 0;           // Of a volume.
-  AgentId agent;                     // Without a volume.
+  std::uint32_t index = 0;           // Of a volume or a binding.
+  AgentId agent;                     // Without a volume. Invalid: it has no binding yet.
   const Version* version = nullptr;  // Of its next instance. Null: there may be none.
 };
 
@@ -26,8 +31,9 @@ struct InstanceSlot {
 // Those that need an instance, and have none that is known to run.
 [[nodiscard]] std::vector<InstanceSlot> empty_slots(const Service& service,
                                                     std::span<const AgentId> agents);
-// As advance_rollout().
+// As advance_rollout(). `in_use`: on these agents an instance stays although its slot is gone.
 [[nodiscard]] Time advance_slots(Service& service, std::span<const AgentId> agents,
-                                 Publication publication, Time now);
+                                 Publication publication, Time now,
+                                 const std::set<AgentId>& in_use = {});
 
 }  // namespace meseta::services

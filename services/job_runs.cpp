@@ -27,6 +27,45 @@ std::uint32_t first_version_of_run(const Service& job) {
   return goes_on ? job.instances.front().version : job.target.number;
 }
 
+std::vector<JobRun>::iterator first_run(JobRecord& record) {
+  return std::partition_point(record.runs.begin(), record.runs.end(),
+                              [](const JobRun& run) { return run.missed(); });
+}
+
+// Times in a row with the same reason share a record.
+void record_missed(Service& job, Time time, const std::string& why) {
+  std::vector<JobRun>& runs = job.job.runs;
+  const auto end = first_run(job.job);
+  const bool has_run_since =
+      end != runs.begin() && end != runs.end() && runs.back().began > (end - 1)->ended;
+  if (end != runs.begin() && !has_run_since && (end - 1)->failure == why &&
+      (end - 1)->ended < time) {
+    (end - 1)->ended = time;
+    ++(end - 1)->instances;
+    return;
+  }
+  const bool is_full = end - runs.begin() == std::ptrdiff_t{kJobRunsMax};
+  runs.insert(
+      end,
+      {.version = job.target.number, .began = time, .ended = time, .instances = 1, .failure = why});
+  if (is_full) runs.erase(runs.begin());
+}
+
+// Returns the latest time up to `wall`, which it does not record. There must be one.
+Time miss_all_but_latest(Service& job, Time wall, const std::string& why) {
+  constexpr int kTimesMax = 100'000;  // Ten weeks of minutes. A clock can jump by years.
+  const auto schedule = Schedule::parse(job.terms.schedule);
+  const auto zone = TimeZone::parse(job.terms.zone_rule);
+  Time latest = next_run(job);
+  for (int i = 0; i < kTimesMax; ++i) {
+    const Time next = zone->next_after(*schedule, latest);
+    if (next > wall) break;
+    record_missed(job, std::exchange(latest, next), why);
+  }
+  job.scheduled = wall;
+  return latest;
+}
+
 JobRun& open_run(Service& job) {
   JobRecord& record = job.job;
   if (has_open_run(job)) return record.runs.back();
@@ -34,7 +73,8 @@ JobRun& open_run(Service& job) {
                          .version = first_version_of_run(job),
                          .began = kTimeMax,
                          .instances = job.terms.instances});
-  if (record.runs.size() > kJobRunsMax) record.runs.erase(record.runs.begin());
+  const auto first = first_run(record);
+  if (record.runs.end() - first > std::ptrdiff_t{kJobRunsMax}) record.runs.erase(first);
   record.failures.assign(job.terms.instances, job.failures);
   record.unrun = false;
   record.lost.clear();
@@ -169,19 +209,51 @@ void record_run(Service& job, Time wall) {
   }
 }
 
-Time advance_job(Service& job, Time now) {
+void miss_runs(Service& job, Time wall, const std::string& why) {
+  if (next_run(job) <= wall) record_missed(job, miss_all_but_latest(job, wall, why), why);
+}
+
+void miss_earlier_runs(Service& job, Time wall, const std::string& why) {
+  if (next_run(job) <= wall) job.scheduled = miss_all_but_latest(job, wall, why) - seconds(1);
+}
+
+void abandon_run(Service& job, const std::string& why, Time wall) {
+  job.stage = Service::Stage::Rolling;
+  record_run(job, wall);
+  JobRun& run = open_run(job);
+  std::vector<std::uint32_t>& all = job.job.failures;
+  std::vector<bool> launched(all.size());
+  for (Instance& one : job.instances) {
+    if (one.index < all.size()) launched[one.index] = true;
+    if (one.phase == Instance::Phase::Launched) one.phase = Instance::Phase::Running;
+  }
+  for (std::size_t index = 0; index < all.size(); ++index) {
+    if (index_has_ended(all[index])) continue;
+    all[index] = launched[index] ? job.terms.retries : JobRecord::kFailed;
+    if (!launched[index]) run.failure = why;
+  }
+  if (std::all_of(all.begin(), all.end(), index_has_ended)) end_run(job, run);
+}
+
+Time advance_job(Service& job, Time now) { return advance_job(job, now, nullptr); }
+
+Time advance_job(Service& job, Time now, const Service* awaited) {
   record_run(job, now);
   if (job.removed) {
     for (Instance& run : job.instances) {
-      if (run.live()) run.stop();
+      if (run.phase != Instance::Phase::Stopping) run.stop();
     }
     return kTimeMax;
   }
   if (job.scheduled > now + kClockStepMax) job.scheduled = now;
   if (const Time next = next_run(job); now < next) return next;
-  job.scheduled = now;
   if (job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped) {
+    miss_all_but_latest(job, now, "no scheduler ran");
     job.aim_at(job.target);
+  } else {
+    miss_runs(job, now,
+              awaited == nullptr ? "the run before had not ended"
+                                 : "the run before still waited for " + awaited->name);
   }
   return now;
 }

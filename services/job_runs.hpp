@@ -1,11 +1,12 @@
 // The runs of a job are the rule that says when its instances are launched.
 //
-//  1. A job has one run at a time. A time of its schedule that comes during a run is skipped.
-//  2. Times that were missed while no scheduler ran lead to one run.
+//  1. A job has one run at a time. A time of its schedule that comes during a run is missed.
+//  2. Times that pass while no scheduler runs lead to one run.
 //  3. In a run, each index finishes once. One that fails or is lost is repeated `retries` times. A
 //     launch that never began does not count.
 //  4. An instance that is preempted is always repeated.
 //  5. A run ends when each index has finished or used up its retries. It has failed if one has.
+//  6. Each time that has no run is recorded, with the reason.
 #pragma once
 
 #include <cstdint>
@@ -41,5 +42,13 @@ void note_run_preempted(Service& job, const Text& run);
 void record_run(Service& job, Time wall);
 // Follows the schedule, by the wall clock. Returns when it must be called again.
 [[nodiscard]] Time advance_job(Service& job, Time now);
+// The same. `awaited`: the service or job that it waits for, if any.
+[[nodiscard]] Time advance_job(Service& job, Time now, const Service* awaited);
+// Records the times of its schedule up to `wall` as missed.
+void miss_runs(Service& job, Time wall, const std::string& why);
+// The same, but the latest of those times stays due.
+void miss_earlier_runs(Service& job, Time wall, const std::string& why);
+// The present or next run launches and repeats nothing more. Its instances may still finish.
+void abandon_run(Service& job, const std::string& why, Time wall);
 
 }  // namespace meseta::services

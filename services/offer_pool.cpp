@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/event/declared_services.hpp"
 #include "services/agent_rules.hpp"
 #include "services/instance_counts.hpp"
 #include "services/instance_launch.hpp"
@@ -35,14 +36,16 @@ struct OfferPool::Candidate {
   bool failing = false;        // A launch of any service has failed there.
   bool limited = false;        // A launch of this service has: it gets one instance at a time.
   bool untried = false;        // After a failed launch: the service has no instance there.
-  std::tuple<std::uint32_t, bool, bool, std::uint32_t, bool, std::uint32_t, std::uint32_t,
+  bool kept = false;           // It is the room of a predecessor.
+  std::tuple<std::uint32_t, bool, bool, bool, std::uint32_t, bool, std::uint32_t, std::uint32_t,
              std::size_t>
       rank = {};
 
   // Returns whether the rank has changed.
   bool rank_again(const InstanceCounts& counts) {
-    const std::tuple present(failures, failing, leaves, counts.places.staying.in(in_place), untried,
-                             counts.hosts.staying.in(on_host), counts.hosts.all.in(on_host), offer);
+    const std::tuple present(failures, failing, leaves, !kept, counts.places.staying.in(in_place),
+                             untried, counts.hosts.staying.in(on_host),
+                             counts.hosts.all.in(on_host), offer);
     return std::exchange(rank, present) != present;
   }
   // One instance on a known agent is enough to show whether the version can start.
@@ -58,14 +61,89 @@ struct OfferPool::Candidate {
 };
 
 void OfferPool::add(std::span<const Offer> offers, Time now) {
-  if (held_.empty()) gathered_ = now + kGathering;
-  for (const Offer& offer : offers) held_.push_back({.offer = offer});
+  const auto is_kept = [](const Held& held) { return !held.keeper.empty(); };
+  if (std::all_of(held_.begin(), held_.end(), is_kept)) gathered_ = now + kGathering;
+  for (const Offer& offer : offers) {
+    if (offer.shape.view().starts_with(kKeptRoomMark)) {
+      add_kept(offer, now);
+    } else {
+      held_.push_back({.offer = offer});
+    }
+  }
+}
+
+// The tasks of a group end one after the other, and each has its own offer.
+void OfferPool::add_kept(const Offer& offer, Time now) {
+  const std::string_view keeper = offer.shape.view().substr(kKeptRoomMark.size());
+  auto held = std::find_if(held_.begin(), held_.end(), [&](const Held& one) {
+    return one.keeper == keeper && one.offer.agent == offer.agent && one.offer.role == offer.role;
+  });
+  if (held == held_.end()) {
+    held = held_.insert(held, {.offer = offer, .keeper = std::string(keeper)});
+    held->offer.shape = {};
+  } else {
+    held->offer.resources += offer.resources;
+  }
+  held->kept.push_back(offer);
+  held->kept_until = now + kKeptMin;
 }
 
 void OfferPool::remove(std::span<const OfferId> offers) {
-  std::erase_if(held_, [&](const Held& held) {
-    return std::find(offers.begin(), offers.end(), held.offer.id) != offers.end();
+  const auto is_named = [&](const Offer& offer) {
+    return std::find(offers.begin(), offers.end(), offer.id) != offers.end();
+  };
+  std::erase_if(held_, [&](Held& held) {
+    if (held.keeper.empty()) return is_named(held.offer);
+    std::erase_if(held.kept, [&](const Offer& part) {
+      if (is_named(part)) held.offer.resources -= part.resources;
+      return is_named(part);
+    });
+    return held.kept.empty();
   });
+}
+
+void OfferPool::keep(const Service& service, const std::function<bool(AgentId)>& wanted) {
+  for (Held& held : held_) {
+    if (held.keeper == service.name) held.wanted = wanted(held.offer.agent);
+  }
+}
+
+std::set<std::string> OfferPool::keepers() const {
+  std::set<std::string> names;
+  for (const Held& held : held_) {
+    if (!held.keeper.empty()) names.insert(held.keeper);
+  }
+  return names;
+}
+
+std::size_t OfferPool::widen(std::size_t kept, const TaskSpec& task, std::uint64_t turn) {
+  Held& from = held_[kept];
+  const Quantities amounts = resources_of(task).scalars();
+  if (share_of(from.offer.resources, amounts, task.ports, turn)) return kept;
+  for (std::size_t i = 0; i < held_.size(); ++i) {
+    Held& to = held_[i];
+    if (!to.keeper.empty() || !to.offer.shape.empty() || to.offer.agent != from.offer.agent ||
+        to.offer.role != from.offer.role || !from.operations.empty() || !from.tasks.empty() ||
+        !share_of(to.offer.resources + from.offer.resources, amounts, task.ports, turn))
+      continue;
+    to.offer.resources += std::exchange(from.offer.resources, {});
+    for (Offer& part : std::exchange(from.kept, {})) to.kept.push_back(std::move(part));
+    return i;
+  }
+  // A master that preempts cannot make room for a whole instance while a part of it is offered.
+  if (preemption_) from.outgrown = true;
+  return kept;
+}
+
+Resources OfferPool::take_some(std::size_t offer, const Service& service,
+                               const Quantities& amounts) {
+  Held& held = held_[offer];
+  if (!held.offer.shape.empty() || (!held.keeper.empty() && held.keeper != service.name)) return {};
+  const Quantities some = amounts.min(held.offer.resources.scalars());
+  if (some.get(KnownName::Mem) < amounts.get(KnownName::Mem)) return {};
+  Resources taken = share_of(held.offer.resources, some, {}, 0).value_or(Share()).resources;
+  held.offer.resources -= taken;
+  return taken;
 }
 
 void OfferPool::clear() { held_.clear(); }
@@ -86,6 +164,14 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
                 "does not meet '" + to_string(constraint) + "'");
     return false;
   }
+  for (const Prerequisite& first : prerequisites_) {
+    const auto holds = [&](const Constraint& one) { return filter_.holds(one, *offer.info); };
+    if (first.ready.contains(offer.agent) ||
+        !std::all_of(first.constraints.begin(), first.constraints.end(), holds))
+      continue;
+    note_misfit(service, offer.info->hostname.str(), "has no healthy " + first.service + " yet");
+    return false;
+  }
   return true;
 }
 
@@ -103,6 +189,8 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     const Offer& offer = held_[i].offer;
     if (offer.role.view() != task.role) continue;
     if (!offer.shape.empty() && offer.shape.view() != service.name) continue;
+    const std::string& keeper = held_[i].keeper;
+    if (!keeper.empty() && (keeper != service.name || held_[i].kept.empty())) continue;
     if (!preemption_ && !offer.shape.empty() && !offer.unavailability.empty()) {
       service.compares_from = {};  // Only all offers show whether there is a better agent.
       return {};
@@ -122,6 +210,7 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
       one.limited = suspect->blame != Suspect::Blame::Version;
     }
     one.failing = failing_.contains(offer.agent);
+    one.kept = !keeper.empty();
     one.untried = !service.suspects.failures.empty() && counts.hosts.all.in(one.on_host) == 0;
     if (!one.limited || !starts_on(service, offer.agent)) found.push_back(std::move(one));
   }
@@ -156,8 +245,9 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     // An agent is offered to one role at a time, so all offers can begin with only the suspect's.
     const bool avoids = best->limited || (best->failures > 0 && offer.shape.empty());
     // A volume of an earlier state may be in an offer that has not come yet.
-    const bool compares = !disk.empty() || avoids ||
-                          (!task.spread.empty() && counts.places.staying.in(best->in_place) > 0);
+    const bool compares =
+        !disk.empty() || avoids ||
+        (!task.spread.empty() && !best->kept && counts.places.staying.in(best->in_place) > 0);
     if (place_is_full) {
       note_misfit(service, best->place, kPlaceIsFull);
     } else if (violates_rules(service, offer)) {
@@ -184,6 +274,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
         Candidate::forget_untried(left, counts);
       continue;
     }
+    if (best->kept) held_[best->offer].outgrown = true;
     left.pop_back();
   }
   placed.size() == count ? clear_misfits(service) : sum_up_misfits(service);
@@ -194,11 +285,15 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
                                                      const TaskSpec& task,
                                                      const std::vector<Port>& ports,
                                                      std::uint64_t turn) {
-  Offer& from = held_[offer].offer;
-  if (!from.shape.empty() && !from.shape.view().starts_with(service.name + kSeatMark)) return {};
-  if (from.role.view() != task.role || !admits(service, task, from) ||
-      violates_rules(service, from))
+  const Held& held = held_[offer];
+  const Text& shape = held.offer.shape;
+  if (!shape.empty() && !shape.view().starts_with(service.name + kSeatMark)) return {};
+  if (!held.keeper.empty() && (held.keeper != service.name || held.kept.empty())) return {};
+  if (held.offer.role.view() != task.role || !admits(service, task, held.offer) ||
+      violates_rules(service, held.offer))
     return {};
+  if (!held.keeper.empty()) offer = widen(offer, task, turn);
+  Offer& from = held_[offer].offer;
   const Quantities amounts = resources_of(task).scalars();
   auto share = share_of(from.resources, amounts, same_ports(task.ports, ports), turn);
   if (!share) share = share_of(from.resources, amounts, task.ports, turn);
@@ -227,23 +322,38 @@ void OfferPool::launch(const Placed& placed, Ref<TaskInfo> task) {
 }
 
 Time OfferPool::answer(Calls& calls) {
+  for (Held& held : held_) held.wanted = false;
+  return answer(calls, kTimeMax);
+}
+
+Time OfferPool::answer(Calls& calls, Time now) {
   const std::set<Text> gathering = std::exchange(gathering_, {});
-  std::vector<Held> kept;
+  Time next = gathering.empty() ? kTimeMax : gathered_;
+  std::vector<Held> left;
   Decline decline;
+  std::vector<OfferId> ids;
   for (Held& held : held_) {
+    const bool is_kept = !held.keeper.empty();
+    ids.clear();
+    for (const Offer& part : held.kept) ids.push_back(part.id);
+    if (!is_kept) ids.push_back(held.offer.id);
     if (!held.tasks.empty())
       held.operations.push_back({.content = Operation::Launch{std::move(held.tasks)}});
+    const bool is_young = now < held.kept_until;
     if (!held.operations.empty()) {
-      calls.accept({{held.offer.id}, std::move(held.operations), Duration{}});
-    } else if (gathering.contains(held.offer.role)) {
-      kept.push_back(std::move(held));
+      calls.accept({ids, std::move(held.operations), Duration{}});
+    } else if (is_kept ? !ids.empty() && (is_young || (held.wanted && !held.outgrown))
+                       : gathering.contains(held.offer.role)) {
+      if (is_young) next = std::min(next, held.kept_until);
+      held.wanted = held.outgrown = false;
+      left.push_back(std::move(held));
     } else {
-      decline.offers.push_back(held.offer.id);
+      decline.offers.insert(decline.offers.end(), ids.begin(), ids.end());
     }
   }
-  held_ = std::move(kept);
+  held_ = std::move(left);
   if (!decline.offers.empty()) calls.decline(std::move(decline));
-  return gathering.empty() ? kTimeMax : gathered_;
+  return next;
 }
 
 }  // namespace meseta::services

@@ -6,9 +6,14 @@
 // the place with the fewest instances, one with the fewest instances. Offers do not all come at
 // once. So a second instance in a place, and one on an agent where it has failed, waits until
 // offers were collected for kGathering. An offer on demand serves only the service that asked.
+//
+// An offer of kept room (engine/event/declared_services.hpp) serves only its service too, and
+// before other offers. It is held for kKeptMin, and then for as long as keep() is called before
+// answer().
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <span>
@@ -28,6 +33,15 @@ class OfferPool {
  public:
   static constexpr Duration kGathering = milliseconds(1'200);  // An allocation interval, and more.
 
+  static constexpr Duration kKeptMin = seconds(3);  // The end of its task can be told later.
+
+  // A service with `instances: all` that must run on an agent first.
+  struct Prerequisite {
+    std::string service;
+    std::vector<Constraint> constraints;  // It is needed on the agents that meet them,
+    std::set<AgentId> ready;              // and is no obstacle on these.
+  };
+
   struct Placed {
     std::size_t offer;
     std::string place;
@@ -44,6 +58,14 @@ class OfferPool {
   void set_preemption(bool enabled) { preemption_ = enabled; }
   // Launches have failed on these agents.
   void avoid(std::set<AgentId> agents) { failing_ = std::move(agents); }
+  // For the next calls of place() and place_on().
+  void require(std::vector<Prerequisite> prerequisites) {
+    prerequisites_ = std::move(prerequisites);
+  }
+  // Holds the kept room of the service on the agents for which `wanted` is true.
+  void keep(const Service& service, const std::function<bool(AgentId)>& wanted);
+  // The services that have kept room.
+  [[nodiscard]] std::set<std::string> keepers() const;
   // At least the number of agents that the service uses last.
   [[nodiscard]] std::size_t avoided_by(const Service& service) const;
   [[nodiscard]] bool has_copies() const;  // Whether an offer was made on demand.
@@ -68,14 +90,29 @@ class OfferPool {
 
   // Accepts and declines all offers, unless place() waits for more. Then it returns until when.
   [[nodiscard]] Time answer(Calls& calls);
+  // The same, but it holds kept room.
+  [[nodiscard]] Time answer(Calls& calls, Time now);
+  // Takes up to these amounts for a task that is no instance. Empty if the offer lacks the memory.
+  [[nodiscard]] Resources take_some(std::size_t offer, const Service& service,
+                                    const Quantities& amounts);
 
  private:
   struct Held {
     Offer offer;  // With the resources that are left.
     std::vector<Ref<TaskInfo>> tasks;
     std::vector<Operation> operations;
+    std::vector<Offer> kept = {};  // The offers of kept room that are a part of `offer`.
+    std::string keeper = {};       // Their service. Empty: it also has an ordinary offer.
+    Time kept_until = {};
+    bool wanted = false;    // By its keeper, in this step.
+    bool outgrown = false;  // The next instance needs more.
   };
   struct Candidate;
+
+  void add_kept(const Offer& offer, Time now);
+  // Moves kept room into another offer of its agent, if only both together are enough. Returns the
+  // offer that has it then.
+  [[nodiscard]] std::size_t widen(std::size_t kept, const TaskSpec& task, std::uint64_t turn);
 
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
                                                   InstanceCounts& counts);
@@ -91,6 +128,7 @@ class OfferPool {
   Time horizon_{INT64_MIN};
   AgentRules* rules_ = nullptr;
   std::set<AgentId> failing_;
+  std::vector<Prerequisite> prerequisites_;
 };
 
 }  // namespace meseta::services

@@ -54,14 +54,36 @@ std::string reason_in(const StatusUpdate& status) {
   return std::string(status.message.view().substr(0, kReasonSizeMax));
 }
 
-// Sidecars are launched after the program. And a step of a job may have done its work before a
-// later task of the group could not be launched.
+// A step of a job may have done its work before a later task of the group could not be launched.
 bool never_started(const Service& service, const Instance& ended, const StatusUpdate& status) {
   if (status.reason != StatusReason::ContainerLaunchFailed || ended.started) return false;
   const Version* const version = service.version(ended.version);
   if (!service.terms.job || version == nullptr) return true;
-  const std::vector<Companion>& steps = version->task.before;
-  return status.task.view() == ended.task.str() + (steps.empty() ? "" : "." + steps.front().name);
+  const TaskSpec& task = version->task;
+  const auto has_failed = [&](const Companion& one) {
+    return status.task.view() == ended.task.str() + "." + one.name;
+  };
+  return task.before.empty() || has_failed(task.before.front()) ||
+         std::any_of(task.sidecars.begin(), task.sidecars.end(),
+                     [&](const Companion& one) { return one.before_steps && has_failed(one); });
+}
+
+// An instance that ends unasked has the phase again that it had, so that its end counts.
+void revive(Instance& instance) {
+  const bool has_run = instance.healthy || instance.started;
+  instance.phase = has_run ? Instance::Phase::Running : Instance::Phase::Launched;
+}
+
+// Its successor must not start while it may run. With data the volume ensures that.
+bool must_be_seen_to_end(const Service& service, const Instance& instance,
+                         const StatusUpdate& status) {
+  return !is_terminal(status.state) && instance.phase == Instance::Phase::Stopping &&
+         instance.version != 0 && service.stops_first() && !service.has_data() && !service.removed;
+}
+
+StatusUpdate as_failed_check(StatusUpdate status) {
+  status.details = make_ref(StatusDetails{.healthy = false});
+  return status;
 }
 
 // A task of an instance that stops was given up, and runs after all.
@@ -111,7 +133,9 @@ void ServicesPolicy::obey(std::shared_ptr<AgentRules> rules) {
 
 Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFacts& facts) {
   auto lines = make_change(change, facts, state_);
-  if (lines) touch_all();
+  if (!lines) return lines;
+  without_docker_.clear();  // An operator may have turned it on since.
+  touch_all();
   return lines;
 }
 
@@ -120,6 +144,10 @@ void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
   rooms_->tell(agents);
   for (Service& service : state_.services) {
     if (service.has_slots()) touch(service);
+    const auto has_gpus = [&](const auto& one) { return agents_->has_gpus(one.agent); };
+    state_.bound_to_gpus = state_.bound_to_gpus ||
+                           std::any_of(service.volumes.begin(), service.volumes.end(), has_gpus) ||
+                           std::any_of(service.bindings.begin(), service.bindings.end(), has_gpus);
   }
 }
 
@@ -145,8 +173,8 @@ void ServicesPolicy::touch_all() {
 // show if that is too little.
 void ServicesPolicy::started(Time now, Calls& calls) {
   std::string stored;
-  Encoder(stored).encode(std::exchange(state_, {}));
-  Decoder decoder;
+  Encoder(stored, kStateEncoding).encode(std::exchange(state_, {}));
+  Decoder decoder(kStateEncoding);
   decoder.feed(stored);
   decoder.decode(state_);
   offers_.clear();
@@ -154,6 +182,7 @@ void ServicesPolicy::started(Time now, Calls& calls) {
   without_docker_.clear();
   without_root_.clear();
   *data_ = DataOffers(owner_);
+  deferred_.clear();
   touch_all();
   woken(now, calls);
 }
@@ -164,6 +193,15 @@ void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
   touch_all();
   const bool preempts = host_->master_preempts();
   offers_.set_preemption(preempts);
+  declared_.reset();
+  declaration_due_ = true;
+  declare(calls);  // Before any acknowledgement, as the master waits for it.
+  subscribed_at_ = now;
+  as_stored_since_ = kTimeMax;
+  next_silence_watch_ = kTimeMax;
+  const auto has_instances = [](const Service& one) { return !one.instances.empty(); };
+  if (std::any_of(state_.services.begin(), state_.services.end(), has_instances))
+    watch_silence_soon(now);
   for (Service& service : state_.services) {
     if (!preempts) service.asked = false;  // Else it would withdraw a demand that has victims.
     for (Instance& instance : service.instances) {
@@ -227,16 +265,28 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
   Service* const service = state_.find(service_of(status.task));
   Instance* const instance = service == nullptr ? nullptr : service->find(instance_of(status.task));
   if (service != nullptr) touch(*service);
+  if (state_.held) {
+    update_while_held(instance, status, now);
+    return wake_soon(now, calls);
+  }
+  if (service != nullptr && instance == nullptr && on_prefetch_update(*service, status, now))
+    return wake_soon(now, calls);
   if (!is_present(status.state)) {
     state_.strays.erase(status.task);
     if (service != nullptr && status.reason == StatusReason::ContainerPreempted) {
       service->preemption = status.task.str() + ": " + reason_in(status);
       note_run_preempted(*service, status.task);
     }
+    if (instance != nullptr && is_terminal(status.state)) {
+      if (service->terms.job && instance->phase == Instance::Phase::Lost) revive(*instance);
+      if (instance->unhealthy && instance->task == status.task && status.state == TaskState::Killed)
+        instance->end = as_failed_check(status);
+    }
     if (instance != nullptr && !instance->members.empty()) {
       on_member_absent(*service, *instance, status, now);
     } else if (instance != nullptr && instance->task == status.task) {
-      on_absent(*service, *instance, status, now);
+      if (instance->end && is_terminal(status.state)) revive(*instance);
+      on_absent(*service, *instance, instance->end.value_or(status), now);
     }
   } else if (instance == nullptr) {
     on_given_up(service, status, now, calls);
@@ -269,11 +319,18 @@ bool ServicesPolicy::is_stray(const Text& task, Time now) {
   });
 }
 
+void ServicesPolicy::note_stray(const StatusUpdate& status) {
+  Stray& stray = state_.strays[status.task];
+  stray.agent = status.agent;
+  stray.runs = stray.runs || status.state == TaskState::Running;
+  if (status.details) stray.passes_check = status.details->healthy.value_or(stray.passes_check);
+}
+
 // The task runs, but is no instance. Mostly it was given up, and its agent has reregistered.
 void ServicesPolicy::on_given_up(Service* service, const StatusUpdate& status, Time now,
                                  Calls& calls) {
   if (owner_.in_cluster && is_stray(status.task, now)) {
-    state_.strays[status.task].agent = status.agent;
+    note_stray(status);
   } else if (service == nullptr) {
     calls.kill(status.task, status.agent);
   } else {
@@ -292,7 +349,10 @@ void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
     if (status.task == instance.task) on_absent(service, instance, status, now);
     return;
   }
+  if (must_be_seen_to_end(service, instance, status))
+    return on_absent(service, instance, status, now);
   if (std::erase(instance.members, status.task) == 0) return;
+  if (status.task == instance.task) instance.kill_at = kTimeMax;  // Now its sidecars are killed.
   if (!is_expected(service, instance, status)) {
     if (instance.live() || (instance.end && !is_failure(*instance.end) && is_failure(status))) {
       instance.end = status;
@@ -302,23 +362,31 @@ void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
     if (instance.phase != Instance::Phase::Stopping) instance.stop();
   }
   if (!instance.members.empty()) return;
-  if (instance.end)
-    instance.phase = instance.healthy ? Instance::Phase::Running : Instance::Phase::Launched;
+  if (instance.end) revive(instance);
   on_absent(service, instance, instance.end.value_or(status), now);
 }
 
 void ServicesPolicy::on_absent(Service& service, Instance& instance, const StatusUpdate& status,
                                Time now) {
-  const bool may_return = !is_terminal(status.state);
-  if (may_return && !service.terms.job && instance.phase != Instance::Phase::Stopping) {
+  const bool is_lost = !is_terminal(status.state) && instance.phase != Instance::Phase::Stopping;
+  if (is_lost || must_be_seen_to_end(service, instance, status)) {
     agents_->note_failed(instance.agent);
+    instance.lost_since = std::min(instance.lost_since, now);
+    instance.unknown = false;
+    if (service.terms.job || service.stops_first()) watch_silence_soon(now);
+    if (!is_lost) return;
     instance.phase = Instance::Phase::Lost;
-    instance.draining = false;
+    instance.draining = instance.stays = false;
     instance.kill_at = kTimeMax;
     return;
   }
   const Instance ended = instance;
   service.instances.erase(service.instances.begin() + (&instance - service.instances.data()));
+  on_end(service, ended, status, now);
+}
+
+void ServicesPolicy::on_end(Service& service, const Instance& ended, const StatusUpdate& status,
+                            Time now) {
   if (status.reason == StatusReason::ContainerPreempted) return;
   if (!ended.live() || learn_from(service, ended, status)) return;
   std::string why = reason_in(status);
@@ -337,7 +405,8 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
   }
   if (service.terms.job) {
     const bool drained =
-        status.reason == StatusReason::AgentDraining && status.state != TaskState::Finished;
+        (status.reason == StatusReason::AgentDraining && status.state != TaskState::Finished) ||
+        (ended.overdue && status.state == TaskState::Killed);
     if (drained && owner_.in_cluster) return;
     note_run_end(service, ended, status.state, std::move(why), now);
   } else if (is_failure(status)) {
@@ -371,7 +440,7 @@ void ServicesPolicy::woken(Time now, Calls& calls) {
   next_change_ = host_->make_changes(state_, now);
   const Time next = std::min(next_change_, calls.subscribed() ? step(now, calls) : kTimeMax);
   std::erase_if(state_.services, [&](const Service& one) {
-    const bool gone = one.removed && one.instances.empty() && one.volumes.empty();
+    const bool gone = one.removed && one.instances.empty() && one.volumes.empty() && !state_.held;
     if (gone && rules_) rules_->recount(one);
     return gone;
   });
@@ -379,21 +448,9 @@ void ServicesPolicy::woken(Time now, Calls& calls) {
   next == kTimeMax ? calls.sleep() : calls.wake(wake_at_);
 }
 
-std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
-  std::vector<Reconcile::Claim> claims;
-  for (const Service& service : state_.services) {
-    for (const Instance& instance : service.instances) {
-      if (instance.phase == Instance::Phase::Lost) continue;
-      if (instance.members.empty()) claims.push_back({instance.task, instance.agent});
-      for (const Text& member : instance.members) claims.push_back({member, instance.agent});
-    }
-  }
-  for (const auto& [task, stray] : state_.strays) claims.push_back({task, stray.agent});
-  return claims;
-}
-
 std::string ServicesPolicy::unsettled() const {
   if (next_change_ != kTimeMax) return "a change is still to be made";
+  if (state_.held) return "the services are held after a restore";
   for (const Service& service : state_.services) {
     if (is_settled(state_, service)) continue;
     // A graph of jobs may never rest. What it waits for has its own turn here.

@@ -28,6 +28,7 @@ class AddressBook;
 class AgentRoster;
 class DataOffers;
 class RoomShapes;
+struct InstanceSlot;
 
 // An agent that is connected to the master.
 struct KnownAgent {
@@ -77,7 +78,39 @@ class ServicesPolicy final : public SchedulerPolicy {
   // Whether the end shows that the next launch must be another, and so is no failure.
   [[nodiscard]] bool learn_from(Service& service, const Instance& ended,
                                 const StatusUpdate& status);
+  void on_end(Service& service, const Instance& ended, const StatusUpdate& status, Time now);
+  void note_stray(const StatusUpdate& status);
+
+  // policy_silence.cpp
+  [[nodiscard]] Time watch_silence(Time now, Calls& calls);
+  void watch_silence_soon(Time now);
+
+  // policy_held.cpp
+  void update_while_held(Instance* instance, const StatusUpdate& status, Time now);
+  [[nodiscard]] Time step_while_held(Time now, Calls& calls);
+
+  // policy_prefetch.cpp
+  // False unless the update is about a task that pulls an image.
+  [[nodiscard]] bool on_prefetch_update(Service& service, const StatusUpdate& status, Time now);
+  [[nodiscard]] bool launch_prefetch(Service& service, AgentId agent, Prefetch& prefetch, Time now);
+  [[nodiscard]] bool advance_prefetches(Service& service, Time now, Calls& calls);  // Needs offers.
+
+  // policy_slots.cpp
+  [[nodiscard]] bool take_slot(Service& service, const InstanceSlot& slot, std::size_t offer,
+                               const Resources& volume, Time now);
+  // Removes the slots that need no offer any more. Returns those that have no agent yet.
+  [[nodiscard]] std::vector<InstanceSlot> take_slots(Service& service,
+                                                     std::vector<InstanceSlot>& empty, Time now);
+  // Both take the slots that have no agent yet. Those that have got one are removed.
+  void bind_slots(Service& service, std::vector<InstanceSlot>& unbound, Time now);
+  void make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now);
+
   [[nodiscard]] Time step(Time now, Calls& calls);
+  void declare(Calls& calls);
+  void kill_unwanted_strays(Calls& calls);
+  [[nodiscard]] OfferRequests::Need use_offers(Service& service, Time now, Calls& calls);
+  [[nodiscard]] Instance new_instance(Service& service, const Version& version, const Offer& offer,
+                                      Time now);
   [[nodiscard]] std::vector<Service*> due_services(Time now);
   [[nodiscard]] Time advance(Service& service, Time now, Calls& calls);
   [[nodiscard]] Time advance_runs(Service& job, Time now);
@@ -85,6 +118,8 @@ class ServicesPolicy final : public SchedulerPolicy {
   void publish(const Service& service);
   // Whether a service of `uses` has no address. That is the hindrance then.
   [[nodiscard]] bool lacks_address(Service& service, const TaskSpec& task) const;
+  // Whether an unknown instance of it runs, which the next one must not meet. The same.
+  [[nodiscard]] bool awaits_stray(Service& service) const;
   // Both return what still needs offers.
   [[nodiscard]] OfferRequests::Need launch_missing(Service& service, Time now);
   [[nodiscard]] OfferRequests::Need fill_slots(Service& service, Time now);
@@ -106,7 +141,15 @@ class ServicesPolicy final : public SchedulerPolicy {
   std::unique_ptr<DataOffers> data_;
   std::uint64_t revisions_ = 0;
   Duration wall_offset_;
-  std::shared_ptr<AgentRules> rules_;  // Can be null.
+  std::shared_ptr<AgentRules> rules_;                     // Can be null.
+  std::optional<std::vector<DeclaredService>> declared_;  // In this subscription.
+  bool declaration_due_ = true;
+  bool ends_drains_ = false;  // A service has `at_least`, so the master may not.
+  Time subscribed_at_;
+  Time next_silence_watch_ = kTimeMax;
+  std::map<Text, StatusUpdate> deferred_;  // Ends of instances while the state is held.
+  Time as_stored_since_ = kTimeMax;        // A held state has shown no difference since then.
+  std::map<std::string, std::string> needed_by_;  // See ordering.hpp, for this step.
 };
 
 }  // namespace meseta::services

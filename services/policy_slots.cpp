@@ -4,25 +4,19 @@
 
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
+#include "services/bindings.hpp"
 #include "services/data_offers.hpp"
 #include "services/instance_slots.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
 #include "services/room_shapes.hpp"
+#include "services/suspicion.hpp"
 
 namespace meseta::services {
 
 namespace {
 
 constexpr Duration kSlotReview = seconds(5);  // Waits for volumes and agents end without an event.
-
-// It may use a volume that this state does not know. A new one would start the service empty.
-const Text* stray_of(const State& state, const Service& service) {
-  for (const auto& [task, stray] : state.strays) {
-    if (service_of(task) == service.name) return &task;
-  }
-  return nullptr;
-}
 
 std::string wait_for(const DataVolume& volume, const AgentRoster& agents) {
   const std::string name = "volume " + std::to_string(volume.index) + " on " + volume.hostname;
@@ -37,6 +31,42 @@ std::string wait_for(const DataVolume& volume, const AgentRoster& agents) {
   return (volume.refusal.empty() ? verb + "s " : "cannot " + verb + " ") + name + why;
 }
 
+// Its predecessor may still run. For a volume, an offer shows that it does not.
+bool has_lost_one(const Service& service, const InstanceSlot& slot) {
+  return service.stops_first() && !service.has_data() &&
+         std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
+           return service.terms.everywhere ? one.agent == slot.agent : one.index == slot.index;
+         });
+}
+
+AgentId agent_of(Service& service, const InstanceSlot& slot) {
+  const DataVolume* const volume = service.has_data() ? volume_of(service, slot.index) : nullptr;
+  return volume != nullptr ? volume->agent : slot.agent;
+}
+
+std::vector<Port> ports_of(Service& service, std::uint32_t index) {
+  if (const DataVolume* const volume = volume_of(service, index)) return volume->ports;
+  const Binding* const binding = binding_of(service, index);
+  return binding == nullptr ? std::vector<Port>() : binding->ports;
+}
+
+// By the id of the agent, or for a binding by its hostname.
+std::multimap<std::string, std::size_t> offers_by_host(const Service& service,
+                                                       const OfferPool& offers) {
+  std::multimap<std::string, std::size_t> found;
+  for (std::size_t i = 0; !service.has_data() && i < offers.size(); ++i) {
+    const Offer& offer = offers.at(i);
+    found.emplace(
+        service.terms.everywhere ? meseta::to_string(offer.agent) : offer.info->hostname.str(), i);
+  }
+  return found;
+}
+
+std::string host_of(Service& service, const InstanceSlot& slot) {
+  const Binding* const binding = binding_of(service, slot.index);
+  return binding != nullptr ? binding->hostname : meseta::to_string(slot.agent);
+}
+
 std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
                     const AgentRoster& agents) {
   for (const DataVolume& volume : service.volumes) {
@@ -45,59 +75,113 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
   if (empty.empty()) return "";
   const std::string more =
       empty.size() == 1 ? "" : "; " + std::to_string(empty.size()) + " instances wait";
-  if (!service.has_data())
+  if (service.terms.everywhere) {
     return "waits for room on " + agents.hostname(empty.front().agent) + more;
+  }
+  if (const Binding* const binding = binding_of(service, empty.front().index)) {
+    std::string absence = agents.absence(binding->agent);
+    if (absence.empty() && has_lost_one(service, empty.front()))
+      absence = "is away; if it is lost, see `meseta data forget`";
+    return "waits for its folder on " + binding->hostname +
+           (absence.empty() ? "" : ", which " + absence) + more;
+  }
   const DataVolume* const volume = volume_of(service, empty.front().index);
   return volume == nullptr ? "" : wait_for(*volume, agents) + more;
 }
 
 }  // namespace
 
+bool ServicesPolicy::take_slot(Service& service, const InstanceSlot& slot, std::size_t offer,
+                               const Resources& volume, Time now) {
+  auto placed = offers_.place_on(offer, service, slot.version->task, ports_of(service, slot.index),
+                                 state_.launches);
+  if (!placed) return false;
+  if (DataVolume* const own = volume_of(service, slot.index)) {
+    placed->share.resources += volume;
+    own->ports = placed->share.ports;
+    own->refusal.clear();
+    std::erase_if(service.instances,
+                  [&](const Instance& lost) { return lost.index == slot.index; });
+  }
+  launch(service, *slot.version, *placed, slot.index, now);
+  if (service.has_bindings()) bind(service, service.instances.back());
+  return true;
+}
+
+void ServicesPolicy::bind_slots(Service& service, std::vector<InstanceSlot>& unbound, Time now) {
+  if (awaits_starts(service)) return;
+  const auto placed =
+      offers_.place(service, unbound.back().version->task,
+                    static_cast<std::uint32_t>(unbound.size()), state_.launches, now);
+  const Version& version = *unbound.back().version;
+  for (std::size_t i = 0; i < placed.size(); ++i) {
+    launch(service, version, placed[i], unbound[i].index, now);
+    bind(service, service.instances.back());
+  }
+  unbound.erase(unbound.begin(), unbound.begin() + std::ssize(placed));
+}
+
+// A volume that this state has lost is offered when its agent has room.
+void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now) {
+  std::erase_if(unbound, [&](const InstanceSlot& slot) {
+    const std::string index = std::to_string(slot.index);
+    const std::string host = host_->host_of_volume(owner_.name + "." + service.name + "." + index,
+                                                   slot.version->task.role);
+    if (!host.empty()) service.hindrance = "waits for its volume " + index + " on " + host;
+    return !host.empty();
+  });
+  if (unbound.empty()) return;
+  std::vector<std::uint32_t> indexes;
+  for (const InstanceSlot& slot : unbound) indexes.push_back(slot.index);
+  data_->create(service, unbound.back().version->task, indexes, offers_, now,
+                host_->wall_time(now));
+  std::erase_if(unbound,
+                [&](const auto& slot) { return volume_of(service, slot.index) != nullptr; });
+}
+
+std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
+                                                     std::vector<InstanceSlot>& empty, Time now) {
+  std::map<std::uint32_t, DataOffers::Offered> volumes;
+  if (service.has_data()) volumes = data_->tend(service, offers_, now);
+  if (empty.empty()) return {};
+  const auto offered = offers_by_host(service, offers_);
+  const bool is_blocked = (service.has_data() || service.stops_first()) && awaits_stray(service);
+  std::vector<InstanceSlot> unbound;
+  std::erase_if(empty, [&](const InstanceSlot& slot) {
+    const AgentId agent = agent_of(service, slot);
+    if (lacks_address(service, slot.version->task) || now < retry_time(service, agent)) return true;
+    if (const auto found = volumes.find(slot.index); found != volumes.end())
+      return take_slot(service, slot, found->second.offer, found->second.volume, now);
+    if (is_blocked || has_lost_one(service, slot)) return false;
+    if (!agent.valid()) unbound.push_back(slot);
+    const auto [first, last] = offered.equal_range(host_of(service, slot));
+    return agent.valid() && std::any_of(first, last, [&](const auto& one) {
+             return take_slot(service, slot, one.second, {}, now);
+           });
+  });
+  if (unbound.empty()) return {};
+  if (service.has_data()) {
+    make_volumes(service, unbound, now);
+  } else {
+    bind_slots(service, unbound, now);
+    std::erase_if(empty, [&](const InstanceSlot& slot) {
+      return !slot.agent.valid() && binding_of(service, slot.index) != nullptr;
+    });
+  }
+  return unbound;
+}
+
 OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   const auto agents =
       service.terms.everywhere ? agents_->matching(service, now) : std::vector<AgentId>();
-  std::map<std::uint32_t, DataOffers::Offered> volumes;
-  if (service.has_data()) volumes = data_->tend(service, offers_, now);
-  std::multimap<AgentId, std::size_t> offered;
-  for (std::size_t i = 0; !agents.empty() && i < offers_.size(); ++i)
-    offered.emplace(offers_.at(i).agent, i);
-
-  const auto take = [&](const InstanceSlot& slot, std::size_t offer, DataVolume* volume) {
-    const auto ports = volume != nullptr ? volume->ports : std::vector<Port>();
-    auto placed = offers_.place_on(offer, service, slot.version->task, ports, state_.launches);
-    if (!placed) return false;
-    if (volume != nullptr) {
-      placed->share.resources += volumes[slot.index].volume;
-      volume->ports = placed->share.ports;
-      volume->refusal.clear();
-      std::erase_if(service.instances,
-                    [&](const Instance& lost) { return lost.index == slot.index; });
-    }
-    launch(service, *slot.version, *placed, slot.index, now);
-    return true;
-  };
   std::vector<InstanceSlot> empty;
   if (now >= service.backoff.until()) empty = empty_slots(service, agents);
-  std::vector<std::uint32_t> without_volume;
-  std::erase_if(empty, [&](const InstanceSlot& slot) {
-    if (lacks_address(service, slot.version->task)) return true;
-    if (const auto found = volumes.find(slot.index); found != volumes.end()) {
-      return take(slot, found->second.offer, volume_of(service, slot.index));
-    }
-    if (service.has_data() && volume_of(service, slot.index) == nullptr)
-      without_volume.push_back(slot.index);
-    const auto [first, last] = offered.equal_range(slot.agent);
-    return std::any_of(first, last,
-                       [&](const auto& one) { return take(slot, one.second, nullptr); });
+  const std::vector<InstanceSlot> unbound = take_slots(service, empty, now);
+  offers_.keep(service, [&](AgentId agent) {
+    const std::vector<InstanceSlot> waiting = empty_slots(service, agents);
+    return std::any_of(waiting.begin(), waiting.end(),
+                       [&](const InstanceSlot& slot) { return agent_of(service, slot) == agent; });
   });
-  const Text* const stray =
-      service.has_data() && !empty.empty() ? stray_of(state_, service) : nullptr;
-  if (stray != nullptr) {
-    service.hindrance = "the unknown instance " + stray->str() + " may have its volume";
-  } else if (!without_volume.empty()) {
-    data_->create(service, empty.back().version->task, without_volume, offers_, now,
-                  host_->wall_time(now));
-  }
   empty.empty() ? clear_misfits(service) : sum_up_misfits(service);
   const std::string wait = wait_of(service, empty, *agents_);
   if (service.hindrance.empty()) service.hindrance = wait;
@@ -111,10 +195,9 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   if (!host_->master_preempts()) return need;
   if (service.unplaced == 0) service.compares_from = now + OfferRequests::kPatience;
   rooms_->add_slots(need, empty);
-  std::erase_if(without_volume, [&](auto index) { return volume_of(service, index) != nullptr; });
-  if (stray == nullptr && !without_volume.empty()) {
-    const auto count = static_cast<std::uint32_t>(without_volume.size());
-    rooms_->add_free(need, empty.back().version->task, count, now);
+  if (!unbound.empty()) {
+    rooms_->add_free(need, unbound.back().version->task, static_cast<std::uint32_t>(unbound.size()),
+                     now);
   }
   return need;
 }

@@ -6,14 +6,17 @@
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
 #include "services/agent_rules.hpp"
+#include "services/bindings.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/image_pulls.hpp"
 #include "services/instance_launch.hpp"
 #include "services/instance_slots.hpp"
 #include "services/job_runs.hpp"
 #include "services/misfits.hpp"
+#include "services/ordering.hpp"
 #include "services/policy.hpp"
 #include "services/port_check.hpp"
+#include "services/rollout_parts.hpp"
 #include "services/room_shapes.hpp"
 #include "services/suspicion.hpp"
 
@@ -24,6 +27,7 @@ namespace {
 constexpr Duration kKillRepeat = seconds(30);  // A master does not repeat a kill that is lost.
 constexpr Duration kFollowersCheck = seconds(1);
 constexpr Duration kRulesReview = seconds(5);
+constexpr const char* kUnknownInstance = "the unknown instance ";
 constexpr Duration kClockJumpMin = milliseconds(100);
 
 // In format 1, `root` meant the user of the image, and no user meant it only in Docker.
@@ -34,13 +38,20 @@ bool runs_as_image_user(const Version& version, bool docker) {
   return task.user == "root" || (docker && task.user.empty());
 }
 
+// A program is killed before its sidecars, which it may need until its end.
 Time send_kills(Service& service, Time now, Calls& calls) {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
-    if (instance.phase != Instance::Phase::Stopping) continue;
+    // A run stays what it is, as it may finish before the kill arrives.
+    const bool is_late = service.terms.job && instance.overdue && instance.live();
+    if (instance.phase != Instance::Phase::Stopping && !is_late) continue;
     if (instance.kill_at == kTimeMax || now >= instance.kill_at) {
-      if (instance.members.empty()) calls.kill(instance.task, instance.agent);
-      for (const Text& member : instance.members) calls.kill(member, instance.agent);
+      const std::vector<Text>& members = instance.members;
+      if (members.empty() || std::count(members.begin(), members.end(), instance.task) > 0) {
+        calls.kill(instance.task, instance.agent);
+      } else {
+        for (const Text& member : members) calls.kill(member, instance.agent);
+      }
       instance.kill_at = now + kKillRepeat;
     }
     next = std::min(next, instance.kill_at);
@@ -48,9 +59,36 @@ Time send_kills(Service& service, Time now, Calls& calls) {
   return next;
 }
 
+// Returns when it will count as stalled.
+Time watch_stall(Service& service, Time now) {
+  constexpr Duration kStall = seconds(10);
+  const auto moves = [](const Instance& one) {
+    return one.draining || (one.live() && !one.proven) ||
+           (one.phase == Instance::Phase::Stopping && one.lost_since == kTimeMax);
+  };
+  const bool waits = service.stage == Service::Stage::Rolling && service.stable &&
+                     !service.terms.job && service.unplaced > 0 &&
+                     std::none_of(service.instances.begin(), service.instances.end(), moves);
+  Progress& progress = service.progress;
+  progress.stalled_since = waits ? std::min(progress.stalled_since, now) : kTimeMax;
+  const Time due = waits ? progress.stalled_since + kStall : kTimeMax;
+  // A service that has had its turn may wait for this one.
+  if (!std::exchange(progress.stalled, now >= due) && progress.stalled) return now;
+  return progress.stalled ? kTimeMax : due;
+}
+
 bool awaits_listings(const Service& service) {
   return std::any_of(service.instances.begin(), service.instances.end(),
                      [](const Instance& one) { return one.draining && one.kill_at == kTimeMax; });
+}
+
+// For listings, for those that need it, or for an unknown instance.
+bool waits_for_others(const Service& service) {
+  const auto leaves = [](const Instance& one) { return one.move == Instance::Move::Drain; };
+  return awaits_listings(service) || (service.removed && !service.instances.empty()) ||
+         service.hindrance.starts_with(kUnknownInstance) ||
+         (service.terms.everywhere &&
+          std::any_of(service.instances.begin(), service.instances.end(), leaves));
 }
 
 }  // namespace
@@ -74,8 +112,10 @@ std::vector<Service*> ServicesPolicy::due_services(Time now) {
     if (service.due <= now && rules_) rules_->recount(service);
   }
   agents_->watch(searches, now);
+  const std::set<std::string> keepers = offers_.keepers();
   for (Service& service : state_.services) {
-    if (service.watchful || service.due <= now) due.push_back(&service);
+    if (service.watchful || service.due <= now || keepers.contains(service.name))
+      due.push_back(&service);
   }
   const auto rank = [](const Service* one) {
     return std::pair(one->has_slots(), one->target.task.priority.value_or(0));
@@ -90,7 +130,51 @@ void ServicesPolicy::publish(const Service& service) {
   }
 }
 
+// Without preemption a master needs to know only the services that ask something of it.
+void ServicesPolicy::declare(Calls& calls) {
+  if (!std::exchange(declaration_due_, false) || !owner_.in_cluster) return;
+  std::vector<DeclaredService> all;
+  for (const Service& service : state_.services) {
+    const Terms& terms = service.terms;
+    if (terms.job || service.removed) continue;
+    DeclaredService made{.name = Text(service.name),
+                         .at_least = terms.at_least,
+                         .keeps_room = service.has_slots() || service.stops_first()};
+    if (host_->master_preempts() && !terms.everywhere) made.instances = terms.instances;
+    if (host_->master_preempts() || made.at_least > 0 || made.keeps_room)
+      all.push_back(std::move(made));
+  }
+  ends_drains_ = std::any_of(all.begin(), all.end(), [](auto& one) { return one.at_least > 0; });
+  if (std::exchange(declared_, all) != all) calls.declare({std::move(all)});
+}
+
+void ServicesPolicy::kill_unwanted_strays(Calls& calls) {
+  for (auto& [task, stray] : state_.strays) {
+    if (std::exchange(stray.unwanted, false)) calls.kill(task, stray.agent);
+  }
+}
+
+OfferRequests::Need ServicesPolicy::use_offers(Service& service, Time now, Calls& calls) {
+  offers_.require(offers_.size() == 0 ? std::vector<OfferPool::Prerequisite>()
+                                      : prerequisites_of(state_, service));
+  OfferRequests::Need need =
+      service.has_slots() ? fill_slots(service, now) : launch_missing(service, now);
+  if (!service.has_slots() && service.stops_first())
+    offers_.keep(service, [&](AgentId) { return launchable(service) > 0; });
+  if (advance_prefetches(service, now, calls)) {
+    need.whole.push_back(service.target.task.role);
+    ++need.unseen;
+  }
+  return need;
+}
+
 Time ServicesPolicy::step(Time now, Calls& calls) {
+  declaration_due_ = declaration_due_ || state_.edited;
+  declare(calls);
+  if (state_.held) return step_while_held(now, calls);
+  for (const auto& [task, status] : std::exchange(deferred_, {})) update(status, now, calls);
+  Time next = watch_silence(now, calls);
+  needed_by_ = needed_by_stopping(state_);
   if (owner_.in_cluster) offers_.set_horizon(host_->wall_time(now) + AgentRoster::kMaintenanceLead);
   offers_.avoid(failing_agents(state_));
   std::vector<OfferRequests::Need> needs;
@@ -101,8 +185,7 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
     service.hindrance.clear();
     service.due = advance(service, now, calls);
     if (now < service.backoff.until()) service.due = std::min(service.due, service.backoff.until());
-    OfferRequests::Need need =
-        service.has_slots() ? fill_slots(service, now) : launch_missing(service, now);
+    OfferRequests::Need need = use_offers(service, now, calls);
     if (rules_) rules_->recount(service);
     const bool asks = need.missing > 0 || !need.whole.empty();
     // No event tells of the tasks of other frameworks.
@@ -111,19 +194,18 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
         std::exchange(service.unplaced, need.missing) < need.missing && service.has_slots();
     needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;
     if (asks) needs.push_back(std::move(need));
-    service.watchful = asks || service.stage == Service::Stage::Waiting || awaits_listings(service);
+    service.due = std::min(service.due, watch_stall(service, now));
+    service.watchful =
+        asks || service.stage == Service::Stage::Waiting || waits_for_others(service);
     publish(service);
   }
-  for (auto& [task, stray] : state_.strays) {
-    if (std::exchange(stray.unwanted, false)) calls.kill(task, stray.agent);
-  }
+  kill_unwanted_strays(calls);
   agents_->release(state_, calls);
-  Time next = kTimeMax;
   for (const Service& service : state_.services) next = std::min(next, service.due);
   // Before the answers, so that what they return is not offered again.
   if (needs.empty()) calls.suppress();
   const bool used = offers_.has_copies();
-  next = std::min(next, offers_.answer(calls));
+  next = std::min(next, offers_.answer(calls, now));
   const bool revives = host_->master_preempts()
                            ? requests_.ask_for_room(state_.roles(), needs, used, now, calls)
                            : requests_.ask(needs, used, now, calls);
@@ -147,11 +229,13 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
 // A run is put off while jobs that follow it still work with the results of the one before.
 Time ServicesPolicy::advance_runs(Service& job, Time now) {
   const Time wall = host_->wall_time(now);
+  const Time late = ends_drains_ ? agents_->mark_moves(job, wall, true) : kTimeMax;
   const bool rests = job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped;
   if (rests && !job.removed && next_run(job) <= wall) {
     const std::vector<Service*> followers = followers_of(state_, job);
     if (const Service* const busy = busy_among(state_, followers)) {
       job.hindrance = "its next run waits until " + busy->name + " has ended";
+      miss_earlier_runs(job, wall, busy->name + " had not ended");
       return now + kFollowersCheck;
     }
     for (Service* const follower : followers) {
@@ -159,13 +243,20 @@ Time ServicesPolicy::advance_runs(Service& job, Time now) {
       touch(*follower);
     }
   }
-  const Time due = advance_job(job, wall);
+  const Service* const awaited =
+      job.stage == Service::Stage::Waiting ? state_.awaited_by(job) : nullptr;
+  const Time due = std::min(late, advance_job(job, wall, awaited));
   return due == kTimeMax ? kTimeMax : now + (due - wall);
 }
 
 Time ServicesPolicy::advance_service(Service& service, Time now) {
   const Time wall = host_->wall_time(now);
-  const Time moves = agents_->mark_moves(service, wall);
+  if (const auto user = needed_by_.find(service.name); user != needed_by_.end()) {
+    service.hindrance = "stops after " + user->second;
+    return kTimeMax;
+  }
+  if (service.stops_first() || !service.bindings.empty()) review_bindings(service);
+  const Time moves = agents_->mark_moves(service, wall, ends_drains_);
   Time next = moves == kTimeMax ? kTimeMax : now + std::min(moves - wall, days(1));
   next = std::min(next, addresses_->follow(service, *host_, now));
   Publication publication = host_->publication();
@@ -178,12 +269,25 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   }
   if (!service.has_slots())
     return std::min(next, advance_rollout(service, publication, now, owner_.in_cluster));
-  if (service.has_data()) return std::min(next, advance_slots(service, {}, publication, now));
+  if (!service.terms.everywhere)
+    return std::min(next, advance_slots(service, {}, publication, now));
   if (now < agents_->complete_at() && !service.removed) {
     service.hindrance = "looks for agents";
     next = std::min(next, agents_->complete_at());
   }
-  return std::min(next, advance_slots(service, agents_->matching(service, now), publication, now));
+  return std::min(next, advance_slots(service, agents_->matching(service, now), publication, now,
+                                      agents_with_users(state_, service)));
+}
+
+// It may use a volume that this state does not know, and a new one would start the service empty.
+bool ServicesPolicy::awaits_stray(Service& service) const {
+  for (const auto& [task, stray] : state_.strays) {
+    if (service_of(task) != service.name) continue;
+    service.hindrance = kUnknownInstance + task.str() +
+                        (service.has_data() ? " may have its volume" : " must end first");
+    return true;
+  }
+  return false;
 }
 
 bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const {
@@ -199,7 +303,8 @@ bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const
 OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   if (now < service.backoff.until() || awaits_starts(service)) return {&service, 0};
   const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
-  if (count == 0 || lacks_address(service, launched_version(service)->task)) {
+  if (count == 0 || lacks_address(service, launched_version(service)->task) ||
+      ((service.terms.job || service.stops_first()) && awaits_stray(service))) {
     clear_misfits(service);
     return {&service, 0};
   }
@@ -221,30 +326,37 @@ OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   return need;
 }
 
-void ServicesPolicy::launch(Service& service, const Version& version,
-                            const OfferPool::Placed& placed, std::uint32_t index, Time now) {
-  const Offer& offer = offers_.offer(placed);
+Instance ServicesPolicy::new_instance(Service& service, const Version& version, const Offer& offer,
+                                      Time now) {
   const AgentInfo& agent = *offer.info;
   const TaskSpec& task = version.task;
   const bool docker =
       task.containerizer == TaskSpec::Containerizer::Any
           ? !task.image.empty() && !task.is_group() && !without_docker_.contains(offer.agent)
           : task.containerizer == TaskSpec::Containerizer::Docker;
-  service.instances.push_back({.task = task_name(service.name, ++state_.launches),
-                               .version = version.number,
-                               .agent = offer.agent,
-                               .hostname = agent.hostname.str(),
-                               .address = (agent.ip.empty() ? agent.hostname : agent.ip).str(),
-                               .place = placed.place,
-                               .ports = placed.share.ports,
-                               .docker = docker,
-                               .checked = task.health.kind != CheckKind::None,
-                               .confirmed = true,
-                               .unchanged = now,
-                               .index = index});
-  Instance& instance = service.instances.back();
+  Instance instance{.task = task_name(service.name, ++state_.launches),
+                    .version = version.number,
+                    .agent = offer.agent,
+                    .hostname = agent.hostname.str(),
+                    .address = (agent.ip.empty() ? agent.hostname : agent.ip).str(),
+                    .docker = docker,
+                    .checked = task.health.kind != CheckKind::None,
+                    .confirmed = true,
+                    .unchanged = now};
   choose_pull(service, version, instance);
   instance.image_user = runs_as_image_user(version, docker) && !without_root_.contains(offer.agent);
+  return instance;
+}
+
+void ServicesPolicy::launch(Service& service, const Version& version,
+                            const OfferPool::Placed& placed, std::uint32_t index, Time now) {
+  const TaskSpec& task = version.task;
+  Instance& instance =
+      service.instances.emplace_back(new_instance(service, version, offers_.offer(placed), now));
+  instance.place = placed.place;
+  instance.ports = placed.share.ports;
+  instance.index = index;
+  instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
   addresses_->equip(task, instance);
   const auto checked =
       service.terms.job ? std::nullopt : with_port_check(version, instance, owner_.in_cluster);

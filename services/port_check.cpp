@@ -10,25 +10,40 @@ bool needs_mapping(const Port& port) {
   return !port.udp && port.inner != 0 && port.inner != port.host;
 }
 
-}  // namespace
-
-std::optional<TaskSpec> with_port_check(const Version& version, const Instance& instance,
-                                        bool in_cluster) {
+std::optional<std::size_t> port_in_doubt(const Version& version, const Instance& instance,
+                                         bool in_cluster) {
   const TaskSpec& task = version.task;
-  if (task.image.empty() || instance.docker || task.health.kind != CheckKind::None ||
-      (!task.network.empty() && task.network != "bridge")) {
+  if (task.image.empty() || instance.docker || (!task.network.empty() && task.network != "bridge"))
     return std::nullopt;
-  }
   const bool is_new =
       task.is_group() || !task.data.empty() || (in_cluster && !version.image.keeps_earlier_user());
   const auto port = std::find_if(instance.ports.begin(), instance.ports.end(), needs_mapping);
   if (!is_new || port == instance.ports.end()) return std::nullopt;
+  return static_cast<std::size_t>(port - instance.ports.begin());
+}
+
+}  // namespace
+
+bool checks_port_beside_health(const Version& version, const Instance& instance, bool in_cluster) {
+  return version.task.health.kind == CheckKind::Command &&
+         port_in_doubt(version, instance, in_cluster);
+}
+
+const Port& mapped_port(const Instance& instance) {
+  return *std::find_if(instance.ports.begin(), instance.ports.end(), needs_mapping);
+}
+
+std::optional<TaskSpec> with_port_check(const Version& version, const Instance& instance,
+                                        bool in_cluster) {
+  const TaskSpec& task = version.task;
+  const auto port = port_in_doubt(version, instance, in_cluster);
+  if (!port || task.health.kind != CheckKind::None) return std::nullopt;
   TaskSpec checked = task;
   // It kills nothing: `update.timeout` says how long a start may take.
   checked.health = {.kind = CheckKind::Tcp,
-                    .port = static_cast<std::uint32_t>(port - instance.ports.begin()),
-                    .interval = seconds(2),
-                    .timeout = seconds(10),
+                    .port = static_cast<std::uint32_t>(*port),
+                    .interval = kPortCheck.interval,
+                    .timeout = kPortCheck.timeout,
                     .grace = days(1),
                     .failures_max = INT32_MAX};
   return checked;
@@ -39,8 +54,8 @@ std::string port_advice(const Service& service, const Instance& instance) {
     return "";
   const Version* const version = service.version(instance.version);
   const auto port = std::find_if(instance.ports.begin(), instance.ports.end(), needs_mapping);
-  if (version == nullptr || version->task.health.kind != CheckKind::None ||
-      port == instance.ports.end()) {
+  if (version == nullptr || port == instance.ports.end() ||
+      (version->task.health.kind != CheckKind::None && !instance.port_closed)) {
     return "";
   }
   const auto index = port - instance.ports.begin();

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "services/prefetch.hpp"
 #include "services/rollout_parts.hpp"
 #include "services/version_history.hpp"
 
@@ -72,6 +73,13 @@ Time choose_version(Service& service, Time now) {
   return lacks_both ? Time{(turn + 1) * kTurn.ns} : kTimeMax;
 }
 
+// It does not wait for a replacement.
+bool must_go(const Service& service, const Instance& one) {
+  return one.move == Instance::Move::Stale ||
+         (one.move == Instance::Move::Drain &&
+          (!service.obstacle.empty() || service.stops_first() || one.overdue));
+}
+
 // For each of `live`: whether it stays, even if `unavailable` would let it go.
 std::vector<bool> wanted_among(const Service& service, const std::vector<Instance*>& live,
                                bool may_move) {
@@ -79,9 +87,7 @@ std::vector<bool> wanted_among(const Service& service, const std::vector<Instanc
   std::vector<bool> wanted;
   std::uint32_t spare = may_move ? service.terms.update.at_once : 0;
   for (const Instance* const one : live) {
-    const bool must_go = one->move == Instance::Move::Stale ||
-                         (one->move == Instance::Move::Drain && !service.obstacle.empty());
-    wanted.push_back(is_acceptable(service, *one) && !must_go &&
+    wanted.push_back(is_acceptable(service, *one) && !must_go(service, *one) &&
                      left[is_canary(service, *one) ? 1 : 0]-- > 0);
     // A new master tells of a drain only when the agent is back. Until then a replacement stays.
     if (wanted.back() && !one->confirmed && spare > 0) {
@@ -97,17 +103,29 @@ Time retire(Service& service, Publication publication, Time now, bool may_move) 
   const Terms& terms = service.terms;
   const std::vector<Instance*> live = by_worth(service);
   const std::vector<bool> wanted = wanted_among(service, live, may_move);
-  const std::size_t least = terms.instances - std::min(terms.instances, terms.update.unavailable);
-  auto reliable = static_cast<std::size_t>(
-      std::count_if(live.begin(), live.end(), [](const auto* one) { return one->reliable(); }));
+  const std::int64_t least =
+      std::int64_t{terms.instances} -
+      std::max(terms.update.unavailable, service.stops_first() ? terms.update.at_once : 0);
+  std::int64_t reliable =
+      std::count_if(live.begin(), live.end(), [](const auto* one) { return one->reliable(); });
+  const Version* const successor = service.stops_first() ? launched_version(service) : nullptr;
   Time next = kTimeMax;
   for (std::size_t rank = live.size(); rank-- > 0;) {
     Instance& instance = *live[rank];
-    const std::size_t others = reliable - (instance.reliable() ? 1 : 0);
-    if (wanted[rank] || (instance.healthy && others < least)) {
+    const std::int64_t others = reliable - (instance.reliable() ? 1 : 0);
+    const bool is_needed = others < least && !instance.overdue;
+    const bool is_the_least = others < at_least_for(service, instance);
+    instance.stays = instance.healthy && is_the_least && instance.move == Instance::Move::Drain;
+    if (wanted[rank] || (instance.healthy && (is_needed || is_the_least))) {
       retain(instance);
+    } else if (!instance.healthy && instance.proven && is_needed &&
+               !is_acceptable(service, instance) && !take_health_turn(service, now)) {
+      next = std::min(next, next_health_turn(service, now));
     } else {
       reliable = others;
+      if (successor != nullptr && !is_acceptable(service, instance) && terms.instances > 0 &&
+          awaits_images(service, instance, *successor, now))
+        continue;
       next = std::min(next, dismiss(instance, terms, publication, now));
     }
   }
@@ -117,6 +135,7 @@ Time retire(Service& service, Publication publication, Time now, bool may_move) 
 }  // namespace
 
 const Version* launched_version(const Service& service) {
+  if (service.adopted) return nullptr;
   if (keeps_stable(service) || (service.repairs && service.canaries() > 0)) return &*service.stable;
   return service.stage == Service::Stage::Waiting ? nullptr : &service.target;
 }
@@ -136,7 +155,8 @@ bool is_acceptable(const Service& service, const Instance& instance) {
 std::uint32_t launchable(const Service& service) {
   if (launched_version(service) == nullptr) return 0;
   const std::int64_t missing = missing_of(service, service.canaries() > 0 && !service.repairs);
-  std::int64_t room = service.terms.instances + service.canaries() + service.terms.update.at_once;
+  std::int64_t room = service.terms.instances + service.canaries() +
+                      (service.stops_first() ? 0 : service.terms.update.at_once);
   for (const Instance& instance : service.instances) {
     if (instance.phase != Instance::Phase::Lost) --room;
   }
@@ -176,7 +196,31 @@ void note_failure(Service& service, std::uint32_t version, std::string why, Time
   service.backoff = {};
   if (!service.terms.update.rolls_back) return;
   service.undone = std::exchange(service.target, *service.stable).number;
+  restore_count(service);
   service.stage = Service::Stage::Rolling;
+}
+
+// With `instances: all` the number is that of the agents, and can grow.
+Result<void> check_updates_can_end(const Service& service) {
+  const Terms& terms = service.terms;
+  const std::string name = "'" + service.name + "'";
+  if (service.stops_first() && !service.has_slots() && terms.update.canary > 0) {
+    return refuse(name + " has a canary, which would run beside the old version; expected no " +
+                  "update.canary, or no `order: stop_first`");
+  }
+  if (terms.at_least == 0 || terms.instances == 0 || terms.everywhere) return {};
+  const bool stops_first = service.stops_first() || service.has_slots();
+  if (terms.at_least + (stops_first ? 1 : 0) <= terms.instances) return {};
+  return refuse(name + " cannot keep at_least " + std::to_string(terms.at_least) + " of " +
+                std::to_string(terms.instances) + " instances" +
+                (stops_first ? ", as an update stops one first" : "") +
+                "; expected more instances, or a lower at_least");
+}
+
+void restore_count(Service& service) {
+  if (service.removed) return;
+  service.terms.instances =
+      std::exchange(service.instances_before, std::nullopt).value_or(service.terms.instances);
 }
 
 Time advance_rollout(Service& service, Publication publication, Time now, bool may_move) {

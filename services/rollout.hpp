@@ -12,12 +12,15 @@
 //     healthy, as the master has confirmed during this subscription.
 //  3. A healthy instance is killed only after it has been in no listing for `drain`.
 //
-// A canary runs in addition to that. An instance that must move is replaced like an old one.
+// With `order: stop_first` rule 1 has no `at_once`, and rule 2 has that in place of a smaller
+// `unavailable`. `at_least` tightens rule 2. A canary runs in addition to that. An instance that
+// must move is replaced like an old one.
 #pragma once
 
 #include <cstdint>
 #include <string>
 
+#include "engine/base/result.hpp"
 #include "services/state.hpp"
 
 namespace meseta::services {
@@ -36,6 +39,12 @@ enum class Publication : std::uint8_t { Current, Pending, Failed };
 
 // Notes that an instance of this version has failed. It can stop an update.
 void note_failure(Service& service, std::uint32_t version, std::string why, Time now);
+
+// Refuses terms under which no update could replace an instance.
+[[nodiscard]] Result<void> check_updates_can_end(const Service& service);
+
+// An update is undone, and so is what it has made of `instances`.
+void restore_count(Service& service);
 
 // Moves to the next stage, and stops instances. Returns when it must be called again, unless
 // something changes before.

@@ -10,31 +10,87 @@
 
 namespace meseta::services {
 
+namespace {
+
+constexpr Duration kOfferWait = seconds(5);  // From the end of a backoff to the next launch.
+
+bool has_failed_its_checks(const Service& service, const Instance& instance) {
+  if (instance.failed_checks == 0) return false;
+  const Version* const version = service.version(instance.version);
+  // The agent kills an instance of an unknown version, or nobody does.
+  return version != nullptr && version->task.health.kind != CheckKind::None &&
+         instance.failed_checks >= version->task.health.failures_max;
+}
+
+void give_up_on(Service& service, Instance& instance, Time now) {
+  if (has_failed_its_checks(service, instance)) {
+    instance.unhealthy = true;  // Only its end says how the check has failed.
+    return instance.stop();
+  }
+  std::string why = "not healthy within " + print_duration(service.terms.update.timeout.ns);
+  if (const std::string advice = port_advice(service, instance); !advice.empty())
+    why += ": " + advice;
+  const bool has_started = instance.phase == Instance::Phase::Running;
+  instance.stop();
+  if (!has_started) return note_failed_launch(service, instance, std::move(why), now);
+  note_failed_program(service, instance, now);
+  note_failure(service, instance.version, std::move(why), now);
+}
+
+}  // namespace
+
+bool take_health_turn(Service& service, Time now) {
+  const auto is_under_way = [](const Instance& one) {
+    return one.phase == Instance::Phase::Stopping || (one.live() && !one.proven);
+  };
+  Time& latest = service.progress.next_health_kill;
+  if (now < latest &&
+      (now < service.backoff.until() + kOfferWait ||
+       std::any_of(service.instances.begin(), service.instances.end(), is_under_way))) {
+    return false;
+  }
+  latest = now + service.terms.update.timeout;
+  return true;
+}
+
+Time next_health_turn(const Service& service, Time now) {
+  const Time launched = service.backoff.until() + kOfferWait;
+  return std::min(service.progress.next_health_kill, now < launched ? launched : kTimeMax);
+}
+
+std::int64_t at_least_for(const Service& service, const Instance& instance) {
+  return instance.forced ? 0 : std::min(service.terms.at_least, service.terms.instances);
+}
+
 Time watch_health(Service& service, Time now) {
+  const UpdateTerms& update = service.terms.update;
   Time next = kTimeMax;
+  std::vector<Instance*> hopeless;
   for (Instance& instance : service.instances) {
-    if (!instance.live() || (instance.healthy && instance.proven)) continue;
-    const UpdateTerms& update = service.terms.update;
+    if (!instance.live()) continue;
+    if (has_failed_its_checks(service, instance)) {
+      hopeless.push_back(&instance);
+      continue;
+    }
+    if (instance.healthy && instance.proven) continue;
     if (!instance.unchanged) instance.unchanged = now;
     const Time due = *instance.unchanged + (instance.healthy ? update.healthy_for : update.timeout);
     if (now < due) {
       next = std::min(next, due);
     } else if (instance.healthy) {
-      instance.proven = true;
+      instance.proven = instance.failed_checks == 0;
     } else {
-      std::string why = "not healthy within " + print_duration(update.timeout.ns);
-      if (const std::string advice = port_advice(service, instance); !advice.empty())
-        why += ": " + advice;
-      const bool has_started = instance.phase == Instance::Phase::Running;
-      instance.stop();
-      if (has_started) {
-        note_failed_program(service, instance, now);
-        note_failure(service, instance.version, std::move(why), now);
-      } else {
-        note_failed_launch(service, instance, std::move(why), now);
-        next = now;
-      }
+      hopeless.push_back(&instance);
     }
+  }
+  bool has_turn = true;
+  for (Instance* const instance : hopeless) {
+    if (instance->proven && !(std::exchange(has_turn, false) && take_health_turn(service, now))) {
+      next = std::min(next, next_health_turn(service, now));
+      continue;
+    }
+    if (instance->phase == Instance::Phase::Launched) next = now;
+    give_up_on(service, *instance, now);
   }
   return next;
 }
@@ -74,8 +130,13 @@ void finish_if_complete(Service& service) {
     if (instance.phase == Instance::Phase::Lost && service.terms.instances > 0)
       instance.replaced = true;
   }
+  finish_update(service);
+}
+
+void finish_update(Service& service) {
   if (launched_version(service) != &service.target || service.canaries() > 0) return;
   service.stage = Service::Stage::Done;
+  service.instances_before.reset();
   // No version is proven by a `down`, or because its agents are away.
   const bool lacks_agents = service.terms.everywhere && service.terms.instances == 0 &&
                             service.stable &&

@@ -220,14 +220,16 @@ void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
     std::map<Text, std::size_t> hosts;
     for (const auto& [id, agent] : agents_) ++hosts[agent->hostname];
     for (const InstanceSlot& slot : empty) {
+      if (!slot.agent.valid()) continue;  // See add_free().
       const auto agent = agents_.find(slot.agent);
       const TaskSpec& task = slot.version->task;
       if (agent == agents_.end() || hosts[agent->second->hostname] > 1 ||
           need.rooms.size() == kHostsMax) {
         ++unnamed;
       } else if (takes(need, task, *agent->second)) {
-        DemandShape shape =
-            shape_of(service.name + kSeatMark + meseta::to_string(slot.agent), task, task.ports);
+        const std::string name =
+            service.terms.everywhere ? meseta::to_string(slot.agent) : std::to_string(slot.index);
+        DemandShape shape = shape_of(service.name + kSeatMark + name, task, task.ports);
         shape.constraints = {only_host(agent->second->hostname.str())};
         need.rooms.push_back({.role = task.role, .copies = {make_ref(std::move(shape)), 1}});
       }

@@ -65,6 +65,8 @@ struct TaskSpec {
 };
 
 struct UpdateTerms {
+  enum class Order : std::uint8_t { Usual, StartFirst, StopFirst };  // Usual: the file names none.
+
   std::uint32_t at_once = 1;       // Instances that may run above the wanted number.
   std::uint32_t unavailable = 0;   // Healthy instances that may be missing from it.
   std::uint32_t failures_max = 3;  // Failed new instances that stop an update.
@@ -73,6 +75,7 @@ struct UpdateTerms {
   Duration drain = seconds(1);
   Duration timeout = minutes(10);
   std::uint32_t canary = 0;  // Instances of a new version before it is promoted. 0: it need not be.
+  Order order = Order::Usual;
 
   friend bool operator==(const UpdateTerms&, const UpdateTerms&) = default;
   template <class Self, class V>
@@ -80,6 +83,7 @@ struct UpdateTerms {
     visit_all(v, self.at_once, self.unavailable, self.failures_max, self.rolls_back,
               self.healthy_for, self.drain, self.timeout);
     visit_later(v, self.canary);
+    visit_latest(v, self.order);
   }
 };
 
@@ -91,12 +95,13 @@ struct Terms {
   UpdateTerms update;
   Duration backoff = seconds(1);
   Duration backoff_max = minutes(1);
-  std::string schedule;       // Of a job. Empty: it runs once for each version.
-  std::uint32_t retries = 0;  // Of a job.
-  bool everywhere = false;    // One instance on each agent. The policy keeps `instances` current.
-  std::uint32_t at_once = 0;  // Of a job: the most instances that run together. 0: all.
-  std::string time_zone;      // Of the schedule. Empty: UTC.
-  std::string zone_rule;      // Its offsets, as the variable TZ of POSIX has them.
+  std::string schedule;        // Of a job. Empty: it runs once for each version.
+  std::uint32_t retries = 0;   // Of a job.
+  bool everywhere = false;     // One instance on each agent. The policy keeps `instances` current.
+  std::uint32_t at_once = 0;   // Of a job: the most instances that run together. 0: all.
+  std::string time_zone;       // Of the schedule. Empty: UTC.
+  std::string zone_rule;       // Its offsets, as the variable TZ of POSIX has them.
+  std::uint32_t at_least = 0;  // Healthy instances that nothing planned goes below.
 
   friend bool operator==(const Terms&, const Terms&) = default;
   template <class Self, class V>
@@ -104,6 +109,7 @@ struct Terms {
     visit_all(v, self.job, self.instances, self.depends_on, self.update, self.backoff,
               self.backoff_max, self.schedule, self.retries);
     visit_later(v, self.everywhere, self.at_once, self.time_zone, self.zone_rule);
+    visit_latest(v, self.at_least);
   }
 };
 
@@ -111,11 +117,13 @@ struct ServiceSpec {
   std::string name;
   TaskSpec task;
   Terms terms;
+  bool keeps_scale = false;  // The file names no `instances`, so what `meseta scale` has set stays.
 
   friend bool operator==(const ServiceSpec&, const ServiceSpec&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.task, self.terms);
+    visit_latest(v, self.keeps_scale);
   }
 };
 

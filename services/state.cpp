@@ -11,12 +11,26 @@ namespace meseta::services {
 
 namespace {
 
-// Its update has failed or waits for a promotion, which can last for days, and it has an instance.
-bool serves_until_a_user_acts(const Service& service) {
-  const bool rests = service.stage == Service::Stage::Stopped || service.canaries() > 0;
+// It has an instance, and its update cannot go on by itself. That can last for days.
+bool serves_while_stuck(const Service& service) {
+  const bool rests = service.stage == Service::Stage::Stopped || service.canaries() > 0 ||
+                     service.progress.stalled;
   return !service.terms.job && service.stable && rests &&
          std::any_of(service.instances.begin(), service.instances.end(),
                      [](const Instance& one) { return one.listed(); });
+}
+
+// When the change was made that has given it its target. 0: unknown.
+Time asked_at(const Service& service) {
+  for (const PastVersion& past : service.history) {
+    if (past.version.number == service.target.number) return past.at;
+  }
+  return {};
+}
+
+bool has_writable_folder(const TaskSpec& task) {
+  return std::any_of(task.volumes.begin(), task.volumes.end(),
+                     [](const Volume& one) { return !one.read_only; });
 }
 
 }  // namespace
@@ -48,6 +62,14 @@ void Service::aim_at(Version version) {
   asked = false;
   misfits.clear();
   suspects = {.agents = std::move(suspects.agents)};
+  adopted = false;
+  progress.stalled_since = kTimeMax;
+  progress.stalled = false;
+}
+
+bool Service::has_bindings() const {
+  return stops_first() && !terms.job && !terms.everywhere && !has_data() &&
+         (has_writable_folder(target.task) || (stable && has_writable_folder(stable->task)));
 }
 
 std::uint32_t Service::canaries() const {
@@ -92,13 +114,20 @@ std::vector<std::string> State::used_by(const TaskSpec& task) const {
 const Service* State::awaited_by(const Service& service) const {
   for (const std::string& name : service.terms.depends_on) {
     const Service* const other = find(name);
-    if (other == nullptr || (recurs(service) && serves_until_a_user_acts(*other))) continue;
+    if (other == nullptr) continue;
+    // The new versions of one change may need each other. A later change knows what runs.
+    const bool is_apart = recurs(service) || asked_at(service) > asked_at(*other);
+    if (is_apart && serves_while_stuck(*other)) continue;
+    if (recurs(service) && !other->terms.job && other->stage == Service::Stage::Waiting &&
+        other->stable)
+      continue;
     if (other->stage != Service::Stage::Done || other->job.unrun) return other;
   }
   for (const std::string& name : used_by(service.target.task)) {
     const Service* const other = find(name);
-    if (other == nullptr || other->removed) continue;
-    const bool changes = other->stage == Service::Stage::Rolling && other->canaries() == 0;
+    if (other == nullptr || other->removed || other->adopted) continue;
+    const bool changes = other->stage == Service::Stage::Rolling && other->canaries() == 0 &&
+                         !other->progress.stalled;
     if (!other->stable || (changes && !service.terms.job)) return other;
     // A job that runs once belongs to the change, and would lose its instance in the middle.
     const bool runs_once = service.terms.job && !recurs(service);
@@ -122,10 +151,11 @@ bool State::needs_gpus() const {
   const auto needs = [](const Version& version) {
     return resources_of(version.task).gpus() > Quantity{};
   };
-  return std::any_of(services.begin(), services.end(), [&](const Service& service) {
-    return service.terms.everywhere || needs(service.target) ||
-           (service.stable && needs(*service.stable));
-  });
+  return bound_to_gpus ||
+         std::any_of(services.begin(), services.end(), [&](const Service& service) {
+           return service.terms.everywhere || needs(service.target) ||
+                  (service.stable && needs(*service.stable));
+         });
 }
 
 // Numbers go on from the milliseconds of the clock, as one backup can be restored twice.

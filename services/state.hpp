@@ -15,10 +15,12 @@
 #include <string_view>
 #include <vector>
 
+#include "services/binding.hpp"
 #include "services/data_volume.hpp"
 #include "services/image_choice.hpp"
 #include "services/instance.hpp"
 #include "services/job_record.hpp"
+#include "services/progress.hpp"
 #include "services/stack.hpp"
 #include "services/suspect.hpp"
 
@@ -103,10 +105,20 @@ struct Service {
   bool watchful = false;       // unless it waits for offers, listings or other services.
   std::uint64_t revision = 0;  // It gets a new one whenever it may have changed.
   Suspects suspects;
+  std::vector<Binding> bindings;  // Ordered by index.
+  bool scaled = false;            // Only `meseta scale` has made `instances` other than 1.
+  // The number of instances before an update that has changed it, until the update is complete.
+  std::optional<std::uint32_t> instances_before;
+  bool adopted = false;  // It runs a version that the state lacks, so none can be launched.
+  Progress progress;
 
   [[nodiscard]] bool has_data() const { return !target.task.data.empty(); }
+  [[nodiscard]] bool stops_first() const {
+    return terms.update.order == UpdateTerms::Order::StopFirst;
+  }
+  [[nodiscard]] bool has_bindings() const;  // See binding.hpp.
   // Each instance belongs to a volume or to an agent, see instance_slots.hpp.
-  [[nodiscard]] bool has_slots() const { return has_data() || terms.everywhere; }
+  [[nodiscard]] bool has_slots() const { return has_data() || terms.everywhere || has_bindings(); }
   [[deprecated("use has_slots")]] [[nodiscard]] bool has_seats() const { return has_slots(); }
   // The instances of the target that wait for a promotion. 0: it needs none.
   [[nodiscard]] std::uint32_t canaries() const;
@@ -122,6 +134,7 @@ struct Service {
               self.stage, self.removed, self.failures, self.undone, self.failure, self.scheduled,
               self.instances);
     visit_later(v, self.promoted, self.history, self.volumes, self.job);
+    visit_latest(v, self.bindings, self.scaled, self.instances_before, self.adopted);
   }
 };
 
@@ -151,6 +164,8 @@ struct LaunchGap {
 struct Stray {
   AgentId agent;
   bool unwanted = false;  // A user has asked for its end.
+  bool runs = false;
+  bool passes_check = false;
 };
 
 struct State {
@@ -161,6 +176,8 @@ struct State {
   std::vector<LaunchGap> gaps;
   std::map<Text, Stray> strays;  // Not stored.
   bool edited = true;            // By a Change, since the latest step.
+  bool held = false;             // See recovery.hpp.
+  bool bound_to_gpus = false;    // An instance needs an agent that has GPUs. Not stored.
 
   // Null if there is none of this name.
   [[nodiscard]] Service* find(std::string_view name);
@@ -180,6 +197,7 @@ struct State {
     visit_all(v, self.services, self.listings, self.launches);
     v.since(kFactsEncoding, "", self.origins);
     visit_later(v, self.gaps);
+    visit_latest(v, self.held);
   }
 };
 

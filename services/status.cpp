@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/resources/text_form.hpp"
+#include "services/address_book.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
 #include "services/misfits.hpp"
@@ -16,7 +17,9 @@ namespace meseta::services {
 namespace {
 
 const char* instance_state(const Service& service, const Instance& instance) {
+  if (instance.ended) return "ended";
   if (instance.phase == Instance::Phase::Lost) return "unreachable";
+  if (instance.unknown) return "unknown";
   if (instance.phase == Instance::Phase::Stopping) return "stopping";
   if (instance.draining) return "draining";
   if (instance.healthy) return service.terms.job ? "running" : "healthy";
@@ -66,6 +69,7 @@ bool keeps_data(const Service& service) {
 }
 
 const char* state_word(const State& state, const Service& service) {
+  if (state.held) return "held";
   if (service.removed) return keeps_data(service) ? "down" : "stopping";
   if (service.terms.job && awaits_first_run(blocker_of(state, service))) return "scheduled";
   const bool waits = service.terms.job || state.awaited_by(service) != nullptr;
@@ -76,7 +80,7 @@ const char* state_word(const State& state, const Service& service) {
 std::string lack_of_room(const Service& service) {
   if (service.obstacle.empty()) return "";
   const bool replaces = service.stable && service.stage == Service::Stage::Rolling &&
-                        !service.has_slots() && service.canaries() == 0 &&
+                        !service.has_slots() && !service.stops_first() && service.canaries() == 0 &&
                         service.terms.update.unavailable == 0;
   const TaskSpec& task = service.target.task;
   const bool one_each = task.spread == "hostname" && task.spread_max == 1 && !service.has_data() &&
@@ -89,7 +93,15 @@ std::string lack_of_room(const Service& service) {
 
 std::string moves_of(const Service& service) {
   for (const Instance& one : service.instances) {
-    if (!one.live() || one.move == Instance::Move::None) continue;
+    if (one.live() && one.stays) {
+      return one.task.str() + " stays on " + one.hostname + ", as at_least is " +
+             std::to_string(service.terms.at_least);
+    }
+    const bool is_awaited =
+        one.phase == Instance::Phase::Lost ? service.terms.job : one.lost_since != kTimeMax;
+    if (is_awaited)
+      return "waits for " + one.task.str() + " on " + one.hostname + ", which is away";
+    if (!one.live() || one.move == Instance::Move::None || service.terms.job) continue;
     if (one.move == Instance::Move::Stale) return "restarts for new addresses";
     if (one.move == Instance::Move::Drain)
       return "leaves " + one.hostname + ", which is being drained";
@@ -119,16 +131,39 @@ InstanceStatus instance_status(const Service& service, const Instance& instance)
                         .version = instance.version,
                         .hostname = instance.hostname,
                         .address = instance.address,
-                        .ports = instance.ports};
+                        .ports = instance.ports,
+                        .stays = instance.live() && instance.stays};
   const Version* const version = service.version(instance.version);
   if (version == nullptr) return status;
-  if (service.has_data() || service.terms.job) status.index = instance.index;
+  if (service.has_data() || service.has_bindings() || service.terms.job)
+    status.index = instance.index;
   for (const Companion* const one : companions_of(version->task))
     status.companions.push_back(one->name);
   return status;
 }
 
+// Only while that is its latest news.
+std::string missed_run_of(const Service& job) {
+  const std::vector<JobRun>& runs = job.job.runs;
+  const auto last =
+      std::find_if(runs.rbegin(), runs.rend(), [](auto& run) { return run.missed(); });
+  if (last == runs.rend() || runs.back().began > last->ended) return "";
+  return "missed " + std::to_string(last->instances) +
+         (last->instances == 1 ? " run: " : " runs: ") + last->failure;
+}
+
+std::string unconfirmed_text(const Service& service) {
+  const auto is_listed = [](const Instance& one) { return one.listed(); };
+  if (service.terms.job ||
+      std::any_of(service.instances.begin(), service.instances.end(), is_listed))
+    return "";
+  const std::size_t count = listed_addresses(service).size();
+  return count == 0 ? "" : std::to_string(count) + " listed as unconfirmed";
+}
+
 std::string detail_of(const State& state, const Service& service) {
+  if (state.held) return service.hindrance.empty() ? "as stored" : service.hindrance;
+  if (service.adopted) return "keeps what ran at a restore, and launches nothing until `meseta up`";
   if (keeps_data(service)) return "its data stay until `meseta data delete " + service.name + "`";
   if (service.removed) return service.hindrance;
   const Service* const awaited = state.awaited_by(service);
@@ -193,7 +228,7 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .version = service.target.number,
                        .wanted = service.terms.instances,
                        .detail = joined(run_progress(service), detail_of(state, service)),
-                       .settled = is_settled(state, service),
+                       .settled = !state.held && is_settled(state, service),
                        .failed = service.stage == Service::Stage::Stopped || service.undone != 0,
                        .next_run = next_run(service),
                        .waiting = service.unplaced,
@@ -201,13 +236,16 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .resources = meseta::to_string(resources_of(service.target.task)),
                        .volumes = volumes_of(service),
                        .history = history_of(service),
-                       .runs = service.job.runs};
+                       .runs = service.job.runs,
+                       .at_least = service.terms.at_least};
   if (status.detail.empty() && !service.removed) status.detail = service.pull_warning;
-  if (!service.removed) {
+  if (!service.removed && !state.held) {
+    status.detail =
+        joined(status.detail, joined(missed_run_of(service), unconfirmed_text(service)));
     status.detail = joined(joined(status.detail, suspicion_text(service)), service.preemption);
   }
   for (const Instance& instance : service.instances) {
-    if (instance.listed()) ++status.healthy;
+    if (instance.listed() && !instance.unknown && !instance.ended) ++status.healthy;
     if (instance.live() && instance.proven && instance.version == status.version) ++status.updated;
     status.instances.push_back(instance_status(service, instance));
   }

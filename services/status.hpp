@@ -12,18 +12,21 @@ namespace meseta::services {
 
 struct InstanceStatus {
   std::string task;
-  std::string state;  // starting, healthy, unhealthy, draining, stopping, unreachable or running.
+  std::string
+      state;  // starting, healthy, unhealthy, draining, and so on, as in docs/services/http_api.md.
   std::uint32_t version = 0;
   std::string hostname;
   std::string address;
   std::vector<Port> ports;
   std::optional<std::uint32_t> index;   // Of its volume, or in the run of its job.
   std::vector<std::string> companions;  // The names of its steps and sidecars.
+  bool stays = false;                   // It is to go, but `at_least` does not allow that now.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.task, self.state, self.version, self.hostname, self.address, self.ports);
     visit_later(v, self.index, self.companions);
+    visit_latest(v, self.stays);
   }
 };
 
@@ -72,7 +75,8 @@ struct ServiceStatus {
   std::string resources;  // Of one instance, with its sidecars and steps.
   std::vector<VolumeStatus> volumes;
   std::vector<VersionStatus> history;
-  std::vector<JobRun> runs;
+  std::vector<JobRun> runs;  // With the missed ones.
+  std::uint32_t at_least = 0;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -80,6 +84,7 @@ struct ServiceStatus {
               self.detail, self.settled, self.failed, self.next_run, self.instances);
     visit_later(v, self.waiting, self.updated, self.role, self.resources, self.volumes,
                 self.history, self.runs);
+    visit_latest(v, self.at_least);
   }
 };
 

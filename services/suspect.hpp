@@ -26,7 +26,8 @@ struct Suspect {
   std::uint32_t failures = 0;     // Those of instances that were launched together count once.
   std::uint64_t last_launch = 0;  // The launches up to this number were made before the failure.
   Time until;
-  bool avoided = false;  // `until` has not come.
+  bool avoided = false;   // `until` has not come.
+  Time retry{INT64_MIN};  // An instance that belongs to this agent is not launched before.
 };
 
 struct Suspects {

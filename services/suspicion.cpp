@@ -15,6 +15,7 @@ using Blame = Suspect::Blame;
 // One or two broken agents are usual, and each further try delays the news of a broken version.
 constexpr std::size_t kAgentsTriedMax = 3;
 constexpr std::size_t kSuspectsMax = 1'000;  // Of one service.
+constexpr std::uint32_t kDoublingsMax = 10;
 
 bool holds_for(const Suspect& suspect, std::uint32_t version) {
   return suspect.avoided && (suspect.blame == Blame::Agent || suspect.version == version);
@@ -60,7 +61,6 @@ bool add_suspect(Service& service, const Instance& failed, Blame blame, std::str
     suspect.last_launch = std::max(launch_number_of(failed.task), launch_number_of(latest.task));
     ++suspect.failures;
   }
-  constexpr std::uint32_t kDoublingsMax = 10;
   const std::int64_t factor = std::int64_t{1} << std::min(suspect.failures - 1, kDoublingsMax);
   suspect.until = now + std::min(kFirstSuspicion * factor, kSuspicionMax);
   return was_known;
@@ -113,12 +113,24 @@ bool are_outdated(const Service& service, const Instance& latest) {
          (!service.suspects.agents.contains(latest.agent) && !is_starting(service, latest.version));
 }
 
-void note_failed_slot(Service& service, const Instance& instance, std::string why, Time now) {
-  if (!runs_elsewhere(service, instance)) {
-    return count_failure(service, instance, std::move(why), now);
+// With `instances: all`: whether fewer agents have failed than would show that the version is
+// wrong.
+bool has_agents_to_try(const Service& service, const Instance& failed) {
+  if (!service.terms.everywhere || service.suspects.failing_version == failed.version) return false;
+  std::size_t tried = 1;
+  for (const auto& [agent, suspect] : service.suspects.agents) {
+    tried += agent != failed.agent && suspect.version == failed.version && stops_launches(suspect);
   }
-  add_suspect(service, instance, Blame::Agent, std::move(why), now);
-  service.backoff.fail(service.terms, now);
+  const Suspect* const own = suspect_of(service, failed.agent);
+  return tried < std::min<std::size_t>(kAgentsTriedMax, service.terms.instances) &&
+         (own == nullptr || own->failures < kAgentsTriedMax);
+}
+
+// An instance that has never started where it is bound has nothing there.
+bool release_unused_binding(Service& service, const Instance& failed) {
+  return std::erase_if(service.bindings, [&](const Binding& one) {
+           return one.index == failed.index && !one.used;
+         }) > 0;
 }
 
 }  // namespace
@@ -140,7 +152,10 @@ void note_start(Service& service, const Instance& instance) {
 }
 
 void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now) {
-  if (service.has_slots()) return note_failed_slot(service, instance, std::move(why), now);
+  if (service.has_slots() && !release_unused_binding(service, instance)) {
+    note_failed_on_own_agent(service, instance, std::move(why), now);
+    return;
+  }
   Suspects& suspects = service.suspects;
   if (suspects.failing_version == instance.version) {
     add_suspect(service, instance, Blame::Version, "", now);
@@ -157,6 +172,29 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
   const bool was_known = add_suspect(service, instance, blame, why, now);
   suspects.failures.push_back({instance, std::move(why)});
   suspects.exhausted = suspects.exhausted || was_known || agents_tried(suspects) >= kAgentsTriedMax;
+}
+
+bool note_failed_on_own_agent(Service& service, const Instance& instance, std::string why,
+                              Time now) {
+  const bool runs = runs_elsewhere(service, instance);
+  if (!runs && !has_agents_to_try(service, instance)) {
+    if (service.terms.everywhere) {
+      service.suspects.failing_version = instance.version;
+      settle_blame(service, instance.version, Blame::Version);
+    }
+    count_failure(service, instance, std::move(why), now);
+    return false;
+  }
+  add_suspect(service, instance, runs ? Blame::Agent : Blame::Open, std::move(why), now);
+  Suspect& suspect = service.suspects.agents[instance.agent];
+  const std::int64_t factor = std::int64_t{1} << std::min(suspect.failures - 1, kDoublingsMax);
+  suspect.retry = now + std::min(service.terms.backoff * factor, service.terms.backoff_max);
+  return true;
+}
+
+Time retry_time(const Service& service, AgentId agent) {
+  const Suspect* const suspect = suspect_of(service, agent);
+  return suspect == nullptr ? Time{INT64_MIN} : suspect->retry;
 }
 
 // The agent of an instance that was healthy for long is no worse than another.
@@ -179,6 +217,7 @@ Time review_failures(Service& service, Time now) {
   for (auto& [agent, suspect] : suspects.agents) {
     suspect.avoided = now < suspect.until;
     if (suspect.avoided) next = std::min(next, suspect.until);
+    if (now < suspect.retry) next = std::min(next, suspect.retry);
   }
   return next;
 }

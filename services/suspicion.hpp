@@ -11,7 +11,7 @@
 //  4. The backoff begins only when three agents have failed, or all agents with room.
 //  5. For a job it is enough that an instance of the run has started elsewhere.
 //  6. An instance with a slot cannot try another agent. Its failure counts unless the version runs
-//     elsewhere.
+//     elsewhere, or `instances: all` has other agents to try. Then only its agent has a backoff.
 #pragma once
 
 #include <set>
@@ -30,6 +30,11 @@ void note_start(Service& service, const Instance& instance);
 // The instance has failed before its program started. review_failures() must follow.
 void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now);
 
+// The same for a task that only its agent can run. Returns false if that has counted as a failure.
+bool note_failed_on_own_agent(Service& service, const Instance& instance, std::string why,
+                              Time now);
+// No such task is launched on the agent before this time.
+[[nodiscard]] Time retry_time(const Service& service, AgentId agent);
 // The instance has failed after its start. That only makes a suspect, and the caller counts it.
 void note_failed_program(Service& service, const Instance& instance, Time now);
 

@@ -127,11 +127,14 @@ struct Companion {
   std::string resources;
   std::string user;
   std::vector<NamedText> environment;  // In addition to that of the instance.
+  bool before_steps = false;           // Of a sidecar, like the next.
+  bool restarts = false;               // The agent starts it again when it fails.
 
   friend bool operator==(const Companion&, const Companion&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.image, self.command, self.resources, self.user, self.environment);
+    visit_latest(v, self.before_steps, self.restarts);
   }
 };
 

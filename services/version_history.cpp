@@ -57,6 +57,16 @@ std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b) {
   return keys;
 }
 
+bool differ_in_secrets(const TaskSpec& a, const TaskSpec& b) {
+  const auto has_other_secret = [](const TaskSpec& one, const TaskSpec& other) {
+    return std::any_of(one.environment.begin(), one.environment.end(), [&](const NamedText& own) {
+      return own.secret && std::find(other.environment.begin(), other.environment.end(), own) ==
+                               other.environment.end();
+    });
+  };
+  return has_other_secret(a, b) || has_other_secret(b, a);
+}
+
 std::vector<VersionStatus> history_of(const Service& service) {
   constexpr std::array kOutcomes{"unproven", "good", "failed"};
   std::map<std::uint32_t, VersionStatus> known{{service.target.number, {.outcome = "unproven"}}};

@@ -16,6 +16,9 @@ void note_version(Service& service, const ChangeFacts& facts);
 void note_outcome(Service& service, PastVersion::Outcome outcome);
 // The keys of a services file in which two tasks differ.
 [[nodiscard]] std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b);
+// Those count as `environment` there.
+[[nodiscard]] bool differ_in_secrets(const TaskSpec& a, const TaskSpec& b);
+
 // All versions to which it can return, the oldest first.
 [[nodiscard]] std::vector<VersionStatus> history_of(const Service& service);
 

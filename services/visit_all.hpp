@@ -9,6 +9,7 @@
 namespace meseta::services {
 
 inline constexpr std::uint32_t kNamespacesEncoding = 12;
+inline constexpr std::uint32_t kStateEncoding = 16;  // The latest. See state_encoding.hpp.
 
 template <class V, class... Fields>
 void visit_all(V& v, Fields&... fields) {
@@ -19,6 +20,12 @@ void visit_all(V& v, Fields&... fields) {
 template <class V, class... Fields>
 void visit_later(V& v, Fields&... fields) {
   (visit_since(kNamespacesEncoding, v, "", fields), ...);
+}
+
+// For those that encodings before kStateEncoding lack.
+template <class V, class... Fields>
+void visit_latest(V& v, Fields&... fields) {
+  (visit_since(kStateEncoding, v, "", fields), ...);
 }
 
 }  // namespace meseta::services

@@ -30,8 +30,8 @@ SlotIndex::Tag tag_of(Place place, FrameworkId framework, const Text& name) {
   return SlotIndex::tag(LookupHash::mix(name.hash() + framework.word() + place.value));
 }
 
-std::int32_t check_value(const RunTask& run, CheckPurpose purpose) {
-  const bool healthy = script_of(*run.task).outcome != ScriptedEnd::Unhealthy;
+std::int32_t check_value(const RunTask& run, CheckPurpose purpose, bool fails) {
+  const bool healthy = !fails && script_of(*run.task).outcome != ScriptedEnd::Unhealthy;
   switch (run.task->supervision->check(purpose).kind) {
     case CheckKind::Http:
       return healthy ? 200 : 503;
@@ -182,8 +182,9 @@ void SimLauncher::check(NodeId node, const RunTask& run, CheckPurpose purpose) {
   if (guest_ != nullptr && guest_->check(node, run, purpose)) return;
   const Slot found = find(agents_[node.value], run.framework, run.task->name);
   if (found == kNoSlot || tasks_[found].over) return;
-  loop_.post(node, TaskChecked{run.framework, run.task->name, purpose, check_value(run, purpose)},
-             clock_.now());
+  const std::int32_t value =
+      check_value(run, purpose, troubles_->at(place_of(node), Trouble::FailChecks));
+  loop_.post(node, TaskChecked{run.framework, run.task->name, purpose, value}, clock_.now());
 }
 
 void SimLauncher::recover(NodeId node, FrameworkId framework, const Text& name) {

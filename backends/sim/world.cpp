@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "backends/sim/checkers/availability_checker.hpp"
+#include "backends/sim/checkers/health_checker.hpp"
 #include "backends/sim/checkers/leadership_checker.hpp"
 #include "backends/sim/checkers/volume_checker.hpp"
 #include "backends/sim/light_agents.hpp"
@@ -161,6 +162,8 @@ void World::begin() {
   if (options_.thorough && AvailabilityChecker::applies_to(scenario_)) {
     checkers_.own(std::make_unique<AvailabilityChecker>(*this, faults_->troubles()));
   }
+  if (options_.thorough && cast_.services_index())
+    checkers_.own(std::make_unique<HealthChecker>(*this));
   if (!hands_over(scenario_)) return;
   std::function<void()> check;
   if (options_.thorough) {

@@ -93,6 +93,8 @@ class World final : private ProcessControl, private Inboxes::Gate {
   [[nodiscard]] std::vector<std::string> violations() const {  // What the checkers found.
     return checkers_.violations().texts();
   }
+  // Only with WorldOptions::thorough.
+  [[nodiscard]] std::vector<Shortfall> shortfalls() const { return checkers_.shortfalls(now()); }
 
  private:
   friend class WorldHost;

@@ -114,6 +114,10 @@ class Allocator : public AllocatorBooks {
                const Resources& to);
   void release(FrameworkId framework, const Text& role, AgentId agent, const Resources& resources,
                Time now);
+  // Grants these resources without a run, whatever the order, filters and quotas say. False unless
+  // they are free, and the agent can be offered to the client.
+  [[nodiscard]] bool offer(FrameworkId framework, const Text& role, AgentId agent,
+                           const Resources& resources, Time now);
   // Adds resources in use without an offer, as for the tasks of a reregistered agent. The framework
   // need not be subscribed in the role.
   void occupy(FrameworkId framework, const Text& role, AgentId agent, const Resources& resources,

@@ -151,6 +151,24 @@ void Allocator::release(FrameworkId framework, const Text& role, AgentId agent,
   state.free_again(slot, now);
 }
 
+bool Allocator::offer(FrameworkId framework, const Text& role, AgentId agent,
+                      const Resources& resources, Time now) {
+  State& state = *state_;
+  state.advance_to(now);
+  const ClientSlot client = state.client_slot(framework, role);
+  const AgentSlot slot = state.agent_slot(agent);
+  State::Agent& record = state.agents[slot];
+  const bool excluded = !state.exclusions.none() && state.exclusions.excluded(slot).test(client);
+  if (!record.active || excluded || !resources.shared().empty() || !record.free.contains(resources))
+    return false;
+  state.order->charge(client, resources.scalars());
+  state.quotas.charge(state.clients[client].quota, resources.ordinary());
+  state.clients[client].offered += resources.scalars();
+  record.give(resources);
+  state.refresh_idle(slot);
+  return true;
+}
+
 void Allocator::occupy(FrameworkId framework, const Text& role, AgentId agent,
                        const Resources& resources, Time now) {
   State& state = *state_;

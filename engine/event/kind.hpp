@@ -11,6 +11,7 @@
 #include "engine/event/agent_calls.hpp"
 #include "engine/event/allotment_messages.hpp"
 #include "engine/event/calls.hpp"
+#include "engine/event/declared_services.hpp"
 #include "engine/event/executor_messages.hpp"
 #include "engine/event/leadership.hpp"
 #include "engine/event/maintenance_messages.hpp"
@@ -46,7 +47,8 @@ using EventTypes =
              ExecutorFailure, SubscribeExecutor, ExecutorSubscribed, ExecutorUpdate,  // executors
              ExecutorAcknowledged, LaunchTasks, ShutdownExecutor, MessageToExecutor,  //
              MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused, RequestOffers,
-             DeactivateFramework, Allot, Allotted, EndAllotment, AllotmentPreempted>;
+             DeactivateFramework, Allot, Allotted, EndAllotment, AllotmentPreempted,
+             DeclareServices>;
 
 using Kind = std::uint16_t;
 

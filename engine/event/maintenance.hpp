@@ -55,6 +55,9 @@ struct InverseOffer {
   AgentId agent;
   Unavailability unavailability;
   bool drains = false;  // The agent is being drained. Its tasks are killed at the start.
+
+  // A drain has a duration only if its grace period has a bound. Then `at_least` does not delay it.
+  [[nodiscard]] bool forced() const { return drains && unavailability.duration > Duration{}; }
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("id", self.id);

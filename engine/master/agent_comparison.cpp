@@ -11,6 +11,7 @@
 #include "engine/master/allocator_input.hpp"
 #include "engine/master/allotments.hpp"
 #include "engine/master/announce.hpp"
+#include "engine/master/declared_services.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/lost_agents.hpp"
 #include "engine/master/maintenance.hpp"
@@ -58,6 +59,16 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
     add_occupant(m, task, Time{} < running.since ? std::min(running.since, turn.now) : turn.now);
   }
   if (running.details) m.details[task] = running.details;
+  if (owner.is_namespace() && is_terminal(running.state)) {
+    keep_room_of(m, task);
+    // An executor that has ended is not reported, so its last task stands for it.
+    if (info.group && info.group->tasks.back() == info.name) {
+      keep_room_of(m, {.info = info.executor,
+                       .agent = agent,
+                       .framework = framework,
+                       .role = m.tasks[task].role});
+    }
+  }
   // For an ended task the agent repeats the unacknowledged update, which the framework may know.
   if (was_given_up && owner.info->partition_aware && !is_terminal(running.state)) {
     // Many recorded histories have this text, and another one would change their digests.

@@ -1,4 +1,5 @@
 #include "engine/master/call_limits.hpp"
+#include "engine/master/declared_services.hpp"
 #include "engine/master/dispatch.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/preemption/rounds.hpp"
@@ -8,7 +9,8 @@ namespace meseta::master {
 namespace {
 
 void arm_run(State& m, const Turn& turn) {
-  const Time next = m.allocator->next_run(turn.now).value_or(kTimeMax);
+  const Time next = m.kept_room.empty() ? m.allocator->next_run(turn.now).value_or(kTimeMax)
+                                        : m.elected + kDeclarationWait;
   if (next == m.run_armed) return;
   // The run is due, and its alarm is set already.
   if (next <= turn.now && m.run_armed <= turn.now) return;
@@ -29,6 +31,7 @@ void arm_offers(State& m, const Turn& turn) {
 }  // namespace
 
 void arm_alarms(State& m, const Turn& turn) {
+  if (!m.kept_room.empty()) offer_kept_room(m, turn);
   arm_run(m, turn);
   arm_offers(m, turn);
   arm_calls(m, turn);

@@ -9,6 +9,7 @@
 #include "engine/master/allotments.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/call_limits.hpp"
+#include "engine/master/declared_services.hpp"
 #include "engine/master/demands.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/framework_removal.hpp"
@@ -236,6 +237,8 @@ void dispatch_call(State& m, const Turn& turn) {
       return on_call<Allot>(m, turn);
     case kind_of<EndAllotment>:
       return on_call<EndAllotment>(m, turn);
+    case kind_of<DeclareServices>:
+      return on_call<DeclareServices>(m, turn);
     default:
       return dispatch_operator(m, turn);
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/event/scheduler_events.hpp"
+#include "engine/master/declared_services.hpp"
 
 namespace meseta::master {
 
@@ -92,6 +93,7 @@ void add_executor(State& m, ExecutorRecord record) {
 void remove_executor(State& m, Slot executor, Time now) {
   const ExecutorRecord& record = m.executors[executor];
   const FrameworkRecord& framework = m.frameworks[record.framework];
+  if (framework.is_namespace()) keep_room_of(m, record);
   m.allocated -= taken_by_executor(record);
   m.agents[record.agent].described_bytes -= record.info->payload.size();
   m.allocator->release(framework.id, framework.roles[record.role], m.agents[record.agent].id,

@@ -108,16 +108,21 @@ void rescind_inverse_offers_of_agents(State& m, std::span<const Slot> agents, co
 }
 
 void make_drain_offer(State& m, Slot agent, Slot framework, Time deadline, const Turn& turn) {
+  const std::optional<Duration> grace_max = m.registry.agent(m.agents[agent].id)->drain->grace_max;
   for (Slot slot = m.agents[agent].inverse_offers.first; slot != kNoSlot;
        slot = m.inverse_offers[slot].of_agent.next) {
     const InverseOfferRecord& made = m.inverse_offers[slot];
-    if (made.framework == framework && made.drain_deadline == deadline) return;
+    if (made.framework == framework && made.drain_deadline == deadline &&
+        made.drain_forced == grace_max.has_value())
+      return;
   }
   InverseOfferRecord& record = m.inverse_offers[add_inverse_offer(m, agent, framework)];
   record.drain_deadline = deadline;
+  record.drain_forced = grace_max.has_value();
+  const Duration span = grace_max ? std::max(*grace_max, Duration{1}) : Duration{};
   const InverseOffer offer{.id = record.id,
                            .agent = m.agents[agent].id,
-                           .unavailability = {.start = deadline},
+                           .unavailability = {deadline, span},
                            .drains = true};
   turn.out.send(m.frameworks[framework].session, InverseOffers{.offers = {offer}});
   // Only now, so that the framework never believes that it can stay.

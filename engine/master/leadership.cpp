@@ -77,6 +77,7 @@ void on(State& m, const Elected& report, const Turn& turn) {
   if (m.leading) abdicate(m, turn);
   m.leading = true;
   m.epoch = report.epoch;
+  m.elected = turn.now;
   m.cluster = report.cluster;
   m.plain_ids = report.plain_ids;
   m.offers = OfferTable(m.epoch);

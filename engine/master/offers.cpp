@@ -45,6 +45,7 @@ void add_offers(State& m, std::span<Grant> grants, const Grant* held_end, Batche
     record.mark = 0;
     record.role = role;
     record.copies = grant.copies;
+    record.kept = false;
     if (grant.copies > 0) {
       record.shape = grant.shape;
       record.priority = grant.priority;

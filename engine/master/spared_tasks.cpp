@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/event/messages.hpp"
+#include "engine/master/declared_services.hpp"
 #include "engine/master/inverse_offers.hpp"
 
 namespace meseta::master {
@@ -28,6 +29,22 @@ std::map<FrameworkId, Time> drain_deadlines(const State& m, const AgentRecord& a
     deadlines[framework.id] = agent.draining_since + std::min(delay, grace_max.value_or(delay));
   });
   return deadlines;
+}
+
+// A namespace with `at_least` there ends its instances itself, as soon as that allows it.
+Time end_of_sparing(const State& m, const AgentRecord& agent, FrameworkId id, Time deadline) {
+  if (m.registry.agent(agent.id)->drain->grace_max) return deadline;
+  const Slot slot = m.frameworks.find(id);
+  const FrameworkRecord& framework = m.frameworks[slot];
+  if (!framework.services && agent.draining_since < m.elected)
+    return std::max(deadline, m.elected + kDeclarationWait);
+  m.tasks.for_each(agent.tasks, [&](Slot task) {
+    const TaskRecord& record = m.tasks[task];
+    if (record.framework != slot || is_terminal(record.state)) return;
+    const DeclaredService* const service = declared_service(framework, record.name.view());
+    if (service != nullptr && service->at_least > 0) deadline = kTimeMax;
+  });
+  return deadline;
 }
 
 // An agent of an earlier encoding cannot spare, so the transport keeps such a Drain from it.
@@ -56,13 +73,15 @@ void send_drain(State& m, Slot slot, const Turn& turn) {
   Drain drain{*m.registry.agent(agent.id)->drain};
   Time next = kTimeMax;
   for (const auto& [framework, deadline] : drain_deadlines(m, agent)) {
-    if (deadline <= turn.now) continue;
+    const Time end = end_of_sparing(m, agent, framework, deadline);
+    if (end <= turn.now) continue;
     drain.spared.push_back(framework);
-    next = std::min(next, deadline);
+    next = std::min(next, end);
   }
   turn.out.send(agent.session, Drain(drain));
   if (drain.spared.empty()) return disarm_drain(m, slot, turn);
   kill_unspared(m, agent, drain, turn);
+  if (next == kTimeMax) return disarm_drain(m, slot, turn);
   agent.sparing = true;
   turn.arm(AlarmKind::Drain, agent.id.word(), next);
 }

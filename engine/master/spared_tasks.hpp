@@ -7,6 +7,9 @@
 //      registry lacks that time, it counts from the election.
 //   2. The inverse offer stays while the agent is disconnected, so that a move is not undone. It is
 //      rescinded when the agent is reactivated or removed. The allocator does not know it.
+//   3. A drain without `grace_max` kills nothing of a namespace that has an instance with
+//   `at_least`
+//      on the agent. See declared_services.hpp.
 #pragma once
 
 #include "engine/master/state.hpp"

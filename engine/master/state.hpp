@@ -92,6 +92,16 @@ struct Peer {
   Slot slot = kNoSlot;
 };
 
+// What a task or an executor of this name has released. See declared_services.hpp.
+struct KeptRoom {
+  Text name;
+  AgentId agent;
+  std::uint16_t role = 0;  // An index into FrameworkRecord::roles.
+  Resources resources;
+  std::optional<Priority> priority = {};
+  FrameworkId framework = {};
+};
+
 struct JobAllocations;
 using Allotments [[deprecated("use JobAllocations")]] = JobAllocations;
 struct Preemption;
@@ -157,6 +167,9 @@ struct State {
   std::shared_ptr<Preemption>
       preemption;  // Null if it is off. See preemption/preemption_state.hpp.
   std::shared_ptr<JobAllocations> allotments;  // Null before the first. See job_parts.hpp.
+  Time elected;
+  bool has_services = false;        // A namespace has declared some.
+  std::vector<KeptRoom> kept_room;  // That is not offered yet.
 };
 
 }  // namespace meseta::master

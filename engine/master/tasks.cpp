@@ -6,6 +6,7 @@
 
 #include "engine/event/messages.hpp"
 #include "engine/master/announce.hpp"
+#include "engine/master/declared_services.hpp"
 #include "engine/master/operator_calls.hpp"
 #include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/preemption/preemption_state.hpp"
@@ -67,7 +68,10 @@ void set_state(State& m, Slot task, TaskState state, Time now) {
   ++counter(m, state);
   record.state = state;
   record.history.add(state);
-  if (is_terminal(state)) return give_back(m, task, now);
+  if (is_terminal(state)) {
+    if (m.frameworks[record.framework].is_namespace()) keep_room_of(m, task);
+    return give_back(m, task, now);
+  }
   if (m.preemption) note_running(m, task);
 }
 

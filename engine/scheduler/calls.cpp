@@ -119,6 +119,10 @@ void Calls::end_allotment(EndAllotment end) {
   if (subscribed()) out_.send(driver_.link_.session(), std::move(end));
 }
 
+void Calls::declare(DeclareServices call) {
+  if (subscribed()) out_.send(driver_.link_.session(), std::move(call));
+}
+
 void Calls::wake(Time at) {
   out_.arm(static_cast<std::uint32_t>(Driver::AlarmKind::Policy), 0, at);
 }

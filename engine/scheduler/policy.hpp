@@ -17,6 +17,7 @@
 
 #include "engine/event/allotment_messages.hpp"
 #include "engine/event/calls.hpp"
+#include "engine/event/declared_services.hpp"
 #include "engine/event/maintenance_messages.hpp"
 #include "engine/event/operation_messages.hpp"
 #include "engine/event/scheduler_events.hpp"
@@ -57,6 +58,8 @@ class Calls {
   // Only for the parallel jobs of the simulator, and only with a subscription.
   void allot(Allot call);
   void end_allotment(EndAllotment end);
+  // Only for a namespace, and only with a subscription. Repeat it after each.
+  void declare(DeclareServices call);
 
   // Calls woken() at `at`, or at once if that has passed. There is one alarm: a new one replaces
   // it.

@@ -26,9 +26,11 @@ bool breaks_too_early(const services::Change& change, const services::State& sta
 
 }  // namespace
 
-SimulatedServices::SimulatedServices(std::span<const services::Change> changes, bool preemption)
+SimulatedServices::SimulatedServices(std::span<const services::Change> changes, bool preemption,
+                                     services::AgentTimeouts timeouts)
     : left_(changes),
       preemption_(preemption),
+      timeouts_(timeouts),
       space_(changes.empty() ? "" : changes.front().stack.space),
       team_(std::make_shared<SimulatedTeam>()) {}
 
@@ -84,7 +86,7 @@ services::Payloads SimulatedServices::payloads(const services::InstanceFacts& fa
 Time SimulatedServices::make_changes(services::State& state, Time now) {
   start_ = std::min(start_, now);  // A fault can set the clock back.
   const Time attended = team_->attend(state, now);
-  for (; !left_.empty(); left_ = left_.subspan(1)) {
+  for (; !left_.empty() && !state.held; left_ = left_.subspan(1)) {
     if (now < start_ + left_.front().at) return std::min(attended, start_ + left_.front().at);
     if (breaks_too_early(left_.front(), state)) continue;
     team_->ask(left_.front(), state);

@@ -19,7 +19,8 @@ class SimulatedTeam;
 class SimulatedServices final : public services::Host {
  public:
   // `changes` are ordered by time, and must outlive this.
-  explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false);
+  explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false,
+                             services::AgentTimeouts timeouts = {});
 
   [[nodiscard]] SimulatedTeam& team() { return *team_; }
 
@@ -33,6 +34,7 @@ class SimulatedServices final : public services::Host {
                              const services::Instance& instance) override;
   [[nodiscard]] Time make_changes(services::State& state, Time now) override;
   [[nodiscard]] bool master_preempts() const override { return preemption_; }
+  [[nodiscard]] services::AgentTimeouts agent_timeouts() const override { return timeouts_; }
   [[nodiscard]] services::Owner owner() const override;
   [[nodiscard]] services::Payloads payloads(const services::InstanceFacts& facts) override;
   [[nodiscard]] bool refill(const services::InstanceFacts&, std::uint64_t) override { return true; }
@@ -40,6 +42,7 @@ class SimulatedServices final : public services::Host {
  private:
   std::span<const services::Change> left_;
   bool preemption_;
+  services::AgentTimeouts timeouts_;
   Time start_ = kTimeMax;
   std::string space_;
   std::shared_ptr<SimulatedTeam> team_;

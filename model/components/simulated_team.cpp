@@ -6,6 +6,7 @@
 #include "engine/event/decoder.hpp"
 #include "model/components/scenario_components.hpp"
 #include "model/components/simulated_services.hpp"
+#include "services/recovery.hpp"
 
 namespace meseta {
 
@@ -21,6 +22,10 @@ std::map<std::string, services::DataVolume::Phase> volume_phases(const services:
     for (const services::DataVolume& volume : service.volumes) phases[volume.mark] = volume.phase;
   }
   return phases;
+}
+
+bool is_out_of_reach(const services::Instance& one) {
+  return one.phase == services::Instance::Phase::Lost || one.lost_since != kTimeMax;
 }
 
 }  // namespace
@@ -54,6 +59,9 @@ void SimulatedTeam::ask(const services::Change& change, services::State& state) 
     for (const services::DataVolume& volume : service->volumes) {
       if (subject.index.value_or(volume.index) == volume.index) marks.insert(volume.mark);
     }
+    for (const services::Instance& one : service->instances) {
+      if (!service->bindings.empty() && subject.index == one.index) marks.insert(one.task.str());
+    }
   }
   if (!services::make_change(change, state)) return;
   take_receipts(state);
@@ -72,7 +80,7 @@ void SimulatedTeam::restore(std::optional<Duration> age) {
 void SimulatedTeam::return_to_backup(services::State& state, Time now) {
   const services::State lost = std::exchange(state, {});
   if (!backups_.empty()) {
-    Decoder decoder;
+    Decoder decoder(services::kStateEncoding);
     decoder.feed(backups_.back().state);
     decoder.decode(state);
   }
@@ -89,17 +97,24 @@ void SimulatedTeam::return_to_backup(services::State& state, Time now) {
   // Faults set this clock back by weeks, which no operator would leave so during a restore.
   state.note_restored(
       std::max(now, Time{milliseconds(static_cast<std::int64_t>(lost.launches)).ns}));
-  state.services.empty() ? ask(*first_, state) : take_receipts(state);
+  state.held = !state.services.empty();
+  state.held ? take_receipts(state) : ask(*first_, state);
 }
 
 std::map<std::string, services::Change> SimulatedTeam::repairs(const services::State& state) const {
   using Asked = services::Change::Kind;
+  if (state.held) return {{"", {.kind = Asked::ResumeStored}}};
   std::map<std::string, services::Change> needed;
   for (const auto& [task, stray] : state.strays) {
     const std::string name = services::instance_of(task).str();
     needed[name] = {.kind = Asked::Down, .subjects = {{name}}};
   }
   for (const services::Service& service : state.services) {
+    for (const services::Instance& one : service.instances) {
+      if (service.bindings.empty() || !is_out_of_reach(one)) continue;
+      needed[one.task.str()] = {.kind = Asked::ForgetData,
+                                .subjects = {{.name = service.name, .index = one.index}}};
+    }
     for (const services::DataVolume& volume : service.volumes) {
       const bool is_restored = !state.gaps.empty() && deleted_.contains(volume.mark);
       if (!erased_.contains(volume.hostname) && !is_restored && volume.leftover.empty()) continue;
@@ -114,10 +129,11 @@ std::map<std::string, services::Change> SimulatedTeam::repairs(const services::S
 
 Time SimulatedTeam::attend(services::State& state, Time now) {
   if (std::exchange(restores_, false)) return_to_backup(state, now);
-  if (has_namespace() && (backups_.empty() || now - backups_.back().at >= kBackupInterval)) {
+  if (has_namespace() && !state.held &&
+      (backups_.empty() || now - backups_.back().at >= kBackupInterval)) {
     if (backups_.size() == kBackupsMax) backups_.pop_front();
     backups_.push_back({.at = now});
-    Encoder(backups_.back().state).encode(state);
+    Encoder(backups_.back().state, services::kStateEncoding).encode(state);
   }
   const auto needed = repairs(state);
   std::erase_if(noticed_,
@@ -127,7 +143,8 @@ Time SimulatedTeam::attend(services::State& state, Time now) {
     Time& noticed = noticed_.try_emplace(name, now).first->second;
     if (now - noticed >= kPatience) {
       noticed = now;
-      ask(change, state);
+      change.resumes() ? static_cast<void>(services::resume(state, change.kind, {.at = now}))
+                       : ask(change, state);
     }
     next = std::min(next, noticed + kPatience);
   }

@@ -166,9 +166,13 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
                                              std::uint32_t framework, const Choices& choices,
                                              AgentClasses& classes, Census& census) {
   if (spec.runs_services()) {
+    const auto& terms = scenario.policy;
     auto policy = std::make_unique<services::ServicesPolicy>(
         services::State(),
-        std::make_shared<SimulatedServices>(spec.changes, scenario.policy.preemption.enabled),
+        std::make_shared<SimulatedServices>(
+            spec.changes, scenario.policy.preemption.enabled,
+            services::AgentTimeouts{terms.agent_ping_timeout * terms.max_agent_ping_timeouts,
+                                    terms.agent_reregister_timeout}),
         std::make_shared<Re2Matchers>());
     if (classes.rules() != nullptr) policy->obey(booked_services(*classes.rules()));
     return policy;

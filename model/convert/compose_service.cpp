@@ -169,9 +169,9 @@ void convert_compose_update(const ForeignValue& from, ServiceDraft& to) {
   to.copy("update.healthy_for", from["monitor"].otherwise(from["delay"]));
   to.copy("update.on_failure", from["failure_action"]);
   from["order"].skip_if("start-first");
-  if (from["order"].is("stop-first")) {
-    to.set("update.unavailable", text_node(from["parallelism"].text("1")), from["order"]);
-  }
+  // Compose stops first unless it is told otherwise.
+  if (!to.is_job() && !from["order"].is("start-first"))
+    to.set("update.order", text_node("stop_first"), from["order"]);
 }
 
 void convert_compose_restart(const ForeignValue& from, ServiceDraft& to) {

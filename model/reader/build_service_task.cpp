@@ -244,13 +244,19 @@ void add_companions(const scenario::ServiceOrJob& from, const Building& building
                         "two sidecars or steps have the name " + name + "; expected unique names");
       }
       if (one.image().empty() && one.command().empty()) refuse_idle(one, building);
+      for (const std::string key : {"before_steps", "restart"}) {
+        if (!step || !building.places.given(one, key)) continue;
+        building.refuse(one, key, "a step has no " + key + "; expected it only in sidecars");
+      }
       (step ? task.before : task.sidecars)
           .push_back({.name = one.name(),
                       .image = one.image(),
                       .command = one.command(),
                       .resources = build_amounts(one, building),
                       .user = one.user(),
-                      .environment = build_environment(one, building)});
+                      .environment = build_environment(one, building),
+                      .before_steps = one.before_steps(),
+                      .restarts = one.restart()});
     }
   }
 }

@@ -10,6 +10,7 @@
 #include "model/reader/services_file.hpp"
 #include "model/reader/zone_rule.hpp"
 #include "services/dependency_graph.hpp"
+#include "services/rollout.hpp"
 #include "services/schedule.hpp"
 #include "services/state.hpp"
 #include "text/known_names.hpp"
@@ -28,7 +29,8 @@ std::vector<std::string> defined_names(const Definitions& definitions) {
 }
 
 void refuse_keys_of_the_other(const Definition& from, bool job, const Building& building) {
-  const std::vector<const char*> of_services{"data", "ports", "health", "update", "spread"};
+  const std::vector<const char*> of_services{"data",   "ports",  "health",
+                                             "update", "spread", "at_least"};
   const std::vector<const char*> of_jobs{"schedule", "retries", "timeout", "at_once", "time_zone"};
   for (const char* const key : job ? of_services : of_jobs) {
     if (!building.places.given(from, key)) continue;
@@ -64,7 +66,8 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
                        .retries = from.retries(),
                        .everywhere = building.places.given(from, "instances: all"),
                        .at_once = from.at_once(),
-                       .time_zone = from.time_zone()};
+                       .time_zone = from.time_zone(),
+                       .at_least = from.at_least()};
   if (!made.time_zone.empty()) {
     const auto rule = zone_rule_of(made.time_zone);
     made.zone_rule = rule.value_or("");
@@ -87,7 +90,8 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
                    .healthy_for = nanoseconds(update.healthy_for()),
                    .drain = nanoseconds(update.drain()),
                    .timeout = nanoseconds(update.timeout()),
-                   .canary = update.canary()};
+                   .canary = update.canary(),
+                   .order = static_cast<services::UpdateTerms::Order>(update.order())};
   }
   if (const auto valid = services::Schedule::parse(made.schedule);
       !made.schedule.empty() && !valid) {
@@ -95,6 +99,23 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
                     "schedule is " + quote_input(from.schedule()) + ": " + valid.error().message);
   }
   return made;
+}
+
+void check_availability(const Definition& from, const services::ServiceSpec& spec,
+                        const Building& building) {
+  if (spec.terms.update.order == services::UpdateTerms::Order::StartFirst &&
+      (from.has_data() || spec.terms.everywhere)) {
+    return building.refuse(from.update(), "order",
+                           std::string("order is start_first, but ") +
+                               (from.has_data() ? "a volume" : "an agent") +
+                               " has one instance at a time; expected stop_first");
+  }
+  const auto possible = services::check_updates_can_end(
+      {.name = spec.name, .terms = spec.terms, .target = {.task = spec.task}});
+  if (!possible) {
+    building.refuse(from, spec.terms.at_least > 0 ? "at_least" : "update",
+                    possible.error().message);
+  }
 }
 
 // Removes all that depend on nothing that is left. What remains is part of a cycle, or behind one.
@@ -153,9 +174,11 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
                         "10000 instances together");
       }
       refuse_keys_of_the_other(one, job, building);
-      stack.services.push_back(
-          {one.name(), build_service_task(one, building), build_service_terms(one, job, building)});
+      stack.services.push_back({one.name(), build_service_task(one, building),
+                                build_service_terms(one, job, building),
+                                !job && !building.places.given(one, "instances")});
       check_combinations(one, stack.services.back().terms, building);
+      check_availability(one, stack.services.back(), building);
       if (one.has_data())
         stack.services.back().task.role = role_of_data(one, stack.space, building);
       if (building.findings.any()) return stack;

@@ -87,6 +87,8 @@ struct FaultSpec {
     CertificateEnds,
     StoreDown,
     CompactRegistry,
+    // Tasks again, as kinds keep their numbers.
+    FailChecks,
   };
 
   Kind kind = Kind::Lose;

@@ -207,6 +207,9 @@ constexpr FaultKind kTable[] = {
     {Kind::CompactRegistry, Of::Leadership, "compact_registry",
      "The registry is compacted, whichever master is named. Later leaders load the result.",
      FaultKind::Masters, Heals::AtOnce},
+    {Kind::FailChecks, Of::Tasks, "fail_checks",
+     "All checks of tasks fail, as when something that they need is slow.", FaultKind::Agents,
+     Heals::Certainly},
 };
 
 consteval bool in_order() {

@@ -206,6 +206,16 @@ void Campaign::conclude(Trial trial) {
   simulated_ = simulated_ + trial.simulated;
   kinds_.insert(trial.kinds.begin(), trial.kinds.end());
   probes_.insert(trial.probes.begin(), trial.probes.end());
+  for (const Shortfall& one : trial.shortfalls) {
+    Shortfalls& all =
+        shortfalls_.try_emplace(one.service, Shortfalls{.seed = trial.seed}).first->second;
+    all.total = all.total + one.total;
+    // Seeds end in any order.
+    if (std::pair(one.longest, all.seed) > std::pair(all.longest, trial.seed)) {
+      all.longest = one.longest;
+      all.seed = trial.seed;
+    }
+  }
   if (!trial.failures.empty()) failed_.emplace(trial.seed, std::move(trial));
 }
 

@@ -35,6 +35,13 @@ class Campaign {
     std::function<void(const Campaign&)> progress;  // Called several times a second.
   };
 
+  // Of one service.
+  struct Shortfalls {
+    Duration total;  // Of all seeds.
+    Duration longest;
+    std::uint64_t seed = 0;  // The first that has it.
+  };
+
   explicit Campaign(Options options) : options_(std::move(options)) {}
 
   // Refused if no process can be started.
@@ -51,6 +58,7 @@ class Campaign {
   [[nodiscard]] const std::map<std::uint64_t, Trial>& crashes() const { return crashes_; }
   [[nodiscard]] const std::set<FaultSpec::Kind>& kinds() const { return kinds_; }
   [[nodiscard]] const std::set<std::string>& probes() const { return probes_; }
+  [[nodiscard]] const std::map<std::string, Shortfalls>& shortfalls() const { return shortfalls_; }
 
  private:
   enum class Round : std::uint8_t { First, Second, Alone, Recorded, Compared };
@@ -96,6 +104,7 @@ class Campaign {
   std::map<std::uint64_t, Trial> crashes_;
   std::set<FaultSpec::Kind> kinds_;
   std::set<std::string> probes_;
+  std::map<std::string, Shortfalls> shortfalls_;
 };
 
 }  // namespace meseta::planning

@@ -26,6 +26,23 @@ std::string part_of(std::size_t missing, std::size_t total) {
   return std::to_string(total - missing) + " of " + std::to_string(total);
 }
 
+std::int64_t mean_seconds(const Campaign::Shortfalls& one, const Verdict& verdict) {
+  return one.total / seconds(1) / static_cast<std::int64_t>(verdict.seeds);
+}
+
+std::string shortfall_lines(const Verdict& verdict) {
+  std::string text;
+  for (const auto& [service, one] : verdict.shortfalls) {
+    text += "  " + service + ": ";
+    text += one.longest == Duration{}
+                ? "never\n"
+                : std::to_string(mean_seconds(one, verdict)) + " s a seed, at most " +
+                      std::to_string(one.longest / seconds(1)) + " s in a row (seed " +
+                      std::to_string(one.seed) + ")\n";
+  }
+  return text.empty() ? "" : "time in which fewer instances ran than were wanted:\n" + text;
+}
+
 }  // namespace
 
 Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
@@ -33,7 +50,8 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
                   .seeds = campaign.seeds(),
                   .events = campaign.events(),
                   .simulated = campaign.simulated(),
-                  .kinds_total = request.kinds.size()};
+                  .kinds_total = request.kinds.size(),
+                  .shortfalls = campaign.shortfalls()};
   for (const FaultSpec::Kind kind : request.kinds) {
     if (!campaign.kinds().contains(kind)) verdict.kinds_missing.emplace_back(fault_kind(kind).name);
   }
@@ -69,6 +87,7 @@ std::string verdict_text(const Verdict& verdict) {
       part_of(verdict.probes_missing.size(), verdict.probes_total) + " probes were reached\n";
   text += list_line("faults that never occurred: ", verdict.kinds_missing);
   text += list_line("probes that were never reached: ", verdict.probes_missing);
+  text += shortfall_lines(verdict);
   for (const Verdict::Failure& failure : verdict.failures) {
     text += "\n" + failure_text(failure);
   }
@@ -98,6 +117,18 @@ std::string verdict_json(const Verdict& verdict) {
   JsonWriter json(text);
   json.open_object();
   write_counts(json, verdict);
+  if (!verdict.shortfalls.empty()) {
+    json.key("below_count").open_array();
+    for (const auto& [service, one] : verdict.shortfalls) {
+      json.open_object();
+      json.key("service").text(service);
+      json.key("mean_seconds").number(mean_seconds(one, verdict));
+      json.key("longest_seconds").number(one.longest / seconds(1));
+      json.key("longest_seed").number(one.seed);
+      json.close();
+    }
+    json.close();
+  }
   json.key("failures").open_array();
   for (const Verdict::Failure& failure : verdict.failures) {
     json.open_object();

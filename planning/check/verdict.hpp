@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,7 @@ struct Verdict {
   std::size_t probes_total = 0;
   std::vector<std::string> probes_missing;
   std::vector<Failure> failures;
+  std::map<std::string, Campaign::Shortfalls> shortfalls = {};  // By service.
 
   [[nodiscard]] bool covered() const { return kinds_missing.empty() && probes_missing.empty(); }
 };

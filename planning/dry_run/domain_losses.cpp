@@ -43,7 +43,7 @@ std::vector<LossTrial> loss_trials(const services::State& state, const ImageDoma
       if (!one.listed() || !places.contains(one.agent)) continue;
       Stake& stake = trials[places[one.agent]].stakes[service.name];
       stake.all = ++stake.instances == healthy;
-      if (service.has_data()) stake.data = one.hostname;
+      if (service.has_data() || service.has_bindings()) stake.data = one.hostname;
     }
   }
   std::erase_if(trials, [](const LossTrial& one) { return one.stakes.empty(); });

@@ -49,6 +49,7 @@ void renumber_agents(const ClusterImage& cluster, services::State& state) {
   for (services::Service& service : state.services) {
     for (services::Instance& instance : service.instances) renumber(instance.agent);
     for (services::DataVolume& volume : service.volumes) renumber(volume.agent);
+    for (services::Binding& binding : service.bindings) renumber(binding.agent);
   }
 }
 

@@ -18,7 +18,7 @@ namespace {
 Result<void> read_wanted_services(const ServicesFile& file, Manifests& into) {
   const auto stack = parse_stack(file);
   TRY(stack);
-  for (const auto& [name, task, terms] : stack->services) {
+  for (const auto& [name, task, terms, keeps_scale] : stack->services) {
     WantedWorkload made{
         .kind = terms.job ? "job" : "service",
         .name = name,

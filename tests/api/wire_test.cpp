@@ -1,5 +1,5 @@
 // mesos_v1_wire.txt lists all messages of the Mesos API with their fields. The schemas must agree,
-// except for offers on demand and priorities.
+// except for offers on demand, priorities and the services of a namespace.
 //
 //     package mesos.v1
 //     enum Status
@@ -106,6 +106,11 @@ TEST(Wire, EachMessageHasTheFieldsOfMesos) {
   Table ours = actual();
   EXPECT_EQ(ours["mesos.v1.Offer"].erase("1000 shape optional string"), 1);
   EXPECT_EQ(ours["mesos.v1.scheduler.Call.Request"].erase("1000 demand optional Demand"), 1);
+  EXPECT_EQ(
+      ours["mesos.v1.scheduler.Call.Request"].erase("1001 services optional Call.Request.Services"),
+      1);
+  ours.erase("mesos.v1.scheduler.Call.Request.Services");
+  ours.erase("mesos.v1.scheduler.Call.Request.Service");
   for (const auto& [message, field] : {std::pair{"FrameworkInfo", "1000 priority optional int32"},
                                        {"InverseOffer", "1000 drains optional bool"},
                                        {"TaskInfo", "1000 priority optional int32"},

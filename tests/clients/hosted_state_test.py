@@ -114,7 +114,7 @@ class OneMaster(HostedCase):
         self.call("/shop/up", self.stack(database()))
         self.assertEqual(self.newest_output("db"), "1")
         self.agent.stop()
-        self.while_stopped(lambda: self.meseta("registry", "restore", str(self.backup), str(self.work), "--replace"))
+        self.while_stopped(lambda: self.meseta("registry", "restore", str(self.backup), str(self.work), "--replace", "--resume"))
         self.call("/shop/scale", TWO)
         self.agent.start()
         self.until(lambda: self.unknown() == ["db.2", "shop.db.0"])

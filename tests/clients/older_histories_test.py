@@ -66,11 +66,9 @@ class OlderHistories(unittest.TestCase):
             self.assert_replays(release, str(ROOT / "scenarios/lending.yaml"), "--set", f"detail={detail}", "--set", "goals=[]")
 
     @for_each_release(having=Has.NAMESPACES | Has.PRIORITIES)
-    def test_services_and_preemption_under_faults(self, release: Release) -> None:
-        for name in ("services", "swarm-tiny", "preemption-swarm"):
+    def test_preemption_under_faults(self, release: Release) -> None:
+        for name in ("swarm-tiny", "preemption-swarm"):
             self.assert_replays(release, str(ROOT / f"scenarios/{name}.yaml"), "--set", "goals=[]")
-        # Until just before its broken version.
-        self.assert_replays(release, str(ROOT / "scenarios/shop.yaml"), "--set", "goals=[]", "--set", "duration=479s")
 
     @for_each_release(having=Has.NAMESPACES | Has.PRIORITIES)
     def test_a_failed_instance_is_now_placed_elsewhere_and_its_history_still_prints(self, release: Release) -> None:

@@ -90,7 +90,7 @@ class Schedulers(ServiceCase):
         state = self.folder / "state/state"
         whole = state.read_bytes()
         for damaged, why in ((whole[:-1], "is damaged"), (whole.replace(b"sleep", b"sheep"), "is damaged"), (b"", "is damaged"),
-                             (whole.replace(b"services 3", b"services 99"), "another version")):
+                             (whole.replace(b"services 4", b"services 99"), "another version")):
             state.write_bytes(damaged)
             self.assertIn(why, self.up(service(), status=2))
             self.assertEqual(state.read_bytes(), damaged)

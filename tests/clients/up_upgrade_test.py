@@ -69,7 +69,7 @@ class Upgrade(ServiceCase):
         self.until(lambda: memory() == [0, 0])
         self.assertIn("rolls back to version 1", self.meseta("rollback", "web"))
         self.assertIn("/b: is no longer written", self.up(web, listings=listings[:1]))
-        self.until(lambda: memory() == [128])
+        self.until(lambda: memory() == [128, 128])
 
 
 if __name__ == "__main__":

@@ -88,6 +88,7 @@ class InFolder(HostedCase):
         self.meseta("registry", "restore", backup, place, "--replace")
         self.agent.restart(program=MESETA)
         self.restart_master_as(MESETA)
+        self.until(lambda: self.ps()["state"] != "held")
         self.assertEqual((self.stored(), self.running()), (before, tasks))
 
         (self.folder / "go").touch()

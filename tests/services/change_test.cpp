@@ -17,15 +17,51 @@ TEST(ServiceChanges, OnlyAnotherTaskIsANewVersion) {
   ready_service(state, spec_of("web", 2));
   EXPECT_EQ(bring_up(state, {spec_of("web", 2)}), "web: unchanged\n");
   EXPECT_EQ(bring_up(state, {spec_of("web", 3)}), "web: scales to 3\n");
-  EXPECT_EQ(bring_up(state, {spec_of("web", 3, "two")}), "web: updates to version 2\n");
+  EXPECT_EQ(bring_up(state, {spec_of("web", 3, "two")}),
+            "web: updates to version 2; changes command\n");
 }
 
 TEST(ServiceChanges, TheFileOfTheStableVersionKeepsItsInstances) {
   State state;
   ready_service(state, spec_of("web", 2));
   bring_up(state, {spec_of("web", 2, "two")});
-  EXPECT_EQ(bring_up(state, {spec_of("web", 2)}), "web: updates to version 1\n");
-  EXPECT_EQ(bring_up(state, {spec_of("web", 2, "two")}), "web: updates to version 3\n");
+  EXPECT_EQ(bring_up(state, {spec_of("web", 2)}), "web: updates to version 1; changes command\n");
+  EXPECT_EQ(bring_up(state, {spec_of("web", 2, "two")}),
+            "web: updates to version 3; changes command\n");
+}
+
+TEST(ServiceChanges, AFileWithoutInstancesKeepsTheScale) {
+  State state;
+  ServiceSpec spec = spec_of("web", 1);
+  spec.keeps_scale = true;
+  ready_service(state, spec);
+  answer_to({.kind = Change::Kind::Scale, .subjects = {{"web", 6}}}, state);
+  EXPECT_EQ(bring_up(state, {spec}), "web: unchanged; keeps 6 instances\n");
+  EXPECT_EQ(bring_up(state, {spec_of("web", 2)}), "web: scales to 2\n");
+  EXPECT_EQ(bring_up(state, {spec}), "web: scales to 1\n");
+}
+
+TEST(ServiceChanges, ARollbackUndoesTheNumberOfItsUpdateAndNamesSecrets) {
+  State state;
+  ready_service(state, spec_of("web", 6));
+  ServiceSpec next = spec_of("web", 2);
+  next.task.environment = {{.name = "KEY", .text = "new", .secret = true}};
+  EXPECT_EQ(bring_up(state, {next}),
+            "web: updates to version 2; changes environment, secrets; scales from 6 to 2\n");
+  EXPECT_EQ(answer_to({.kind = Change::Kind::Rollback, .subjects = {{"web"}}}, state),
+            "web: rolls back to version 1; changes environment, secrets; scales from 2 to 6\n");
+}
+
+TEST(ServiceChanges, AtLeastMustLetAnUpdateEnd) {
+  State state;
+  ServiceSpec spec = spec_of("web", 2);
+  spec.terms.at_least = 2;
+  EXPECT_EQ(bring_up(state, {spec}), "web: starts with version 1\n");
+  EXPECT_EQ(answer_to({.kind = Change::Kind::Scale, .subjects = {{"web", 1}}}, state),
+            "refused: 'web' cannot keep at_least 2 of 1 instances; expected more instances, or a "
+            "lower at_least");
+  spec.terms.update.order = UpdateTerms::Order::StopFirst;
+  EXPECT_TRUE(bring_up(state, {spec}).starts_with("refused: 'web' cannot keep at_least 2 of 2"));
 }
 
 TEST(ServiceChanges, TheSameFileTriesAPausedUpdateAgain) {

@@ -91,7 +91,7 @@ TEST_F(DataService, StartsOnlyTheVersionOfItsFileAfterADown) {
   EXPECT_TRUE(empty_slots(db(), {}).empty());
   db().stage = Service::Stage::Stopped;
   EXPECT_EQ(empty_slots(db(), {}).at(0).version->number, 3);
-  EXPECT_EQ(ask(Change::Kind::Rollback), "db: rolls back to version 1\n");
+  EXPECT_EQ(ask(Change::Kind::Rollback), "db: rolls back to version 1; changes command\n");
 }
 
 TEST_F(DataService, DoesNotReturnToAFirstVersionThatHasFailed) {

@@ -25,7 +25,7 @@ TEST(VersionHistory, HasTheLatestVersionsAndTheGoodOne) {
   EXPECT_EQ(history[1].version, 3);
   EXPECT_THAT(history[1].changes, testing::ElementsAre("command"));
   EXPECT_THAT(roll_back(state, 2), HasSubstr("refused: 'web' has no version 2"));
-  EXPECT_EQ(roll_back(state, 3), "web: rolls back to version 3\n");
+  EXPECT_EQ(roll_back(state, 3), "web: rolls back to version 3; changes command\n");
   EXPECT_EQ(state.find("web")->target.task.command, "3");
 }
 

@@ -140,7 +140,8 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
               .simulated = world.now() - world.start(),
               .failures = world.violations(),
               .kinds = kinds_before(healed, scenario.faults),
-              .probes = hit_probes()};
+              .probes = hit_probes(),
+              .shortfalls = world.shortfalls()};
   if (request.recorded) {
     recorder.end(world.dispatcher());
     trial.history = memory.take();

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/sim/checkers/shortfall.hpp"
 #include "engine/loop/dispatcher.hpp"
 #include "model/scenario/scenario.hpp"
 
@@ -43,11 +44,12 @@ struct Trial {
   std::string digest;
   std::uint64_t events = 0;
   Duration simulated;
-  std::vector<std::string> failures;   // Empty if the cluster survived.
-  std::vector<FaultSpec::Kind> kinds;  // The kinds of the faults that began.
-  std::vector<std::string> probes;     // The probes that were hit.
-  std::string last_events;             // About the first failure and up to it, if requested.
-  std::string history;                 // If requested.
+  std::vector<std::string> failures;       // Empty if the cluster survived.
+  std::vector<FaultSpec::Kind> kinds;      // The kinds of the faults that began.
+  std::vector<std::string> probes;         // The probes that were hit.
+  std::string last_events;                 // About the first failure and up to it, if requested.
+  std::string history;                     // If requested.
+  std::vector<Shortfall> shortfalls = {};  // Of its services.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -60,6 +62,7 @@ struct Trial {
     v("probes", self.probes);
     v("last_events", self.last_events);
     v("history", self.history);
+    v("shortfalls", self.shortfalls);
   }
 };
 

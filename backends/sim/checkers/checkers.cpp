@@ -8,8 +8,10 @@
 #include "backends/sim/checkers/cycle_checker.hpp"
 #include "backends/sim/checkers/data_checker.hpp"
 #include "backends/sim/checkers/drain_checker.hpp"
+#include "backends/sim/checkers/job_checker.hpp"
 #include "backends/sim/checkers/loan_checker.hpp"
 #include "backends/sim/checkers/memory_checker.hpp"
+#include "backends/sim/checkers/minimum_checker.hpp"
 #include "backends/sim/checkers/offer_checker.hpp"
 #include "backends/sim/checkers/presence_checker.hpp"
 #include "backends/sim/checkers/quota_checker.hpp"
@@ -19,6 +21,7 @@
 #include "backends/sim/checkers/registry_checker.hpp"
 #include "backends/sim/checkers/room_checker.hpp"
 #include "backends/sim/checkers/service_checker.hpp"
+#include "backends/sim/checkers/shortfall_meter.hpp"
 #include "backends/sim/checkers/succession_checker.hpp"
 #include "backends/sim/checkers/update_checker.hpp"
 #include "backends/sim/checkers/victim_checker.hpp"
@@ -71,6 +74,11 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
     own(std::make_unique<ServiceChecker>(cast_));
     own(std::make_unique<DataChecker>(cast_));
     own(std::make_unique<DrainChecker>());
+    own(std::make_unique<MinimumChecker>(cast_));
+    own(std::make_unique<JobChecker>(cast_, policy.agent_reregister_timeout));
+    auto meter = std::make_unique<ShortfallMeter>(cast_);
+    meter_ = meter.get();
+    own(std::move(meter));
   }
   if (policy.preemption.enabled) {
     auto more = std::make_unique<PreemptionBooks>(books, policy);
@@ -87,6 +95,10 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
 void Checkers::handled(const Handled& what, std::span<const Want> wants) {
   checker_list_.show(what, wants, clock_->now());
   if (next_ != nullptr) next_->handled(what, wants);
+}
+
+std::vector<Shortfall> Checkers::shortfalls(Time now) const {
+  return meter_ == nullptr ? std::vector<Shortfall>() : meter_->shortfalls(now);
 }
 
 void Checkers::launched(const Run& run, Time now) {

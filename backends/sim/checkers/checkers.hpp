@@ -9,10 +9,13 @@
 #include <vector>
 
 #include "backends/sim/checkers/checker_list.hpp"
+#include "backends/sim/checkers/shortfall.hpp"
 #include "backends/sim/sim_clock.hpp"
 #include "model/components/scenario_components.hpp"
 
 namespace meseta {
+
+class ShortfallMeter;
 
 class Checkers final : public LaunchWatch, private Observer {
  public:
@@ -33,6 +36,8 @@ class Checkers final : public LaunchWatch, private Observer {
   void gone(const Run& run, Time now) override;
   void look(const Sight& sight);
   void restored(std::size_t records, Time now);
+  // Empty before watch(), or without services.
+  [[nodiscard]] std::vector<Shortfall> shortfalls(Time now) const;
   void compacted(Epoch epoch, const std::vector<Record>& written);
   // What was found by other means than a checker.
   void violated(Time now, NodeId node, const std::string& what) {
@@ -50,6 +55,7 @@ class Checkers final : public LaunchWatch, private Observer {
   CheckerList checker_list_;
   const SimClock* clock_ = nullptr;  // Null before watch().
   Observer* next_ = nullptr;
+  const ShortfallMeter* meter_ = nullptr;
 };
 
 }  // namespace meseta

@@ -209,6 +209,7 @@ void PreemptionBooks::hear(const Event& event) {
 }
 
 void PreemptionBooks::offer(FrameworkId framework, const Offer& offer) {
+  if (offer.shape.view().starts_with(kKeptRoomMark)) return;
   Copies copies{{framework, offer.role, offer.shape}, offer.agent};
   if (const auto wanted = shapes_.find(copies.key); wanted != shapes_.end()) {
     wanted->second.shape->resources.scalars().for_each(

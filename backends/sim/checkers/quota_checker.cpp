@@ -47,6 +47,8 @@ void QuotaChecker::check(const QuotaConfig& quota, const Offers& offers, Time no
   if (quota.limits.empty()) return;
   Quantities offered;
   for (const Offer& offer : offers.offers) {
+    // Kept room only replaces what the role had.
+    if (offer.shape.view().starts_with(kKeptRoomMark)) continue;
     if (covers(quota.role, offer.role)) offered += counted(offer.resources);
   }
   if (offered.empty()) return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/components/simulated_team.hpp"
+#include "services/host.hpp"
 #include "services/job_runs.hpp"
 
 namespace meseta {
@@ -10,10 +11,20 @@ namespace meseta {
 namespace {
 
 // With slots an instance stops before its successor starts.
-std::int64_t fewest_healthy(const services::Service& service) {
-  const services::UpdateTerms& update = service.terms.update;
-  return std::int64_t{service.terms.instances} -
-         std::max(update.unavailable, service.has_slots() ? update.at_once : 0);
+std::int64_t fewest_healthy(const services::Service& service, const Text& task) {
+  const services::Terms& terms = service.terms;
+  const bool stops_first = service.has_slots() || service.stops_first();
+  std::int64_t fewest = std::int64_t{terms.instances} -
+                        std::max(terms.update.unavailable, stops_first ? terms.update.at_once : 0);
+  const std::int64_t at_least = std::min(terms.at_least, terms.instances);
+  for (const services::Instance& one : service.instances) {
+    if (one.task != task) continue;
+    // A drain does not wait for a replacement for ever.
+    if (one.move == services::Instance::Move::Drain && one.overdue) fewest = 0;
+    if (one.forced) return fewest;
+  }
+  for (const auto& [agent, vacancy] : service.progress.vacancies) fewest -= vacancy.passed ? 1 : 0;
+  return std::max(fewest, at_least);
 }
 
 // Its slot is no longer wanted, so it goes whatever the others do.
@@ -24,7 +35,7 @@ bool is_surplus(const services::Service& service, const Text& task) {
       if (volume.index == one.index && volume.phase == services::DataVolume::Phase::Deleting)
         return true;
     }
-    if (service.has_data()) return one.index >= service.terms.instances;
+    if (service.has_data() || service.has_bindings()) return one.index >= service.terms.instances;
     return service.terms.everywhere && one.move == services::Instance::Move::Drain;
   }
   return false;
@@ -33,7 +44,8 @@ bool is_surplus(const services::Service& service, const Text& task) {
 }  // namespace
 
 EventFilter ServiceChecker::watched() const {
-  return EventFilter::heard<Boot, Subscribed, UpdateForward>() | EventFilter::sent<Accept, Kill>();
+  return EventFilter::heard<Boot, Subscribed, UpdateForward, Alarm>() |
+         EventFilter::sent<Accept, Kill>();
 }
 
 void ServiceChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
@@ -43,10 +55,15 @@ void ServiceChecker::handled(const Handled& what, std::span<const Want> wants, T
     node_ = what.target;
   }
   if (what.target != node_) return;
+  if (what.now >= silence_ends_) write_off_silent();
   if (event.body.is<Subscribed>() && event.session != session_) {
     session_ = event.session;
+    silence_ends_ = what.now + services::AgentTimeouts().silence;
     for (auto& [service, tasks] : tasks_) {
-      for (auto& [name, task] : tasks) task.confirmed = false;
+      for (auto& [name, task] : tasks) {
+        task.confirmed = false;
+        task.silent = true;
+      }
     }
   }
   if (event.body.is<UpdateForward>() && event.session == session_) {
@@ -54,11 +71,57 @@ void ServiceChecker::handled(const Handled& what, std::span<const Want> wants, T
   }
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Send) continue;
+    if ((want.body.is<Kill>() || want.body.is<Accept>()) && cast_.services()->held)
+      check_held(want, now);
     if (want.body.is<Kill>()) kills(want.body.as<Kill>().task, now);
     if (!want.body.is<Accept>()) continue;
     for_each_task(want.body.as<Accept>().operations,
                   [&](const Ref<TaskInfo>& task) { launches(*task, now); });
   }
+}
+
+void ServiceChecker::write_off_silent() {
+  silence_ends_ = kTimeMax;
+  for (auto& [service, tasks] : tasks_) {
+    for (auto& [name, task] : tasks) {
+      task.written_off = task.written_off || task.silent;
+      task.present = task.present && !task.silent;
+    }
+  }
+}
+
+void ServiceChecker::check_held(const Want& call, Time now) const {
+  std::vector<Text> tasks;
+  if (call.body.is<Kill>()) {
+    tasks.push_back(call.body.as<Kill>().task);
+  } else {
+    for_each_task(call.body.as<Accept>().operations, [&](const Ref<TaskInfo>& task) {
+      if (!task->role.empty()) tasks.push_back(task->name);  // Else it is a fault's.
+    });
+  }
+  for (const Text& task : tasks) {
+    if (services::service_of(task).empty()) continue;  // Of a fault.
+    violated(now, node_, "services: " + task.str() + " is started or stopped while they are held");
+  }
+}
+
+// Two writers of one folder are a matter of what runs, whatever the framework has heard.
+void ServiceChecker::launched(const Run& run, Time now) {
+  const std::string name = services::service_of(run.task.name);
+  const auto found = tasks_[name].find(run.task.name);
+  if (found == tasks_[name].end() || !found->second.folder || found->second.doubled || !run.starts)
+    return;
+  Text& writer = writers_[{name, *found->second.folder}];
+  if (!writer.empty() && writer != run.task.name && !tasks_[name][writer].doubled &&
+      !SimulatedTeam::of(cast_)->has_lost(writer.str())) {
+    violated(now, run.agent,
+             "services: " + run.task.name.str() + " starts before " + writer.str() + " has ended");
+  }
+  writer = run.task.name;
+}
+
+void ServiceChecker::gone(const Run& run, Time) {
+  std::erase_if(writers_, [&](const auto& one) { return one.second == run.task.name; });
 }
 
 // The state of a namespace goes back with the registry.
@@ -80,6 +143,7 @@ void ServiceChecker::heard(const StatusUpdate& status) {
     return;
   }
   task.confirmed = true;
+  task.silent = false;
   task.present = services::is_present(status.state);
   task.written_off = task.written_off || !task.present;
   if (status.state != TaskState::Running) return;
@@ -104,8 +168,14 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
   }
   const services::Terms& terms = service->terms;
   if (service->has_data()) return;  // See DataChecker.
-  std::int64_t most = terms.job ? services::run_width(*service)
-                                : terms.instances + terms.update.at_once + service->canaries();
+  for (const services::Instance& one : service->instances) {
+    if (one.task == info.name && service->has_bindings()) task->second.folder = one.index;
+  }
+  std::int64_t most = terms.job
+                          ? services::run_width(*service)
+                          : terms.instances + (service->stops_first() ? 0 : terms.update.at_once) +
+                                service->canaries();
+  if (service->has_bindings()) return;  // See launched().
   if (terms.everywhere) most = 1;
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [&](const auto& one) {
     return one.second.present && !one.second.doubled &&
@@ -125,7 +195,7 @@ void ServiceChecker::kills(const Text& name, Time now) {
   if (std::exchange(task.killed, true) || !task.healthy || task.written_off || task.doubled) return;
   const services::Service* const service = cast_.services()->find(services::service_of(name));
   if (service == nullptr || service->terms.job || is_surplus(*service, name)) return;
-  const std::int64_t least = fewest_healthy(*service);
+  const std::int64_t least = fewest_healthy(*service, name);
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
     const Task& other = one.second;
     return !other.killed && (other.doubled || (other.present && other.healthy && other.confirmed));

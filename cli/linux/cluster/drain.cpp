@@ -4,6 +4,7 @@
 
 #include "backends/linux/io/os/percent.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/drain_effects.hpp"
 #include "cli/linux/cluster/drain_progress.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
@@ -19,8 +20,9 @@ namespace {
 constexpr Duration kPageAgeMax = seconds(2);  // So long a page may still show the state before.
 
 // The next leader continues a drain, so a master that does not answer is no reason to stop.
-Result<void> await_drained(MasterQuery& master, const KnownAgent& agent, Duration timeout,
-                           bool gone) {
+// Returns the obstacle, if `at_least` is one.
+Result<std::string> await_drained(MasterQuery& master, const KnownAgent& agent, Duration timeout,
+                                  bool gone, DrainEffects& effects) {
   DrainProgress progress;
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
     const bool fresh = watch.elapsed() > kPageAgeMax;
@@ -28,14 +30,16 @@ Result<void> await_drained(MasterQuery& master, const KnownAgent& agent, Duratio
     if (page) {
       const std::vector<KnownAgent> found = agents_named(*page, agent.id);
       const std::string state = found.empty() ? "removed" : state_of_agent(found.front().entry);
-      if (state == (gone ? "removed" : "drained")) return {};
+      if (state == (gone ? "removed" : "drained")) return "";
       if (state == "removed" || (state == "active" && fresh)) {
         return refuse("the agent " + agent.hostname + " was " +
                       (found.empty() ? "removed" : "reactivated") + " while it was draining");
       }
       progress.waits_for(found.front());
     }
-    if (watch.elapsed() < timeout) continue;
+    const bool is_late = watch.elapsed() >= timeout;
+    if (std::string obstacle = effects.obstacle(is_late); !obstacle.empty()) return obstacle;
+    if (!is_late) continue;
     TRY(page);
     return refuse("the agent " + agent.hostname + " is still draining after " +
                   print_duration(timeout.ns) + "; see `meseta agents` and `meseta tasks`");
@@ -58,10 +62,10 @@ Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) 
                 "', and --mark-gone cannot be undone; use an id from `meseta agents`");
 }
 
-Result<std::string> drain(MasterQuery& master, const Flags& flags) {
+Result<int> drain(MasterQuery& master, const Flags& flags) {
   const auto timeout = duration_in(flags, "timeout", kDrainTimeout, {"1s", "7d"});
   TRY(timeout);
-  const auto grace = duration_in(flags, "max-grace-period", "0s", {"0s", "7d"});
+  const auto grace = duration_in(flags, "max-grace-period", "7d", {"0s", "7d"});
   TRY(grace);
   const bool gone = flags.has("mark-gone");
   if (gone) TRY(check_only_agent(master, flags.argument()));
@@ -69,15 +73,27 @@ Result<std::string> drain(MasterQuery& master, const Flags& flags) {
   TRY(agent);
   std::vector<std::pair<std::string, std::string>> fields{{"agent_id", agent->id_json()}};
   if (gone) fields.emplace_back("mark_gone", "true");
-  if (flags.has("max-grace-period")) {
+  DrainEffects effects(master, {agent->hostname});
+  if (flags.has("max-grace-period") && !flags.has("force") && !effects.guarded().empty()) {
+    return refuse("--max-grace-period could take " + effects.guarded() +
+                  " below its at_least; leave it out, or add --force");
+  }
+  // For a master, a drain with a bound is a forced one.
+  if (flags.has("max-grace-period") || flags.has("force")) {
     fields.emplace_back("max_grace_period",
                         json_object({{"seconds", std::to_string(grace->ns / seconds(1).ns)},
                                      {"nanos", std::to_string(grace->ns % seconds(1).ns)}}));
   }
   TRY(master.change("DRAIN_AGENT", json_object(fields), Repeat::Never));
-  if (flags.has("detach")) return report_line("Draining the agent " + agent->hostname);
-  TRY(await_drained(master, *agent, *timeout, gone));
-  return report_line("Drained the agent " + agent->hostname + (gone ? " and marked it gone" : ""));
+  if (flags.has("detach"))
+    return print_out(report_line("Draining the agent " + agent->hostname), Met);
+  const auto obstacle = await_drained(master, *agent, *timeout, gone, effects);
+  TRY(obstacle);
+  if (!obstacle->empty()) return stuck_drain(*obstacle);
+  effects.name_short_ones();
+  return print_out(
+      report_line("Drained the agent " + agent->hostname + (gone ? " and marked it gone" : "")),
+      Met);
 }
 
 Result<std::string> deactivate(MasterQuery& master, const Flags& flags) {
@@ -100,19 +116,21 @@ Result<std::string> reactivate(MasterQuery& master, const Flags& flags) {
 
 std::vector<Command> drain_commands() {
   return {
-      command_of<drain>(
+      command_with_status<drain>(
           {.command = "drain",
            .argument = "AGENT",
            .summary = "Stop offering an agent, and kill its tasks.",
            .about = "AGENT is an id or a hostname. The command waits until the tasks have ended "
                     "and their frameworks have acknowledged that. Instances of a namespace are "
-                    "replaced first. `meseta reactivate` undoes it.",
+                    "replaced first. The exit status is 1 if the at_least of a service does not "
+                    "let one go. `meseta reactivate` undoes it.",
            .flags = {{.name = "max-grace-period",
                       .value = std::string(kDuration),
                       .help = "Longest time for a task to end by itself, and before that for an "
                               "instance of a namespace to move. 0s kills all at once.",
                       .range = "0s to 7d",
                       .standard = "the grace period of each task"},
+                     {.name = "force", .help = "Also take services below their at_least."},
                      {.name = "mark-gone",
                       .help = "Remove the agent when it is drained. This cannot be undone."},
                      {.name = "detach", .help = "Do not wait."},

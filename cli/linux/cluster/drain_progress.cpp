@@ -7,6 +7,13 @@
 
 namespace meseta::cli {
 
+int stuck_drain(const std::string& obstacle) {
+  complain(without_controls("the drain cannot keep at_least: " + obstacle +
+                            ". It goes on as soon as it can; --force ends it now, and `meseta "
+                            "reactivate` undoes it"));
+  return Missed;
+}
+
 bool DrainProgress::waits_for(const KnownAgent& agent) {
   std::int64_t unnamed = integer_in(agent.entry, "/service_tasks/count").value_or(0);
   if (unnamed == 0) return false;

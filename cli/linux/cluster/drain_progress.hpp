@@ -12,6 +12,9 @@ namespace meseta::cli {
 inline constexpr const char* kDrainTimeout = "10m";
 inline constexpr std::chrono::milliseconds kDrainPoll(200);
 
+// Says that `at_least` holds a drain up, and returns the exit status.
+int stuck_drain(const std::string& obstacle);
+
 class DrainProgress {
  public:
   // Whether the agent has such instances. It names them on the error output if they have changed.

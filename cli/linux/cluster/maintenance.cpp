@@ -9,6 +9,7 @@
 #include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/drain_effects.hpp"
 #include "cli/linux/cluster/drain_progress.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
@@ -101,6 +102,7 @@ struct SplitSchedule {
   std::set<std::string> unscheduled;       // Names that the schedule does not have.
   std::set<std::string> without_agent;     // Names that are not the hostname of an agent.
   std::set<std::string> agents;  // Ids of the connected agents on the machines of `named`.
+  std::set<std::string> hosts;   // Their hostnames.
 };
 
 Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
@@ -133,7 +135,9 @@ Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
       std::erase_if(split.unscheduled, is_its);
       if (!named) continue;
       for (const AgentAddress& agent : connected) {
-        if (agent.is_on(machine)) split.agents.insert(agent.id);
+        if (!agent.is_on(machine)) continue;
+        split.agents.insert(agent.id);
+        split.hosts.insert(agent.hostname);
       }
     }
     if (others.empty()) continue;
@@ -207,11 +211,14 @@ Result<void> change_machines(MasterQuery& master, const Flags& flags, const std:
   return master.change(call, json_object({{"machines", json_array(split->named)}}), Repeat::Never);
 }
 
-// Drains those of the agents that have instances of a namespace, until these have left. Returns the
-// calls that make them active again.
-Result<std::vector<std::string>> move_instances(MasterQuery& master,
-                                                const std::set<std::string>& agents,
-                                                Duration timeout) {
+struct MovedInstances {
+  std::vector<std::string> undo;  // The calls that make their agents active again.
+  std::string obstacle;           // Empty: all have left.
+};
+
+// Drains those of the agents that have instances of a namespace, until these have left.
+Result<MovedInstances> move_instances(MasterQuery& master, const std::set<std::string>& agents,
+                                      Duration timeout, DrainEffects& effects) {
   DrainProgress progress;
   std::set<std::string> occupied;
   std::vector<std::string> undo;
@@ -236,30 +243,35 @@ Result<std::vector<std::string>> move_instances(MasterQuery& master,
       }
       if (state == "active") undo.push_back(call);
     }
-    if (occupied.empty()) return undo;
+    if (occupied.empty()) return MovedInstances{undo};
+    if (std::string why = effects.obstacle(); !why.empty()) return MovedInstances{{}, why};
   }
+  if (std::string why = effects.obstacle(true); !why.empty()) return MovedInstances{{}, why};
   return refuse("instances are still moving after " + print_duration(timeout.ns) +
                 "; see `meseta ps`, or end them with --force. Their agents are drained until "
                 "`meseta reactivate`");
 }
 
-Result<std::string> take_down(MasterQuery& master, const Flags& flags) {
+Result<int> take_down(MasterQuery& master, const Flags& flags) {
   const auto timeout = duration_in(flags, "timeout", kDrainTimeout, {"1s", "7d"});
   TRY(timeout);
   auto split = scheduled_machines(master, flags);
   TRY(split);
   if (flags.has("force")) split->agents.clear();
-  const auto undo = move_instances(master, split->agents, *timeout);
-  TRY(undo);
+  DrainEffects effects(master, split->hosts);
+  const auto moved = move_instances(master, split->agents, *timeout, effects);
+  TRY(moved);
+  if (!moved->obstacle.empty()) return stuck_drain(moved->obstacle);
   const auto started = change_machines(master, flags, "START_MAINTENANCE");
-  for (const std::string& call : *undo) {
+  for (const std::string& call : moved->undo) {
     if (const auto done = master.change("REACTIVATE_AGENT", call, Repeat::Harmless); !done) {
       complain("warning: an agent stays drained until `meseta reactivate`: " +
                done.error().message);
     }
   }
   TRY(started);
-  return report_line("Started the maintenance of " + flags.argument());
+  effects.name_short_ones();
+  return print_out(report_line("Started the maintenance of " + flags.argument()), Met);
 }
 
 Result<std::string> bring_up(MasterQuery& master, const Flags& flags) {
@@ -296,7 +308,7 @@ std::vector<Command> maintenance_commands() {
             .range = "1s to 3650d",
             .standard = "no end"}})),
       command_of<cancel_machines>(machines_line("cancel", "Remove machines from the schedule.")),
-      command_of<take_down>(machines_line(
+      command_with_status<take_down>(machines_line(
           "down", "Shut down the agents of scheduled machines, with their tasks.",
           {{.name = "force",
             .help = "Do not drain agents first that have instances of a namespace."},

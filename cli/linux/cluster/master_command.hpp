@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "cli/flags/command.hpp"
+#include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_query.hpp"
+#include "text/screen.hpp"
 
 namespace meseta::cli {
 
@@ -21,6 +23,18 @@ template <MasterAction Action>
 Command command_of(CommandLine line, Purpose purpose = Purpose::Operate) {
   static const CommandLine kLine = MasterQuery::connected(std::move(line));
   return {purpose, &kLine, [](const Flags& flags) { return run_with_master(Action, flags); }};
+}
+
+// The same for an action that prints by itself, and returns the exit status.
+template <Result<int> (*Action)(MasterQuery&, const Flags&)>
+Command command_with_status(CommandLine line) {
+  static const CommandLine kLine = MasterQuery::connected(std::move(line));
+  return {Purpose::Operate, &kLine, [](const Flags& flags) {
+            auto master = MasterQuery::of(flags);
+            const Result<int> status =
+                master ? Action(*master, flags) : refuse(master.error().message);
+            return status ? *status : bad_input(without_controls(status.error().message));
+          }};
 }
 
 // The line that tells what was done.

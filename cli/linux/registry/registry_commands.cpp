@@ -5,6 +5,7 @@
 #include "backends/linux/daemon/endpoints/operators/settings_json.hpp"
 #include "backends/linux/io/store/backup_file.hpp"
 #include "backends/linux/io/store/held_framework.hpp"
+#include "backends/linux/io/store/held_maintenance.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/store_flags.hpp"
@@ -12,7 +13,9 @@
 #include "engine/authorizer/acls_json.hpp"
 #include "engine/base/try.hpp"
 #include "engine/registry/registry.hpp"
+#include "text/page_values.hpp"
 #include "text/readable.hpp"
+#include "text/screen.hpp"
 
 namespace meseta::cli {
 
@@ -93,6 +96,26 @@ Result<std::string> back_up_registry(const Flags& flags) {
   return "Saved " + registry_summary(*content) + " to " + file;
 }
 
+std::string what_waits(const std::set<std::string>& spaces, const HeldMaintenance& held) {
+  std::string text;
+  if (!spaces.empty()) {
+    text += "\nHeld namespaces: " + separated({spaces.begin(), spaces.end()}, ", ") +
+            ". Each starts, stops and deletes nothing, and goes on by itself only if all is as it "
+            "was stored. Otherwise compare in `meseta ps`, and use `meseta resume --with running` "
+            "or `--with stored`. Runs of jobs since the backup are not made up.";
+  }
+  if (!held.drains.empty()) {
+    text +=
+        "\nOnly deactivated, as their drains may be out of date: " + separated(held.drains, ", ") +
+        ". Use `meseta drain` or `meseta reactivate`.";
+  }
+  if (!held.machines.empty()) {
+    text += "\nOnly scheduled, as they may be up again: " + separated(held.machines, ", ") +
+            ". Use `meseta maintenance down` or `meseta maintenance cancel`.";
+  }
+  return text;
+}
+
 Result<std::string> restore_registry(const Flags& flags) {
   if (looks_like_url(flags.argument())) {
     return refuse("FILE must be a path; expected `meseta registry restore FILE PLACE`");
@@ -101,10 +124,15 @@ Result<std::string> restore_registry(const Flags& flags) {
   TRY(content);
   auto places = RegistryPlace::all_of(flags.command(), flags);
   TRY(places);
-  mark_namespaces_restored(content->entries);
+  const bool resumes = flags.has("resume");
+  const std::set<std::string> spaces = mark_namespaces_restored(content->entries, resumes);
+  const std::string rest = !resumes         ? what_waits(spaces, hold_maintenance(content->records))
+                           : spaces.empty() ? ""
+                                            : "\nThe namespaces return to what was stored. Runs of "
+                                              "jobs since the backup are not made up.";
   hold_folder_frameworks(content->records);
   TRY(fill_target(places->front(), *content, flags));
-  return "Restored " + registry_summary(*content) + " to " + places->front().name();
+  return "Restored " + registry_summary(*content) + " to " + places->front().name() + rest;
 }
 
 Result<std::string> copy_registry(const Flags& flags) {
@@ -166,11 +194,14 @@ std::vector<Command> registry_commands() {
            .about = "The file replaces an earlier backup as a whole.",
            .flags = {{.name = "moved",
                       .help = "Save what a place held when the registry moved away."}}}),
-      registry_command<restore_registry>({.command = "registry restore",
-                                          .argument = "FILE PLACE",
-                                          .summary = "Make a backup the registry of a place.",
-                                          .about = "Stop all masters first, which ends no task.",
-                                          .flags = {replace}}),
+      registry_command<restore_registry>(
+          {.command = "registry restore",
+           .argument = "FILE PLACE",
+           .summary = "Make a backup the registry of a place.",
+           .about = "Stop all masters first, which ends no task. Namespaces, drains and "
+                    "maintenance of the backup wait until you have seen what has changed since.",
+           .flags = {replace,
+                     {.name = "resume", .help = "Let them go on at once with what was stored."}}}),
       registry_command<copy_registry>(
           {.command = "registry copy",
            .argument = "FROM TO",

@@ -30,6 +30,12 @@ const services::ServiceStatus* canary_before(const services::ServiceStatus* serv
   return nullptr;
 }
 
+std::optional<std::uint32_t> number_after(std::string_view words, const std::string& line) {
+  const std::size_t at = line.find(words);
+  if (at == std::string::npos) return std::nullopt;
+  return static_cast<std::uint32_t>(std::strtoul(&line[at + words.size()], nullptr, 10));
+}
+
 std::string advice_on_failure(const services::ServiceStatus& failed) {
   const std::string& name = failed.name;
   if (failed.state == "waiting")
@@ -65,17 +71,14 @@ ChangeGoal::ChangeGoal(const services::Change& change, const std::string& answer
     Aim& aim = aims_[subject.name];
     if (kind_ == GoalKind::Scale) aim.instances = subject.instances;
   }
-  constexpr std::string_view kVersion = " version ";
   const bool of_all = aims_.empty();
   std::istringstream lines(answer);
   for (std::string line; std::getline(lines, line);) {
     const std::string name = line.substr(0, line.find(':'));
     if (!of_all && !aims_.contains(name)) continue;
     Aim& aim = aims_[name];
-    const std::size_t at = line.find(kVersion);
-    if (at == std::string::npos) continue;
-    aim.version =
-        static_cast<std::uint32_t>(std::strtoul(&line[at + kVersion.size()], nullptr, 10));
+    aim.version = number_after(" version ", line).value_or(aim.version);
+    if (const auto kept = number_after("; keeps ", line)) aim.instances = kept;
   }
 }
 
@@ -134,7 +137,9 @@ std::optional<ChangeEnd> ChangeGoal::judge_removal(const ServicesView& view) con
 
 std::string ChangeGoal::deviation(const services::ServiceStatus* service, Aim& aim) {
   if (service == nullptr || is_taken_down(*service)) return "was taken down";
-  if (aim.instances.value_or(service->wanted) != service->wanted) {
+  // An update that is undone has its earlier number again.
+  const bool counts = kind_ == GoalKind::Scale || !service->failed;
+  if (counts && aim.instances.value_or(service->wanted) != service->wanted) {
     return "was scaled to " + std::to_string(service->wanted);
   }
   if (kind_ == GoalKind::Scale) return "";

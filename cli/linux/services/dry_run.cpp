@@ -38,6 +38,7 @@ std::vector<std::string> previewed_differences(const ChangePreview& preview,
   show("image", old->target.task.image, next->target.task.image);
   show("resources", old->target.task.resources, next->target.task.resources);
   show("instances", instances_word(from), instances_word(to));
+  show("at_least", std::to_string(from.at_least), std::to_string(to.at_least));
   show("schedule", from.schedule, to.schedule);
   show("time_zone", from.time_zone, to.time_zone);
   show("depends_on", separated(from.depends_on, ","), separated(to.depends_on, ","));
@@ -54,7 +55,10 @@ std::string previewed_lines(const ChangePreview& preview) {
   std::istringstream lines(preview.lines);
   for (std::string line; std::getline(lines, line);) {
     const auto keys = previewed_differences(preview, line.substr(0, line.find(':')));
-    text += report_line(keys.empty() ? line : line + "; changes " + separated(keys, ", "));
+    // The scheduler's own list lacks the values, and the keys that make no new version.
+    if (!keys.empty())
+      line = line.substr(0, line.find("; changes ")) + "; changes " + separated(keys, ", ");
+    text += report_line(line);
   }
   return folded_lines(text);
 }

@@ -9,6 +9,7 @@
 #include "engine/base/try.hpp"
 #include "engine/event/encoder.hpp"
 #include "model/reader/services_file.hpp"
+#include "services/state_encoding.hpp"
 #include "text/base64.hpp"
 #include "text/json_writer.hpp"
 #include "text/screen.hpp"
@@ -49,7 +50,7 @@ Result<std::string> offer_services(NamespaceClient& masters, const StoredService
   json.open_object();
   json.key("framework_id").text(stored.framework.id);
   json.key("framework_name").text(stored.framework.name);
-  json.key("encoding").number(kEncoding);
+  json.key("encoding").number(services::oldest_encoding_of(stored.state));
   json.key("state").text(to_base64(handed_state_bytes(stored.state)));
   json.key("dry_run").boolean(dry_run);
   json.close();

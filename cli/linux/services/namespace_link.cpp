@@ -21,8 +21,8 @@ namespace meseta::cli {
 namespace {
 
 // In the order of Change::Kind.
-constexpr std::array kChangeRoutes{"up",   "scale",   "restart",     "rollback",
-                                   "down", "promote", "delete-data", "forget-data"};
+constexpr std::array kChangeRoutes{"up",      "scale",       "restart",     "rollback", "down",
+                                   "promote", "delete-data", "forget-data", "resume",   "resume"};
 constexpr std::chrono::milliseconds kWatchPause{25};
 constexpr std::chrono::microseconds kWatchPausePerService{200};  // Each answer has all of them.
 
@@ -82,6 +82,9 @@ std::string change_body(const AskedChange& asked, bool dry_run) {
   }
   if (asked.change.kind == services::Change::Kind::Up) {
     write_asked_file(asked, json);
+  } else if (asked.change.resumes()) {
+    json.key("with").text(asked.change.kind == services::Change::Kind::ResumeRunning ? "running"
+                                                                                     : "stored");
   } else {
     write_asked_subjects(asked.change, json);
   }

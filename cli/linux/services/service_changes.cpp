@@ -1,5 +1,5 @@
-// `meseta scale`, `restart`, `rollback`, `promote`, `down`, `data delete` and `data forget`:
-// changes of services that run.
+// `meseta scale`, `restart`, `rollback`, `promote`, `down`, `resume`, `data delete` and `data
+// forget`: changes of services that run.
 #include <algorithm>
 
 #include "cli/flags/exit_status.hpp"
@@ -137,6 +137,36 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   return follow_change(**link, asked, *wait);
 }
 
+Result<int> resume_namespace(const Flags& flags) {
+  const std::string with = flags.get("with").value_or("");
+  if (with.empty()) return refuse("expected --with running or --with stored; see `meseta ps`");
+  if (with != "running" && with != "stored")
+    return invalid_value("--with", with, "running or stored");
+  const auto link = chosen_scheduler(flags, {.changes = true});
+  TRY(link);
+  const auto view = (*link)->look(Detail::Brief, "");
+  TRY(view);
+  if (view->space.empty()) return refuse("only a namespace can be held; name one with --namespace");
+  const ChangeKind kind = with == "running" ? ChangeKind::ResumeRunning : ChangeKind::ResumeStored;
+  return follow_change(**link, {{.kind = kind}}, Duration{});
+}
+
+Command resume_command() {
+  static const CommandLine kLine = with_scheduler_choice(
+      {.command = "resume",
+       .summary = "Let a namespace go on that is held after a restore.",
+       .about = "`meseta ps` shows what differs from the backup. Runs of jobs that lie between the "
+                "backup and now are not made up.",
+       .flags = {{.name = "with",
+                  .value = "WHAT",
+                  .help = "Required. running: keep the instances that run, and their number. "
+                          "stored: return to the versions and numbers of the backup."}}});
+  return {Purpose::Services, &kLine, [](const Flags& flags) {
+            const auto status = resume_namespace(flags);
+            return status ? *status : bad_input(without_controls(status.error().message));
+          }};
+}
+
 std::vector<Flag> data_change_flags() {
   return {{.name = "index",
            .value = "N",
@@ -165,7 +195,7 @@ std::vector<Command> service_change_commands() {
            .argument = "SERVICE=N",
            .summary = "Change the number of instances of a service.",
            .about = "Several are separated by commas. The next `meseta up FILE` sets the "
-                    "number of the file again."}),
+                    "number of the file again, if that has `instances`."}),
       change_command<ChangeKind::Restart>(
           with_image_flags({.command = "restart",
                             .argument = "SERVICE",
@@ -202,6 +232,7 @@ std::vector<Command> service_change_commands() {
                       .value = "PATH=VALUE",
                       .help = "Change a value of the file, as for `meseta up`.",
                       .repeatable = true}}}),
+      resume_command(),
       data_command(),
       change_command<ChangeKind::DeleteData>(
           {.command = "data delete",
@@ -213,8 +244,8 @@ std::vector<Command> service_change_commands() {
           {.command = "data forget",
            .argument = "SERVICE",
            .summary = "Give up the data of a service on an agent that is lost.",
-           .about =
-               "The instance starts again with an empty volume. Nothing is deleted on the agent.",
+           .about = "The instance starts again with an empty volume, or in the folder of another "
+                    "agent. Nothing is deleted on the agent.",
            .flags = data_change_flags()})};
 }
 

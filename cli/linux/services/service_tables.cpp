@@ -86,10 +86,21 @@ TableRows unknown_instance_rows(const ServicesView& view) {
 TableRows job_run_rows(const services::ServiceStatus& job) {
   TableRows rows{{"RUN", "VERSION", "BEGAN", "ENDED", "FINISHED", "FAILURE"}};
   for (const services::JobRun& run : job.runs) {
+    if (run.missed()) continue;
     rows.push_back({std::to_string(run.number), std::to_string(run.version), time_cell(run.began),
                     time_cell(run.ended),
                     std::to_string(run.finished) + "/" + std::to_string(run.instances),
                     run.failure});
+  }
+  return rows;
+}
+
+TableRows missed_run_rows(const services::ServiceStatus& job) {
+  TableRows rows{{"MISSED", "FIRST", "LAST", "REASON"}};
+  for (const services::JobRun& run : job.runs) {
+    if (!run.missed()) continue;
+    rows.push_back(
+        {std::to_string(run.instances), time_cell(run.began), time_cell(run.ended), run.failure});
   }
   return rows;
 }
@@ -116,7 +127,7 @@ std::string instances_table(const services::ServiceStatus& service) {
     }
   }
   return left_table(std::move(rows)) + further_table(data_rows({.services = {service}})) +
-         further_table(job_run_rows(service));
+         further_table(job_run_rows(service)) + further_table(missed_run_rows(service));
 }
 
 std::string history_table(const services::ServiceStatus& service) {

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
@@ -188,6 +189,24 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
   });
 }
 
+void warn_of_risks(const services::Stack& stack, bool in_namespace) {
+  for (const services::ServiceSpec& spec : stack.services) {
+    if (spec.terms.at_least > 0 && !in_namespace) {
+      complain("warning: " + spec.name + ": without a namespace, at_least holds only for updates");
+    }
+    if (spec.terms.job || spec.terms.everywhere || !spec.task.data.empty() ||
+        spec.terms.update.order != services::UpdateTerms::Order::Usual)
+      continue;
+    const auto& volumes = spec.task.volumes;
+    const auto writable = std::find_if(volumes.begin(), volumes.end(),
+                                       [](const auto& one) { return !one.read_only; });
+    if (writable == volumes.end()) continue;
+    complain(without_controls("warning: " + spec.name + ": in an update two instances write to " +
+                              writable->host + "; set `update: {order: stop_first}`, or " +
+                              "`start_first` if that is safe"));
+  }
+}
+
 Result<int> up_with_file(const Flags& flags) {
   if (flags.has("standby")) {
     return refuse("--standby takes no file, as the services may have changed when it takes over");
@@ -201,6 +220,7 @@ Result<int> up_with_file(const Flags& flags) {
   TRY(read);
   const auto link = link_for_up(flags, read->stack.space);
   TRY(link);
+  warn_of_risks(read->stack, !read->stack.space.empty());
   AskedChange asked{.change = {.stack = std::move(read->stack)},
                     .facts = {.file = origin_of_stack(flags.argument())},
                     .file = std::move(read->file),

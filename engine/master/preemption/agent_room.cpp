@@ -45,7 +45,7 @@ bool AgentRoom::may_rescind(const OfferRecord& offer, const Text& role) {
         !(guarantee.amounts - guarantee.used).min(offer.resources.ordinary()).empty())
       return false;
   }
-  if (offer.copies == 0 || terms.borrows) return true;
+  if ((offer.copies == 0 && !offer.kept) || terms.borrows) return true;
   const auto own = offer.priority == kNoPriority ? std::nullopt : std::optional(offer.priority);
   const RolePriorities priorities = m_.allocator->quotas().priorities(role);
   return priorities.effective(own, m_.frameworks[offer.framework].info->priority) <

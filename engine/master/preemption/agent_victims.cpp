@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/master/declared_services.hpp"
 #include "engine/master/job_parts.hpp"
 
 namespace meseta::master {
@@ -102,6 +103,34 @@ void AgentVictims::take_away_limit(const Occupant& member) {
                  member.present ? 1 : most + 1);
 }
 
+std::uint32_t AgentVictims::healthy_instances(Slot framework, const Text& service) {
+  const auto [counts, is_new] = healthy_.try_emplace(framework);
+  if (is_new) {
+    m_.tasks.for_each(m_.frameworks[framework].tasks, [&, &by_name = counts->second](Slot task) {
+      const std::string_view name = m_.tasks[task].name.view();
+      if (is_healthy_instance(m_, task)) ++by_name[name.substr(0, name.find('.'))];
+    });
+  }
+  return counts->second[service.view()];
+}
+
+// An instance that does not serve does no harm, and `at_least` does not count it.
+void AgentVictims::weigh_service(const Unit& unit, VictimLevel& level) {
+  for (const Occupant* const member : members_of(unit)) {
+    if (is_job_part(member->task)) return;
+    const TaskRecord& task = m_.tasks[member->task];
+    const DeclaredService* const service =
+        declared_service(m_.frameworks[task.framework], task.name.view());
+    if (service == nullptr) return;
+    if (!is_healthy_instance(m_, member->task)) continue;
+    const std::uint32_t healthy = healthy_instances(task.framework, service->name);
+    level.harm = 1 + service->instances - std::min(healthy, service->instances);
+    if (service->at_least == 0) continue;
+    take_allowance({.name = service->name, .framework = task.framework},
+                   std::int64_t{healthy} - service->at_least, 1);
+  }
+}
+
 Int128 AgentVictims::lost_by(const Quantities& amounts, Time launched) const {
   Int128 share = 0;
   for (std::size_t i = 0; i < kKnownNames; ++i) {
@@ -154,6 +183,7 @@ bool AgentVictims::add_amounts(const Unit& unit, const Claim::OnRole& terms,
     room_.add_gives(first.role, freed, problem_.gives);
     ordinary = freed.ordinary();
   }
+  if (m_.has_services) weigh_service(unit, candidate.level);
   take_guarantees(terms, ordinary, unit.loan ? ordinary : Quantities{});
   candidate.effect.takes_end = static_cast<std::uint32_t>(problem_.takes.size());
   return true;

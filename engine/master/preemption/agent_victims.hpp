@@ -1,12 +1,14 @@
 // AgentVictims is the tasks of one agent that a shape may end, in the form of a VictimProblem.
 //
-// A candidate is a task or a task group. Guarantees and AwayLimits are the allowances. Lost work is
-// the run time of a task times its largest share of the cluster.
+// A candidate is a task or a task group. Guarantees, AwayLimits and the `at_least` of services are
+// the allowances. Lost work is the run time of a task times its largest share of the cluster.
 #pragma once
 
 #include <array>
+#include <map>
 #include <optional>
 #include <span>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -60,6 +62,8 @@ class AgentVictims final : private VictimTest {
   void take_guarantees(const Claim::OnRole& terms, const Quantities& ordinary,
                        const Quantities& returned);
   void take_away_limit(const Occupant& member);
+  [[nodiscard]] std::uint32_t healthy_instances(Slot framework, const Text& service);
+  void weigh_service(const Unit& unit, VictimLevel& level);
   [[nodiscard]] Int128 lost_by(const Quantities& amounts, Time launched) const;
   [[nodiscard]] std::uint32_t add_executor(const Occupant& member, const Claim::OnRole& terms);
   [[nodiscard]] bool add_amounts(const Unit& unit, const Claim::OnRole& terms,
@@ -88,6 +92,7 @@ class AgentVictims final : private VictimTest {
   std::vector<const TaskRecord*> executors_;  // A task of each.
   std::vector<const Occupant*> members_;
   std::vector<Resources> scalars_;  // Of each member, if many sets are tested and no ports count.
+  std::map<Slot, std::map<std::string_view, std::uint32_t>> healthy_;  // By namespace and service.
 };
 
 }  // namespace meseta::master

@@ -14,13 +14,16 @@ constexpr std::size_t kBranchDepthMax = 256;
 
 std::weak_ordering compare_levels(const VictimLevel& a, const VictimLevel& b) {
   if (a.priority != b.priority) return a.priority <=> b.priority;
-  if (a.rank && b.rank) return *a.rank <=> *b.rank;
-  return static_cast<bool>(a.rank) <=> static_cast<bool>(b.rank);
+  const std::weak_ordering by_rank =
+      a.rank && b.rank
+          ? *a.rank <=> *b.rank
+          : std::weak_ordering(static_cast<bool>(a.rank) <=> static_cast<bool>(b.rank));
+  return by_rank != 0 ? by_rank : a.harm <=> b.harm;
 }
 
 void add_lowest(VictimCost& cost, const VictimLevel& level, std::uint32_t tasks) {
   if (cost.levels.empty() || compare_levels(cost.levels.back(), level) != 0) {
-    cost.levels.push_back({level.priority, 0, level.rank});
+    cost.levels.push_back({level.priority, 0, level.rank, level.harm});
   }
   cost.levels.back().tasks += tasks;
 }

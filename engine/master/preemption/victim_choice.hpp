@@ -27,6 +27,8 @@ struct VictimLevel {
   Priority priority = 0;
   std::uint32_t tasks = 1;
   Ref<Rank> rank;  // By a policy. It orders equal priorities. Null comes first.
+  std::uint32_t harm =
+      0;  // It orders equal ranks: 1 for a service, and 1 for each instance it lacks.
 };
 
 struct VictimCost {

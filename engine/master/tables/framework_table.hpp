@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "engine/authorizer/approver.hpp"
@@ -25,6 +26,7 @@
 #include "engine/base/text.hpp"
 #include "engine/constraints/constraint_filter.hpp"
 #include "engine/event/body.hpp"
+#include "engine/event/declared_services.hpp"
 #include "engine/event/info.hpp"
 #include "engine/event/registration_messages.hpp"
 #include "engine/master/tables/id_table.hpp"
@@ -77,7 +79,10 @@ struct FrameworkRecord {
   // All roles that it has had. Tasks and offers refer to a role by its index.
   std::vector<Text> roles;
   bool deactivated = false;  // By its own call.
+  // Of a namespace, ordered by name. Absent until it has declared them to this leader.
+  std::optional<std::vector<DeclaredService>> services = {};
 
+  [[nodiscard]] bool is_namespace() const { return next && next->drain_delay > Duration{}; }
   // Whether it can get offers.
   [[nodiscard]] bool active() const { return state == FrameworkState::Connected && !deactivated; }
 

@@ -22,6 +22,7 @@ struct InverseOfferRecord {
   Link of_agent;
   Link of_framework;
   std::optional<Time> drain_deadline = {};  // Absent: it is for maintenance.
+  bool drain_forced = false;
 };
 
 class InverseOfferTable {

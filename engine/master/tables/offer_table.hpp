@@ -37,6 +37,7 @@ struct OfferRecord {
   Text shape;                       // Valid only if there are copies, like the next.
   Priority priority = kNoPriority;  // See Grant.
   bool held = false;                // Preemption has made the room.
+  bool kept = false;                // It is what a task has released, and has its `priority`.
 };
 
 class OfferTable {

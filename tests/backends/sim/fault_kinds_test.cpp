@@ -98,6 +98,7 @@ const std::vector<Case> kCases = {
     {Trouble::CertificateEnds, "election: a leader without a certificate hands over", "leader"},
     {Trouble::StoreDown, "master: deposed", "all"},
     {Trouble::CompactRegistry, "store: a leader loads a compacted registry", "all"},
+    {Trouble::FailChecks, nullptr},  // These tasks have no checks. See service_promises_test.cpp.
 };
 
 FaultSpec fault_of(const Case& one) {
@@ -173,6 +174,7 @@ TEST(FaultKindsAlone, EachChangesTheRunLeadsSomewhereRareAndIsSurvived) {
   scenario.faults = {absence};
   const Outcome killing = run(scenario);
   for (const Case& one : kCases) {
+    if (one.probe == nullptr) continue;
     SCOPED_TRACE(fault_kind(one.kind).name);
     const Outcome& without = one.after_absence ? killing : peace;
     scenario.faults.clear();

@@ -63,14 +63,7 @@ TEST(ServicesFiles, OfASingleClassOneAgentIsLost) {
 
 TEST(ServicesFiles, AreWholeInAHistory) {
   const Scenario made = *read(web("ports: [80], environment: {A: b}, constraints: ['!x']"));
-  std::string bytes;
-  Encoder(bytes).encode(made);
-  Decoder decoder;
-  decoder.feed(bytes);
-  Scenario again;
-  decoder.decode(again);
-  EXPECT_TRUE(decoder.done());
-  EXPECT_TRUE(again == made);
+  EXPECT_TRUE(decode_scenario(encode_scenario(made), kEncoding) == made);
 }
 
 TEST(ServicesFiles, AnotherWayToWriteThemIsNoNewVersion) {

@@ -51,6 +51,7 @@ struct ContainerConfig {
   // The folder that the task sees as its sandbox, if it shares one with its group. `sandbox` then
   // has only its output.
   std::string shared_sandbox;
+  bool restarts = false;  // See api::kRestartLabel.
   [[nodiscard]] const std::string& working_sandbox() const {
     return shared_sandbox.empty() ? sandbox : shared_sandbox;
   }

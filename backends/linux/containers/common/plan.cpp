@@ -158,6 +158,10 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
     plan.image.stop_signal = words.text();
   } else if (name == "by_image") {
     plan.by_image = true;
+  } else if (name == "restarts") {
+    plan.restarts = true;
+  } else if (name == "replaces_command") {
+    plan.replaces_command = true;
   } else {
     return false;
   }
@@ -267,6 +271,8 @@ std::string to_text(const ContainerPlan& plan) {
   word("image_stop_signal", plan.image.stop_signal);
   word("image_use", plan.image_use);
   if (plan.by_image) line("by_image", "");
+  if (plan.restarts) line("restarts", "");
+  if (plan.replaces_command) line("replaces_command", "");
   word("module_sandbox", plan.module_sandbox);
   word("shared_sandbox", plan.shared_sandbox);
   word("scratch", plan.scratch);

@@ -154,7 +154,9 @@ struct ContainerPlan {
   std::string module_sandbox;          // The sandbox, as these modules know it.
   std::vector<std::string> variables;  // The modules add these `NAME=value`. Not stored.
 
-  std::string shared_sandbox;  // As in ContainerConfig.
+  std::string shared_sandbox;     // As in ContainerConfig.
+  bool restarts = false;          // The same.
+  bool replaces_command = false;  // With `by_image`: no word of the image's command stays.
 
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };

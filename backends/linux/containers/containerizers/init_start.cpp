@@ -14,6 +14,7 @@
 #include <system_error>
 #include <utility>
 
+#include "api/container.hpp"
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
@@ -114,6 +115,7 @@ Result<void> InitStart::write_plan() {
   plan.program = launch.command.program;
   plan.secrets = launch.secrets.folder;
   plan.shared_sandbox = launch.container.shared_sandbox;
+  plan.restarts = launch.container.restarts;
   if (!launch.container.persistent.empty()) plan_persistent_volumes(launch.container, plan);
   hide_secrets_folder(launch.sandboxes.secrets_folder, launch.container, plan);
   if (const auto& size = launch.container.wants.terminal) {
@@ -129,6 +131,9 @@ Result<void> InitStart::write_plan() {
                       std::to_string(launch.sandboxes.headroom_milli), "--kept-fetched",
                       std::filesystem::absolute(launch.sandboxes.fetch_cache, error)});
     plan.by_image = launch.command.by_image;
+    plan.replaces_command = std::ranges::any_of(launch.container.labels, [](const auto& label) {
+      return label.first == api::kReplacesCommandLabel && label.second == "true";
+    });
   }
   if (!plan.fetch.empty() || !plan.pull.empty() || !plan.docker.socket.empty()) {
     add_download_variables(plan.pull_variables);

@@ -154,9 +154,11 @@ std::vector<std::string> image_program(const ContainerPlan& plan, char** argumen
   std::vector<std::string> words = image.entrypoint;
   const bool own = arguments[1] != nullptr;
   // Without an entrypoint, the first word of the image's command is the program.
-  if (words.empty() && own && !image.command.empty()) words.push_back(image.command.front());
+  if (words.empty() && own && !image.command.empty() && !plan.replaces_command)
+    words.push_back(image.command.front());
   if (!own) words.insert(words.end(), image.command.begin(), image.command.end());
-  if (words.empty()) errors.fail("neither the task nor its image names a program");
+  if (words.empty() && !(own && plan.replaces_command))
+    errors.fail("neither the task nor its image names a program");
   for (char** next = arguments + 1; *next != nullptr; ++next) words.emplace_back(*next);
   return words;
 }

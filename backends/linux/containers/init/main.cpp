@@ -48,6 +48,7 @@
 #include "backends/linux/containers/init/program.hpp"
 #include "backends/linux/containers/init/progress.hpp"
 #include "backends/linux/containers/init/relay.hpp"
+#include "backends/linux/containers/init/restart_pause.hpp"
 #include "backends/linux/containers/init/terminal.hpp"
 #include "backends/linux/containers/init/waiting.hpp"
 
@@ -138,20 +139,35 @@ void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors)
   if (status != 0) errors.fail(fetcher.failure(status));
 }
 
-// The first process in the container's namespace. Processes there whose parent ends become its
-// children.
+bool has_inner_init(const ContainerPlan& plan) {
+  return (plan.namespaces & CLONE_NEWPID) != 0 || plan.restarts;
+}
+
+// The first process in the container's namespace, or the one that restarts the program. Processes
+// whose parent ends become its children.
 [[noreturn]] void run_inner_init(const Task& task, const Membership& cgroups, int errors,
                                  int end_pipe) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  const pid_t first = cgroups.fork(ErrorPipe(errors));
-  if (first == 0) run_task(task, ErrorPipe(errors));
-  ErrorPipe(errors).check(first > 0, "fork");
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
+  const auto start = [&](const ErrorPipe& to) {
+    const pid_t child = cgroups.fork(to);
+    if (child == 0) run_task(task, to);
+    to.check(child > 0, "fork");
+    return child;
+  };
+  pid_t first = start(ErrorPipe(errors));
   close(errors);  // The outer init reads it to its end.
   close(protocol::kReportPipe);
   close(protocol::kLock);
   int status = 0;
-  wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), *task.relay,
-           task.plan, status);
+  RestartPause pause;
+  while (!wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), *task.relay,
+                   task.plan, status) &&
+         task.plan.restarts && status != 0) {
+    kill(-first, SIGKILL);
+    if (!pause.wait(end_text(status))) break;
+    first = start(ErrorPipe(STDERR_FILENO));
+  }
   const std::string end = end_text(status);
   static_cast<void>(write(end_pipe, end.data(), end.size()));
   _exit(0);
@@ -192,9 +208,7 @@ void add_console(Task& task) {
     enter_file_system(task.plan, task.requested_user, errors);
   }
   enter_working_folder(task.plan, task.requested_user, errors);
-  if ((task.plan.namespaces & CLONE_NEWPID) != 0) {
-    run_inner_init(task, cgroups, error_pipe, end_pipe);
-  }
+  if (has_inner_init(task.plan)) run_inner_init(task, cgroups, error_pipe, end_pipe);
   cgroups.enter(errors);
   run_task(task, errors);
 }
@@ -250,7 +264,7 @@ std::string run_container(Task task) {
   close(protocol::kReportPipe);
   int status = 0;
   // An inner init expects SIGTERM, and sends the image's signal itself.
-  if ((task.plan.namespaces & CLONE_NEWPID) == 0) read_image(task.folder, task.plan);
+  if (!has_inner_init(task.plan)) read_image(task.folder, task.plan);
   const bool killed =
       wait_for(first, task.signals, AgentWatch(task.life), task.output, relay, task.plan, status);
   end_all(task.plan.cgroups);

@@ -96,7 +96,7 @@ void MemoryCgroup::resize(const ContainerPlan& plan, const ContainerConfig& cont
 
 std::optional<Limitation> MemoryCgroup::limitation(const ContainerPlan& plan, bool alarmed) const {
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
-  if (cgroup == nullptr) return std::nullopt;
+  if (cgroup == nullptr || plan.restarts) return std::nullopt;  // The kernel ends its program.
   const MemoryFiles& files = files_of(controller_);
   const std::string folder = cgroup->folder + "/";
   if (!alarmed && !has_exceeded(controller_, folder)) return std::nullopt;
@@ -110,7 +110,7 @@ std::optional<Limitation> MemoryCgroup::limitation(const ContainerPlan& plan, bo
 // With version 1 the kernel ends only one process, and notifies the agent through a descriptor.
 int MemoryCgroup::alarm(const ContainerPlan& plan) const {
   const ContainerPlan::Cgroup* const cgroup = find_cgroup(controller_, plan);
-  if (cgroup == nullptr || controller_.version != 1) return -1;
+  if (cgroup == nullptr || controller_.version != 1 || plan.restarts) return -1;
   return Cgroups::event(cgroup->folder, "memory.oom_control");
 }
 

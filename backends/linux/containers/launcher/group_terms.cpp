@@ -11,7 +11,7 @@ Result<GroupTerms> GroupTerms::of(const TaskInfo& task, const ContainerConfig& c
   GroupTerms terms;
   for (const auto& [key, value] : container.labels) {
     const bool orders = key == api::kAfterLabel || key == api::kAfterStartLabel;
-    if (!orders && key != api::kSharedSandboxLabel) continue;
+    if (!orders && key != api::kSharedSandboxLabel && key != api::kRestartLabel) continue;
     const std::string label = "label " + key + ": " + quote_input(value) + ": ";
     if (!orders && value == "false") continue;
     if (!task.group || container.parent.empty())
@@ -20,7 +20,7 @@ Result<GroupTerms> GroupTerms::of(const TaskInfo& task, const ContainerConfig& c
       return refuse(label + "expected a container of the type MESOS, not DOCKER");
     if (!orders) {
       if (value != "true") return refuse(label + "expected true or false");
-      terms.shares_sandbox = true;
+      (key == api::kRestartLabel ? terms.restarts : terms.shares_sandbox) = true;
       continue;
     }
     if (!terms.after.empty()) return refuse(label + "a task can wait for only one other");

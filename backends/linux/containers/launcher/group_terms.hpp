@@ -11,6 +11,7 @@ struct GroupTerms {
   std::string after;         // The task that it waits for; empty: none.
   bool after_start = false;  // That task only has to start.
   bool shares_sandbox = false;
+  bool restarts = false;
 
   [[nodiscard]] static Result<GroupTerms> of(const TaskInfo& task,
                                              const ContainerConfig& container);

@@ -111,8 +111,10 @@ Result<void> ContainerLauncher::join_group(NodeId agent, const RunTask& run,
   TRY(terms);
   if (container.parent.empty() || !run.task->group) return {};
   if (terms->shares_sandbox) container.shared_sandbox = container.parent + "/" + kSharedSandbox;
-  std::erase_if(launch.command.files,
-                [](const auto& file) { return file.uri == api::kGroupLabelsUri; });
+  container.restarts = terms->restarts;
+  std::erase_if(launch.command.files, [](const auto& file) {
+    return file.uri == api::kGroupLabelsUri || file.uri == api::kRestartLabelUri;
+  });
   return agents_.at(agent).order.enter(run, *terms);
 }
 

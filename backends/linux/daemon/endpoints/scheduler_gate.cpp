@@ -166,6 +166,8 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
     const auto valid = master::validate_request(request->demand, *info_, with.master.options());
     if (!valid) return refuse("request.demand." + valid.error().message);
   }
+  if (std::holds_alternative<DeclareServices>(call.content) && info_->drain_delay == Duration{})
+    return refuse("request.services: only a namespace of the cluster declares services");
   if (auto* const accept = std::get_if<Accept>(&call.content)) {
     if (with.hook != nullptr) decorate_tasks(*with.hook, call.framework, info_, *accept);
     if (with.agents.has_older()) {

@@ -16,7 +16,9 @@ void write_service_metric(std::size_t number, const std::string& space,
     Value value;
   };
   std::uint64_t success = 0;
+  std::uint64_t missed = 0;
   for (const services::JobRun& run : service.runs) {
+    if (run.missed()) missed = (run.ended - Time{}) / seconds(1);
     if (run.ended != kTimeMax && run.failure.empty()) success = (run.ended - Time{}) / seconds(1);
   }
   const std::array<Row, kServiceMetrics> rows{{
@@ -29,6 +31,8 @@ void write_service_metric(std::size_t number, const std::string& space,
        service.failed ? 1 : 0},
       {"job_success_timestamp_seconds", "End of the latest successful run, or 0.",
        service.job ? success : Value()},
+      {"job_missed_timestamp_seconds", "The latest time of the schedule without a run, or 0.",
+       service.job ? missed : Value()},
   }};
   const Row& row = rows.at(number);
   if (row.value)

@@ -27,7 +27,7 @@ struct ServiceSource {
   std::function<bool(const Space&, const Subject&)> shows;
 };
 
-inline constexpr std::size_t kServiceMetrics = 5;
+inline constexpr std::size_t kServiceMetrics = 6;
 
 // Adds the metric with this number, if the service has it.
 void write_service_metric(std::size_t number, const std::string& space,

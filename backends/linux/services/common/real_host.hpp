@@ -17,6 +17,9 @@ class RealHost final : public services::Host {
     std::function<bool()> master_preempts;
     // Makes the call MESSAGE. It is called within a step of the policy.
     std::function<void(MessageToExecutor)> send;
+    services::AgentTimeouts agent_timeouts = {};
+    // See services::Host. Can be null.
+    std::function<std::string(const std::string&, const std::string&)> host_of_volume = {};
   };
 
   explicit RealHost(Options options) : options_(std::move(options)) {}
@@ -35,6 +38,13 @@ class RealHost final : public services::Host {
   }
   [[nodiscard]] bool master_preempts() const override { return options_.master_preempts(); }
   [[nodiscard]] services::Owner owner() const override { return options_.owner; }
+  [[nodiscard]] services::AgentTimeouts agent_timeouts() const override {
+    return options_.agent_timeouts;
+  }
+  [[nodiscard]] std::string host_of_volume(const std::string& id,
+                                           const std::string& role) const override {
+    return options_.host_of_volume ? options_.host_of_volume(id, role) : "";
+  }
 
  private:
   Options options_;

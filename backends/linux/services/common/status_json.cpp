@@ -1,5 +1,7 @@
 #include "backends/linux/services/common/status_json.hpp"
 
+#include <algorithm>
+
 #include "text/utc_time.hpp"
 
 namespace meseta {
@@ -32,6 +34,7 @@ void write_members(const services::InstanceStatus& instance, JsonWriter& json) {
   write_ports_of(instance.ports, json);
   if (instance.index) json.key("index").number(*instance.index);
   write_texts(instance.companions, json.key("companions"));
+  if (instance.stays) json.key("stays").boolean(true);
 }
 
 void write_members(const services::Address& instance, JsonWriter& json) {
@@ -41,6 +44,7 @@ void write_members(const services::Address& instance, JsonWriter& json) {
   json.key("hostname").text(instance.hostname);
   json.key("address").text(instance.address);
   write_ports_of(instance.ports, json);
+  if (instance.unconfirmed) json.key("unconfirmed").boolean(true);
 }
 
 void write_members(const services::VolumeStatus& volume, JsonWriter& json) {
@@ -61,6 +65,12 @@ void write_members(const services::VersionStatus& version, JsonWriter& json) {
 }
 
 void write_members(const services::JobRun& run, JsonWriter& json) {
+  if (run.missed()) {
+    json.key("first").text(utc_text(run.began.ns));
+    json.key("last").text(utc_text(run.ended.ns));
+    json.key("times").number(run.instances);
+    return json.key("reason").text(run.failure);
+  }
   json.key("number").number(run.number);
   json.key("version").number(run.version);
   json.key("began").text(utc_text(run.began.ns));
@@ -110,7 +120,8 @@ services::InstanceStatus instance_from(Json one) {
           .address = text_in(one, "address"),
           .ports = ports_at(one),
           .index = json_at(one, "index") ? std::optional(count_at(one, "index")) : std::nullopt,
-          .companions = texts_in(one, "companions")};
+          .companions = texts_in(one, "companions"),
+          .stays = is_set(one, "stays")};
 }
 
 }  // namespace
@@ -129,6 +140,7 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   json.key("version").number(status.version);
   json.key("wanted").number(status.wanted);
   json.key("healthy").number(status.healthy);
+  json.key("at_least").number(status.at_least);
   json.key("detail").text(status.detail);
   if (status.next_run != kTimeMax) json.key("next_run").text(utc_text(status.next_run.ns));
   json.key("waiting").number(status.waiting);
@@ -141,7 +153,10 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   if (instances) {
     write_objects(status.instances, json.key("instances"));
     write_objects(status.history, json.key("history"));
-    write_objects(status.runs, json.key("runs"));
+    const auto first_run = std::partition_point(status.runs.begin(), status.runs.end(),
+                                                [](const auto& run) { return run.missed(); });
+    write_objects(std::vector(first_run, status.runs.end()), json.key("runs"));
+    write_objects(std::vector(status.runs.begin(), first_run), json.key("missed"));
   }
   json.close();
 }
@@ -160,7 +175,8 @@ services::ServiceStatus status_from(Json object) {
                                  .waiting = count_at(object, "waiting"),
                                  .updated = count_at(object, "updated"),
                                  .role = text_in(object, "role"),
-                                 .resources = text_in(object, "resources")};
+                                 .resources = text_in(object, "resources"),
+                                 .at_least = count_at(object, "at_least")};
   for (const Json one : list_in(object, "instances")) {
     status.instances.push_back(instance_from(one));
   }
@@ -172,6 +188,12 @@ services::ServiceStatus status_from(Json object) {
     status.history.push_back({count_at(one, "version"), text_in(one, "outcome"),
                               text_in(one, "author"), time_at(one, "at", {}), text_in(one, "image"),
                               texts_in(one, "changes")});
+  }
+  for (const Json one : list_in(object, "missed")) {
+    status.runs.push_back({.began = time_at(one, "first", {}),
+                           .ended = time_at(one, "last", {}),
+                           .instances = count_at(one, "times"),
+                           .failure = text_in(one, "reason")});
   }
   for (const Json one : list_in(object, "runs")) {
     status.runs.push_back({.number = count_at(one, "number"),
@@ -195,8 +217,8 @@ services::Addresses addresses_from(Json object) {
     std::vector<services::Address>& all = addresses[name];
     for (const Json item : list_in(listed, "")) {
       const services::InstanceStatus one = instance_from(item);
-      all.push_back(
-          {one.task, one.version, one.index.value_or(0), one.hostname, one.address, one.ports});
+      all.push_back({one.task, one.version, one.index.value_or(0), one.hostname, one.address,
+                     one.ports, is_set(item, "unconfirmed")});
     }
   }
   return addresses;

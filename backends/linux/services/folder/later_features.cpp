@@ -7,8 +7,19 @@ namespace meseta {
 
 namespace {
 
-const char* later_key(const services::ServiceSpec& spec) {
-  const auto& [name, task, terms] = spec;
+const char* key_of_state_encoding(const services::ServiceSpec& spec) {
+  if (spec.terms.at_least != 0) return "at_least";
+  if (spec.terms.update.order == services::UpdateTerms::Order::StopFirst) return "update.order";
+  for (const services::Companion& sidecar : spec.task.sidecars) {
+    if (sidecar.before_steps) return "before_steps";
+    if (sidecar.restarts) return "restart";
+  }
+  return nullptr;
+}
+
+const char* key_of_namespaces_encoding(const services::ServiceSpec& spec) {
+  const services::TaskSpec& task = spec.task;
+  const services::Terms& terms = spec.terms;
   const bool refers = std::any_of(task.environment.begin(), task.environment.end(),
                                   [](const services::NamedText& one) { return one.reference; });
   for (const auto& [key, used] : {std::pair{"data", !task.data.empty()},
@@ -30,20 +41,28 @@ const char* later_key(const services::ServiceSpec& spec) {
   return nullptr;
 }
 
+std::string first_key(const services::Change& change,
+                      const char* (*key_of)(const services::ServiceSpec&)) {
+  for (const services::ServiceSpec& spec : change.stack.services) {
+    if (const char* const key = key_of(spec))
+      return "`" + std::string(key) + "` of '" + spec.name + "'";
+  }
+  return "";
+}
+
 }  // namespace
 
-std::string later_feature(const services::Change& change) {
+std::string later_feature(const services::Change& change, std::uint32_t encoding) {
   using enum services::Change::Kind;
+  if (encoding >= services::kStateEncoding) return "";
+  std::string latest = first_key(change, key_of_state_encoding);
+  if (!latest.empty() || encoding >= services::kNamespacesEncoding) return latest;
   if (change.kind == Promote) return "`meseta promote`";
   if (change.kind == DeleteData || change.kind == ForgetData) return "`meseta data`";
   for (const services::Change::Subject& subject : change.subjects) {
     if (subject.version != 0) return "`meseta rollback --to`";
   }
-  for (const services::ServiceSpec& spec : change.stack.services) {
-    if (const char* const key = later_key(spec))
-      return "`" + std::string(key) + "` of '" + spec.name + "'";
-  }
-  return "";
+  return first_key(change, key_of_namespaces_encoding);
 }
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// A later feature is a part of a change that a scheduler of state format 1 or 2 would not see.
+// A later feature is a part of a change that a scheduler of an earlier encoding would not see.
 #pragma once
 
 #include <string>
@@ -8,6 +8,6 @@
 namespace meseta {
 
 // The first one, as users write it: `meseta promote`, or a key of services files. Empty: none.
-[[nodiscard]] std::string later_feature(const services::Change& change);
+[[nodiscard]] std::string later_feature(const services::Change& change, std::uint32_t encoding);
 
 }  // namespace meseta

@@ -32,11 +32,14 @@ struct ServicesFormat {
 constexpr ServicesFormat kServicesFormat1{"meseta services 1\n", 8};
 constexpr ServicesFormat kServicesFormat2{"meseta services 2\n", services::kFactsEncoding};
 constexpr ServicesFormat kServicesFormat3{"meseta services 3\n", 12};
+constexpr ServicesFormat kServicesFormat4{"meseta services 4\n", services::kStateEncoding};
 
 // The latest one if the text begins with no other.
 ServicesFormat services_format_in(std::string_view text) {
-  if (text.starts_with(kServicesFormat1.line)) return kServicesFormat1;
-  return text.starts_with(kServicesFormat2.line) ? kServicesFormat2 : kServicesFormat3;
+  for (const ServicesFormat& one : {kServicesFormat1, kServicesFormat2, kServicesFormat3}) {
+    if (text.starts_with(one.line)) return one;
+  }
+  return kServicesFormat4;
 }
 
 // That of the scheduler that has led last.
@@ -153,8 +156,8 @@ Result<StoredServices> StateFolder::load() const {
 Result<ServicesReport> StateFolder::report() const {
   ServicesReport report;
   const std::string status = path_ + "/status";
-  const bool is_whole =
-      format_of_state(path_).line == kServicesFormat3.line && access(status.c_str(), F_OK) == 0;
+  const bool is_whole = format_of_state(path_).encoding >= kServicesFormat3.encoding &&
+                        access(status.c_str(), F_OK) == 0;
   TRY(unseal(is_whole ? status : path_ + "/report", report));
   return report;
 }
@@ -162,7 +165,7 @@ Result<ServicesReport> StateFolder::report() const {
 Result<void> StateFolder::store(const FrameworkRegistration& framework,
                                 const std::vector<ChangeAnswer>& answers,
                                 const services::State& state) {
-  std::string bytes = sealed(kServicesFormat3, framework, answers, state);
+  std::string bytes = sealed(kServicesFormat4, framework, answers, state);
   if (bytes == stored_) return {};
   if (auto written = write_named(path_ + "/state", bytes); !written) {
     std::error_code ignored;
@@ -190,9 +193,8 @@ void StateFolder::forget() {
 Result<std::string> StateFolder::submit(const ChangeRequest& request) const {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   std::string id = std::to_string(now.count()) + "-" + new_secret();
-  const auto format = has_scheduler() ? format_of_state(path_) : kServicesFormat3;
-  const std::string feature =
-      format.line == kServicesFormat3.line ? "" : later_feature(request.change);
+  const auto format = has_scheduler() ? format_of_state(path_) : kServicesFormat4;
+  const std::string feature = later_feature(request.change, format.encoding);
   if (!feature.empty()) {
     return refuse("the scheduler in " + path_ + " is too old for " + feature +
                   "; restart it with this version of meseta, which restarts no instance");

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/codec/ids.hpp"
+#include "api/service_task.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/io/store/held_framework.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
@@ -51,13 +52,18 @@ std::vector<SeenVolume> ClusterSurvey::volumes() const {
   for (const Slot slot : master_.agents().ordered()) {
     const AgentRecord& agent = master_.agents()[slot];
     if (!agent.accounted) continue;
+    const Registry::Agent* const stored = master_.registry().agent(agent.id);
+    const bool offered =
+        agent.state == AgentState::Registered && stored != nullptr && !stored->deactivated;
     master_.allocator()->total(agent.id).for_each([&](const Resource& disk) {
       if (!disk.persistent_volume() || services::volume_mark(disk).empty()) return;
       const std::string id = disk.disk->persistence_id.str();
       all.push_back({.mark = std::string(services::volume_mark(disk)),
                      .name = maker_of_volume(id),
                      .principal = disk.reservations->back().principal.str(),
-                     .shown = {id, agent.info->hostname.str()}});
+                     .shown = {id, agent.info->hostname.str()},
+                     .role = disk.reservations->back().role.str(),
+                     .offered = offered});
     });
   }
   if (all.empty()) return all;
@@ -138,6 +144,14 @@ ClusterNews ClusterSurvey::news(std::uint64_t writes) {
 void ClusterSurvey::complete(NamespaceOrder& order, const std::string& framework_id) const {
   if (!framework_id.empty() && master_.registry().removed(api::framework_id(framework_id))) {
     order.removed = framework_id;
+  }
+  const Slot own = order.change.change.resumes() && !framework_id.empty()
+                       ? master_.frameworks().find(api::framework_id(framework_id))
+                       : kNoSlot;
+  if (own != kNoSlot) {
+    master_.task_table().for_each(master_.frameworks()[own].tasks, [&](Slot slot) {
+      order.change.facts.running.push_back(api::running_task(*master_.task_table()[slot].info));
+    });
   }
   const std::optional<Adoption>& adoption = order.change.adoption;
   const Slot adoptee = adoption && !adoption->framework_id.empty()

@@ -3,6 +3,7 @@
 #include "backends/linux/services/common/status_json.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/encoder.hpp"
+#include "services/state_encoding.hpp"
 #include "services/version_history.hpp"
 #include "text/base64.hpp"
 
@@ -31,10 +32,18 @@ struct TextEraser {
   }
 };
 
-std::string encoded_without_texts(services::State state) {
+// No preview depends on these, and with them an earlier program could read none.
+void forget_earlier_counts(services::State& state) {
+  for (services::Service& service : state.services) {
+    service.scaled = false;
+    service.instances_before.reset();
+  }
+}
+
+std::string encoded_without_texts(services::State state, std::uint32_t encoding) {
   TextEraser()("", state);
   std::string bytes;
-  Encoder(bytes, kEncoding).encode(state);
+  Encoder(bytes, encoding).encode(state);
   return to_base64(bytes);
 }
 
@@ -58,9 +67,13 @@ Result<void> write_dry_run(const services::Change& change, const services::Chang
     json.close();
   }
   json.close();
-  json.key("encoding").number(kEncoding);
-  json.key("before").text(encoded_without_texts(std::move(before)));
-  json.key("after").text(encoded_without_texts(std::move(after)));
+  forget_earlier_counts(before);
+  forget_earlier_counts(after);
+  const std::uint32_t encoding =
+      std::max(services::oldest_encoding_of(before), services::oldest_encoding_of(after));
+  json.key("encoding").number(encoding);
+  json.key("before").text(encoded_without_texts(std::move(before), encoding));
+  json.key("after").text(encoded_without_texts(std::move(after), encoding));
   return {};
 }
 

@@ -31,7 +31,8 @@ Result<EntryBody> entry_body(std::string_view value) {
   std::uint32_t format = 0;
   std::istringstream(line) >> word >> format >> body.encoding >> kind;
   body.sealed = kind == "sealed";
-  if (word == kServiceEntryWord && (format > kServiceEntryFormat || body.encoding > kEncoding)) {
+  if (word == kServiceEntryWord &&
+      (format > kServiceEntryFormat || body.encoding > services::kStateEncoding)) {
     return refuse("is of a later version; upgrade this master");
   }
   if (line != entry_line(body)) return refuse("is damaged; see `meseta registry restore`");
@@ -44,13 +45,15 @@ std::string namespace_of_entry(std::string_view name) {
   return std::string(name.substr(0, name.find('/')));
 }
 
-void mark_namespaces_restored(RegistryEntries& entries) {
+std::set<std::string> mark_namespaces_restored(RegistryEntries& entries, bool resumes) {
   std::set<std::string> names;
   for (const auto& [name, value] : entries) names.insert(namespace_of_entry(name));
   names.erase("");
   for (const std::string& name : names) {
-    entries[std::string(kNamespaceEntries) + name + kRestoredEntry] = entry_value({});
+    entries[std::string(kNamespaceEntries) + name + kRestoredEntry] =
+        entry_value({resumes ? kResumesAtOnce : ""});
   }
+  return names;
 }
 
 }  // namespace meseta

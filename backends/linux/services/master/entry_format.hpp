@@ -4,25 +4,28 @@
 //     services/NAMESPACE/SERVICE       the service, with numbers in place of tasks and instances
 //     services/NAMESPACE/SERVICE/tN    the task of some versions; sealed if it has secrets
 //     services/NAMESPACE/SERVICE/iN    the instances of 64 launches in a row
-//     services/NAMESPACE/.restored     it is from a backup, and no master has run it since
-//     services.answer/NAMESPACE/ID     the answer to a request
+//     services/NAMESPACE/.restored     it is from a backup, and held; with the body `resume` it is
+//     not services.answer/NAMESPACE/ID     the answer to a request
 //
 // A value is the line `meseta-services FORMAT ENCODING plain|sealed CRC32`, and the Encoder's
 // bytes.
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 
 #include "backends/linux/io/store/registry_store.hpp"
 #include "engine/event/decoder.hpp"
+#include "services/visit_all.hpp"
 
 namespace meseta {
 
 inline constexpr std::string_view kNamespaceEntries = "services/";
 inline constexpr std::string_view kAnswerEntries = "services.answer/";
 inline constexpr const char* kRestoredEntry = "/.restored";
+inline constexpr const char* kResumesAtOnce = "resume";
 
 struct EntryBody {
   std::string bytes;
@@ -38,13 +41,19 @@ struct EntryBody {
 
 // Empty if it is no entry of a namespace.
 [[nodiscard]] std::string namespace_of_entry(std::string_view name);
-void mark_namespaces_restored(RegistryEntries& entries);
+// Returns their names. `resumes`: they are not held.
+std::set<std::string> mark_namespaces_restored(RegistryEntries& entries, bool resumes);
+
+template <class T>
+[[nodiscard]] EntryBody encoded_body(const T& value, std::uint32_t encoding) {
+  EntryBody body{.encoding = encoding};
+  Encoder(body.bytes, encoding).encode(value);
+  return body;
+}
 
 template <class T>
 [[nodiscard]] std::string encoded_bytes(const T& value) {
-  std::string bytes;
-  Encoder(bytes).encode(value);
-  return bytes;
+  return encoded_body(value, kEncoding).bytes;
 }
 
 template <class T>
@@ -59,7 +68,7 @@ template <class T>
 template <class T>
 [[nodiscard]] T unshared_copy(const T& value) {
   T copy;
-  static_cast<void>(decode_entry({encoded_bytes(value)}, copy));
+  static_cast<void>(decode_entry(encoded_body(value, services::kStateEncoding), copy));
   return copy;
 }
 

@@ -10,6 +10,7 @@
 #include "engine/resources/text_form.hpp"
 #include "model/reader/services_file.hpp"
 #include "services/change.hpp"
+#include "services/state_encoding.hpp"
 
 namespace meseta {
 
@@ -78,9 +79,10 @@ const char* flaw_of(const services::TaskSpec& task) {
 const char* flaw_of(const services::Terms& terms) {
   const services::UpdateTerms& update = terms.update;
   if (std::max({terms.instances, terms.at_once, terms.retries, update.at_once, update.unavailable,
-                update.canary}) > kHandedItemsMax) {
+                update.canary, terms.at_least}) > kHandedItemsMax) {
     return "a number of instances";
   }
+  if (update.order > services::UpdateTerms::Order::StopFirst) return "an order";
   return std::min(terms.backoff, terms.backoff_max) < milliseconds(100) ? "a backoff" : nullptr;
 }
 
@@ -107,12 +109,19 @@ const char* flaw_of(const services::Service& service) {
     }
   }
   const auto disordered = [](const auto& a, const auto& b) { return a.index >= b.index; };
+  const std::vector<services::Binding>& bindings = service.bindings;
+  if (std::adjacent_find(bindings.begin(), bindings.end(), disordered) != bindings.end() ||
+      (!bindings.empty() && bindings.back().index >= services::kInstancesMax) || service.adopted ||
+      service.instances_before.value_or(0) > services::kInstancesMax) {
+    return "the places of instances";
+  }
   const auto end = service.volumes.end();
   return std::adjacent_find(service.volumes.begin(), end, disordered) == end ? nullptr : "volumes";
 }
 
 const char* flaw_of(const services::State& state) {
   if (!state.listings.empty() || !state.origins.empty()) return "listings";
+  if (state.held) return "a hold";
   const std::string* before = nullptr;
   for (const services::Service& service : state.services) {
     if (before != nullptr && *before >= service.name) return "the order of the services";
@@ -193,12 +202,12 @@ std::string handed_state_bytes(services::State state) {
     }
   }
   std::string bytes;
-  Encoder(bytes, kEncoding).encode(state);
+  Encoder(bytes, services::oldest_encoding_of(state)).encode(state);
   return bytes;
 }
 
 Result<services::State> read_handed_state(std::string_view bytes, std::uint32_t encoding) {
-  if (encoding < services::kNamespacesEncoding || encoding > kEncoding) {
+  if (encoding < services::kNamespacesEncoding || encoding > services::kStateEncoding) {
     return refuse("it has the encoding " + std::to_string(encoding) +
                   "; use the same version of meseta as the master");
   }

@@ -14,7 +14,7 @@
 
 namespace meseta {
 
-// In the present encoding, and without the listings.
+// In services::oldest_encoding_of() the state, and without the listings.
 [[nodiscard]] std::string handed_state_bytes(services::State state);
 [[nodiscard]] Result<services::State> read_handed_state(std::string_view bytes,
                                                         std::uint32_t encoding);

@@ -6,6 +6,7 @@
 
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/services/common/real_host.hpp"
+#include "services/recovery.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {
@@ -38,7 +39,10 @@ void HostedNamespace::load(const RegistryEntries& entries) {
     lock_ = state.error().message;
     return run({});
   }
-  if (entries_.restored()) state->note_restored(shared_.reactor.clock().now());
+  if (entries_.restored()) {
+    state->note_restored(now());
+    if (!state->held) services::resume(*state, services::Change::Kind::ResumeStored, {.at = now()});
+  }
   if (head_.has_listing_clients) clients_awaited_until_ = now() + kListingClientsWait;
   create(head_, *std::move(state));
 }
@@ -70,13 +74,24 @@ void HostedNamespace::run(services::State state) {
       .owner = {.name = head_.volume_name, .principal = head_.principal, .in_cluster = true},
       .publication = [this] { return publication(); },
       .master_preempts = [this] { return framework_.preemption().enabled; },
-      .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); }};
+      .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); },
+      .agent_timeouts = shared_.agent_timeouts,
+      .host_of_volume = std::bind_front(&HostedNamespace::host_of_volume, this)};
   policy_ = std::make_unique<services::ServicesPolicy>(std::move(state),
                                                        std::make_shared<RealHost>(std::move(host)),
                                                        std::make_shared<Re2Matchers>());
   touched_ = renewed_ = true;
   agents_revision_ = 0;
   tell_agents();
+}
+
+std::string HostedNamespace::host_of_volume(const std::string& id, const std::string& role) const {
+  for (const SeenVolume* const one : shared_.cluster.volumes(head_.volume_name)) {
+    if (one->shown.id == id && one->principal == head_.principal && one->role == role &&
+        one->offered)
+      return one->shown.hostname;
+  }
+  return "";
 }
 
 // Only services with slots ask for agents.
@@ -87,12 +102,22 @@ void HostedNamespace::tell_agents() {
     return;
   }
   agents_revision_ = shared_.cluster.agents_revision();
+  const bool needed_gpus = state().needs_gpus();
   policy_->set_agents(shared_.cluster.agents());
+  if (state().needs_gpus() != needed_gpus && subscription_.info()) subscribe();
   framework_.wake();
 }
 
 Result<std::string> HostedNamespace::change(const services::Change& change,
-                                            const services::ChangeFacts& facts) {
+                                            services::ChangeFacts facts) {
+  std::map<AgentId, Ref<AgentInfo>> agents;
+  if (!facts.running.empty()) {
+    for (const services::KnownAgent& one : shared_.cluster.agents()) agents[one.id] = one.info;
+  }
+  for (services::ChangeFacts::RunningTask& task : facts.running) {
+    const auto stray = state().strays.find(Text(task.name));
+    if (stray != state().strays.end()) task.agent = agents[stray->second.agent];
+  }
   auto lines = policy_->change(change, facts);
   if (!lines) return lines;
   if (change.kind == services::Change::Kind::Up) head_.lost = false;
@@ -227,6 +252,7 @@ std::vector<UnknownVolume> HostedNamespace::unknown_volumes() {
 std::vector<std::string> HostedNamespace::problems() const {
   if (!lock_.empty()) return {"it is locked, and its instances run unwatched: " + lock_};
   std::vector<std::string> all;
+  if (state().held) all.emplace_back(services::kHeldText);
   if (head_.lost)
     all.emplace_back("the registry has lost its services; run `meseta up` with their files");
   const std::string& refusal = subscription_.refusal();
@@ -252,7 +278,7 @@ NamespaceView HostedNamespace::frame() {
                      .user = head_.user,
                      .framework_id = head_.framework_id,
                      .listed = publication() == services::Publication::Current,
-                     .whole = lock_.empty() && !head_.lost,
+                     .whole = lock_.empty() && !head_.lost && !state().held,
                      .problems = problems()};
   if (lock_.empty()) view.unknown_volumes = unknown_volumes();
   for (const auto& [task, stray] : state().strays) {

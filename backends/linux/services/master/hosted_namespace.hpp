@@ -28,6 +28,7 @@ class HostedNamespace {
     RemoteFramework::Connect connect;
     SecretsKey key;
     KnownCluster cluster;
+    services::AgentTimeouts agent_timeouts;
   };
 
   HostedNamespace(Shared& shared, std::string name);
@@ -41,7 +42,7 @@ class HostedNamespace {
   [[nodiscard]] const std::string& lock() const { return lock_; }  // Empty: it is not locked.
 
   [[nodiscard]] Result<std::string> change(const services::Change& change,
-                                           const services::ChangeFacts& facts);
+                                           services::ChangeFacts facts);
   void set_listings(ListingProgress progress);
   void hear(const ClusterNews& news);
   // An operator has removed its framework. That is `down` for all its services.
@@ -55,6 +56,7 @@ class HostedNamespace {
 
  private:
   void run(services::State state);
+  [[nodiscard]] std::string host_of_volume(const std::string& id, const std::string& role) const;
   void tell_agents();
   void subscribe();
   void follow_refusal();

@@ -110,8 +110,13 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
         if (const auto tenure = weak.lock()) tenure->store(shared);
       });
     };
+    const MasterOptions& terms = options_.master.options();
     thread_ = std::make_unique<SchedulerThread>(
-        NamespaceScheduler::Options{key_, options_.master.options().preemption.enabled, pass},
+        NamespaceScheduler::Options{key_,
+                                    terms.preemption.enabled,
+                                    pass,
+                                    {terms.agent_ping_interval * terms.agent_pings_missed_max,
+                                     terms.agent_reregister_timeout}},
         std::exchange(entries_, {}), std::move(news));
   }
 

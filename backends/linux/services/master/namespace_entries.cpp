@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "services/state_encoding.hpp"
 
 namespace meseta {
 
@@ -81,8 +82,9 @@ class NamespaceEntries::Writer {
       : entry_(std::move(entry)), head_(head), key_(key), stored_(stored), changes_(changes) {}
 
   void write(const services::Service& service) {
+    encoding_ = services::oldest_encoding_of(service);
     services::Service::visit_fields(service, *this);
-    parts_[entry_] = {bytes_};
+    parts_[entry_] = {.bytes = bytes_, .encoding = encoding_};
     for (const auto& [name, body] : parts_) {
       const auto before = stored_.parts.extract(name);
       if (!before || before.mapped() != body) changes_.push_back({name, entry_value(body)});
@@ -97,7 +99,9 @@ class NamespaceEntries::Writer {
   }
 
   void operator()(const char* /*name*/, const auto& value) { put(value); }
-  void since(std::uint32_t /*since*/, const char* /*name*/, const auto& value) { put(value); }
+  void since(std::uint32_t since, const char* /*name*/, const auto& value) {
+    if (encoding_ >= since) put(value);
+  }
 
  private:
   template <class T>
@@ -105,7 +109,7 @@ class NamespaceEntries::Writer {
     if constexpr (HoldsTask<T>) {
       T::visit_fields(value, *this);
     } else {
-      encoder_.encode(value);
+      Encoder(bytes_, encoding_).encode(value);
     }
   }
   void put(const std::optional<services::Version>& version) {
@@ -142,8 +146,10 @@ class NamespaceEntries::Writer {
     if (!used_.insert(number).second || (!is_new && !gains_secrecy(same->second, task))) return;
     tasks[number] = {task, seals};
     const std::string name = task_entry(entry_, number);
-    const std::string bytes = encoded_bytes(task);
-    changes_.push_back({name, entry_value({seals ? key_.seal(name, bytes) : bytes, seals})});
+    EntryBody body = encoded_body(task, services::oldest_encoding_of(task));
+    body.sealed = seals;
+    if (seals) body.bytes = key_.seal(name, body.bytes);
+    changes_.push_back({name, entry_value(body)});
   }
   [[nodiscard]] bool gains_secrecy(const StoredTask& stored, const services::TaskSpec& task) const {
     const auto is_known = [](const auto& now, const auto& was) {
@@ -159,6 +165,7 @@ class NamespaceEntries::Writer {
   const SecretsKey& key_;
   StoredService& stored_;
   std::vector<EntryChange>& changes_;
+  std::uint32_t encoding_ = kEncoding;
   std::string bytes_;
   Encoder encoder_{bytes_};
   std::map<std::string, EntryBody> parts_;
@@ -273,12 +280,18 @@ Result<services::State> NamespaceEntries::load(const RegistryEntries& entries,
                         "counts other services than there are; see `meseta registry restore`");
   }
   std::erase_if(others_, [](const std::string& name) { return !name.ends_with(kRestoredEntry); });
+  if (restored()) {
+    const auto mark = body_in(entries, root_ + kRestoredEntry);
+    state.held = !mark || mark->bytes != kResumesAtOnce;
+  }
   return state;
 }
 
 void NamespaceEntries::store(const NamespaceHead& head, const services::State& state, bool all,
                              std::vector<EntryChange>& changes) {
-  for (const std::string& name : std::exchange(others_, {})) changes.push_back({name});
+  if (!state.held) {
+    for (const std::string& name : std::exchange(others_, {})) changes.push_back({name});
+  }
   const EntryBody body{
       encoded_bytes(HeadEntry{head, state.launches, state.gaps, state.services.size()})};
   if (std::exchange(head_, body) != body) changes.push_back({root_, entry_value(body)});

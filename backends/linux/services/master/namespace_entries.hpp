@@ -74,7 +74,8 @@ class NamespaceEntries {
   SecretsKey& key_;
   EntryBody head_;
   std::map<std::string, StoredService> services_;
-  std::set<std::string> others_;  // Entries that the next write removes.
+  std::set<std::string>
+      others_;  // Entries that the next write of a state that is not held removes.
 };
 
 }  // namespace meseta

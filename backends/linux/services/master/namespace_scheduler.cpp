@@ -44,7 +44,9 @@ NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, Regist
       preemption_{.enabled = options.preemption},
       editions_(static_cast<std::uint64_t>(reactor.clock().now().ns)),
       answers_(entries),
-      shared_{.reactor = reactor, .key = std::move(options.key)} {
+      shared_{.reactor = reactor,
+              .key = std::move(options.key),
+              .agent_timeouts = options.agent_timeouts} {
   shared_.connect = [this](std::string subscribe, MasterLink::Listener listener, Duration pause) {
     return std::make_unique<Link>(*this, std::move(subscribe), std::move(listener), pause);
   };

@@ -29,6 +29,7 @@ class NamespaceScheduler {
     SecretsKey key;
     bool preemption = false;
     std::function<void(NamespaceBatch)> pass;  // The first batch has all views.
+    services::AgentTimeouts agent_timeouts = {};
   };
 
   NamespaceScheduler(Reactor& reactor, Options options, RegistryEntries entries,

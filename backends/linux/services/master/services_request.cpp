@@ -33,7 +33,8 @@ std::optional<AskedKind> kind_of_verb(std::string_view verb) {
                                                             {"promote", AskedKind::Promote},
                                                             {"down", AskedKind::Down},
                                                             {"delete-data", AskedKind::DeleteData},
-                                                            {"forget-data", AskedKind::ForgetData}};
+                                                            {"forget-data", AskedKind::ForgetData},
+                                                            {"resume", AskedKind::ResumeStored}};
   const auto found = kKinds.find(verb);
   return found == kKinds.end() ? std::nullopt : std::optional(found->second);
 }
@@ -246,6 +247,13 @@ Result<ServicesRequest> read_services_request(const std::string& space, std::str
       TRY(image);
       request.facts.images.push_back(*std::move(image));
     }
+  }
+  if (request.change.resumes()) {
+    const std::string with = keys->text("with");
+    keys->expect(with == "running" || with == "stored", "with", "running or stored");
+    if (with == "running") request.change.kind = AskedKind::ResumeRunning;
+    TRY(keys->finish());
+    return request;
   }
   TRY(kind == AskedKind::Up ? read_sent_stack(*keys, space, request)
                             : read_change_subjects(*keys, request.change));

@@ -34,6 +34,8 @@ struct SeenVolume {
   std::string name;  // Of the framework that has made it.
   std::string principal;
   UnknownVolume shown;
+  std::string role;
+  bool offered = false;  // Its agent is connected, and not deactivated.
 
   friend bool operator==(const SeenVolume&, const SeenVolume&) = default;
 };

@@ -42,7 +42,8 @@ TEST_F(HandedStates, AllButTheListingsArrives) {
 }
 
 TEST_F(HandedStates, AnEncodingThatIsTooOldOrTooNewIsRefused) {
-  for (const std::uint32_t encoding : {services::kNamespacesEncoding - 1, kEncoding + 1}) {
+  for (const std::uint32_t encoding :
+       {services::kNamespacesEncoding - 1, services::kStateEncoding + 1}) {
     EXPECT_THAT(error(encoded_bytes(state), encoding), HasSubstr("same version of meseta"));
   }
 }

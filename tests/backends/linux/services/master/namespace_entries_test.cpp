@@ -168,7 +168,7 @@ TEST_F(EntriesOfANamespace, EntriesThatCannotBeReadCanBeRemoved) {
 TEST_F(EntriesOfANamespace, TheMarkOfABackupLastsUntilTheNextWrite) {
   web();
   store();
-  mark_namespaces_restored(registry);
+  mark_namespaces_restored(registry, true);
   ASSERT_EQ(load(), "");
   EXPECT_TRUE(entries->restored());
   EXPECT_THAT(store(), UnorderedElementsAre("-services/shop/.restored"));

@@ -1,0 +1,22 @@
+// A RestartPause is the wait before a program that has failed starts again in its container.
+//
+// It doubles from 1 s to 32 s, and begins anew after a run that was longer than that.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+namespace meseta::init {
+
+class RestartPause {
+ public:
+  // Tells the task's log how the program has ended. False: SIGTERM or SIGQUIT has come, which must
+  // be blocked.
+  [[nodiscard]] bool wait(const std::string& end);
+
+ private:
+  std::chrono::seconds next_{1};
+  std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
+};
+
+}  // namespace meseta::init

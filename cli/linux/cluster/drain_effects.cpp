@@ -1,0 +1,83 @@
+#include "cli/linux/cluster/drain_effects.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/linux/services/common/status_json.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kEffectsLook = seconds(1);
+constexpr Duration kStuckDrain = seconds(10);  // Offers for a replacement can take a few seconds.
+
+// By names such as `shop/db`. None if the master does not answer.
+std::map<std::string, services::ServiceStatus> visible_services(const MasterQuery& master,
+                                                                const std::string& query = "") {
+  std::map<std::string, services::ServiceStatus> all;
+  MasterQuery own = master.copy();
+  const auto page = own.get("/services", query);
+  if (!page) return all;
+  for (const Json space : list_in(*page, "namespaces")) {
+    for (const Json service : list_in(space, "services")) {
+      services::ServiceStatus one = status_from(service);
+      const std::string name = text_in(space, "namespace") + "/" + one.name;
+      if (!one.job) all[name] = std::move(one);
+    }
+  }
+  return all;
+}
+
+bool has_help_coming(const services::ServiceStatus& service) {
+  return service.healthy > service.at_least ||
+         std::any_of(service.instances.begin(), service.instances.end(),
+                     [](const auto& one) { return one.state == "starting"; });
+}
+
+std::string health_of(const std::string& name, const services::ServiceStatus& service) {
+  return name + " has " + std::to_string(service.healthy) + " of " +
+         std::to_string(service.wanted) + " healthy instances" +
+         (service.detail.empty() ? "" : " (" + service.detail + ")");
+}
+
+}  // namespace
+
+DrainEffects::DrainEffects(const MasterQuery& master, std::set<std::string> hosts)
+    : master_(master), hosts_(std::move(hosts)) {
+  if (hosts_.empty()) return;
+  for (const auto& [name, service] : visible_services(master_)) {
+    const auto is_there = [&](const auto& one) { return hosts_.contains(one.hostname); };
+    if (std::none_of(service.instances.begin(), service.instances.end(), is_there)) continue;
+    affected_.insert(name);
+    if (service.at_least > 0) guarded_ = name;
+  }
+}
+
+std::string DrainEffects::obstacle(bool at_the_end) {
+  const Duration now = watch_.elapsed();
+  if (guarded_.empty() || (now < next_look_ && !at_the_end)) return "";
+  next_look_ = now + kEffectsLook;
+  auto before = std::exchange(stuck_since_, {});
+  for (const auto& [name, service] : visible_services(master_)) {
+    const auto stays = [&](const auto& one) { return one.stays && hosts_.contains(one.hostname); };
+    if (std::none_of(service.instances.begin(), service.instances.end(), stays) ||
+        (!at_the_end && has_help_coming(service)))
+      continue;
+    const Duration since = stuck_since_[name] = before.try_emplace(name, now).first->second;
+    if (at_the_end || now - since >= kStuckDrain) return health_of(name, service);
+  }
+  return "";
+}
+
+void DrainEffects::name_short_ones() const {
+  if (affected_.empty()) return;
+  for (const auto& [name, service] : visible_services(master_, "instances=false")) {
+    if (affected_.contains(name) && service.healthy < service.wanted)
+      complain(without_controls("warning: " + health_of(name, service)));
+  }
+}
+
+}  // namespace meseta::cli

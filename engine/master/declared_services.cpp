@@ -1,0 +1,120 @@
+#include "engine/master/declared_services.hpp"
+
+#include <algorithm>
+
+#include "engine/event/scheduler_events.hpp"
+#include "engine/master/preemption/occupancy.hpp"
+#include "engine/master/spared_tasks.hpp"
+
+namespace meseta::master {
+
+namespace {
+
+constexpr std::size_t kDeclaredServicesMax = 1'000;
+
+void keep_room(State& m, const FrameworkRecord& framework, KeptRoom room) {
+  const DeclaredService* const service = declared_service(framework, room.name.view());
+  if (room.resources.empty() ||
+      (framework.services && (service == nullptr || !service->keeps_room)))
+    return;
+  room.framework = framework.id;
+  m.kept_room.push_back(std::move(room));
+}
+
+void make_kept_offer(State& m, const KeptRoom& room, Slot slot, const Turn& turn) {
+  FrameworkRecord& framework = m.frameworks[slot];
+  const DeclaredService* const service = declared_service(framework, room.name.view());
+  const Slot host = m.agents.find(room.agent);
+  if (service == nullptr || !service->keeps_room || !framework.active() || host == kNoSlot) return;
+  AgentRecord& agent = m.agents[host];
+  const Text& role = framework.roles[room.role];
+  const std::vector<Text>& roles = framework.info->roles;
+  if (agent.state != AgentState::Registered ||
+      std::find(roles.begin(), roles.end(), role) == roles.end() ||
+      !m.allocator->offer(framework.id, role, room.agent, room.resources, turn.now)) {
+    return;
+  }
+  const OfferTable::Number number = m.offers.make({.resources = room.resources,
+                                                   .made = turn.now,
+                                                   .agent = host,
+                                                   .framework = slot,
+                                                   .role = room.role,
+                                                   .priority = room.priority.value_or(kNoPriority),
+                                                   .kept = true});
+  append<&OfferRecord::of_agent>(m.offers, agent.offers, number);
+  append<&OfferRecord::of_framework>(m.offers, framework.offers, number);
+  ++m.stats.offers_made;
+  const Offer offer{.id = m.offers.id(number),
+                    .agent = room.agent,
+                    .info = agent.info,
+                    .role = role,
+                    .resources = room.resources,
+                    .unavailability = agent.unavailability,
+                    .shape = Text(std::string(kKeptRoomMark) + service->name.str())};
+  turn.out.send(framework.session, Offers{{offer}});
+}
+
+}  // namespace
+
+void on(State& m, const DeclareServices& call, Slot framework, const Turn& turn) {
+  const std::vector<DeclaredService>& all = call.services;
+  const auto disordered = [](const auto& a, const auto& b) {
+    return a.name.view() >= b.name.view();
+  };
+  if (!m.frameworks[framework].is_namespace() || all.size() > kDeclaredServicesMax ||
+      std::adjacent_find(all.begin(), all.end(), disordered) != all.end()) {
+    ++m.stats.refusals;
+    return;
+  }
+  m.frameworks[framework].services = all;
+  m.has_services = m.has_services || !all.empty();
+  tell_of_drains(m, framework, turn);
+}
+
+const DeclaredService* declared_service(const FrameworkRecord& framework, std::string_view task) {
+  if (!framework.services) return nullptr;
+  const std::string_view name = task.substr(0, task.find('.'));
+  const auto found =
+      std::partition_point(framework.services->begin(), framework.services->end(),
+                           [&](const DeclaredService& one) { return one.name.view() < name; });
+  return found != framework.services->end() && found->name.view() == name ? &*found : nullptr;
+}
+
+bool is_healthy_instance(const State& m, Slot task) {
+  const TaskRecord& record = m.tasks[task];
+  const std::string_view name = record.name.view();
+  if (record.state != TaskState::Running || record.kill_wanted ||
+      name.find('.') != name.rfind('.') || m.agents[record.agent].state != AgentState::Registered) {
+    return false;
+  }
+  const Ref<Supervision>& terms = record.info->supervision;
+  if (!terms || terms->health.kind == CheckKind::None) return true;
+  const Ref<StatusDetails>* const details = m.details.find(task);
+  return details != nullptr && *details && (*details)->healthy.value_or(false);
+}
+
+void keep_room_of(State& m, Slot task) {
+  if (preemption_of(m, task)) return;
+  const TaskRecord& record = m.tasks[task];
+  keep_room(m, m.frameworks[record.framework],
+            {record.name, m.agents[record.agent].id, record.role, *record.info->resources,
+             record.info->priority});
+}
+
+void keep_room_of(State& m, const ExecutorRecord& executor) {
+  keep_room(
+      m, m.frameworks[executor.framework],
+      {executor.info->name, m.agents[executor.agent].id, executor.role, executor.info->resources});
+}
+
+void offer_kept_room(State& m, const Turn& turn) {
+  std::erase_if(m.kept_room, [&](const KeptRoom& room) {
+    const Slot slot = m.frameworks.find(room.framework);
+    if (slot == kNoSlot) return true;
+    if (!m.frameworks[slot].services && turn.now < m.elected + kDeclarationWait) return false;
+    make_kept_offer(m, room, slot, turn);
+    return true;
+  });
+}
+
+}  // namespace meseta::master

@@ -1,0 +1,51 @@
+// What the policy does while its state is held. recovery.hpp has the rules.
+#include "services/policy.hpp"
+#include "services/recovery.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr Duration kHeldReview = seconds(1);     // Times of schedules pass without an event.
+constexpr Duration kReportsSettle = seconds(2);  // For the other tasks of the last agent.
+
+}  // namespace
+
+// The instances stay as they were stored, so that the next leader finds the same differences.
+void ServicesPolicy::update_while_held(Instance* instance, const StatusUpdate& status, Time now) {
+  if (is_present(status.state)) {
+    deferred_.erase(status.task);
+    if (instance == nullptr) return note_stray(status);
+    if (instance->task == status.task && instance->version != 0) instance->hear(status, now);
+    return;
+  }
+  state_.strays.erase(status.task);
+  if (instance == nullptr) return;
+  // An end with its cause says more than the answer to a later question.
+  StatusUpdate& known = deferred_.try_emplace(status.task, status).first->second;
+  if (!is_terminal(known.state)) known = status;
+  if (instance->task != status.task) return;
+  instance->confirmed = false;
+  instance->ended = is_terminal(known.state);
+}
+
+Time ServicesPolicy::step_while_held(Time now, Calls& calls) {
+  const Time wall = host_->wall_time(now);
+  bool differs = !state_.strays.empty();
+  for (Service& service : state_.services) {
+    for (Instance& instance : service.instances) instance.unknown = !instance.confirmed;
+    const std::string before = std::exchange(service.hindrance, "");
+    service.hindrance = difference_of(state_, service, wall);
+    differs = differs || !service.hindrance.empty();
+    if (service.hindrance != before) touch(service);
+  }
+  kill_unwanted_strays(calls);
+  calls.suppress();
+  static_cast<void>(offers_.answer(calls));
+  as_stored_since_ = differs ? kTimeMax : std::min(as_stored_since_, now);
+  if (differs || now < as_stored_since_ + kReportsSettle) return now + kHeldReview;
+  resume(state_, Change::Kind::ResumeStored, {.at = wall});
+  return now;
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,104 @@
+// What the policy does about instances whose agents say nothing.
+//
+// A new leader waits long for agents that do not come back, and says nothing of their tasks. So an
+// instance that nobody confirms is unknown after kSilenceWatch, and lost as soon as a leader would
+// have called its agent unreachable.
+//
+// A lost run of a job is not repeated, and no successor follows a lost instance that had to stop
+// first, for as long as the master expects an agent back. An instance with a binding always waits.
+#include <algorithm>
+
+#include "engine/base/number_text.hpp"
+#include "services/job_runs.hpp"
+#include "services/policy.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr Duration kSilenceWatch = seconds(10);
+
+void add_claims(const Instance& instance, std::vector<Reconcile::Claim>& claims) {
+  if (instance.members.empty()) claims.push_back({instance.task, instance.agent});
+  for (const Text& member : instance.members) claims.push_back({member, instance.agent});
+}
+
+bool is_awaited(const Service& service, const Instance& instance) {
+  return instance.phase == Instance::Phase::Lost
+             ? service.terms.job || (service.stops_first() && service.has_slots())
+             : instance.lost_since != kTimeMax;
+}
+
+// Returns whether it has given one up.
+bool give_up_absent(Service& service, Duration absence, Time now) {
+  if (service.has_slots()) return false;
+  std::vector<Instance> given_up;
+  std::erase_if(service.instances, [&](Instance& one) {
+    if (!is_awaited(service, one)) return false;
+    one.lost_since = std::min(one.lost_since, now);
+    if (now - one.lost_since < absence) return false;
+    given_up.push_back(one);
+    return true;
+  });
+  for (const Instance& run : given_up) {
+    if (!service.terms.job) break;
+    note_run_end(service, run, TaskState::Unreachable,
+                 run.hostname + " has been unreachable for " + print_duration(absence.ns), now);
+  }
+  return !given_up.empty();
+}
+
+}  // namespace
+
+std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
+  std::vector<Reconcile::Claim> claims;
+  for (const Service& service : state_.services) {
+    for (const Instance& instance : service.instances) {
+      if (instance.phase != Instance::Phase::Lost) add_claims(instance, claims);
+    }
+    for (const auto& [agent, prefetch] : service.progress.prefetches) {
+      if (prefetch.task) add_claims(*prefetch.task, claims);
+    }
+  }
+  for (const auto& [task, stray] : state_.strays) claims.push_back({task, stray.agent});
+  return claims;
+}
+
+Time ServicesPolicy::watch_silence(Time now, Calls& calls) {
+  if (now < next_silence_watch_) return next_silence_watch_;
+  // An agent can wait a minute before it tries a new leader, however short the pings are.
+  const AgentTimeouts timeouts = host_->agent_timeouts();
+  const Time lost_at = subscribed_at_ + std::max(timeouts.silence, AgentTimeouts().silence);
+  std::vector<Reconcile::Claim> questions;
+  std::vector<Reconcile::Claim> lost;
+  for (Service& service : state_.services) {
+    if (give_up_absent(service, timeouts.absence, now)) touch(service);
+    for (Instance& instance : service.instances) {
+      if (is_awaited(service, instance)) {
+        add_claims(instance, questions);
+      } else if (!instance.confirmed && instance.phase != Instance::Phase::Lost) {
+        if (now >= subscribed_at_ + kSilenceWatch && !std::exchange(instance.unknown, true))
+          touch(service);
+        add_claims(instance, now < lost_at ? questions : lost);
+      }
+    }
+  }
+  for (const Reconcile::Claim& claim : lost) {
+    update({.agent = claim.agent,
+            .task = claim.task,
+            .state = TaskState::Unreachable,
+            .latest_state = TaskState::Unreachable},
+           now, calls);
+  }
+  next_silence_watch_ = questions.empty() && lost.empty() ? kTimeMax : now + kSilenceWatch;
+  if (now < lost_at && !questions.empty())
+    next_silence_watch_ = std::min(next_silence_watch_, lost_at);
+  if (!questions.empty()) calls.reconcile(std::move(questions));
+  return next_silence_watch_;
+}
+
+void ServicesPolicy::watch_silence_soon(Time now) {
+  next_silence_watch_ = std::min(next_silence_watch_, now + kSilenceWatch);
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,38 @@
+// Progress is what a scheduler knows of the waits of one service. It is not stored, so each wait
+// begins again with a new scheduler.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "services/instance.hpp"
+
+namespace meseta::services {
+
+// The images of a version on their way to one agent. See prefetch.hpp.
+struct Prefetch {
+  std::uint32_t version = 0;
+  std::string hostname;
+  std::vector<std::string> images;  // That the agent may still lack.
+  std::optional<Instance> task;     // It pulls the last of them.
+  Time since;                       // Of the wait for room, or for that task.
+};
+
+// An agent without a healthy instance of a service with `instances: all`. See instance_slots.hpp.
+struct Vacancy {
+  Time since = kTimeMax;  // Of the wait for room.
+  bool updated = false;   // An update has stopped the instance there.
+  bool passed = false;    // Nothing waits for it any more.
+};
+
+struct Progress {
+  std::map<AgentId, Prefetch> prefetches;
+  std::map<AgentId, Vacancy> vacancies;
+  Time next_health_kill{INT64_MIN};  // None waits longer for the one before.
+  Time stalled_since = kTimeMax;     // Its update has only waited for room since then,
+  bool stalled = false;              // and that is long ago.
+};
+
+}  // namespace meseta::services

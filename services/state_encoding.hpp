@@ -1,0 +1,53 @@
+// The encoding of services is the version in which their state, and what has a part of it, is
+// stored and sent. It is later than that of the engine, so that a new key changes nothing for
+// agents.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "engine/event/encoder.hpp"
+#include "services/state.hpp"
+
+namespace meseta::services {
+
+// Looks for a value that kNamespacesEncoding would lose.
+struct LaterFieldFinder {
+  bool found = false;
+
+  template <class T>
+  void operator()(const char* name, const T& value) {
+    if constexpr (Visitable<const T>) {
+      T::visit_fields(value, *this);
+    } else if constexpr (Sequence<T>) {
+      for (const auto& element : value) (*this)(name, element);
+    }
+  }
+  template <class T>
+  void operator()(const char* name, const std::optional<T>& value) {
+    if (value) (*this)(name, *value);
+  }
+  // They are many, and have no later fields.
+  void operator()(const char* /*name*/, const std::vector<Instance>& /*instances*/) {}
+
+  template <class T>
+  void since(std::uint32_t encoding, const char* name, const T& value) {
+    if (encoding <= kNamespacesEncoding) return (*this)(name, value);
+    if constexpr (std::equality_comparable<T> && !Sequence<T>) {
+      found = found || !(value == T{});
+    } else if constexpr (Sequence<T>) {
+      found = found || !value.empty();
+    }
+  }
+};
+
+// The oldest encoding with namespaces that holds all of the value. So the programs of 0.2.0 can
+// read what uses nothing new.
+template <class T>
+[[nodiscard]] std::uint32_t oldest_encoding_of(const T& value) {
+  LaterFieldFinder finder;
+  finder("", value);
+  return finder.found ? kStateEncoding : kNamespacesEncoding;
+}
+
+}  // namespace meseta::services
