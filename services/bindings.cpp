@@ -12,6 +12,11 @@ auto place_among_bindings(Service& service, std::uint32_t index) {
                               [&](const Binding& one) { return one.index < index; });
 }
 
+bool may_have_started(const Instance& one) {
+  return one.started || one.healthy || one.phase == Instance::Phase::Running ||
+         one.phase == Instance::Phase::Lost;
+}
+
 // A free binding on its host, or else the lowest index without one.
 std::uint32_t index_for(Service& service, const Instance& instance,
                         const std::set<std::uint32_t>& taken) {
@@ -39,7 +44,7 @@ void bind(Service& service, const Instance& instance) {
               .hostname = instance.hostname,
               .place = instance.place.empty() ? binding->place : instance.place,
               .ports = instance.ports,
-              .used = binding->used || instance.phase != Instance::Phase::Launched};
+              .used = binding->used || may_have_started(instance)};
 }
 
 void review_bindings(Service& service) {
@@ -51,8 +56,8 @@ void review_bindings(Service& service) {
     if (one.version == 0) continue;  // It was given up, and is being killed.
     Binding* const binding = binding_of(service, one.index);
     if (binding != nullptr && binding->hostname == one.hostname && taken.insert(one.index).second) {
-      binding->used = binding->used || one.phase != Instance::Phase::Launched;
-    } else {
+      binding->used = binding->used || may_have_started(one);
+    } else if (one.live() || may_have_started(one)) {
       unbound.push_back(&one);
     }
   }

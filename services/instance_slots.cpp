@@ -104,7 +104,8 @@ class SlotRetirement {
       const bool deleted = volume != nullptr && volume->phase == DataVolume::Phase::Deleting;
       if (slot < slots_.size() && !deleted && in_slot[slot] == nullptr) {
         in_slot[slot] = &instance;
-      } else if (waits_in_drain(instance, in_use)) {
+      } else if (waits_in_drain(instance, in_use) ||
+                 (slot < slots_.size() && !deleted && !in_slot[slot]->confirmed)) {
         retain(instance);
       } else {
         stop(instance);

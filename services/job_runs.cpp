@@ -36,8 +36,8 @@ std::vector<JobRun>::iterator first_run(JobRecord& record) {
 void record_missed(Service& job, Time time, const std::string& why) {
   std::vector<JobRun>& runs = job.job.runs;
   const auto end = first_run(job.job);
-  const bool has_run_since =
-      end != runs.begin() && end != runs.end() && runs.back().began > (end - 1)->ended;
+  const bool has_run_since = end != runs.begin() && end != runs.end() &&
+                             runs.back().began > (end - 1)->ended && runs.back().began <= time;
   if (end != runs.begin() && !has_run_since && (end - 1)->failure == why &&
       (end - 1)->ended < time) {
     (end - 1)->ended = time;

@@ -57,18 +57,21 @@ std::set<AgentId> agents_with_users(const State& state, const Service& service) 
 // A service without instances passes the wait on, as those that need it may still have some.
 std::map<std::string, std::string> needed_by_stopping(const State& state) {
   std::map<std::string, std::string> needed;
-  std::vector<const Service*> open;
-  for (const Service& one : state.services) {
-    if (one.removed && std::any_of(one.instances.begin(), one.instances.end(), is_on_an_agent))
-      open.push_back(&one);
-  }
-  while (!open.empty()) {
-    const Service& user = *open.back();
-    open.pop_back();
-    for (const std::string& name : needs_of(user)) {
-      const Service* const other = state.find(name);
-      if (other != nullptr && other->removed && needed.emplace(name, user.name).second)
-        open.push_back(other);
+  for (const Service& first : state.services) {
+    if (!first.removed ||
+        std::none_of(first.instances.begin(), first.instances.end(), is_on_an_agent) ||
+        needed.contains(first.name))
+      continue;
+    // Removed services can form a cycle, in which the first one waits for none.
+    for (std::vector<const Service*> open{&first}; !open.empty();) {
+      const Service& user = *open.back();
+      open.pop_back();
+      for (const std::string& name : needs_of(user)) {
+        const Service* const other = state.find(name);
+        if (other != nullptr && other != &first && other->removed &&
+            needed.emplace(name, user.name).second)
+          open.push_back(other);
+      }
     }
   }
   return needed;

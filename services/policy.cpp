@@ -299,6 +299,9 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
       note_pulled(*service, *instance);
       if (DataVolume* const volume = volume_of(*service, instance->index)) volume->proven = true;
     }
+  } else if (instance->version == 0) {
+    instance->confirmed = true;  // It was given up, but its agent is not silent.
+    instance->unknown = false;
   }
   if (instance != nullptr && is_present(status.state)) note_member(*instance, status.task);
   wake_soon(now, calls);

@@ -145,7 +145,11 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
   if (service.has_data()) volumes = data_->tend(service, offers_, now);
   if (empty.empty()) return {};
   const auto offered = offers_by_host(service, offers_);
-  const bool is_blocked = (service.has_data() || service.stops_first()) && awaits_stray(service);
+  // One that was given up and is being killed has no slot, but may write to the same folder.
+  const auto is_given_up = [](const Instance& one) { return one.version == 0; };
+  const bool is_blocked =
+      ((service.has_data() || service.stops_first()) && awaits_stray(service)) ||
+      (service.has_bindings() && std::ranges::any_of(service.instances, is_given_up));
   std::vector<InstanceSlot> unbound;
   std::erase_if(empty, [&](const InstanceSlot& slot) {
     const AgentId agent = agent_of(service, slot);

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
+#include <set>
 
 #include "services/agent_filter.hpp"
+#include "services/bindings.hpp"
 #include "services/data_offers.hpp"
 #include "services/job_runs.hpp"
 #include "services/status.hpp"
@@ -111,15 +113,35 @@ void adopt(State& state, Service& service, const ChangeFacts::RunningTask& runni
   service.instances.push_back(std::move(instance));
 }
 
-// Instances whose agents are away may run, so they count.
+// Instances whose agents are away may run.
+bool may_run(const Instance& one) {
+  return !one.ended && !one.replaced && one.phase != Instance::Phase::Stopping;
+}
+
+// A folder on which nothing runs any more is older than one on which something does.
+void bind_running(Service& service) {
+  std::erase_if(service.instances, [](const Instance& one) { return one.ended; });
+  std::set<std::string> hosts;
+  for (const Instance& one : service.instances) hosts.insert(one.hostname);
+  std::erase_if(service.bindings,
+                [&](const Binding& one) { return !hosts.contains(one.hostname); });
+  review_bindings(service);
+}
+
 std::string follow_running(Service& service) {
+  if (service.has_bindings() && std::ranges::any_of(service.instances, may_run))
+    bind_running(service);
+  const bool is_numbered = service.has_data() || service.has_bindings();
   std::map<std::uint32_t, std::uint32_t> counts;  // By version.
   std::uint32_t count = 0;
   for (const Instance& one : service.instances) {
-    if (one.ended || one.replaced || one.phase == Instance::Phase::Stopping) continue;
+    if (!may_run(one)) continue;
     ++counts[one.version];
-    count = service.has_data() ? std::max(count, one.index + 1) : count + 1;
+    count = is_numbered ? std::max(count, one.index + 1) : count + 1;
   }
+  const auto is_known = [&](const auto& one) { return service.version(one.first) != nullptr; };
+  // An update or a canary has instances beyond the wanted number.
+  if (counts.size() > 1 && std::ranges::all_of(counts, is_known)) return "goes on with its update";
   service.removed = service.removed && count == 0;
   if (!service.terms.everywhere) {
     service.scaled = count != 1 && (service.scaled || service.terms.instances == 1);
@@ -127,7 +149,7 @@ std::string follow_running(Service& service) {
   }
   service.instances_before.reset();
   const bool as_stored = counts.size() == 1 && counts.contains(service.target.number);
-  if (as_stored || (counts.empty() && !service.terms.everywhere)) {
+  if (as_stored || counts.empty()) {
     return "runs " + std::to_string(count) + (count == 1 ? " instance" : " instances");
   }
   const std::uint32_t latest = counts.empty() ? 0 : counts.rbegin()->first;

@@ -219,8 +219,9 @@ Result<void> check_updates_can_end(const Service& service) {
 
 void restore_count(Service& service) {
   if (service.removed) return;
-  service.terms.instances =
-      std::exchange(service.instances_before, std::nullopt).value_or(service.terms.instances);
+  const std::uint32_t present = service.terms.instances;
+  service.terms.instances = std::exchange(service.instances_before, std::nullopt).value_or(present);
+  if (!check_updates_can_end(service)) service.terms.instances = present;  // `at_least` has risen.
 }
 
 Time advance_rollout(Service& service, Publication publication, Time now, bool may_move) {

@@ -43,9 +43,11 @@ bool take_health_turn(Service& service, Time now) {
   const auto is_under_way = [](const Instance& one) {
     return one.phase == Instance::Phase::Stopping || (one.live() && !one.proven);
   };
+  const auto live = std::count_if(service.instances.begin(), service.instances.end(),
+                                  [](const Instance& one) { return one.live(); });
   Time& latest = service.progress.next_health_kill;
   if (now < latest &&
-      (now < service.backoff.until() + kOfferWait ||
+      (now < service.backoff.until() + kOfferWait || live < service.terms.instances ||
        std::any_of(service.instances.begin(), service.instances.end(), is_under_way))) {
     return false;
   }
@@ -115,6 +117,7 @@ void retain(Instance& instance) {
 }
 
 void forget_lost(Service& service) {
+  if (service.has_bindings() && !service.removed) return;  // Each may still write to its folder.
   const auto is_lost = [](const Instance& one) { return one.phase == Instance::Phase::Lost; };
   constexpr std::ptrdiff_t kAgentsMax = 1'000;  // There `instances` falls with each that is lost.
   const bool follows_agents = service.terms.everywhere && !service.removed;

@@ -40,7 +40,8 @@ class ConvertTest(unittest.TestCase):
                  "data: {path: /var/lib/postgresql/data, size: 1GB}", "secrets: {POSTGRES_PASSWORD: password.txt}",
                  "image: shop:7 instances: 3 resources: {cpus: 0.5, mem: 1024MB}", "- 80 - {port: 53, host: 31053, protocol: udp}",
                  '"rack != rack-2" spread: {by: hostname, max: 1}', "update: {at_once: 2, on_failure: rollback, order: stop_first}",
-                 "- www:/www:ro", 'environment: - "URL=postgres://me@db/shop" uses: - db depends_on: - migrate jobs:', "exec ./manage migrate '$ALL'")
+                 "- www:/www:ro", 'environment: - "URL=postgres://me@db/shop" uses: - db depends_on: - migrate jobs:',
+                 "exec ./manage migrate '$ALL'")
         self.has(notes, "in.yaml:18: services.web.cap_add: left out\n", "/logs is lost", "retries: left out: failures is '0'",
                  "URL names 'db'", "'a.b' has an invalid name", "not 8080", "open on all addresses", "constraints[1]: left out",
                  "services.debug: left out")

@@ -52,6 +52,16 @@ TEST(ServiceChanges, ARollbackUndoesTheNumberOfItsUpdateAndNamesSecrets) {
             "web: rolls back to version 1; changes environment, secrets; scales from 2 to 6\n");
 }
 
+TEST(ServiceChanges, ARollbackKeepsTheNumberThatAtLeastNeeds) {
+  State state;
+  ready_service(state, spec_of("web", 2));
+  ServiceSpec next = spec_of("web", 4, "two");
+  next.terms.at_least = 3;
+  bring_up(state, {next});
+  EXPECT_EQ(answer_to({.kind = Change::Kind::Rollback, .subjects = {{"web"}}}, state),
+            "web: rolls back to version 1; changes command\n");
+}
+
 TEST(ServiceChanges, AtLeastMustLetAnUpdateEnd) {
   State state;
   ServiceSpec spec = spec_of("web", 2);

@@ -19,6 +19,7 @@
 #include "engine/base/crc32c.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
+#include "services/state_encoding.hpp"
 
 namespace meseta {
 
@@ -177,7 +178,9 @@ Result<void> StateFolder::store(const FrameworkRegistration& framework,
 }
 
 Result<void> StateFolder::publish(const ServicesReport& report) {
-  std::string bytes = sealed(kServicesFormat3, report);
+  // The commands of 0.2.0 can read it, unless a service has a later key.
+  const bool is_later = services::oldest_encoding_of(report) > kServicesFormat3.encoding;
+  std::string bytes = sealed(is_later ? kServicesFormat4 : kServicesFormat3, report);
   if (bytes == published_) return {};
   TRY(replace_report(path_ + "/report", sealed(kServicesFormat1, report)));
   TRY(replace_report(path_ + "/status", bytes));

@@ -30,7 +30,8 @@ void ViewMaker::follow(const services::State& state, bool all) {
       continue;
     ServiceView view{services::status_of(state, service), services::listed_addresses(service),
                      service.target.task.image, service.target.image};
-    std::string bytes = encoded_bytes(view.status) + encoded_bytes(view.image_choice) + view.image;
+    std::string bytes = encoded_body(view.status, services::kStateEncoding).bytes +
+                        encoded_bytes(view.image_choice) + view.image;
     const bool stays = known.view && known.view->addresses == view.addresses;
     if (stays && bytes == known.bytes) continue;
     known.bytes = std::move(bytes);

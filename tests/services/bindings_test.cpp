@@ -1,0 +1,37 @@
+#include "services/bindings.hpp"
+
+#include "services/rollout_parts.hpp"
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::services {
+namespace {
+
+class Bindings : public testing::Test {
+ protected:
+  static ServiceSpec spec() {
+    ServiceSpec made = spec_of("db", 1);
+    made.task.volumes = {{"/srv/db", "/db"}};
+    made.terms.update.order = UpdateTerms::Order::StopFirst;
+    return made;
+  }
+
+  State state_;
+  Service& db_ = ready_service(state_, spec());
+};
+
+TEST_F(Bindings, AnInstanceThatNeverStartedBindsNothing) {
+  db_.instances.front().healthy = false;
+  db_.instances.front().stop();
+  review_bindings(db_);
+  EXPECT_TRUE(db_.bindings.empty());
+}
+
+TEST_F(Bindings, ALostInstanceIsRememberedAlsoIfItIsNotWanted) {
+  db_.instances.front().phase = Instance::Phase::Lost;
+  db_.terms.instances = 0;
+  forget_lost(db_);
+  EXPECT_EQ(db_.instances.size(), 1);
+}
+
+}  // namespace
+}  // namespace meseta::services
