@@ -82,7 +82,7 @@ struct ServiceGroupWriter {
 
   // Each waits for the one before. `companion`: null for the program.
   Text next(const services::Companion* companion, bool is_step) {
-    const Text payload = member(companion);
+    Text payload = member(companion);
     order = is_step ? kAfterLabel : kAfterStartLabel;
     after = instance.task.str() + (companion == nullptr ? "" : "." + companion->name);
     return payload;

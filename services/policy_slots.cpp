@@ -132,6 +132,7 @@ void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& u
   });
   if (unbound.empty()) return;
   std::vector<std::uint32_t> indexes;
+  indexes.reserve(unbound.size());
   for (const InstanceSlot& slot : unbound) indexes.push_back(slot.index);
   data_->create(service, unbound.back().version->task, indexes, offers_, now,
                 host_->wall_time(now));
