@@ -167,6 +167,15 @@ class Downloads(unittest.TestCase):
         self.start("curious", "true", "/proc/self/environ", user="nobody")
         self.assertEqual(self.cause("curious"), "cannot fetch /proc/self/environ: Permission denied")
 
+    def test_a_fetch_has_the_proxy_of_its_task_if_the_agent_has_none(self) -> None:
+        proxy, page = started(self, Server()), f"http://127.0.0.1:{closed_port(self)}/a"
+        proxy.pages[page] = (200, {}, b"text\n")
+        with unittest.mock.patch.dict(os.environ, {name: value for name, value in os.environ.items() if "proxy" not in name.lower()},
+                                      clear=True):
+            self.begin()
+        self.start("t", "cat a", page, environment=variables(http_proxy=f"http://127.0.0.1:{proxy.server_port}"))
+        self.assertEqual(self.output("t"), "text\n")
+
     def test_no_program_of_the_agent_starts_with_the_variables_of_a_task(self) -> None:
         self.begin()
         check = {"value": "echo $A $B > $MESOS_SANDBOX/checked; exec sleep 600", "environment": variables(B="2", LD_PRELOAD="/none.so")}

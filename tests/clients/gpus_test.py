@@ -119,6 +119,12 @@ class Allocation(GpuTest):
         self.assertEqual(self.hold(1, probe(self.nodes) + " $DRIVER"), "card0 control new")
         self.assertIn("no longer have card 1; restart the agent", self.failure(1))
 
+    def test_a_card_can_gain_a_node_while_the_agent_runs(self) -> None:
+        self.write([self.device("0", "card0")])
+        self.start_cluster()
+        self.write([self.device("0", "card0", "part0")])
+        self.assertIn("part0", self.hold(1, probe(self.nodes)))
+
     def test_a_user_gets_the_group_of_a_node(self) -> None:
         os.chown(self.nodes / "card0", 0, GROUP)
         (self.nodes / "card0").chmod(0o660)
@@ -252,6 +258,18 @@ devices:
         self.assertRegex(self.first_line(), "cpus.*gpus:{0:1000, 1:1000, 2:1000}")
         self.assertRegex(self.first_line("--resources=gpus:1;gpus(a):1"), r"gpus:{0:1000}.*gpus\(a\):{1:1000}")
         self.assertRegex(self.first_line("--resources=gpus:0"), "cpus:(?!.*gpus:)")
+
+    def test_an_old_file_of_an_earlier_folder_invents_no_card(self) -> None:
+        self.write([self.device("0:0", "card0", "part0"), self.device("0:1", "card0", "part1"), self.device("7", "card2")])
+        (self.cdi / "cards.json").rename(self.folder / "old.json")
+        self.describe(("card0", "card1"))
+        (self.nodes / "card2").unlink()
+        self.assertRegex(self.first_line(f"--cdi-spec-dirs={self.folder},{self.cdi}"), "gpus:{0:1000, 1:1000}")
+
+    def test_an_agent_that_has_had_a_card_goes_on_without_it(self) -> None:
+        self.first_line()
+        (self.nodes / "card0").unlink()
+        self.assertRegex(self.first_line(), "goes on with 2 of its GPUs: .*card0 is no device")
 
     def test_bad_flags_and_files_stop_the_agent(self) -> None:
         for flag, why in {"--resources=gpus:4": "has only 3", "--gpu-devices=3": "'3': expected some of all, 0, 1, 2",

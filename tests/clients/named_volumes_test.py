@@ -35,6 +35,17 @@ class Local(VolumeTest):
         reader = self.begin("grep kept /srv/a && ! touch /srv/b && ! ls data/a", named("db", "/srv", mode="RO"), named("other"))
         self.update(reader, "TASK_FINISHED")
 
+    def test_it_does_not_begin_again_while_its_disk_is_not_mounted(self) -> None:
+        self.start()
+        disk = self.volumes / "local"
+        disk.mkdir(parents=True)
+        subprocess.run(["mount", "-t", "tmpfs", "none", disk], check=True)
+        try:
+            self.update(self.begin("touch data/row", named("db")), "TASK_FINISHED")
+        finally:
+            subprocess.run(["umount", "--lazy", disk], check=True)
+        self.assertIn("its disk is not mounted", self.update(self.begin("true", named("db")), "TASK_FAILED")["message"])
+
     def test_executors_groups_and_nested_containers_have_it(self) -> None:
         self.start("--container-admins=*", "--isolation=filesystem/linux,docker/volume")
         container = having(named("db"))

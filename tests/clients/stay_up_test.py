@@ -22,7 +22,8 @@ class OnAgents(ServiceCase):
         self.masters = f"127.0.0.1:{master.port}"
         self.variables["MESETA_NAMESPACE"] = "shop"
         for hostname in hostnames:
-            Program(self, "agent", "--master", self.masters, "--hostname", hostname, "--resources", f"cpus:2;mem:1024;disk:1024;ports:[{ports}]")
+            Program(self, "agent", "--master", self.masters, "--hostname", hostname,
+                    "--resources", f"cpus:2;mem:1024;disk:1024;ports:[{ports}]")
         self.until(lambda: len(agents(master)) == len(hostnames))
         self.addCleanup(self.meseta, "down", "--yes", "--wait", "30s", status=None)
 
@@ -67,8 +68,8 @@ class OnAgents(ServiceCase):
         command = (f"test -d /mnt/db || {programs}/initdb -N -U shop -A trust /mnt/db; "
                    f"exec {programs}/postgres -D /mnt/db -h 127.0.0.1 -p $PORT -k ''")
         db = service("db", command, user="nobody", resources="cpus:0.5;mem:256", volumes=[f"{self.folder}/pg:/mnt"], ports=[0],
-                     health={"command": f"{programs}/pg_isready -h 127.0.0.1 -p $PORT", "interval": "200ms", "grace": "5m", "timeout": "1m"},
-                     stop_grace="1m")
+                     health={"command": f"{programs}/pg_isready -h 127.0.0.1 -p $PORT", "interval": "200ms", "grace": "5m",
+                             "timeout": "1m"}, stop_grace="1m")
         self.assertIn("two instances write to", self.meseta("up", self.file(db), "--dry-run", status=None))
         self.assertNotIn("warning", self.up({**db, "update": {**db["update"], "order": "stop_first"}}))
 

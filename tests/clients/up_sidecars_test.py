@@ -114,6 +114,14 @@ class InNamespace(InFolder):
 
 
 class WithImages(SidecarCase):
+    def test_a_list_replaces_the_whole_command_of_an_image(self) -> None:
+        cni_test.setUpModule()
+        registry = cluster.started(self, DockerRegistry()).address
+        Image(shell(), Env=["PATH=/bin"], Cmd=["echo", "server"]).push(registry, "tool")
+        self.cluster(agents="a")
+        self.up(jobs=[{"name": "once", "image": registry + "/tool", "command": ["sh", "-c", "echo own"]}])
+        self.assertEqual(self.output("once"), ["own"])
+
     def test_each_has_its_image_and_user_in_one_network(self) -> None:
         cni_test.setUpModule()
         registry = cluster.started(self, DockerRegistry()).address
