@@ -113,7 +113,11 @@ class SlotRetirement {
     }
     for (std::size_t slot = 0; slot < slots_.size(); ++slot) down_ += is_down(slot, in_slot[slot]);
     for (std::size_t slot = slots_.size(); slot-- > 0;) {
-      if (in_slot[slot] != nullptr) decide(slot, *in_slot[slot]);
+      Instance* const instance = in_slot[slot];
+      if (instance == nullptr) continue;
+      const bool is_needed = instance->move == Instance::Move::Drain && !instance->overdue &&
+                             in_use.contains(instance->agent);
+      is_needed ? retain(*instance) : decide(slot, *instance);
     }
     return next_;
   }

@@ -31,7 +31,7 @@ struct InstanceSlot {
 // Those that need an instance, and have none that is known to run.
 [[nodiscard]] std::vector<InstanceSlot> empty_slots(const Service& service,
                                                     std::span<const AgentId> agents);
-// As advance_rollout(). `in_use`: on these agents an instance stays although its slot is gone.
+// As advance_rollout(). `in_use`: on these agents an instance stays although they are drained.
 [[nodiscard]] Time advance_slots(Service& service, std::span<const AgentId> agents,
                                  Publication publication, Time now,
                                  const std::set<AgentId>& in_use = {});

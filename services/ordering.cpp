@@ -43,10 +43,11 @@ std::set<AgentId> agents_with_users(const State& state, const Service& service) 
   if (std::none_of(service.instances.begin(), service.instances.end(), leaves)) return {};
   std::set<AgentId> agents;
   for (const Service& other : state.services) {
-    if (other.terms.everywhere) {
-      const std::vector<std::string> needs = needs_of(other);
-      if (std::find(needs.begin(), needs.end(), service.name) == needs.end()) continue;
-    }
+    const std::vector<std::string> needs = needs_of(other);
+    const bool needs_it = std::find(needs.begin(), needs.end(), service.name) != needs.end();
+    const bool can_move = !other.has_slots() && !other.terms.job;
+    if (service.terms.everywhere ? other.terms.everywhere && !needs_it : !needs_it || !can_move)
+      continue;
     for (const Instance& one : other.instances) {
       if (is_on_an_agent(one)) agents.insert(one.agent);
     }

@@ -1,7 +1,9 @@
 // Ordering is the rule that what an instance needs starts before it, and stops after it.
 //
 //  1. An instance starts on an agent after those of `instances: all` that it depends on or uses.
-//  2. In a drain, one of `instances: all` stops after all others on its agent.
+//  2. In a drain, one of `instances: all` stops after all others on its agent. One that is bound to
+//     the agent stops after those there that need it, as their successors could not start without
+//     it.
 //  3. A service that is taken down stops after those that depend on it or use it, and go with it.
 //
 // api/service_group.cpp has the order within an instance.

@@ -87,7 +87,7 @@ bool waits_for_others(const Service& service) {
   const auto leaves = [](const Instance& one) { return one.move == Instance::Move::Drain; };
   return awaits_listings(service) || (service.removed && !service.instances.empty()) ||
          service.hindrance.starts_with(kUnknownInstance) ||
-         (service.terms.everywhere &&
+         (service.has_slots() &&
           std::any_of(service.instances.begin(), service.instances.end(), leaves));
 }
 
@@ -270,7 +270,8 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   if (!service.has_slots())
     return std::min(next, advance_rollout(service, publication, now, owner_.in_cluster));
   if (!service.terms.everywhere)
-    return std::min(next, advance_slots(service, {}, publication, now));
+    return std::min(
+        next, advance_slots(service, {}, publication, now, agents_with_users(state_, service)));
   if (now < agents_->complete_at() && !service.removed) {
     service.hindrance = "looks for agents";
     next = std::min(next, agents_->complete_at());

@@ -62,6 +62,17 @@ faults: [{at: 1m, kind: drain, agents: node-0000, for: 9m}, {at: 2m, kind: drain
             minutes(8));
 }
 
+TEST(ServicePromises, ADrainMovesTheUsersOfADatabaseBeforeItStops) {
+  EXPECT_EQ(expect_no_violation(kThreeAgents + R"(
+services:
+  - {name: app, instances: 3, command: serve, uses: [db]}
+  - {name: db, command: db, ports: [0], volumes: ["/srv/db:/db"], update: {order: stop_first}, constraints: [hostname == node-0000]}
+changes: []
+faults: [{at: 1m, kind: drain, agents: node-0000, for: 9m}]
+)"),
+            Duration{});
+}
+
 TEST(ServicePromises, PreemptionLeavesAtLeast) {
   EXPECT_GT(expect_no_violation(kThreeAgents + R"(
 services: [{name: web, instances: 3, at_least: 2, command: serve, resources: "cpus:2", priority: -5}]
