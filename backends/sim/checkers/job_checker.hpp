@@ -29,7 +29,7 @@ class JobChecker final : public Checker {
     bool rests = true;
     std::uint32_t run = 0;     // The number of the latest one.
     Time began;                // Its true time.
-    std::uint32_t judged = 0;  // That of the latest one that has ended.
+    std::uint32_t judged = 0;  // The number of the latest run whose end was checked.
     bool heard_failure = false;
   };
 

@@ -21,7 +21,7 @@ class DrainEffects {
   // Why `at_least` keeps an instance there, if nothing has been under way against that for a while.
   // `at_the_end`: also if something is. Empty: none stays.
   [[nodiscard]] std::string obstacle(bool at_the_end = false);
-  // Names those that have fewer healthy instances than they want, on the error output.
+  // Warns of each affected service that lacks healthy instances.
   void name_short_ones() const;
 
  private:

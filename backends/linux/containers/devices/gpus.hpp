@@ -23,7 +23,7 @@ class Gpus {
     std::string numbers_file;        // See CardNumbers.
     bool in_use = false;             // Containers of an earlier process still run.
   };
-  // An agent that has had cards goes on without those that are missing. Any other is refused then.
+  // A missing card is an error at the first start of an agent. Later starts leave the card out.
   [[nodiscard]] static Result<Gpus> find(Options options);
 
   [[nodiscard]] const std::set<std::uint32_t>& numbers() const { return numbers_; }

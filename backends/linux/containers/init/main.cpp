@@ -143,8 +143,8 @@ bool has_inner_init(const ContainerPlan& plan) {
   return (plan.namespaces & CLONE_NEWPID) != 0 || plan.restarts;
 }
 
-// The first process in the container's namespace, or the one that restarts the program. Processes
-// whose parent ends become its children.
+// Runs the program, and restarts it if the plan says so. It adopts orphaned processes, and is
+// process 1 if the container has a PID namespace.
 [[noreturn]] void run_inner_init(const Task& task, const Membership& cgroups, int errors,
                                  int end_pipe) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);

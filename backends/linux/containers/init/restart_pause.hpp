@@ -1,6 +1,6 @@
 // A RestartPause is the wait before a program that has failed starts again in its container.
 //
-// It doubles from 1 s to 32 s, and begins anew after a run that was longer than that.
+// The wait doubles from 1 s to 32 s. It is 1 s again after the program has run for over 32 s.
 #pragma once
 
 #include <chrono>

@@ -125,7 +125,7 @@ Result<void> check_disk_of(const std::string& work, const std::string& name) {
   const bool is_noted = std::filesystem::exists(note, error);
   if (mount_of(all + "/local/" + name) == mount_of(all)) {
     if (!is_noted) return {};
-    return refuse("its disk is not mounted; mount it, or remove " + note + " to begin anew");
+    return refuse("its disk is not mounted; mount it, or remove " + note + " to start empty");
   }
   if (is_noted) return {};
   TRY(make_in_named_volumes(work, "on_disks"));
