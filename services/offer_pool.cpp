@@ -24,6 +24,17 @@ bool starts_on(const Service& service, AgentId agent) {
   });
 }
 
+// Only simulated offers name cards. The master chooses them, as it knows which ones have failed.
+void forget_cards(Resources& offered) {
+  if (offered.gpus() == Quantity{}) return;
+  Resources plain;
+  offered.for_each([&](Resource entry) {
+    entry.cards = {};
+    plain.add(entry);
+  });
+  offered = std::move(plain);
+}
+
 }  // namespace
 
 struct OfferPool::Candidate {
@@ -63,11 +74,12 @@ struct OfferPool::Candidate {
 void OfferPool::add(std::span<const Offer> offers, Time now) {
   const auto is_kept = [](const Held& held) { return !held.keeper.empty(); };
   if (std::all_of(held_.begin(), held_.end(), is_kept)) gathered_ = now + kGathering;
-  for (const Offer& offer : offers) {
+  for (Offer offer : offers) {
+    forget_cards(offer.resources);
     if (offer.shape.view().starts_with(kKeptRoomMark)) {
       add_kept(offer, now);
     } else {
-      held_.push_back({.offer = offer});
+      held_.push_back({.offer = std::move(offer)});
     }
   }
 }

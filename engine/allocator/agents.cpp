@@ -68,6 +68,23 @@ void Allocator::remove_agent(AgentId agent, Time now) {
   state.present.clear(slot);
   state.agents.release(slot);
   state.agent_slots.erase(agent);
+  state.suspect_cards.erase(agent);
+}
+
+void Allocator::note_failed_cards(AgentId agent, const Cards& cards) {
+  if (!cards.empty()) state_->suspect_cards[agent].note_failure(cards);
+}
+
+void Allocator::note_working_cards(AgentId agent, const Cards& cards) {
+  const auto found = state_->suspect_cards.find(agent);
+  if (found == state_->suspect_cards.end()) return;
+  found->second.note_start(cards);
+  if (found->second.empty()) state_->suspect_cards.erase(found);
+}
+
+const SuspectCards* Allocator::suspect_cards(AgentId agent) const {
+  const auto found = state_->suspect_cards.find(agent);
+  return found == state_->suspect_cards.end() ? nullptr : &found->second;
 }
 
 void Allocator::update_agent(AgentId agent, const Resources& total, Time now) {

@@ -48,6 +48,8 @@
 
 namespace meseta {
 
+class SuspectCards;
+
 class Allocator : public AllocatorBooks {
  public:
   explicit Allocator(AllocatorOptions options);
@@ -146,6 +148,11 @@ class Allocator : public AllocatorBooks {
   void run_inverse(Time now, std::vector<InverseGrant>& grants);
   void answer_inverse(FrameworkId framework, AgentId agent, Time now,
                       std::optional<Duration> refuse);
+
+  // The cards that copies get last. See suspect_cards.hpp.
+  void note_failed_cards(AgentId agent, const Cards& cards);
+  void note_working_cards(AgentId agent, const Cards& cards);
+  [[nodiscard]] const SuspectCards* suspect_cards(AgentId agent) const;  // Null: there are none.
 
   class Rooms;  // What preemption needs. See rooms.hpp.
 };

@@ -92,8 +92,13 @@ Allocator::DemandSearch::Offer Allocator::DemandSearch::cut(AgentSlot slot, cons
   const Resources* const free = usable(slot, shape);
   if (free == nullptr) return offer;
   Resources left = *free;
+  const auto take = [&](const Resources& from) {
+    return copy_of(*shape.shape, from, state_.demands.turn);
+  };
+  const auto suspects = state_.suspect_cards.find(state_.agent_ids[slot]);
   for (; offer.copies < copies_max; ++offer.copies) {
-    const auto copy = copy_of(*shape.shape, left, state_.demands.turn);
+    const auto copy =
+        suspects == state_.suspect_cards.end() ? take(left) : suspects->second.choose(left, take);
     if (!copy) break;
     if (limits_) {
       const Quantities sum = offer.resources.ordinary() + copy->ordinary();

@@ -1,6 +1,7 @@
 // State is the data of an allocator: agents, frameworks, clients and the parts that decide.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "engine/allocator/quotas.hpp"
 #include "engine/allocator/run_notes.hpp"
 #include "engine/allocator/shared_volumes.hpp"
+#include "engine/allocator/suspect_cards.hpp"
 #include "engine/allocator/turns.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/id_lookup.hpp"
@@ -178,6 +180,7 @@ class AllocatorBooks::State {
   std::vector<Text> lenders;     // The roles with `lend`, if the options allow it.
   Bits keepers;                  // The clients of these roles that cannot ask for a loan back.
   bool lending_stopped = false;  // For some role, since Rooms last asked.
+  std::map<AgentId, SuspectCards> suspect_cards;  // None is empty.
 };
 
 inline void AllocatorBooks::State::advance_to(Time now) {

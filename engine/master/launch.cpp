@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/allocator/suspect_cards.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/event/operation_messages.hpp"
@@ -27,17 +28,25 @@ constexpr std::string_view kLaunchHasNoId =
     "Launches cannot have an operation id; expected it unset";
 
 // Fills in the role and the GPU cards, if the task does not name them. The cards are chosen so that
-// as many as possible stay whole.
-Result<Ref<TaskInfo>> add_defaults(const FrameworkInfo& framework, const Text& role,
-                                   const Resources& remainder, const Ref<TaskInfo>& task) {
+// as many as possible stay whole, and those on which a task has failed come last.
+Result<Ref<TaskInfo>> add_defaults(const State& m, const Bundle& bundle, const Resources& remainder,
+                                   const Ref<TaskInfo>& task) {
+  const FrameworkRecord& framework = m.frameworks[bundle.framework];
   const Resources& taken = *task->resources;
-  const bool needs_role = task->role.empty() && framework.roles.size() > 1;
+  const bool needs_role = task->role.empty() && framework.info->roles.size() > 1;
   const bool needs_cards = taken.gpus() > Quantity{} && taken.cards().empty();
   if (!needs_role && !needs_cards) return task;
   TaskInfo info = *task;
-  if (needs_role) info.role = role;
+  if (needs_role) info.role = framework.roles[bundle.role];
   if (needs_cards && !remainder.cards().empty()) {
-    auto assigned = taken.assign_cards(remainder);
+    const auto assign = [&](const Resources& from) -> Result<Resources> {
+      auto named = taken.assign_cards(from);
+      // assign_cards() passes over an entry, such as a reserved one, whose cards are all avoided.
+      if (named && &from != &remainder && named->cards().total() != taken.gpus()) return refuse("");
+      return named;
+    };
+    const SuspectCards* const suspects = m.allocator->suspect_cards(m.agents[bundle.agent].id);
+    auto assigned = suspects == nullptr ? assign(remainder) : suspects->choose(remainder, assign);
     if (!assigned) return refuse(std::move(assigned.error().message));
     info.resources = make_ref(std::move(*assigned));
   }
@@ -69,8 +78,7 @@ Result<void> check_described(const State& m, const Bundle& bundle, std::uint64_t
 // `left` is the available resources.
 Result<Ref<TaskInfo>> check_fit(const State& m, const Bundle& bundle, const Resources& left,
                                 const Ref<TaskInfo>& wanted) {
-  const FrameworkRecord& framework = m.frameworks[bundle.framework];
-  auto task = add_defaults(*framework.info, framework.roles[bundle.role], left, wanted);
+  auto task = add_defaults(m, bundle, left, wanted);
   if (!task) return task;
   const Resources& taken = *(*task)->resources;
   if (!left.contains(taken)) {

@@ -25,12 +25,28 @@ TaskState without_partitions(TaskState state) {
   }
 }
 
+// Programs fail for many reasons, and other frameworks may count on the packing of their cards. So
+// a failure after the start counts only for namespaces.
+void note_cards(State& m, const TaskRecord& task, const StatusUpdate& status) {
+  const AgentId agent = m.agents[task.agent].id;
+  if (status.state == TaskState::Failed) {
+    if (status.reason == StatusReason::ContainerLaunchFailed ||
+        m.frameworks[task.framework].is_namespace()) {
+      m.allocator->note_failed_cards(agent, task.info->resources->cards());
+    }
+  } else if (status.state == TaskState::Running && task.state != TaskState::Running &&
+             m.allocator->suspect_cards(agent) != nullptr) {
+    m.allocator->note_working_cards(agent, task.info->resources->cards());
+  }
+}
+
 // Updates the record of a task. The agent's newest state counts, even if the framework gets its
 // update later.
 void note(State& m, Slot task, const StatusUpdate& status, Time now) {
   TaskRecord& record = m.tasks[task];
   const bool repeated = status.uuid.valid() && status.uuid == record.status_uuid &&
                         status.latest_state == record.state;
+  if (!repeated) note_cards(m, record, status);
   record.status_state = status.state;
   record.status_uuid = status.uuid;
   record.has_status = true;

@@ -119,6 +119,13 @@ class Allocation(GpuTest):
         self.assertEqual(self.hold(1, probe(self.nodes) + " $DRIVER"), "card0 control new")
         self.assertIn("no longer have card 1; restart the agent", self.failure(1))
 
+    def test_a_card_that_has_failed_is_taken_last(self) -> None:
+        self.start_cluster()
+        (self.nodes / "card0").unlink()
+        self.assertIn("no longer have card 0", self.failure(1))
+        self.assertEqual([self.hold(1, probe(self.nodes)) for _ in range(2)], ["card1 control", "card2 control"])
+        self.assertIn("no longer have card 0", self.failure(1))
+
     def test_a_card_can_gain_a_node_while_the_agent_runs(self) -> None:
         self.write([self.device("0", "card0")])
         self.start_cluster()
