@@ -49,6 +49,8 @@ bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Outp
     int signal = relay.wait(signals, asked, pause);
     if (signal < 0 && errno == EAGAIN && agent.expired()) signal = SIGQUIT;
     if (signal == SIGTERM) grace.begin(asked);
+    // An agent that has restarted asks again, and many programs take a second signal as "at once".
+    if (signal == SIGTERM && killed && asked.si_code == SI_QUEUE) signal = 0;
     if (grace.expired()) signal = SIGQUIT;
     if (signal == SIGTERM || signal == SIGQUIT) {
       killed = true;

@@ -167,6 +167,8 @@ void Watch::find_again() {
 
 void Watch::hear(const siginfo_t& asked) {
   if (asked.si_signo == SIGTERM) grace_.begin(asked);
+  // An agent that has restarted asks again, and many programs take a second signal as "at once".
+  if (asked.si_signo == SIGTERM && end_.killed && asked.si_code == SI_QUEUE) return;
   if (asked.si_signo != SIGCHLD) kill(asked.si_signo == SIGQUIT);
 }
 
