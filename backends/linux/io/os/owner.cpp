@@ -60,6 +60,11 @@ Result<std::optional<Owner>> owner_of(const std::string& user) {
   return Owner{known->pw_uid, known->pw_gid, {groups.begin(), groups.end()}};
 }
 
+bool is_unknown_user(const std::string& user) {
+  const Account account(user);
+  return account.known == nullptr && !account.failed();
+}
+
 std::string user_name(unsigned uid) {
   const Account account(uid);
   return account.known == nullptr ? std::to_string(uid) : account.known->pw_name;

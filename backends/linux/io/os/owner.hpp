@@ -20,6 +20,9 @@ struct Owner {
 // asked.
 [[nodiscard]] Result<std::optional<Owner>> owner_of(const std::string& user);
 
+// False also if the users cannot be read. Can block, as owner_of().
+[[nodiscard]] bool is_unknown_user(const std::string& user);
+
 // The name of the user; the number if it has no name.
 [[nodiscard]] std::string user_name(unsigned uid);
 // The user of this process.
