@@ -23,15 +23,6 @@ std::string network_for(const services::TaskSpec& task, const services::Instance
   return task.network == "bridge" && !instance.docker ? "host" : task.network;
 }
 
-// `MAIN_DB` for `main-db`.
-std::string as_variable(std::string name) {
-  for (char& letter : name) {
-    const auto code = static_cast<unsigned char>(letter);
-    letter = std::isalnum(code) != 0 ? static_cast<char>(std::toupper(code)) : '_';
-  }
-  return name;
-}
-
 // A secret has a plain `value`, as agents of 0.1.0 read only that.
 void write_variable(const services::NamedText& from, mesos::v1::Environment::Variable& to) {
   to.set_name(from.name);
@@ -136,12 +127,12 @@ class ServiceTaskWriter {
     if (job || !task_.data.empty()) variables["INDEX"] = std::to_string(instance_.index);
     if (!task_.data.empty()) variables["DATA_DIR"] = data_path();
     for (const services::Peer& peer : instance_.peers) {
-      const std::string name = as_variable(peer.service);
+      const std::string name = services::as_variable(peer.service);
       variables[name + "_HOST"] = address_for(task_, instance_, peer.at.address);
       for (const services::Port& port : peer.at.ports) {
         variables.emplace(name + "_PORT", std::to_string(port.host));
         if (!port.name.empty())
-          variables[name + "_PORT_" + as_variable(port.name)] = std::to_string(port.host);
+          variables[name + "_PORT_" + services::as_variable(port.name)] = std::to_string(port.host);
       }
     }
     return variables;
@@ -282,6 +273,11 @@ services::ChangeFacts::RunningTask running_task(const TaskInfo& task) {
   for (const mesos::v1::Port& port : info.discovery().ports().ports()) {
     running.ports.push_back(
         {.host = port.number(), .name = port.name(), .udp = port.protocol() == "udp"});
+  }
+  for (const auto& variable : info.command().environment().variables()) {
+    const bool is_plain = variable.type() != mesos::v1::Environment::Variable::SECRET;
+    if (is_plain && (variable.name().ends_with("_HOST") || variable.name().ends_with("_PORT")))
+      running.variables[variable.name()] = variable.value();
   }
   const auto note_volume = [&](const Resource& one) {
     if (one.persistent_volume()) running.volume_mark = services::volume_mark(one);

@@ -26,6 +26,9 @@ struct Address {
   }
 };
 
+// `MAIN_DB` for `main-db`, as in the variable MAIN_DB_HOST.
+[[nodiscard]] std::string as_variable(std::string name);
+
 using Addresses = std::map<std::string, std::vector<Address>>;  // By service.
 
 // The instance of another service that an instance uses.

@@ -2,6 +2,7 @@
 // of the Change, because scenarios and their histories have neither paths nor registries.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct ChangeFacts {
     bool docker = false;
     bool checked = false;
     std::string volume_mark;  // Empty: it has no volume.
+    // The variables that may tell the addresses of the services that it uses, such as DB_HOST.
+    std::map<std::string, std::string> variables;
   };
 
   std::string file;  // The absolute path of the services file. Empty: it has none, as a pipe.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "services/agent_filter.hpp"
@@ -97,7 +98,7 @@ void adopt(State& state, Service& service, const ChangeFacts::RunningTask& runni
   if (version != nullptr && version->task.ports.size() == instance.ports.size()) {
     for (std::size_t i = 0; i < instance.ports.size(); ++i)
       instance.ports[i].inner = version->task.ports[i].inner;
-    // Nothing tells which addresses it has. So one that needs any is replaced, or refilled.
+    // Nothing tells what its templates have, so they are filled again. See also adopt_peers().
     instance.filled = version->task.uses.empty() ? 1 : 0;
   } else if (version != nullptr) {
     return;
@@ -111,6 +112,37 @@ void adopt(State& state, Service& service, const ChangeFacts::RunningTask& runni
   if (instance.members.size() == 1) instance.members.clear();
   service.versions = std::max(service.versions, running.version);
   service.instances.push_back(std::move(instance));
+}
+
+// The address among those of `used` that the variables name.
+std::optional<Peer> named_peer(const Service& used, const ChangeFacts::RunningTask& running) {
+  const auto says = [&](const char* suffix, const std::string& value) {
+    const auto found = running.variables.find(as_variable(used.name) + suffix);
+    return found != running.variables.end() && found->second == value;
+  };
+  for (const Instance& one : used.instances) {
+    if (!one.ended && says("_HOST", one.address) &&
+        (one.ports.empty() || says("_PORT", std::to_string(one.ports.front().host)))) {
+      return Peer{used.name, {.address = one.address, .ports = one.ports}};
+    }
+  }
+  return std::nullopt;
+}
+
+// An adopted instance needs no restart if the services that it uses are where it has found them.
+void adopt_peers(State& state, const ChangeFacts::RunningTask& running) {
+  const Text name(running.name);
+  Service& service = *state.find(service_of(name));
+  Instance* const instance = service.find(name);
+  const Version* const version = service.version(running.version);
+  if (instance == nullptr || version == nullptr) return;
+  for (const std::string& needed : version->task.uses) {
+    const Service* const used = state.find(needed);
+    const auto peer = used == nullptr ? std::nullopt : named_peer(*used, running);
+    if (!peer) return;
+    instance->peers.push_back(*peer);
+  }
+  instance->filled = 1;
 }
 
 // Instances whose agents are away may run.
@@ -198,14 +230,17 @@ std::string difference_of(const State& state, const Service& service, Time wall)
 }
 
 std::string resume(State& state, Change::Kind kind, const ChangeFacts& facts) {
+  std::vector<const ChangeFacts::RunningTask*> adopted;
   for (const ChangeFacts::RunningTask& running : facts.running) {
     const Text name(running.name);
     Service* const service = state.find(service_of(name));
     if (service != nullptr && !service->terms.job && running.version != 0 && running.agent &&
         instance_of(name) == name && state.strays.contains(name)) {
       adopt(state, *service, running);
+      adopted.push_back(&running);
     }
   }
+  for (const ChangeFacts::RunningTask* const running : adopted) adopt_peers(state, *running);
   std::string lines;
   for (Service& service : state.services) {
     service.hindrance.clear();

@@ -238,6 +238,10 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .history = history_of(service),
                        .runs = service.job.runs,
                        .at_least = service.terms.at_least};
+  if (service.adopted) {
+    for (const Instance& one : service.instances)
+      status.version = std::max(status.version, one.version);
+  }
   if (status.detail.empty() && !service.removed) status.detail = service.pull_warning;
   if (!service.removed && !state.held) {
     status.detail =

@@ -17,15 +17,41 @@ DATA = {"path": "data", "size": "10MB"}
 
 
 class OnAgents(ServiceCase):
-    def begin(self, *hostnames: str, ports: str = "31000-31009") -> None:
+    def begin(self, *hostnames: str, ports: str = "31000-31009", more: str = "") -> list[Program]:
         master = Program(self, "master", *QUICK_MASTER)
         self.masters = f"127.0.0.1:{master.port}"
         self.variables["MESETA_NAMESPACE"] = "shop"
-        for hostname in hostnames:
-            Program(self, "agent", "--master", self.masters, "--hostname", hostname,
-                    "--resources", f"cpus:2;mem:1024;disk:1024;ports:[{ports}]")
+        started = [Program(self, "agent", "--master", self.masters, "--hostname", hostname,
+                           "--resources", f"cpus:2;mem:1024;disk:1024;ports:[{ports}]{more}") for hostname in hostnames]
         self.until(lambda: len(agents(master)) == len(hostnames))
         self.addCleanup(self.meseta, "down", "--yes", "--wait", "30s", status=None)
+        return started
+
+    def test_a_program_that_is_stopping_gets_no_second_signal_when_its_agent_restarts(self) -> None:
+        agent, = self.begin("a")
+        self.folder.chmod(0o777)
+        ledger = self.folder / "ledger"
+        self.up(service(command=f"trap 'echo stop >> {ledger}' TERM; touch {ledger}; until test -e {self.folder}/end; do sleep 0.05; done",
+                        stop_grace="5m"))
+        self.until(ledger.exists)
+        self.meseta("down", "web", "--wait", "0s")
+        self.until(ledger.read_text)
+        agent.restart()
+        self.up(service("other"))  # By then the agent has repeated its kills.
+        (self.folder / "end").touch()
+        self.meseta("down", "--yes")
+        self.assertEqual(ledger.read_text(), "stop\n")
+
+    def test_up_warns_of_a_schedule_whose_user_is_unknown(self) -> None:
+        self.begin("a")
+        job = {"name": "backup", "command": "true", "schedule": "0 3 1 1 *"}
+        self.assertNotIn("warning", self.up(jobs=[job]))
+        self.assertIn("backup: warning: the master's machine has no user 'nemo'", self.up(jobs=[{**job, "user": "nemo"}]))
+
+    def test_execute_says_that_agents_with_gpus_are_kept_from_it(self) -> None:
+        self.begin("a", more=";gpus:1")
+        self.start("execute", "--command", "true")
+        self.until(lambda: "GPU" in self.log())
 
     def test_a_drain_keeps_at_least_unless_it_is_forced(self) -> None:
         self.begin("a", "b")
@@ -140,6 +166,18 @@ class Restores(HostedCase):
         self.assertEqual([one["task"] for one in self.ps()["instances"] if one["state"] == "healthy"], running)
         self.up(service(command="exec sleep 400", instances=2))
         self.assertFalse(set(running) & set(self.tasks()))
+
+    def test_an_instance_that_it_lacks_keeps_the_address_that_it_uses(self) -> None:
+        self.up(service("db", ports=[0]), service(uses=["db"]))
+        (self.folder / "backup").unlink()
+        self.meseta("registry", "backup", self.cluster.folder.name, str(self.folder / "backup"))
+        self.meseta("scale", "web=2")
+        running = self.tasks()
+        self.restore()
+        self.until(lambda: "running, but not stored" in self.ps()["detail"] and self.ps("db")["healthy"] == 1)
+        self.meseta("resume", "--with", "running")
+        self.meseta("scale", "web=3")
+        self.assertEqual(self.tasks()[:2], running)
 
     def test_it_returns_to_what_was_stored(self) -> None:
         self.update_and_restore()
