@@ -5,7 +5,7 @@ meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator
   INTERNAL agent_blocks all_offers allotted_jobs imitated_turns job_chains job_demand job_graph job_host job_starter
            offer_collector offer_turns own_offers rule_book single_tasks turn_taker whole_jobs)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD scenario/external_kinds
-  INTERNAL external_kinds longest_chain price priorities)
+  INTERNAL external_kinds longest_chain other_work price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL external_figures loss_text money_figures
   COLD results/chart results/comparison results/loss_text results/money_figures results/summary_*)
 meseta_library(model_components FOLDER components INTERNAL booked_services scenario_rule_index simulated_team

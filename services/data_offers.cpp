@@ -4,6 +4,8 @@
 #include <charconv>
 #include <utility>
 
+#include "services/suspicion.hpp"
+
 namespace meseta::services {
 
 namespace {
@@ -52,7 +54,8 @@ DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
                .phase = DataVolume::Phase::Ready,
                .role = offer.role.str(),
                .place = property_of(*offer.info, service.target.task.spread).value_or(""),
-               .proven = volume->proven && volume->mark == volume_mark(disk)};
+               .proven = volume->proven && volume->mark == volume_mark(disk),
+               .unused = volume->unused && volume->mark == volume_mark(disk)};
   }
   if (volume->mark != volume_mark(disk)) return nullptr;
   volume->megabytes = static_cast<std::uint32_t>(disk.scalar.milli / 1'000);
@@ -123,8 +126,10 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
   }
   std::erase_if(service.volumes, [&](const DataVolume& one) {
     const bool in_vain = !one.refusal.empty() && one.index >= service.terms.instances;
-    return one.phase == DataVolume::Phase::Creating &&
-           (in_vain || now - one.asked >= kCreationPatience);
+    if (one.phase != DataVolume::Phase::Creating) return false;
+    const bool is_late = now - one.asked >= kCreationPatience;
+    if (is_late) note_failed_volume(service, one, now);
+    return in_vain || is_late;
   });
   return usable;
 }
@@ -194,7 +199,8 @@ void DataOffers::create(Service& service, const TaskSpec& task,
                       .role = task.role,
                       .megabytes = task.data.megabytes,
                       .place = places[i].place,
-                      .asked = now};
+                      .asked = now,
+                      .unused = true};
     locate(volume, offers.offer(places[i]));
     const Resources reserved = reserved_disk(owner_, volume);
     offers.operate(places[i].offer, {operation_id(service, volume, "reserve", now),

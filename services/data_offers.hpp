@@ -4,7 +4,8 @@
 // volume only while no task on its agent uses it. So an offer is also the proof that the instance
 // before has ended.
 //
-//  1. A volume is destroyed only if a user has asked for that, and only the one with its mark.
+//  1. A volume is destroyed only if a user has asked for that, or if nothing has ever run on it.
+//     It is only the one with its mark.
 //  2. An instance without a volume takes one with its id that is offered, rather than a new one.
 //  3. A volume that was offered but never proven is made again, with the same id on the same agent.
 //     The master refuses that if it exists after all.

@@ -2,7 +2,8 @@
 //
 //     Creating --is offered--> Ready --a user deletes it--> Deleting --its disk is free--> gone
 //
-// No task uses it before it is Ready, so until then it can be made on another agent instead.
+// No task uses it before it is Ready, so until then it can be made on another agent instead. That
+// is also so if the first instance on it cannot be launched: then it is deleted, as it is empty.
 #pragma once
 
 #include <cstdint>
@@ -37,6 +38,8 @@ struct DataVolume {
 
   Time asked = kTimeMax;  // When its open operation was sent. Not stored.
   std::string refusal;    // Why that has failed. Not stored.
+  // This process has made it, and has not launched an instance on it. Not stored.
+  bool unused = false;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

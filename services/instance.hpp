@@ -65,10 +65,11 @@ struct Instance {
   bool unhealthy = false;           // It is stopped for its health, and that will be a failure.
   bool unknown = false;  // No agent has confirmed it for a while. See policy_silence.cpp.
   Time lost_since = kTimeMax;
-  bool forced = false;   // Its agent is drained whatever `at_least` says.
-  bool overdue = false;  // The time of that drain is over.
-  bool stays = false;    // It is to go, but `at_least` does not allow that now.
-  bool ended = false;    // Only while the state is held. See recovery.hpp.
+  bool forced = false;           // Its agent is drained whatever `at_least` says.
+  bool overdue = false;          // The time of that drain is over.
+  bool stays = false;            // It is to go, but `at_least` does not allow that now.
+  bool ended = false;            // Only while the state is held. See recovery.hpp.
+  bool first_on_volume = false;  // Its volume was unused, and no task of it was heard to run.
 
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }

@@ -68,6 +68,13 @@ bool never_started(const Service& service, const Instance& ended, const StatusUp
                      [&](const Companion& one) { return one.before_steps && has_failed(one); });
 }
 
+// The other tasks of a group are killed when one cannot be launched, also those that never ran.
+bool may_have_run(const StatusUpdate& status) {
+  return status.reason != StatusReason::ContainerLaunchFailed &&
+         status.state != TaskState::Staging && status.state != TaskState::Starting &&
+         status.state != TaskState::Killed;
+}
+
 // An instance that ends unasked has the phase again that it had, so that its end counts.
 void revive(Instance& instance) {
   const bool has_run = instance.healthy || instance.started;
@@ -265,6 +272,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
   Service* const service = state_.find(service_of(status.task));
   Instance* const instance = service == nullptr ? nullptr : service->find(instance_of(status.task));
   if (service != nullptr) touch(*service);
+  if (instance != nullptr && may_have_run(status)) instance->first_on_volume = false;
   if (state_.held) {
     update_while_held(instance, status, now);
     return wake_soon(now, calls);

@@ -1,6 +1,7 @@
 // How the policy launches the instances of a service that has slots.
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
@@ -96,7 +97,9 @@ bool ServicesPolicy::take_slot(Service& service, const InstanceSlot& slot, std::
   auto placed = offers_.place_on(offer, service, slot.version->task, ports_of(service, slot.index),
                                  state_.launches);
   if (!placed) return false;
+  bool is_first = false;
   if (DataVolume* const own = volume_of(service, slot.index)) {
+    is_first = std::exchange(own->unused, false);
     placed->share.resources += volume;
     own->ports = placed->share.ports;
     own->refusal.clear();
@@ -104,6 +107,7 @@ bool ServicesPolicy::take_slot(Service& service, const InstanceSlot& slot, std::
                   [&](const Instance& lost) { return lost.index == slot.index; });
   }
   launch(service, *slot.version, *placed, slot.index, now);
+  service.instances.back().first_on_volume = is_first;
   if (service.has_bindings()) bind(service, service.instances.back());
   return true;
 }

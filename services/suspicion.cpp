@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/probe.hpp"
+#include "services/data_offers.hpp"
 #include "services/job_runs.hpp"
 #include "services/rollout.hpp"
 
@@ -133,6 +135,29 @@ bool release_unused_binding(Service& service, const Instance& failed) {
          }) > 0;
 }
 
+// The same for a volume. Only the first launch counts, as a user may put files there later. It
+// stays if other agents have not helped.
+bool release_unused_volume(Service& service, const Instance& failed) {
+  const Suspects& suspects = service.suspects;
+  DataVolume* const volume = volume_of(service, failed.index);
+  if (volume == nullptr || !failed.first_on_volume || suspects.failing_version == failed.version ||
+      suspect_of(service, failed.agent) != nullptr) {
+    return false;
+  }
+  PROBE("services: an unused volume is given up");
+  volume->phase = DataVolume::Phase::Deleting;
+  volume->asked = kTimeMax;
+  return true;
+}
+
+// Whether an instance can run only there.
+bool belongs_to(const Service& service, const Suspect& suspect) {
+  const auto is_there = [&](const auto& one) { return one.hostname == suspect.hostname; };
+  return service.terms.everywhere ||
+         std::any_of(service.volumes.begin(), service.volumes.end(), is_there) ||
+         std::any_of(service.bindings.begin(), service.bindings.end(), is_there);
+}
+
 }  // namespace
 
 void note_start(Service& service, const Instance& instance) {
@@ -152,7 +177,8 @@ void note_start(Service& service, const Instance& instance) {
 }
 
 void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now) {
-  if (service.has_slots() && !release_unused_binding(service, instance)) {
+  if (service.has_slots() && !release_unused_binding(service, instance) &&
+      !release_unused_volume(service, instance)) {
     note_failed_on_own_agent(service, instance, std::move(why), now);
     return;
   }
@@ -190,6 +216,17 @@ bool note_failed_on_own_agent(Service& service, const Instance& instance, std::s
   const std::int64_t factor = std::int64_t{1} << std::min(suspect.failures - 1, kDoublingsMax);
   suspect.retry = now + std::min(service.terms.backoff * factor, service.terms.backoff_max);
   return true;
+}
+
+void note_failed_volume(Service& service, const DataVolume& volume, Time now) {
+  const auto known = service.suspects.agents.find(volume.agent);
+  const std::uint64_t last = known == service.suspects.agents.end() ? 0 : known->second.last_launch;
+  const Instance failed{.task = task_name(service.name, last + 1),
+                        .agent = volume.agent,
+                        .hostname = volume.hostname};
+  add_suspect(service, failed, Blame::Agent,
+              "a volume could not be made" + (volume.refusal.empty() ? "" : ": " + volume.refusal),
+              now);
 }
 
 Time retry_time(const Service& service, AgentId agent) {
@@ -253,7 +290,7 @@ std::string suspicion_text(const Service& service) {
     ++count;
   }
   if (latest == nullptr) return "";
-  return (service.has_slots() ? "cannot start on " : "avoids ") + latest->hostname +
+  return (belongs_to(service, *latest) ? "cannot start on " : "avoids ") + latest->hostname +
          (count == 1 ? "" : " and " + std::to_string(count - 1) + " more") + ": " + latest->why;
 }
 

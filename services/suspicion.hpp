@@ -12,6 +12,7 @@
 //  5. For a job it is enough that an instance of the run has started elsewhere.
 //  6. An instance with a slot cannot try another agent. Its failure counts unless the version runs
 //     elsewhere, or `instances: all` has other agents to try. Then only its agent has a backoff.
+//     But an instance gives up a folder or a volume on which nothing has ever run.
 #pragma once
 
 #include <set>
@@ -33,6 +34,8 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
 // The same for a task that only its agent can run. Returns false if that has counted as a failure.
 bool note_failed_on_own_agent(Service& service, const Instance& instance, std::string why,
                               Time now);
+// The agent has not made a new volume in time.
+void note_failed_volume(Service& service, const DataVolume& volume, Time now);
 // No such task is launched on the agent before this time.
 [[nodiscard]] Time retry_time(const Service& service, AgentId agent);
 // The instance has failed after its start. That only makes a suspect, and the caller counts it.

@@ -15,7 +15,15 @@ constexpr Site kStray{"launcher.stray"};
 
 }  // namespace
 
-bool SimLauncher::fails(Place place, std::uint64_t launch) const {
+bool SimLauncher::fails(Place place, std::uint64_t launch, const TaskInfo& task) const {
+  if (troubles_->at(place, Trouble::FailCard) && task.resources->cards().get(0) > 0) {
+    PROBE("launcher: a card fails");
+    return true;
+  }
+  if (troubles_->at(place, Trouble::FailImages) && has_image_ && has_image_(task)) {
+    PROBE("launcher: an image fails");
+    return true;
+  }
   const auto odds = static_cast<std::uint32_t>(troubles_->size(place, Trouble::FailLaunches));
   if (odds == 0 || !choices_.happens(odds, kFails, place.value, launch)) return false;
   PROBE("launcher: a launch fails");

@@ -130,7 +130,7 @@ void SimLauncher::launch_at(NodeId node, const RunTask& run, Time arrival) {
   const Time now = clock_.now();
   Time started = arrival + start_.draw(kStart, agent.place.value, agent.launches++);
   if (troubles_->any()) {
-    if (fails(agent.place, agent.launches)) script.outcome = ScriptedEnd::LaunchFail;
+    if (fails(agent.place, agent.launches, *info)) script.outcome = ScriptedEnd::LaunchFail;
     started = delayed_start(agent.place, started);
   }
 

@@ -13,7 +13,9 @@
 // and are killed if no process recovers them within `recovery_timeout`.
 #pragma once
 
+#include <functional>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "backends/sim/agenda.hpp"
@@ -66,6 +68,10 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
 
   void watch(LaunchWatch* watch) { watch_ = watch; }
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
+  // The script of a task does not say whether it has an image.
+  void find_images_with(std::function<bool(const TaskInfo&)> has_image) {
+    has_image_ = std::move(has_image);
+  }
   // Each task of the agent fails with this probability. `strike` names the choices.
   void strike(NodeId agent, std::uint32_t per_million, std::uint64_t strike);
 
@@ -114,7 +120,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   void prefetch(std::uint64_t what, int step) const override;
   void prefetch_report(const Task& task, int step) const;
   // launcher_troubles.cpp
-  [[nodiscard]] bool fails(Place place, std::uint64_t launch) const;
+  [[nodiscard]] bool fails(Place place, std::uint64_t launch, const TaskInfo& task) const;
   [[nodiscard]] Time delayed_start(Place place, Time started) const;
   [[nodiscard]] Time delayed_kill(Place place, Time dead) const;
   [[nodiscard]] Time delayed_report(Place place, Time at) const;
@@ -162,6 +168,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   mutable BodyNode<TaskEnded> scout_{
       TaskEnded{}};  // For prefetches, in place of the event to come.
   GuestLauncher* guest_ = nullptr;
+  std::function<bool(const TaskInfo&)> has_image_;
   LightAgents* light_ = nullptr;
 };
 

@@ -15,6 +15,7 @@
 #include "model/reader/resource_warnings.hpp"
 #include "model/reader/rule_warnings.hpp"
 #include "model/reader/scenario_tree.hpp"
+#include "model/scenario/other_work.hpp"
 #include "model/scenario/pinned_jobs.hpp"
 
 namespace meseta {
@@ -77,6 +78,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   build_rules(from, building, made);
   if (building.findings.any()) return made;
   build_detail(from, building, made);
+  add_other_work(made);
   follow_agents(made);
   check_use_of_rules(from, made, building);
   warn_of_priorities(from, made, building);

@@ -89,6 +89,9 @@ struct FaultSpec {
     CompactRegistry,
     // Tasks again, as kinds keep their numbers.
     FailChecks,
+    FailCard,
+    FailImages,
+    TakeRoom,
   };
 
   Kind kind = Kind::Lose;

@@ -210,6 +210,16 @@ constexpr FaultKind kTable[] = {
     {Kind::FailChecks, Of::Tasks, "fail_checks",
      "All checks of tasks fail, as when something that they need is slow.", FaultKind::Agents,
      Heals::Certainly},
+    {Kind::FailCard, Of::Tasks, "fail_card",
+     "Each task that gets the first GPU card of its agent fails to start.", FaultKind::Agents,
+     Heals::IfAsked},
+    {Kind::FailImages, Of::Tasks, "fail_images",
+     "Each instance of a service or a job that has an image fails to start, as when Docker is "
+     "down.",
+     FaultKind::Agents, Heals::IfAsked},
+    {Kind::TakeRoom, Of::Tasks, "take_room",
+     "Another framework takes all room that is or becomes free, and keeps it until the fault ends.",
+     FaultKind::Agents, Heals::Certainly},
 };
 
 consteval bool in_order() {

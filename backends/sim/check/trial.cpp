@@ -10,6 +10,7 @@
 #include "backends/sim/faults/draw.hpp"
 #include "engine/base/probe.hpp"
 #include "engine/loop/recorder.hpp"
+#include "model/scenario/other_work.hpp"
 
 namespace meseta {
 
@@ -113,6 +114,7 @@ std::vector<FaultSpec> faults_of(const TrialRequest& request) {
 Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
   Scenario scenario = request.scenario;
   scenario.faults = faults_of(request);
+  add_other_work(scenario);
   const Duration healed = *scenario.duration;
   const Duration bound = liveness_bound(scenario);
   scenario.duration = healed + bound + longest_failover(scenario);

@@ -4,6 +4,7 @@
 
 #include "backends/sim/world.hpp"
 #include "model/components/scenario_rule_index.hpp"
+#include "model/scenario/other_work.hpp"
 #include "services/agent_filter.hpp"
 #include "services/instance_launch.hpp"
 #include "services/rollout.hpp"
@@ -14,6 +15,23 @@ namespace {
 
 constexpr Duration kReplacementMax = minutes(1);
 constexpr std::uint32_t kFailingAgentsMin = 3;  // With so many, a version may be blamed.
+
+bool fails_launches(Trouble kind) {
+  return kind == Trouble::FailLaunches || kind == Trouble::FailCard || kind == Trouble::FailImages;
+}
+
+bool takes_agents_down(const FaultSpec& fault) {
+  using enum FaultSpec::Kind;
+  return fault.master.empty() && fault.framework.empty() &&
+         (fault.kind == Lose || fault.kind == Crash || fault.kind == Reboot ||
+          fault.kind == Restart);
+}
+
+bool is_covered(const FaultSpec& fault) {
+  using enum FaultSpec::Kind;
+  return fails_launches(fault.kind) || takes_agents_down(fault) || fault.kind == TakeRoom ||
+         fault.kind == SlowLaunches || fault.kind == KillTasks;
+}
 
 // Each task of a group counts the ports of its executor, so there is rather more room than this.
 Quantities held_by(const TaskInfo& task) {
@@ -33,12 +51,12 @@ bool can_run_anywhere(const services::Service& service, const services::TaskSpec
 
 bool AvailabilityChecker::applies_to(const Scenario& scenario) {
   const PolicySpec& policy = scenario.policy;
-  const auto fails_launches = [](const FaultSpec& one) {
-    return one.kind == Trouble::FailLaunches;
+  const auto is_own = [](const FrameworkSpec& one) {
+    return one.runs_services() || one.name == kOtherWork;
   };
-  return scenario.frameworks.size() == 1 &&
-         scenario.frameworks.front().policy == FrameworkSpec::kServices &&
-         std::any_of(scenario.faults.begin(), scenario.faults.end(), fails_launches) &&
+  return !scenario.frameworks.empty() && scenario.frameworks.back().runs_services() &&
+         std::all_of(scenario.frameworks.begin(), scenario.frameworks.end(), is_own) &&
+         std::any_of(scenario.faults.begin(), scenario.faults.end(), is_covered) &&
          !has_rules(scenario) && policy.quotas.empty() && !policy.whitelist &&
          policy.max_offer.empty() && policy.acls == Acls{} && policy.rate_limits == RateLimits{};
 }
@@ -49,7 +67,12 @@ AvailabilityChecker::AvailabilityChecker(const World& world, const Troubles& tro
       first_agent_(world.cast().count(Boot::Role::Master)),
       machines_(world.cast().count(Boot::Role::Agent)) {
   for (const FaultSpec& fault : world.scenario().faults) {
-    if (fault.kind != Trouble::FailLaunches) until_ = std::min(until_, world.start() + fault.at);
+    const Time at = world.start() + fault.at;
+    if (!is_covered(fault)) until_ = std::min(until_, at);
+    if (!fails_launches(fault.kind)) blames_until_ = std::min(blames_until_, at);
+    if (takes_agents_down(fault)) down_from_ = std::min(down_from_, at);
+    if (fault.kind == Trouble::SlowLaunches)
+      launch_delay_ = std::max(launch_delay_, Duration{fault.size});
   }
 }
 
@@ -60,14 +83,19 @@ bool AvailabilityChecker::has_room(const services::Service& service) const {
   Quantities needed = services::resources_of(task).scalars();
   needed.add(KnownName::Ports, Quantity::whole(static_cast<std::int64_t>(task.ports.size())));
   for (std::uint32_t i = 0; i < machines_.size(); ++i) {
-    if (machines_[i].has_failed || troubles_.at({first_agent_ + i}, Trouble::FailLaunches))
+    const auto has = [&](Trouble kind) { return troubles_.at({first_agent_ + i}, kind); };
+    if (machines_[i].is_broken || has(Trouble::FailLaunches) || has(Trouble::Lose) ||
+        has(Trouble::Crash) || has(Trouble::TakeRoom) ||
+        (has(Trouble::FailImages) && !task.image.empty())) {
       continue;
+    }
     const AgentInfo& agent = *world_.cast().agent(i);
     if (!task.spread.empty() && !services::property_of(agent, task.spread)) continue;
     // A master keeps agents with GPUs for the frameworks that use some.
     if (agent.resources.gpus() > Quantity{} && needed.get(KnownName::Gpus) == Quantity{}) continue;
-    if ((agent.resources.unreserved().quantities() - machines_[i].used).contains(needed))
-      return true;
+    Quantities taken = machines_[i].used;
+    if (has(Trouble::FailCard)) taken.add(KnownName::Gpus, Quantity::whole(1));
+    if ((agent.resources.unreserved().quantities() - taken).contains(needed)) return true;
   }
   return false;
 }
@@ -82,10 +110,15 @@ void AvailabilityChecker::launched(const Run& run, Time now) {
     course.running += services::instance_of(run.task.name) == run.task.name ? 1U : 0U;
     course.short_since = kTimeMax;
     // Another task of its group may fail there, and that is after the start.
-    if (run.task.executor && troubles_.at(run.place, Trouble::FailLaunches)) course.excused = true;
+    if (run.task.executor && (troubles_.at(run.place, Trouble::FailLaunches) ||
+                              troubles_.at(run.place, Trouble::FailCard))) {
+      course.excused = true;
+    }
     return;
   }
   if (!std::exchange(machine.has_failed, true)) ++failed_machines_;
+  machine.is_broken = machine.is_broken || !troubles_.at(run.place, Trouble::FailCard) ||
+                      run.task.resources->cards().get(0) == 0;
   course.launch_failed = true;
   const services::Service* const service = world_.cast().services()->find(name);
   // The other tasks of a job's group have started, and a run that has started counts.
@@ -116,7 +149,7 @@ void AvailabilityChecker::look(const Sight& sight) {
   for (const services::Service& service : state->services) {
     Course& course = courses_[service.name];
     if (!service.terms.job) check_count(service, course, sight.now);
-    check_blame(service, course, sight.now);
+    if (sight.now < blames_until_) check_blame(service, course, sight.now);
   }
 }
 
@@ -126,8 +159,11 @@ void AvailabilityChecker::check_count(const services::Service& service, Course& 
   const bool is_short =
       course.running < terms.instances && service.hindrance.empty() && has_room(service);
   course.short_since = is_short ? std::min(course.short_since, now) : kTimeMax;
-  const Duration bound =
-      kReplacementMax + service.target.task.stop_grace + terms.backoff_max * (failed_machines_ + 1);
+  const PolicySpec& policy = world_.scenario().policy;
+  const Duration notice = policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1);
+  const Duration bound = kReplacementMax + service.target.task.stop_grace +
+                         (terms.backoff_max + launch_delay_) * (failed_machines_ + 1) +
+                         (now >= down_from_ ? notice : Duration{});
   if (!is_short || now - course.short_since <= bound) return;
   violated(now, {},
            "availability: service " + service.name + " has had " + std::to_string(course.running) +

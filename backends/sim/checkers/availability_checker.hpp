@@ -1,10 +1,12 @@
-// AvailabilityChecker is the check that agents whose launches fail do not take a service down.
+// AvailabilityChecker is the check that agents which fail do not take a service down.
 //
-// An agent works if it has no such fault and no launch has failed on it. While a working agent has
-// room for an instance:
-//   1. a service that is below its count starts an instance within
-//      1 minute + `stop_grace` + `backoff_max` * (1 + the number of agents that have failed);
-//   2. no update and no run of a job fails, unless launches have failed on three agents.
+// An agent works if it is up, has no fault that fails launches, and no launch has failed on it. One
+// whose card fails works with its other cards. While a working agent has room for an instance:
+//   1. a service that is below its count starts an instance within 1 minute + `stop_grace` +
+//      (`backoff_max` + the delay of slow launches) * (1 + the number of agents that have failed),
+//      and once an agent has gone down, the time in which a master notices that;
+//   2. no update and no run of a job fails, unless launches have failed on three agents, or a fault
+//      has ended or delayed tasks.
 //
 // Room is worked out from what runs. So the rules are for a cluster that offers the services all
 // that is free, and for instances that can run on any agent. They hold until the first fault of
@@ -41,6 +43,7 @@ class AvailabilityChecker final : public Checker {
   struct Machine {
     Quantities used;
     bool has_failed = false;
+    bool is_broken = false;  // The failure was not that of a card.
   };
   struct Course {
     std::uint32_t running = 0;
@@ -57,6 +60,9 @@ class AvailabilityChecker final : public Checker {
   const Troubles& troubles_;
   std::uint32_t first_agent_;  // Its place.
   Time until_ = kTimeMax;
+  Time blames_until_ = kTimeMax;  // For rule 2.
+  Time down_from_ = kTimeMax;
+  Duration launch_delay_;
   std::vector<Machine> machines_;
   std::uint32_t failed_machines_ = 0;
   std::map<std::string, Course> courses_;  // By service.

@@ -30,6 +30,7 @@ std::vector<std::string> marks_of(const TaskInfo& task) {
 void DataChecker::launched(const Run& run, Time now) {
   for (const std::string& mark : marks_of(run.task)) {
     Writer& writer = writers_[mark];
+    writer.has_written = writer.has_written || run.starts;
     const Text other = std::exchange(writer.instance, services::instance_of(run.task.name));
     if (writer.tasks++ == 0 || other == writer.instance) continue;
     violated(now, run.agent,
@@ -89,6 +90,12 @@ void DataChecker::check_operation(const Operation& operation, Time now) {
   if (destroy == nullptr) return;
   for (const std::string& mark : marks_in(destroy->volumes)) {
     if (SimulatedTeam::of(cast_)->has_deleted(mark)) continue;
+    if (const auto writer = writers_.find(mark);
+        writer != writers_.end() && !writer->second.has_written) {
+      const auto latest = latest_.find(mark.substr(0, mark.find('/')));
+      if (latest != latest_.end() && latest->second == mark) latest_.erase(latest);
+      continue;
+    }
     violated(now, node_, "data: the volume " + mark + " is destroyed unasked");
   }
 }

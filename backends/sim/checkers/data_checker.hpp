@@ -1,9 +1,9 @@
 // DataChecker is the check that the framework of services loses nothing that users gave it.
 //
 //   1. No two instances run on one volume. Sidecars and steps count, and so do unreachable agents.
-//   2. It destroys a volume only if a user has asked for that.
+//   2. It destroys a volume only if a user has asked for that, or no task has started on it.
 //   3. An instance gets the volume of the one before it, unless a user has deleted or forgotten
-//      that, or it is not in a restored registry.
+//      that, it is not in a restored registry, or it was destroyed as no task had started on it.
 //   4. The state has each change that was acknowledged since the registry was last restored.
 //   5. It kills no instance that a restored registry lacks, until a user asks for that.
 //
@@ -32,6 +32,7 @@ class DataChecker final : public Checker {
   struct Writer {
     Text instance;
     std::uint32_t tasks = 0;
+    bool has_written = false;
   };
 
   void check_receipts(Time now) const;

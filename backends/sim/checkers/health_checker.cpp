@@ -15,7 +15,7 @@ constexpr Duration kNewsDelay = seconds(30);  // Of a write of the registry, an 
 bool keeps_news_timely(FaultSpec::Kind kind) {
   using enum FaultSpec::Kind;
   return kind == Lose || kind == Crash || kind == FailChecks || kind == FailLaunches ||
-         kind == KillTasks;
+         kind == KillTasks || kind == FailCard || kind == FailImages || kind == TakeRoom;
 }
 
 }  // namespace
@@ -54,7 +54,8 @@ void HealthChecker::handled(const Handled& what, std::span<const Want>, Time now
   if (event.body.is<Subscribed>() && what.target == node_) subscribed_ = now;
   if (now < next_look_ || now >= listed_until_ || subscribed_ == kTimeMax) return;
   next_look_ = now + kHealthLook;
-  if (world_.leader() == nullptr || world_.scheduler(own) == nullptr) return;
+  const Master* const leader = world_.leader();
+  if (leader == nullptr || !leader->leading() || world_.scheduler(own) == nullptr) return;
   for (const services::Service& service : world_.cast().services()->services) {
     if (service.terms.job) continue;
     check_listed(service, now);

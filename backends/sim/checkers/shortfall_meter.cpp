@@ -7,9 +7,15 @@
 
 namespace meseta {
 
+namespace {
+
+constexpr Duration kStartAllowance = minutes(1);
+
+}  // namespace
+
 void ShortfallMeter::Course::close(Time now) {
   if (short_since == kTimeMax) return;
-  const Duration lasted = now - std::exchange(short_since, kTimeMax);
+  const Duration lasted = std::max(now - std::exchange(short_since, kTimeMax), Duration{});
   total = total + lasted;
   longest = std::max(longest, lasted);
 }
@@ -22,10 +28,31 @@ void ShortfallMeter::count(const Run& run, int change, Time now) {
   Course& course = courses_[name];
   course.running += change;
   if (service == nullptr || course.running >= service->terms.instances) {
-    course.was_complete = course.was_complete || service != nullptr;
     course.close(now);
-  } else if (course.was_complete && change < 0) {
+  } else if (change < 0) {
     course.short_since = std::min(course.short_since, now);
+  }
+}
+
+EventFilter ShortfallMeter::watched() const { return EventFilter::heard<Boot, Alarm>(); }
+
+// The wanted number changes without a launch or an end, when the framework is woken.
+void ShortfallMeter::handled(const Handled& what, std::span<const Want>, Time now) {
+  start_ = std::min(start_, now);
+  const Event& event = what.event;
+  if (event.body.is<Boot>() && event.as<Boot>().role == Boot::Role::Scheduler &&
+      event.as<Boot>().index == cast_.services_index()) {
+    node_ = what.target;
+  }
+  if (what.target != node_) return;
+  for (const services::Service& service : cast_.services()->services) {
+    if (service.terms.job) continue;
+    Course& course = courses_[service.name];
+    if (course.running < service.terms.instances) {
+      course.short_since = std::min(course.short_since, std::max(now, start_ + kStartAllowance));
+    } else {
+      course.close(now);
+    }
   }
 }
 
@@ -35,7 +62,7 @@ std::vector<Shortfall> ShortfallMeter::shortfalls(Time now) const {
     const services::Service* const service = cast_.services()->find(name);
     // The number can fall to what runs, without a launch or an end.
     if (service != nullptr && course.running < service->terms.instances) course.close(now);
-    if (course.was_complete) all.push_back({name, course.total, course.longest});
+    all.push_back({name, course.total, course.longest});
   }
   return all;
 }

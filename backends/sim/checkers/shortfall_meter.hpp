@@ -1,6 +1,6 @@
 // ShortfallMeter measures how long each service runs fewer instances than it wants.
 //
-// It counts what truly runs, from the moment at which a service has first had its number. It is no
+// It counts what truly runs. A service has the first minute of a run to reach its number. It is no
 // rule: a fault may take instances away.
 #pragma once
 
@@ -21,6 +21,8 @@ class ShortfallMeter final : public Checker {
 
   void launched(const Run& run, Time now) override { count(run, 1, now); }
   void gone(const Run& run, Time now) override { count(run, -1, now); }
+  [[nodiscard]] EventFilter watched() const override;
+  void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
   // Ordered by name.
   [[nodiscard]] std::vector<Shortfall> shortfalls(Time now) const;
@@ -28,7 +30,6 @@ class ShortfallMeter final : public Checker {
  private:
   struct Course {
     std::int64_t running = 0;
-    bool was_complete = false;
     Time short_since = kTimeMax;
     Duration total;
     Duration longest;
@@ -39,6 +40,8 @@ class ShortfallMeter final : public Checker {
   void count(const Run& run, int change, Time now);
 
   const ScenarioComponents& cast_;
+  NodeId node_;  // The latest process of the framework.
+  Time start_ = kTimeMax;
   std::map<std::string, Course> courses_;
 };
 

@@ -5,8 +5,24 @@
 #include "backends/sim/sim_launcher.hpp"
 #include "backends/sim/sim_network.hpp"
 #include "backends/sim/sim_store.hpp"
+#include "services/state.hpp"
 
 namespace meseta {
+
+namespace {
+
+// A task that belongs to no instance fetches the image of the next version.
+bool has_image(const services::State* state, const Text& task) {
+  const auto* const service = state == nullptr ? nullptr : state->find(services::service_of(task));
+  if (service == nullptr) return false;
+  const services::Version* version = &service->target;
+  for (const services::Instance& instance : service->instances) {
+    if (instance.task == services::instance_of(task)) version = service->version(instance.version);
+  }
+  return version != nullptr && !version->task.image.empty();
+}
+
+}  // namespace
 
 Faults::Faults(const World& world, const Scenario& scenario, Time start)
     : network_(world.hands, world.network, world.election),
@@ -25,6 +41,8 @@ Faults::Faults(const World& world, const Scenario& scenario, Time start)
   world.network.suffer(troubles_);
   world.store.suffer(troubles_);
   world.launcher.suffer(troubles_);
+  world.launcher.find_images_with(
+      [&cast = world.cast](const TaskInfo& task) { return has_image(cast.services(), task.name); });
   world.election.suffer(troubles_);
   world.election.load_with([this](Epoch epoch) { return leadership_.load_registry(epoch); });
 }

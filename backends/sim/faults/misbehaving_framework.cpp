@@ -7,6 +7,7 @@
 #include "backends/sim/faults/victims.hpp"
 #include "engine/base/probe.hpp"
 #include "model/scenario/fault_kinds.hpp"
+#include "model/scenario/other_work.hpp"
 #include "model/workload/load.hpp"
 #include "model/workload/task_script.hpp"
 
@@ -25,6 +26,17 @@ Resources little() {
   Resources resources;
   resources.add(Resource::of(KnownName::Cpus, Quantity{10}));
   return resources;
+}
+
+std::set<Text> hostnames_of(const std::vector<std::uint32_t>& agents, const Scenario& scenario) {
+  std::set<Text> hostnames;
+  auto owner = scenario.cluster.begin();
+  std::uint32_t first = 0;
+  for (const std::uint32_t agent : agents) {
+    for (; agent >= first + owner->count; ++owner) first += owner->count;
+    hostnames.emplace(agent_name(*owner, agent - first));
+  }
+  return hostnames;
 }
 
 }  // namespace
@@ -49,6 +61,7 @@ void MisbehavingFramework::started(Time now, Calls& calls) {
 
 void MisbehavingFramework::subscribed(FrameworkId framework, Time now, Calls& calls) {
   policy_->subscribed(framework, now, calls);
+  ask_for_room(now, calls);
 }
 
 void MisbehavingFramework::disconnected(Time now, Calls& calls) {
@@ -70,6 +83,14 @@ void MisbehavingFramework::offered(std::span<const Offer> offers, Time now, Call
     Decline decline{.offers = {}, .refuse = Duration{}};
     for (const Offer& offer : offers) decline.offers.push_back(offer.id);
     return calls.decline(std::move(decline));
+  }
+  std::vector<Offer> left;
+  if (spell(Trouble::TakeRoom, now) != nullptr) {
+    for (const Offer& offer : offers) {
+      if (!take_room(offer, now, calls)) left.push_back(offer);
+    }
+    if (left.empty()) return;
+    offers = left;
   }
   if (rested && misuse(offers.front(), now, calls)) {
     rests_until_ = now + kRest;
@@ -115,6 +136,35 @@ bool MisbehavingFramework::misuse(const Offer& offer, Time now, Calls& calls) {
   } else {
     return false;
   }
+  return true;
+}
+
+void MisbehavingFramework::ask_for_room(Time now, Calls& calls) const {
+  bool takes_room = false;
+  Time next = kTimeMax;
+  for (const Spell& one : spells_) {
+    if (one.kind != Trouble::TakeRoom) continue;
+    takes_room = true;
+    for (const Time change : {start_ + one.from, start_ + one.until}) {
+      if (change > now) next = std::min(next, change);
+    }
+  }
+  if (!takes_room) return;
+  spell(Trouble::TakeRoom, now) != nullptr ? calls.revive() : calls.suppress();
+  if (next != kTimeMax) calls.wake(next);
+}
+
+bool MisbehavingFramework::take_room(const Offer& offer, Time now, Calls& calls) {
+  const Duration since = now - start_;
+  const auto found = std::find_if(spells_.begin(), spells_.end(), [&](const Spell& one) {
+    return one.from <= since && since < one.until && one.hostnames.contains(offer.info->hostname);
+  });
+  const Resources room = offer.resources.filter([](const Resource& one) { return !one.revocable; });
+  if (found == spells_.end() || room.empty()) return false;
+  PROBE("framework: takes all free room");
+  TaskInfo task = *own_task(offer, room);
+  task.payload = encode(TaskScript{.runs = found->until - since});
+  calls.accept(launch_on({offer.id}, {make_ref(std::move(task))}, Duration{}));
   return true;
 }
 
@@ -206,6 +256,7 @@ void MisbehavingFramework::woken(Time now, Calls& calls) {
     calls.decline({.offers = std::exchange(kept_, {}), .refuse = Duration{}});
   }
   policy_->woken(now, calls);
+  ask_for_room(now, calls);
   doze(now, calls);
 }
 
@@ -252,6 +303,13 @@ std::shared_ptr<SchedulerPolicy> ruled_by_faults(const Scenario& scenario, const
                                                  std::shared_ptr<SchedulerPolicy> policy) {
   std::vector<MisbehavingFramework::Spell> spells;
   for (const FaultSpec& fault : scenario.faults) {
+    if (fault.kind == Trouble::TakeRoom &&
+        victims_of({.framework = kOtherWork}, scenario, topology).indices ==
+            std::vector{framework}) {
+      const Victims agents = victims_of(fault, scenario, topology);
+      spells.push_back({fault.kind, 0, fault.at, fault.at + *fault.heal,
+                        hostnames_of(agents.indices, scenario)});
+    }
     if (fault_kind(fault.kind).of != FaultKind::Of::Frameworks) continue;
     const std::vector<std::uint32_t> victims = victims_of(fault, scenario, topology).indices;
     if (std::find(victims.begin(), victims.end(), framework) == victims.end()) continue;

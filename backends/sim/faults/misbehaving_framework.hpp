@@ -28,6 +28,7 @@ class MisbehavingFramework final : public SchedulerPolicy {
     std::int64_t size = 0;
     Duration from;  // Since the start of its first process.
     Duration until;
+    std::set<Text> hostnames = {};  // The agents whose room it takes.
   };
 
   MisbehavingFramework(std::shared_ptr<SchedulerPolicy> policy, std::vector<Spell> spells);
@@ -55,6 +56,9 @@ class MisbehavingFramework final : public SchedulerPolicy {
   // True if they did anything. Then misuse() has used the offer.
   [[nodiscard]] bool ask(Time now, Calls& calls) const;
   [[nodiscard]] bool misuse(const Offer& offer, Time now, Calls& calls);
+  // Only other work takes room. Its own policy is idle, so it wants no offers and sets no alarm.
+  void ask_for_room(Time now, Calls& calls) const;
+  [[nodiscard]] bool take_room(const Offer& offer, Time now, Calls& calls);
   void launch_what_it_has(const Offer& offer, Calls& calls);
   void launch_what_it_lost(const Offer& offer, Calls& calls);
   void launch_too_much(const Offer& offer, Calls& calls);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "backends/sim/faults/troubles.hpp"
 #include "backends/sim/faults/victims.hpp"
 #include "model/scenario/fault_kinds.hpp"
 
@@ -61,8 +62,11 @@ TEST_F(DrawTest, EachKindIsOffInSomeRunsAndOnInOthers) {
     for (const FaultSpec::Kind kind : on) ++runs[static_cast<std::size_t>(kind)];
   }
   // A quarter of the runs has half of them, the next one a quarter, and so on: 234 of 1000.
-  for (const std::uint32_t on : runs) {
-    EXPECT_GT(on, 170);
+  for (const FaultKind& kind : fault_kinds()) {
+    const std::uint32_t on = runs[static_cast<std::size_t>(kind.kind)];
+    const bool needs_services = kind.kind == Trouble::FailCard ||
+                                kind.kind == Trouble::FailImages || kind.kind == Trouble::TakeRoom;
+    EXPECT_EQ(on > 170, !needs_services) << kind.name;
     EXPECT_LT(on, 300);
   }
 }

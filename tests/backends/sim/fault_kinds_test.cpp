@@ -99,6 +99,9 @@ const std::vector<Case> kCases = {
     {Trouble::StoreDown, "master: deposed", "all"},
     {Trouble::CompactRegistry, "store: a leader loads a compacted registry", "all"},
     {Trouble::FailChecks, nullptr},  // These tasks have no checks. See service_promises_test.cpp.
+    {Trouble::FailCard, nullptr},    // So are the next three.
+    {Trouble::FailImages, nullptr},
+    {Trouble::TakeRoom, nullptr},
 };
 
 FaultSpec fault_of(const Case& one) {

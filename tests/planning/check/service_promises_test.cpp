@@ -97,6 +97,55 @@ faults: []
             seconds(10));
 }
 
+TEST(ServicePromises, ANewInstanceStartsWhenOtherWorkGivesTheRoomBack) {
+  const Duration longest = expect_no_violation(kThreeAgents + R"(
+services: [{name: web, command: serve}]
+changes: [{at: 2m, kind: scale, service: web, instances: 2}]
+faults: [{at: 1m, kind: take_room, agents: node, for: 5m}]
+)");
+  EXPECT_GE(longest, seconds(230));
+  EXPECT_LE(longest, seconds(250));
+}
+
+TEST(ServicePromises, ACardThatFailsIsPassedOver) {
+  for (const char* const policy : {"", "policy: {preemption: true}\n"}) {
+    EXPECT_LT(expect_no_violation(policy + std::string(R"(
+cluster: [{name: node, count: 1, resources: "cpus:8;mem:4096;gpus:4"}]
+services: [{name: model, command: serve, resources: "gpus:1"}]
+jobs: [{name: train, command: train, resources: "gpus:1", schedule: "*/2 * * * *"}]
+changes: [{at: 3m, kind: update, service: model}]
+faults: [{at: 0s, kind: fail_card, agents: node}]
+)")),
+              seconds(10));
+  }
+}
+
+TEST(ServicePromises, AnEmptyVolumeLeavesAnAgentThatCannotRunItsImage) {
+  for (const char* const agent : {"node-0000", "node-0001", "node-0002"}) {
+    const Trial trial = run_trial({.scenario = scenario_of(kThreeAgents + R"(
+namespace: shop
+duration: 5m
+services: [{name: db, instances: 3, image: postgres, data: {path: d, size: 1GB}}]
+changes: []
+faults: [{at: 0s, for: 4m, kind: fail_images, agents: )" + agent +
+                                                           "}]")},
+                                  {});
+    EXPECT_THAT(trial.failures, IsEmpty());
+    EXPECT_THAT(trial.probes, testing::Contains("launcher: an image fails"));
+    EXPECT_THAT(trial.probes, testing::Contains("services: an unused volume is given up"));
+    EXPECT_EQ(trial.shortfalls.at(0).total, Duration{});
+  }
+}
+
+TEST(ServicePromises, AVolumeThatWasUsedStaysOnAnAgentThatFails) {
+  EXPECT_GT(expect_no_violation(kThreeAgents + R"(
+services: [{name: db, image: postgres, data: {path: d, size: 1GB}}]
+changes: []
+faults: [{at: 1m, kind: fail_images, agents: node, for: 3m}, {at: 61s, kind: reboot, agents: node}]
+)"),
+            minutes(2));
+}
+
 TEST(ServicePromises, NoTwoInstancesWriteToAFolder) {
   EXPECT_GT(expect_no_violation(kThreeAgents + R"(
 services: [{name: db, command: db, volumes: ["/srv/db:/db"], stop_grace: 1m, update: {order: stop_first}}]
@@ -145,7 +194,8 @@ class RandomFile {
             std::to_string(below(3));
     file += ", simulate: {after: " + std::to_string(1 + below(150)) + "s}}]\n";
     return file + "changes: [" + changes_ + "]\nduration: 10m\n" +
-           "cluster: [{name: node, count: 4, resources: 'cpus:8;mem:8192;disk:200000'}]\n";
+           "cluster: [{name: node, count: 4, resources: 'cpus:8;mem:8192;disk:200000" + gpus_ +
+           "'}]\n";
   }
 
  private:
@@ -170,6 +220,7 @@ class RandomFile {
     }
     keys += sometimes(60, ", ports: [0], health: {tcp: true, interval: 20s}");
     keys += sometimes(20, ", sidecars: [{name: side, command: x, restart: true}]");
+    keys += gpus_.empty() ? "" : sometimes(number == 0 ? 100 : 50, ", resources: 'gpus:1'");
     keys += sometimes(15, ", before: [{name: step, command: x}]");
     if (number > 0) keys += sometimes(40, ", depends_on: [s" + std::to_string(number - 1) + "]");
     keys += ", update: {at_once: " + std::to_string(1 + below(2));
@@ -184,6 +235,7 @@ class RandomFile {
   }
 
   std::mt19937 random_;
+  std::string gpus_ = sometimes(25, ";gpus:8");
   std::string changes_;
 };
 
