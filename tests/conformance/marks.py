@@ -1,0 +1,50 @@
+"""The marks that tie a case to tests of Apache Mesos, and say where Meseta differs. table.py writes them into the manual."""
+
+import dataclasses
+import enum
+import unittest
+from collections.abc import Callable
+from typing import Any, TypeVar
+from unittest import mock
+
+from streams import Patience
+
+MISSING_PATIENCE = 1.0  # Seconds. Such a case waits in vain each time.
+Method = TypeVar("Method", bound=Callable[..., None])
+
+
+class Cause(enum.Enum):
+    BETTER = enum.auto()    # Meseta's behaviour is better for the user.
+    RELEASED = enum.auto()  # A released Meseta has it, and programs may rely on that.
+    MISSING = enum.auto()   # There is no good reason. These count against the share of equal cases.
+
+
+@dataclasses.dataclass(frozen=True)
+class Difference:
+    """A row of docs/mesos/differences.md. Each text is a phrase or a short sentence."""
+    subject: str
+    mesos: str
+    meseta: str
+    cause: Cause
+    why: str = ""
+
+
+def marked(name: str, value: Any) -> Callable[[Method], Method]:
+    def mark(method: Method) -> Method:
+        setattr(method, name, (*getattr(method, name, ()), *value))
+        return method
+    return mark
+
+
+def mesos(*tests: str) -> Callable[[Method], Method]:
+    """The case checks what a client can observe of these tests, which are named as `PartitionTest.PartitionedSlave`."""
+    return marked("mesos_tests", tests)
+
+
+def differs(*differences: Difference) -> Callable[[Method], Method]:
+    """The case expects what Meseta does in these points. But one with the cause MISSING expects what Mesos does, and must fail."""
+    def mark(method: Method) -> Method:
+        if any(one.cause is Cause.MISSING for one in differences):
+            method = unittest.expectedFailure(mock.patch.object(Patience, "seconds", MISSING_PATIENCE)(method))
+        return marked("differences", differences)(method)
+    return mark
