@@ -1,6 +1,7 @@
 """A case of conformance starts real daemons, and sees only what their clients see. README.md says how to write one."""
 
 import contextlib
+import functools
 import json
 import os
 import pathlib
@@ -15,6 +16,7 @@ from messages import Json
 from peers import Executor, Scheduler
 from streams import Answer, Login, Patience, Stream, request
 from tcp_relay import TcpRelay
+from v0_peer import V0Scheduler
 from waiting import wait_until
 
 Found = TypeVar("Found")
@@ -127,8 +129,23 @@ def with_defaults(flags: tuple[str, ...], defaults: dict[str, str]) -> list[str]
     return [*flags, *(word for name, text in defaults.items() if name not in flags for word in (name, text))]
 
 
+def in_v0(method: Callable[..., None]) -> Callable[..., None]:
+    @functools.wraps(method)
+    def case(test: "Case") -> None:
+        test.is_v0 = True
+        method(test)
+    return case
+
+
 class Case(unittest.TestCase):
     maxDiff = None
+    is_v0 = False
+
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        for name, method in list(vars(cls).items()):
+            if hasattr(method, "also_v0"):
+                setattr(cls, f"{name}_in_v0", in_v0(method))
 
     def setUp(self) -> None:
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-case-")))
@@ -140,7 +157,7 @@ class Case(unittest.TestCase):
         return file.name
 
     def master(self, *flags: str, **more: Any) -> Master:
-        return self.enterContext(contextlib.closing(Master(*flags, **more)))
+        return self.enterContext(contextlib.closing(Master(*flags, *(["--v0-api"] if self.is_v0 else []), **more)))
 
     def agent(self, master: Master, *flags: str, registers: bool = True, **more: Any) -> Agent:
         agent = self.enterContext(contextlib.closing(Agent(master, *flags, **more)))
@@ -149,7 +166,7 @@ class Case(unittest.TestCase):
         return agent
 
     def scheduler(self, master: Master, login: Login = None, subscribes: bool = True, **info: Any) -> Scheduler:
-        scheduler = self.enterContext(contextlib.closing(Scheduler(master.port, login, **info)))
+        scheduler = self.enterContext(contextlib.closing((V0Scheduler if self.is_v0 else Scheduler)(master.port, login, **info)))
         if subscribes:
             scheduler.subscribe()
         return scheduler

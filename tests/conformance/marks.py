@@ -41,6 +41,12 @@ def mesos(*tests: str) -> Callable[[Method], Method]:
     return marked("mesos_tests", tests)
 
 
+def also_v0(method: Method) -> Method:
+    """The case runs a second time, as `..._in_v0`, with schedulers that are drivers of Mesos 0.21."""
+    setattr(method, "also_v0", True)
+    return method
+
+
 def differs(*differences: Difference) -> Callable[[Method], Method]:
     """The case expects what Meseta does in these points. But one with the cause MISSING expects what Mesos does, and must fail."""
     def mark(method: Method) -> Method:
