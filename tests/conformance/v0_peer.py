@@ -1,6 +1,7 @@
 """A scheduler that speaks as the driver of Mesos 0.21, and shows a case the calls and events of the v1 API."""
 
 import base64
+import functools
 import getpass
 import http.client
 import threading
@@ -113,6 +114,7 @@ class V0Scheduler(Scheduler):
     """Each subscription is a new driver. With an id it is a failover."""
 
     stream: DriverStream
+    registration: Callable[[], None]  # Sends the latest one again, as a driver does that has no answer.
 
     def open(self, **subscribe: Any) -> Stream:
         assert not subscribe, f"the driver cannot send {subscribe}"
@@ -125,6 +127,7 @@ class V0Scheduler(Scheduler):
         else:
             self.register(failover=True)
         if earlier:
+            driver.flush()
             earlier.close()
         return self.stream
 
@@ -135,9 +138,10 @@ class V0Scheduler(Scheduler):
         driver.is_registered = False
         if "id" in self.info:
             driver.info["id"] = self.id["value"]
-            driver.send(driver.master, "ReregisterFramework", framework=info, failover=failover)
+            self.registration = functools.partial(driver.send, driver.master, "ReregisterFramework", framework=info, failover=failover)
         else:
-            driver.send(driver.master, "RegisterFramework", framework=info)
+            self.registration = functools.partial(driver.send, driver.master, "RegisterFramework", framework=info)
+        self.registration()
 
     def post(self, kind: str, **fields: Any) -> Answer:
         name, content = message_of(kind, fields.get(kind.lower(), {}))
