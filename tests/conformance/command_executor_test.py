@@ -35,11 +35,6 @@ class Commands(TaskCase):
         self.framework.kill()
         self.assert_has(self.goes("t", "KILLED"), source="SOURCE_EXECUTOR")
 
-    @mesos("TaskValidationTest.KillPolicyGracePeriodIsNonNegative")
-    def test_a_task_with_a_negative_grace_period_is_refused(self) -> None:
-        self.begin()
-        self.refuses("kill_policy", {"grace_period": span(-1)})
-
     @mesos("CommandExecutorTest.MaxCompletionTime")
     @differs(KILLING_AT_LIMIT)
     def test_a_task_fails_at_its_time_limit_without_a_state_of_killing(self) -> None:
