@@ -277,7 +277,8 @@ services::ChangeFacts::RunningTask running_task(const TaskInfo& task) {
   for (const auto& variable : info.command().environment().variables()) {
     const bool is_plain = variable.type() != mesos::v1::Environment::Variable::SECRET;
     if (is_plain && (variable.name().ends_with("_HOST") || variable.name().ends_with("_PORT")))
-      running.variables[variable.name()] = variable.value();
+      running.variables[variable.name()] =
+          variable.value() == kDockerHost ? "127.0.0.1" : variable.value();
   }
   const auto note_volume = [&](const Resource& one) {
     if (one.persistent_volume()) running.volume_mark = services::volume_mark(one);

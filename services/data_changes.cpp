@@ -78,6 +78,7 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
                     "' is still being made; try again soon");
     }
     volume.phase = DataVolume::Phase::Deleting;
+    volume.abandoned = false;
     volume.asked = kTimeMax;
     volume.refusal.clear();
   }

@@ -127,9 +127,10 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
   std::erase_if(service.volumes, [&](const DataVolume& one) {
     const bool in_vain = !one.refusal.empty() && one.index >= service.terms.instances;
     if (one.phase != DataVolume::Phase::Creating) return false;
-    const bool is_late = now - one.asked >= kCreationPatience;
-    if (is_late) note_failed_volume(service, one, now);
-    return in_vain || is_late;
+    const bool has_failed = !one.refusal.empty() && !one.forbidden;
+    const bool is_over = has_failed || now - one.asked >= kCreationPatience;
+    if (is_over && !one.forbidden) note_failed_volume(service, one, now);
+    return in_vain || is_over;
   });
   return usable;
 }
@@ -230,6 +231,15 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
   if (status.state == OperationState::Failed && is(".destroy.") &&
       volume->phase == DataVolume::Phase::Deleting) {
     volume->leftover = status.message.view().substr(0, kRefusalSizeMax);
+  }
+  if (status.state == OperationState::Error) {
+    // Without the right to destroy it, the instance can only try that volume again.
+    if (is(".destroy.") && std::exchange(volume->abandoned, false)) {
+      volume->phase = DataVolume::Phase::Ready;
+      service->asked = false;
+      return service;
+    }
+    if (volume->refusal.empty()) volume->forbidden = true;
   }
   const bool failed =
       status.state == OperationState::Error || status.state == OperationState::Failed;

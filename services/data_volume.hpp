@@ -3,7 +3,8 @@
 //     Creating --is offered--> Ready --a user deletes it--> Deleting --its disk is free--> gone
 //
 // No task uses it before it is Ready, so until then it can be made on another agent instead. That
-// is also so if the first instance on it cannot be launched: then it is deleted, as it is empty.
+// is also so if no instance on it has ever been launched with success: it is deleted, as it is
+// empty.
 #pragma once
 
 #include <cstdint>
@@ -38,8 +39,10 @@ struct DataVolume {
 
   Time asked = kTimeMax;  // When its open operation was sent. Not stored.
   std::string refusal;    // Why that has failed. Not stored.
-  // This process has made it, and has not launched an instance on it. Not stored.
+  // This process has made it, and knows that no task has started on it. Not stored.
   bool unused = false;
+  bool abandoned = false;  // It is Deleting only because it is unused. Not stored.
+  bool forbidden = false;  // The master has refused its creation. Not stored.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

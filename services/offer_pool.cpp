@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/event/declared_services.hpp"
+#include "engine/resources/unnamed_cards.hpp"
 #include "services/agent_rules.hpp"
 #include "services/instance_counts.hpp"
 #include "services/instance_launch.hpp"
@@ -22,17 +23,6 @@ bool starts_on(const Service& service, AgentId agent) {
   return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
     return one.phase == Instance::Phase::Launched && one.agent == agent;
   });
-}
-
-// Only simulated offers name cards. The master chooses them, as it knows which ones have failed.
-void forget_cards(Resources& offered) {
-  if (offered.gpus() == Quantity{}) return;
-  Resources plain;
-  offered.for_each([&](Resource entry) {
-    entry.cards = {};
-    plain.add(entry);
-  });
-  offered = std::move(plain);
 }
 
 }  // namespace
@@ -75,7 +65,8 @@ void OfferPool::add(std::span<const Offer> offers, Time now) {
   const auto is_kept = [](const Held& held) { return !held.keeper.empty(); };
   if (std::all_of(held_.begin(), held_.end(), is_kept)) gathered_ = now + kGathering;
   for (Offer offer : offers) {
-    forget_cards(offer.resources);
+    // Only simulated offers name cards. The master chooses them, as it knows which have failed.
+    offer.resources = without_cards(offer.resources);
     if (offer.shape.view().starts_with(kKeptRoomMark)) {
       add_kept(offer, now);
     } else {
@@ -262,6 +253,8 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
         (!task.spread.empty() && !best->kept && counts.places.staying.in(best->in_place) > 0);
     if (place_is_full) {
       note_misfit(service, best->place, kPlaceIsFull);
+    } else if (!disk.empty() && now < retry_time(service, offer.agent)) {
+      note_misfit(service, offer.info->hostname.str(), "has just failed");
     } else if (violates_rules(service, offer)) {
       if (!preemption_) service.compares_from = {};
     } else if (!share || no_better) {

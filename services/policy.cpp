@@ -69,10 +69,11 @@ bool never_started(const Service& service, const Instance& ended, const StatusUp
 }
 
 // The other tasks of a group are killed when one cannot be launched, also those that never ran.
+// An answer of the master can skip the start.
 bool may_have_run(const StatusUpdate& status) {
-  return status.reason != StatusReason::ContainerLaunchFailed &&
-         status.state != TaskState::Staging && status.state != TaskState::Starting &&
-         status.state != TaskState::Killed;
+  if (status.reason == StatusReason::ContainerLaunchFailed || lacks_docker(status)) return false;
+  if (status.state == TaskState::Killed) return status.reason == StatusReason::Reconciliation;
+  return status.state != TaskState::Staging && status.state != TaskState::Starting;
 }
 
 // An instance that ends unasked has the phase again that it had, so that its end counts.
@@ -399,7 +400,12 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
 void ServicesPolicy::on_end(Service& service, const Instance& ended, const StatusUpdate& status,
                             Time now) {
   if (status.reason == StatusReason::ContainerPreempted) return;
-  if (!ended.live() || learn_from(service, ended, status)) return;
+  if (!ended.live()) return;
+  if (learn_from(service, ended, status)) {
+    if (DataVolume* const volume = volume_of(service, ended.index))
+      volume->unused = ended.first_on_volume;
+    return;
+  }
   std::string why = reason_in(status);
   if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
     why += ", which the user of an image needs; set `user` in the file";
@@ -409,6 +415,12 @@ void ServicesPolicy::on_end(Service& service, const Instance& ended, const Statu
     why = "sidecars and steps need a newer agent than that of " + ended.hostname;
   }
   if (never_started(service, ended, status)) {
+    if (ended.first_on_volume) {
+      const auto is_other = [&](AgentId agent) { return agent != ended.agent; };
+      abandon_unused_volume(
+          service, ended,
+          !agents_->told() || std::ranges::any_of(agents_->matching(service, now), is_other));
+    }
     return note_failed_launch(service, ended, std::move(why), now);
   }
   if (is_failure(status) && !(service.terms.job && status.state == TaskState::Finished)) {

@@ -18,6 +18,7 @@ using Blame = Suspect::Blame;
 constexpr std::size_t kAgentsTriedMax = 3;
 constexpr std::size_t kSuspectsMax = 1'000;  // Of one service.
 constexpr std::uint32_t kDoublingsMax = 10;
+constexpr Duration kVolumePause = seconds(5);  // For the offers of other agents to come.
 
 bool holds_for(const Suspect& suspect, std::uint32_t version) {
   return suspect.avoided && (suspect.blame == Blame::Agent || suspect.version == version);
@@ -135,19 +136,9 @@ bool release_unused_binding(Service& service, const Instance& failed) {
          }) > 0;
 }
 
-// The same for a volume. Only the first launch counts, as a user may put files there later. It
-// stays if other agents have not helped.
-bool release_unused_volume(Service& service, const Instance& failed) {
-  const Suspects& suspects = service.suspects;
-  DataVolume* const volume = volume_of(service, failed.index);
-  if (volume == nullptr || !failed.first_on_volume || suspects.failing_version == failed.version ||
-      suspect_of(service, failed.agent) != nullptr) {
-    return false;
-  }
-  PROBE("services: an unused volume is given up");
-  volume->phase = DataVolume::Phase::Deleting;
-  volume->asked = kTimeMax;
-  return true;
+bool has_abandoned_volume(Service& service, const Instance& failed) {
+  const DataVolume* const volume = volume_of(service, failed.index);
+  return volume != nullptr && volume->abandoned;
 }
 
 // Whether an instance can run only there.
@@ -178,7 +169,7 @@ void note_start(Service& service, const Instance& instance) {
 
 void note_failed_launch(Service& service, const Instance& instance, std::string why, Time now) {
   if (service.has_slots() && !release_unused_binding(service, instance) &&
-      !release_unused_volume(service, instance)) {
+      !has_abandoned_volume(service, instance)) {
     note_failed_on_own_agent(service, instance, std::move(why), now);
     return;
   }
@@ -218,6 +209,18 @@ bool note_failed_on_own_agent(Service& service, const Instance& instance, std::s
   return true;
 }
 
+void abandon_unused_volume(Service& service, const Instance& failed, bool has_choice) {
+  DataVolume* const volume = volume_of(service, failed.index);
+  if (volume == nullptr || volume->phase != DataVolume::Phase::Ready || !failed.first_on_volume)
+    return;
+  volume->unused = true;
+  if (!has_choice) return;
+  PROBE("services: an unused volume is given up");
+  volume->phase = DataVolume::Phase::Deleting;
+  volume->asked = kTimeMax;
+  volume->abandoned = true;
+}
+
 void note_failed_volume(Service& service, const DataVolume& volume, Time now) {
   const auto known = service.suspects.agents.find(volume.agent);
   const std::uint64_t last = known == service.suspects.agents.end() ? 0 : known->second.last_launch;
@@ -227,6 +230,8 @@ void note_failed_volume(Service& service, const DataVolume& volume, Time now) {
   add_suspect(service, failed, Blame::Agent,
               "a volume could not be made" + (volume.refusal.empty() ? "" : ": " + volume.refusal),
               now);
+  service.suspects.agents[volume.agent].retry = now + kVolumePause;
+  service.asked = false;  // The offers of other agents were declined.
 }
 
 Time retry_time(const Service& service, AgentId agent) {

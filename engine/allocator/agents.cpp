@@ -1,6 +1,7 @@
 #include "engine/allocator/listed.hpp"
 #include "engine/allocator/state.hpp"
 #include "engine/base/prefetch.hpp"
+#include "engine/resources/unnamed_cards.hpp"
 
 namespace meseta {
 
@@ -80,6 +81,17 @@ void Allocator::note_working_cards(AgentId agent, const Cards& cards) {
   if (found == state_->suspect_cards.end()) return;
   found->second.note_start(cards);
   if (found->second.empty()) state_->suspect_cards.erase(found);
+}
+
+Resources Allocator::with_better_cards(AgentId agent, const Resources& resources) const {
+  const SuspectCards* const suspects = suspect_cards(agent);
+  if (suspects == nullptr || !suspects->has_any(resources.cards())) return resources;
+  const Resources wanted = without_cards(resources);
+  const auto take = [&](const Resources& from) {
+    const auto named = wanted.assign_cards(from);
+    return named && from.contains(*named) ? std::optional(*named) : std::nullopt;
+  };
+  return suspects->choose(state_->agents[state_->agent_slot(agent)].free, take).value_or(resources);
 }
 
 const SuspectCards* Allocator::suspect_cards(AgentId agent) const {

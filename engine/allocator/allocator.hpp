@@ -153,6 +153,8 @@ class Allocator : public AllocatorBooks {
   void note_failed_cards(AgentId agent, const Cards& cards);
   void note_working_cards(AgentId agent, const Cards& cards);
   [[nodiscard]] const SuspectCards* suspect_cards(AgentId agent) const;  // Null: there are none.
+  // The same amounts with the best free cards, if `resources` has suspect ones.
+  [[nodiscard]] Resources with_better_cards(AgentId agent, const Resources& resources) const;
 
   class Rooms;  // What preemption needs. See rooms.hpp.
 };

@@ -1,5 +1,7 @@
 #include "engine/allocator/suspect_cards.hpp"
 
+#include <algorithm>
+
 namespace meseta {
 
 void SuspectCards::note_failure(const Cards& cards) {
@@ -11,6 +13,10 @@ void SuspectCards::note_failure(const Cards& cards) {
 
 void SuspectCards::note_start(const Cards& cards) {
   std::erase_if(order_, [&](std::uint32_t card) { return cards.get(card) > 0; });
+}
+
+bool SuspectCards::has_any(const Cards& cards) const {
+  return std::ranges::any_of(order_, [&](std::uint32_t card) { return cards.get(card) > 0; });
 }
 
 Resources SuspectCards::with_oldest(std::size_t count, const Resources& free) const {

@@ -17,6 +17,7 @@ class SuspectCards {
   void note_failure(const Cards& cards);
   void note_start(const Cards& cards);
   [[nodiscard]] bool empty() const { return order_.empty(); }
+  [[nodiscard]] bool has_any(const Cards& cards) const;
 
   // The result of `take` for the part of `free` with the fewest suspects in which it finds room.
   template <class Take>

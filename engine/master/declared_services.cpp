@@ -29,12 +29,13 @@ void make_kept_offer(State& m, const KeptRoom& room, Slot slot, const Turn& turn
   AgentRecord& agent = m.agents[host];
   const Text& role = framework.roles[room.role];
   const std::vector<Text>& roles = framework.info->roles;
+  const Resources resources = m.allocator->with_better_cards(room.agent, room.resources);
   if (agent.state != AgentState::Registered ||
       std::find(roles.begin(), roles.end(), role) == roles.end() ||
-      !m.allocator->offer(framework.id, role, room.agent, room.resources, turn.now)) {
+      !m.allocator->offer(framework.id, role, room.agent, resources, turn.now)) {
     return;
   }
-  const OfferTable::Number number = m.offers.make({.resources = room.resources,
+  const OfferTable::Number number = m.offers.make({.resources = resources,
                                                    .made = turn.now,
                                                    .agent = host,
                                                    .framework = slot,
@@ -48,7 +49,7 @@ void make_kept_offer(State& m, const KeptRoom& room, Slot slot, const Turn& turn
                     .agent = room.agent,
                     .info = agent.info,
                     .role = role,
-                    .resources = room.resources,
+                    .resources = resources,
                     .unavailability = agent.unavailability,
                     .shape = Text(std::string(kKeptRoomMark) + service->name.str())};
   turn.out.send(framework.session, Offers{{offer}});

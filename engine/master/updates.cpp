@@ -29,12 +29,13 @@ TaskState without_partitions(TaskState state) {
 // a failure after the start counts only for namespaces.
 void note_cards(State& m, const TaskRecord& task, const StatusUpdate& status) {
   const AgentId agent = m.agents[task.agent].id;
-  if (status.state == TaskState::Failed) {
-    if (status.reason == StatusReason::ContainerLaunchFailed ||
-        m.frameworks[task.framework].is_namespace()) {
-      m.allocator->note_failed_cards(agent, task.info->resources->cards());
-    }
-  } else if (status.state == TaskState::Running && task.state != TaskState::Running &&
+  // The room of a namespace is offered again as soon as the latest state is terminal.
+  const bool has_failed = m.frameworks[task.framework].is_namespace()
+                              ? status.latest_state == TaskState::Failed && !is_terminal(task.state)
+                              : status.reason == StatusReason::ContainerLaunchFailed;
+  if (has_failed) {
+    m.allocator->note_failed_cards(agent, task.info->resources->cards());
+  } else if (status.latest_state == TaskState::Running && task.state != TaskState::Running &&
              m.allocator->suspect_cards(agent) != nullptr) {
     m.allocator->note_working_cards(agent, task.info->resources->cards());
   }
@@ -46,7 +47,7 @@ void note(State& m, Slot task, const StatusUpdate& status, Time now) {
   TaskRecord& record = m.tasks[task];
   const bool repeated = status.uuid.valid() && status.uuid == record.status_uuid &&
                         status.latest_state == record.state;
-  if (!repeated) note_cards(m, record, status);
+  if (!repeated && status.latest_state != TaskState::Finished) note_cards(m, record, status);
   record.status_state = status.state;
   record.status_uuid = status.uuid;
   record.has_status = true;

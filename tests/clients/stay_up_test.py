@@ -45,8 +45,9 @@ class OnAgents(ServiceCase):
     def test_up_warns_of_a_schedule_whose_user_is_unknown(self) -> None:
         self.begin("a")
         job = {"name": "backup", "command": "true", "schedule": "0 3 1 1 *"}
+        for _ in ("a new namespace", "one that exists"):
+            self.assertIn("backup: warning: the master's machine has no user 'nemo'", self.up(jobs=[{**job, "user": "nemo"}]))
         self.assertNotIn("warning", self.up(jobs=[job]))
-        self.assertIn("backup: warning: the master's machine has no user 'nemo'", self.up(jobs=[{**job, "user": "nemo"}]))
 
     def test_execute_says_that_agents_with_gpus_are_kept_from_it(self) -> None:
         self.begin("a", more=";gpus:1")

@@ -111,7 +111,7 @@ TEST(ServicePromises, ACardThatFailsIsPassedOver) {
   for (const char* const policy : {"", "policy: {preemption: true}\n"}) {
     EXPECT_LT(expect_no_violation(policy + std::string(R"(
 cluster: [{name: node, count: 1, resources: "cpus:8;mem:4096;gpus:4"}]
-services: [{name: model, command: serve, resources: "gpus:1"}]
+services: [{name: model, command: serve, resources: "gpus:1", update: {order: stop_first}}]
 jobs: [{name: train, command: train, resources: "gpus:1", schedule: "*/2 * * * *"}]
 changes: [{at: 3m, kind: update, service: model}]
 faults: [{at: 0s, kind: fail_card, agents: node}]
@@ -137,6 +137,21 @@ faults: [{at: 0s, for: 4m, kind: fail_images, agents: )" + agent +
   }
 }
 
+TEST(ServicePromises, AnEmptyVolumeFindsTheFirstAgentThatIsRepaired) {
+  for (const char* const agent : {"a", "b"}) {
+    EXPECT_LT(expect_no_violation(R"(
+cluster: [{name: a, count: 1, resources: "cpus:2;mem:4096;disk:9000"}, {name: b, count: 1, resources: "cpus:2;mem:4096;disk:9000"}]
+services: [{name: db, image: postgres, backoff_max: 10s, data: {path: d, size: 1GB}}]
+changes: []
+faults:
+  - {at: 0s, for: 2m, kind: fail_images, agents: a}
+  - {at: 0s, for: 2m, kind: fail_images, agents: b}
+  - {at: 1m, for: 11m, kind: fail_images, agents: )" +
+                                  std::string(agent) + "}"),
+              minutes(2));
+  }
+}
+
 TEST(ServicePromises, AVolumeThatWasUsedStaysOnAnAgentThatFails) {
   EXPECT_GT(expect_no_violation(kThreeAgents + R"(
 services: [{name: db, image: postgres, data: {path: d, size: 1GB}}]
@@ -144,6 +159,24 @@ changes: []
 faults: [{at: 1m, kind: fail_images, agents: node, for: 3m}, {at: 61s, kind: reboot, agents: node}]
 )"),
             minutes(2));
+}
+
+TEST(ServicePromises, ANewVolumeStaysIfItsInstanceStartsUnheard) {
+  expect_no_violation(kThreeAgents + R"(
+services: [{name: db, image: postgres, data: {path: d, size: 1GB}, update: {timeout: 30s}}]
+changes: []
+faults: [{at: 0s, kind: unseen_tasks, agents: node, for: 2m}]
+)");
+}
+
+TEST(ServicePromises, AnEmptyVolumeIsUsedIfItMayNotBeDestroyed) {
+  EXPECT_LT(expect_no_violation(kThreeAgents + R"(
+policy: {acls: {destroy_volumes: [{principals: {type: ANY}, creator_principals: {type: NONE}}]}}
+services: [{name: db, image: postgres, data: {path: d, size: 1GB}}]
+changes: []
+faults: [{at: 0s, kind: fail_images, agents: node, for: 5s}]
+)"),
+            minutes(1));
 }
 
 TEST(ServicePromises, NoTwoInstancesWriteToAFolder) {

@@ -62,7 +62,7 @@ Result<std::optional<Owner>> owner_of(const std::string& user) {
 
 bool is_unknown_user(const std::string& user) {
   const Account account(user);
-  return account.known == nullptr && !account.failed();
+  return account.known == nullptr && !account.failed() && user != own_user();
 }
 
 std::string user_name(unsigned uid) {

@@ -1,12 +1,10 @@
 #include "backends/linux/services/master/hosted_namespace.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <utility>
 
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
-#include "backends/linux/io/os/owner.hpp"
 #include "backends/linux/services/common/real_host.hpp"
 #include "services/recovery.hpp"
 #include "text/re2_matchers.hpp"
@@ -18,22 +16,6 @@ namespace {
 constexpr Duration kNamespaceRetryPause = seconds(2);
 constexpr std::uint64_t kTicksPerClockCheck = 10;  // The wall clock can jump at any time.
 constexpr const char* kUnknownOwner = "(unknown)";
-
-// Other tasks show at once that their user is missing, but a schedule may wait for weeks. Agents
-// mostly have the users of the master's machine, and an image has its own.
-std::string unknown_users(const services::Stack& stack, const std::string& usual_user) {
-  std::map<std::string, bool> unknown;
-  std::string lines;
-  for (const services::ServiceSpec& spec : stack.services) {
-    if (spec.terms.schedule.empty() || !spec.task.image.empty()) continue;
-    const std::string& user = spec.task.user.empty() ? usual_user : spec.task.user;
-    if (!unknown.contains(user)) unknown[user] = is_unknown_user(user);
-    if (!unknown[user]) continue;
-    lines += spec.name + ": warning: the master's machine has no user '" + user +
-             "'; if the agents have none, each run fails; set `user`\n";
-  }
-  return lines;
-}
 
 }  // namespace
 
@@ -138,10 +120,7 @@ Result<std::string> HostedNamespace::change(const services::Change& change,
   }
   auto lines = policy_->change(change, facts);
   if (!lines) return lines;
-  if (change.kind == services::Change::Kind::Up) {
-    head_.lost = false;
-    *lines += unknown_users(change.stack, head_.user);
-  }
+  if (change.kind == services::Change::Kind::Up) head_.lost = false;
   subscription_.note_change();
   touched_ = true;
   tell_agents();

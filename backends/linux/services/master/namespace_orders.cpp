@@ -1,6 +1,8 @@
 // How the scheduler of namespaces checks and makes the changes that callers ask for.
+#include <map>
 #include <utility>
 
+#include "backends/linux/io/os/owner.hpp"
 #include "backends/linux/services/master/namespace_scheduler.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/services_file.hpp"
@@ -17,6 +19,22 @@ ChangeOutcome outcome_of_change(const Result<std::string>& lines) {
 std::string adoption_lines(const services::State& state) {
   std::string lines;
   for (const services::Service& service : state.services) lines += service.name + ": handed over\n";
+  return lines;
+}
+
+// Other tasks show at once that their user is missing, but a schedule may wait for weeks. Agents
+// mostly have the users of the master's machine, and an image has its own.
+std::string unknown_users(const services::Change& change, const std::string& usual_user) {
+  std::map<std::string, bool> unknown;
+  std::string lines;
+  for (const services::ServiceSpec& spec : change.stack.services) {
+    if (spec.terms.schedule.empty() || !spec.task.image.empty()) continue;
+    const std::string& user = spec.task.user.empty() ? usual_user : spec.task.user;
+    if (!unknown.contains(user)) unknown[user] = is_unknown_user(user);
+    if (!unknown[user]) continue;
+    lines += spec.name + ": warning: the master's machine has no user '" + user +
+             "'; if the agents have none either, each run fails\n";
+  }
   return lines;
 }
 
@@ -117,9 +135,10 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
                                 head->volume_name + "'"};
   }
   services::State state = asked.adoption ? std::move(asked.adoption->state) : services::State();
-  const auto lines = asked.adoption ? adoption_lines(state)
-                                    : services::make_change(asked.change, asked.facts, state);
+  auto lines = asked.adoption ? adoption_lines(state)
+                              : services::make_change(asked.change, asked.facts, state);
   if (!lines) return outcome_of_change(lines);
+  *lines += unknown_users(asked.change, head->user);
   const auto bytes = admit(*head, state, 0);
   if (!bytes) return {Outcome::Refused, bytes.error().message};
   if (asked.check_only) return outcome_of_change(lines);
@@ -130,18 +149,20 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
 }
 
 Result<std::string> NamespaceScheduler::change(Member& member, const NamespaceChange& asked) {
+  const std::string warnings = unknown_users(asked.change, member.space->head().user);
   if (asked.check_only || asked.change.kind == services::Change::Kind::Up) {
     services::State trial = member.space->state();
     auto lines = services::make_change(asked.change, asked.facts, trial);
     TRY(lines);
     const auto bytes = admit(member.space->head(), trial, member.task_bytes);
     TRY(bytes);
-    if (asked.check_only) return lines;
+    if (asked.check_only) return *lines + warnings;
     member.task_bytes = *bytes;
   }
   auto lines = member.space->change(asked.change, asked.facts);
-  if (lines) member.edition = ++editions_;
-  return lines;
+  TRY(lines);
+  member.edition = ++editions_;
+  return *lines + warnings;
 }
 
 std::size_t NamespaceScheduler::task_bytes(const services::State& state) {
