@@ -28,6 +28,51 @@ Quotas planned(const State& m) {
   return quotas;
 }
 
+// Calls `visit(offer, role)` for each offer, framework by framework.
+template <class Visit>
+void for_each_offer(const State& m, Visit&& visit) {
+  for (const Slot slot : m.frameworks.ordered()) {
+    const FrameworkRecord& framework = m.frameworks[slot];
+    for_each<&OfferRecord::of_framework>(m.offers, framework.offers, [&](OfferTable::Number offer) {
+      visit(offer, framework.roles[m.offers[offer].role]);
+    });
+  }
+}
+
+// Offers can be rescinded, so they do not stand in the way of a limit.
+Quotas without_offers(const State& m, Quotas quotas) {
+  for_each_offer(m, [&](OfferTable::Number offer, const Text& role) {
+    const RoleSlot slot = quotas.hold(role);
+    quotas.discharge(slot, m.offers[offer].resources.ordinary());
+  });
+  return quotas;
+}
+
+void rescind_for_limits(State& m, const Text& role, const Turn& turn) {
+  const Quota* const quota = m.allocator->quotas().find(role);
+  if (quota == nullptr) return;
+  Quantities consumed = m.allocator->quotas().consumed(role);
+  const auto excess = [&] { return consumed - quota->limits.cap(consumed); };
+  if (excess().empty()) return;
+  std::vector<OfferTable::Number> candidates;
+  for_each_offer(m, [&](OfferTable::Number offer, const Text& own) {
+    if (lies_within(own, role)) candidates.push_back(offer);
+  });
+  // Room for which tasks have ended goes last.
+  std::stable_partition(candidates.begin(), candidates.end(), [&](OfferTable::Number offer) {
+    const OfferRecord& record = m.offers[offer];
+    return !record.kept && (record.copies == 0 || !record.held);
+  });
+  std::vector<OfferTable::Number> offers;
+  for (const OfferTable::Number offer : candidates) {
+    const Quantities ordinary = m.offers[offer].resources.ordinary();
+    if (ordinary.min(excess()).empty()) continue;
+    consumed -= ordinary;
+    offers.push_back(offer);
+  }
+  rescind_offers(m, offers, turn);
+}
+
 std::size_t frameworks_in(const State& m, const Text& role) {
   const auto slots = m.frameworks.ordered();
   const auto count = std::count_if(slots.begin(), slots.end(), [&](Slot slot) {
@@ -95,7 +140,7 @@ void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& t
 
 void on(State& m, const UpdateQuotas& call, const Turn& turn) {
   const QuotaCheck given{.forced = call.forced, .capacity = &m.allocator->capacity()};
-  if (auto valid = check(planned(m), call.configs, given); !valid) {
+  if (auto valid = check(without_offers(m, planned(m)), call.configs, given); !valid) {
     return refuse_call(m, call.call, valid.error().message, turn);
   }
   for (const QuotaConfig& config : call.configs) {
@@ -124,6 +169,7 @@ void on_durable(State& m, const QuotasUpdated& record, const Turn& turn) {
   if (m.preemption && reranked) {
     for (const Slot framework : m.frameworks.ordered()) rank_occupants(m, framework);
   }
+  for (const Text& role : roles) rescind_for_limits(m, role, turn);
   rescind_for_guarantees(m, roles, turn);
   if (!m.allocator->quotas().any()) end_recovery(m, turn);
 }

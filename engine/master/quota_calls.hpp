@@ -2,11 +2,11 @@
 //
 // The quotas are checked (quota_check.hpp) against the capacity and the existing quotas, including
 // those that are still being stored. So two calls at the same time cannot contradict each other,
-// and stored quotas are always valid. Consumption can exceed a new limit. Nothing is taken away
-// then.
+// and stored quotas are always valid. Offers do not count as consumed for this check.
 //
-// When the quotas are stored, offers are rescinded so that each role can get its guarantee. This is
-// done for each role of the call, in order:
+// When the quotas are stored, offers for each role of the call and the roles below it are rescinded
+// while it exceeds a limit, if they have some of that resource. No task is killed. Then offers are
+// rescinded so that each role can get its guarantee, for each role of the call in order:
 //
 //     lacking(r) = the part of need(r) by which all unsatisfied guarantees exceed the free
 //     resources free       = unreserved, non-revocable resources of connected agents
@@ -17,8 +17,7 @@
 //  3. This ends when nothing is lacking and the number of these agents is at least that of the
 //     connected frameworks in the role or below, so that each can get an offer.
 //
-// If this is not enough, the role gets resources that are released later. New limits rescind no
-// offers.
+// If this is not enough, the role gets resources that are released later.
 #pragma once
 
 #include <span>
@@ -32,7 +31,7 @@ namespace meseta::master {
 void on(State& m, const UpdateQuotas& call, const Turn& turn);
 void on_durable(State& m, const QuotasUpdated& record, const Turn& turn);
 
-// Rescinds offers as above, for those of the roles that do not lend at present.
+// Rescinds offers for guarantees, of those of the roles that do not lend at present.
 void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& turn);
 
 }  // namespace meseta::master

@@ -6,7 +6,7 @@ import signal
 import unittest
 
 from case import Master, until
-from holdings import (ANN, ANY, BOB, CONSUMED_OFFERS, HALF, NONE, ROLE_LIST, STRANGER, WHOLE, ZEROS, GuardedMaster, RoleCase, acl, acls,
+from holdings import (ANN, ANY, BOB, HALF, NONE, ROLE_LIST, STRANGER, WHOLE, ZEROS, GuardedMaster, RoleCase, acl, acls,
                       disk, reserved, static, volume, without_zeros)
 from marks import Cause, Difference, differs, mesos
 from messages import Json, amounts, resources, scalar
@@ -18,10 +18,9 @@ TRILLION = 10 ** 12
 NESTED = Difference("a quota for a role below another", "is refused", "is set; the role above it needs none", Cause.BETTER,
                     "a team can divide its guarantee")
 EVERYBODY = Difference("a quota for the role `*`", "is set", "is refused", Cause.MISSING)
-DEFAULT_ROLE = Difference("resources of a guarantee in `GET_QUOTA` and `/quota`", "have no `role`", "have the `role` `*`", Cause.MISSING)
-HUGE = Difference("largest amount in a quota", "an exabyte of `mem` and `disk`, a trillion of others", "2^52 thousandths", Cause.MISSING)
-LIMIT_KEEPS_OFFERS = Difference("offers beyond a new limit", "are rescinded", "stay", Cause.MISSING)
-REMOVED_TWICE = Difference("two requests to remove one quota at the same time", "one gets 400", "both can get 200", Cause.MISSING)
+DEFAULT_ROLE = Difference("resources of a guarantee in `GET_QUOTA` and `/quota`", "have no `role`", "have the `role` `*`", Cause.RELEASED,
+                          "programs may read the key")
+HUGE = Difference("a quota above 10^12, or above 2^40 MB", "status 400", "set", Cause.RELEASED)
 
 
 def set_quota(master: Master, role: str, guarantee: list[Json], force: bool = False, login: Login = None) -> int:
@@ -94,14 +93,14 @@ class Quotas(QuotaCase):
     def test_pages_and_the_operator_api_show_a_quota(self) -> None:
         master, least, most = self.master(), resources(1, 1024), resources(2, 2048)
         self.assertEqual(update(master, config("a", least, most), force=True), 200)
-        status = {"infos": [{"role": "a", "guarantee": least}], "configs": [config("a", least, most)]}
+        status = {"infos": [{"role": "a", "guarantee": [{**one, "role": "*"} for one in least]}], "configs": [config("a", least, most)]}
         shown = master.page("/roles")["roles"]
         self.assertEqual(without_zeros(shown), [{
             "name": "a", "frameworks": [], "weight": 1, "resources": {}, "allocated": {}, "offered": {}, "reserved": {},
             "quota": {"role": "a", "consumed": {}, "guarantee": amounts(least), "limit": amounts(most)}}])
         self.assertEqual(master.post("GET_QUOTA").json, {"type": "GET_QUOTA", "get_quota": {"status": status}})
         self.assertEqual(master.page("/quota"), status)
-        self.assertEqual(shown, without_zeros(shown))
+        self.assertEqual(shown[0]["allocated"], {"cpus": 0, "mem": 0, "disk": 0, "gpus": 0})
 
     @mesos("MasterQuotaTest.UpdateQuotaMultipleRoles")
     @differs(EVERYBODY)
@@ -116,10 +115,10 @@ class Quotas(QuotaCase):
 
     @mesos("MasterQuotaTest.UpdateQuotaTooLarge")
     @differs(HUGE)
-    def test_a_quota_is_at_most_a_trillion_or_an_exabyte(self) -> None:
+    def test_a_quota_can_exceed_a_trillion_or_an_exabyte(self) -> None:
         master = self.master()
         configs = [config("a", [scalar(name, most)], [scalar(name, most + 1)]) for name, most in (("cpus", TRILLION), ("mem", EXABYTE))]
-        self.assertEqual([update(master, one, force=True) for one in (*configs, config("a", disk(EXABYTE + 1), []))], [400] * 3)
+        self.assertEqual([update(master, one, force=True) for one in (*configs, config("a", disk(EXABYTE + 1), []))], [200] * 3)
 
     @mesos("MasterQuotaTest.SetForNonExistentRole")
     @differs(ROLE_LIST)
@@ -145,7 +144,6 @@ class Quotas(QuotaCase):
         self.assertEqual(master.page("/metrics/snapshot").keys() & keys, set())
 
     @mesos("MasterQuotaTest.RemoveQuotaRace")
-    @differs(REMOVED_TWICE)
     def test_of_two_removals_at_once_one_succeeds(self) -> None:
         master = self.master()
         for _ in range(10):
@@ -218,7 +216,6 @@ class Quotas(QuotaCase):
         self.assert_rescinded(scheduler, offer)
 
     @mesos("MasterQuotaTest.RescindOffersEnforcingLimits")
-    @differs(CONSUMED_OFFERS, LIMIT_KEEPS_OFFERS)
     def test_a_limit_takes_back_the_offers_that_exceed_it(self) -> None:
         master = self.master()
         self.agent_with(master, HALF)

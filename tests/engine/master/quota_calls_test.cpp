@@ -50,8 +50,8 @@ TEST_F(MasterQuotas, WhatIsRefusedIsNotStoredAndTakesNothingBack) {
   EXPECT_THAT(
       refusal(),
       HasSubstr("quota of role 'org', guarantees: the sum of all guarantees is too high: cpus:17"));
-  set({{Text("org"), cpus(1), {}}, {Text("shop"), {}, cpus(15)}});
-  EXPECT_THAT(refusal(), HasSubstr("quota of role 'shop', limits: the role's consumed cpus:16"));
+  set({{Text("org"), cpus(1), {}}, {Text("shop"), cpus(2), cpus(1)}});
+  EXPECT_THAT(refusal(), HasSubstr("quota of role 'shop', guarantees: cpus:2 exceeds the limit"));
   EXPECT_TRUE(m.persisted<QuotasUpdated>().empty());
   EXPECT_EQ(m.master().offers(), 4);
   EXPECT_EQ(m.stats().refusals, 2);
@@ -149,11 +149,21 @@ TEST_F(MasterQuotas, OffersOfTheRoleAndOfThoseBelowItStay) {
   EXPECT_EQ(rescinded(), Numbers{1});
 }
 
-TEST_F(MasterQuotas, ALimitTakesNothingBack) {
+TEST_F(MasterQuotas, ALimitTakesBackOnlyAsManyOffersAsExceedIt) {
   begin();
-  set({{Text("shop"), {}, cpus(1)}}, true);
-  m.store();
+  set_and_store({{Text("shop"), {}, cpus(16)}, {Text("org"), {}, cpus(0)}});
   EXPECT_EQ(rescinded(), Numbers{});
+  set_and_store({{Text("shop"), {}, cpus(9)}});
+  EXPECT_EQ(refusal(), "");
+  EXPECT_EQ(rescinded(), (Numbers{0, 1}));
+}
+
+TEST_F(MasterQuotas, AReservationStandsInTheWayOfALimitEvenIfItIsOffered) {
+  begin("cpus(shop):4;mem:4096");
+  set({{Text("shop"), {}, cpus(3)}});
+  EXPECT_THAT(refusal(), HasSubstr("the role's consumed cpus:4 exceeds the limit (3)"));
+  set_and_store({{Text("shop"), {}, cpus(4)}});
+  EXPECT_EQ(rescinded(), (Numbers{1, 2, 3}));
 }
 
 TEST(MasterQuotasRecorded, ARoleWithoutARecordHasTheQuotaOfTheOptions) {

@@ -1,5 +1,6 @@
 #include "backends/linux/daemon/endpoints/operators/operator_session.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "api/error_texts.hpp"
@@ -51,6 +52,15 @@ Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
                            : "' has no quota"));
 }
 
+// Whether `change` needs to know a quota that `other` sets.
+bool depends_on(const api::MasterChange& change, const api::MasterChange& other) {
+  const auto* const update = std::get_if<UpdateQuotas>(&other.message);
+  if (!change.has_quota || update == nullptr) return false;
+  const Text& role = std::get<UpdateQuotas>(change.message).configs.front().role;
+  return std::any_of(update->configs.begin(), update->configs.end(),
+                     [&](const QuotaConfig& config) { return config.role == role; });
+}
+
 Result<void> check_storable(const api::MasterChange& change, std::uint32_t encoding) {
   const auto* const quotas = std::get_if<UpdateQuotas>(&change.message);
   if (quotas == nullptr || encoding >= kPrioritiesEncoding) return {};
@@ -86,23 +96,51 @@ OperatorSession::OperatorSession(Reactor& reactor, SessionRouter& router, EventL
 }
 
 void OperatorSession::submit(api::MasterChange change, const Subject& client, Answer answer) {
-  if (const auto valid = meet_former_quota(master_, change, client); !valid) {
-    return answer(refused(400, valid.error().message));
+  waiting_[++calls_] = {std::move(change), client, {}, std::move(answer)};
+  if (!must_wait(calls_)) forward(calls_);
+}
+
+bool OperatorSession::must_wait(std::uint64_t call) const {
+  const auto own = waiting_.find(call);
+  const api::MasterChange& change = own->second.change;
+  return is_change<UpdateQuotas>(change) &&
+         std::any_of(waiting_.begin(), own, [&](const auto& earlier) {
+           const api::MasterChange& other = earlier.second.change;
+           return depends_on(change, other) || depends_on(other, change);
+         });
+}
+
+void OperatorSession::forward(std::uint64_t call) {
+  Waiting& waiting = waiting_.find(call)->second;
+  const auto refuse_it = [&](unsigned status, const std::string& why) {
+    waiting_.extract(call).mapped().answer(refused(status, why));
+  };
+  if (const auto valid = meet_former_quota(master_, waiting.change, waiting.client); !valid) {
+    return refuse_it(400, valid.error().message);
   }
-  if (const auto valid = check_storable(change, registry_encoding_); !valid) {
-    return answer(refused(409, valid.error().message));
+  if (const auto valid = check_storable(waiting.change, registry_encoding_); !valid) {
+    return refuse_it(409, valid.error().message);
   }
   if (!session_.valid()) session_ = router_.accept(*this, node_);
-  Waiting& waiting = waiting_[++calls_] = {std::move(change), client, {}, std::move(answer)};
+  waiting.sent = true;
   std::visit(
       [&](auto message) {
-        message.call = calls_;
-        message.principal = client.principal.value_or(Text());
+        message.call = call;
+        message.principal = waiting.client.principal.value_or(Text());
         waiting.unknown = unknown_subject(master_, message, waiting.change.id);
         router_.deliver(session_, reactor_.loop().dispatcher().bodies().make(std::move(message)));
       },
       waiting.change.message);
   reactor_.turn();
+}
+
+// An answer can add and remove calls, so no iterator is kept.
+void OperatorSession::forward_quota_calls() {
+  for (auto next = waiting_.begin(); next != waiting_.end() && master_.leading();) {
+    const std::uint64_t call = next->first;
+    if (!next->second.sent && !must_wait(call)) forward(call);
+    next = waiting_.upper_bound(call);
+  }
 }
 
 void OperatorSession::log_change(std::string_view call, const Subject& client,
@@ -118,7 +156,8 @@ void OperatorSession::send(const Body& message) {
   const auto& reply = message.as<OperatorReply>();
   const auto its = waiting_.extract(reply.call);
   if (!its) return;
-  const auto& [change, client, unknown, answer] = its.mapped();
+  const auto& [change, client, unknown, answer, sent] = its.mapped();
+  if (is_change<UpdateQuotas>(change)) forward_quota_calls();
   if (reply.error.empty()) {
     log_change(
         std::visit([]<class Message>(const Message&) { return Message::kName; }, change.message),

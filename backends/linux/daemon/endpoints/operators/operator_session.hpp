@@ -2,6 +2,9 @@
 //
 // The master authorizes and checks each change, and replies when it is durable. The reply becomes
 // the status that Mesos has for it. Each change that was made is logged with its principal.
+//
+// SET_QUOTA and REMOVE_QUOTA depend on the stored quota of their role. So they are never on their
+// way to the master together with another change of that quota: the later call waits for the reply.
 #pragma once
 
 #include <cstdint>
@@ -42,8 +45,12 @@ class OperatorSession final : public RemoteSession {
     Subject client;
     std::string unknown;  // The error, if the master does not know the agent or framework.
     Answer answer;
+    bool sent = false;
   };
 
+  [[nodiscard]] bool must_wait(std::uint64_t call) const;
+  void forward(std::uint64_t call);
+  void forward_quota_calls();
   void give_up();
 
   Reactor& reactor_;
