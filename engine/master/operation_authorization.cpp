@@ -26,6 +26,17 @@ Value creator_of(const Resource& entry) {
   return entry.persistent_volume() ? named(entry.disk->persistence_principal) : Value{};
 }
 
+// That of the first entry.
+ReservationStack stack_of(const Resources& resources) {
+  const Resource first = resources.list().front();
+  return first.reserved() ? *first.reservations : ReservationStack{};
+}
+
+Result<void> deny(Action action, const Value& value) {
+  return refuse("Not authorized for " + std::string(name_of(action)) + " on '" +
+                (value ? value->str() : "ANY") + "'");
+}
+
 class Rights {
  public:
   Rights(const Authorizer& authorizer, const Subject& subject)
@@ -34,10 +45,10 @@ class Rights {
   Result<void> operator()(const Operation::Launch&) const { return {}; }
   Result<void> operator()(const Operation::LaunchGroup&) const { return {}; }
   Result<void> operator()(const Operation::Reserve& wanted) const {
-    const Resources lost = wanted.source.filter([&](const Resource& entry) {
-      return entry.reserved() && !keeps(wanted.resources, entry.reservations->back());
-    });
-    TRY(ask(Action::UnreserveResources, lost, reserver_of));
+    if (!wanted.source.empty() && !wanted.resources.empty()) {
+      // An operation whose entries differ in their reservations is invalid.
+      TRY(may_replace(stack_of(wanted.source), stack_of(wanted.resources)));
+    }
     return ask(Action::ReserveResources, wanted.resources, role_of);
   }
   Result<void> operator()(const Operation::Unreserve& wanted) const {
@@ -57,15 +68,20 @@ class Rights {
   }
 
  private:
-  // Whether some of the resources still have this reservation, which may be refined.
-  static bool keeps(const Resources& resources, const Reservation& reservation) {
-    return !resources
-                .filter([&](const Resource& entry) {
-                  if (!entry.reserved()) return false;
-                  const ReservationStack& stack = *entry.reservations;
-                  return std::find(stack.begin(), stack.end(), reservation) != stack.end();
-                })
-                .empty();
+  // Asks for each reservation that goes or comes.
+  [[nodiscard]] Result<void> may_replace(const ReservationStack& before,
+                                         const ReservationStack& after) const {
+    auto [lost, added] = std::mismatch(before.begin(), before.end(), after.begin(), after.end());
+    for (; lost != before.end(); ++lost) {
+      TRY(ask(Action::UnreserveResources, named(lost->principal)));
+    }
+    for (; added != after.end(); ++added) TRY(ask(Action::ReserveResources, added->role));
+    return {};
+  }
+
+  [[nodiscard]] Result<void> ask(Action action, const Value& value) const {
+    if (authorizer_.permits(subject_, action, {.value = value, .container = {}})) return {};
+    return deny(action, value);
   }
 
   template <class ObjectOf>
@@ -74,9 +90,7 @@ class Rights {
     const Approver approver = authorizer_.approver(subject_, action);
     for (const Resource& entry : resources.list()) {
       const Value value = object_of(entry);
-      if (approver.permits({.value = value, .container = {}})) continue;
-      return refuse("Not authorized for " + std::string(name_of(action)) + " on '" +
-                    (value ? value->str() : "ANY") + "'");
+      if (!approver.permits({.value = value, .container = {}})) return deny(action, value);
     }
     return {};
   }
@@ -90,6 +104,19 @@ class Rights {
 Result<void> authorize_operation(const Authorizer& authorizer, const Subject& subject,
                                  const Operation& operation) {
   return std::visit(Rights(authorizer, subject), operation.content);
+}
+
+Result<void> authorize_static_reservations(const Authorizer& authorizer, const Subject& subject,
+                                           const Resources& resources) {
+  if (resources.simple()) return {};
+  for (const Resource& entry : resources.list()) {
+    if (!entry.reserved()) continue;
+    const Object role{.value = role_of(entry), .container = {}};
+    if (authorizer.permits(subject, Action::ReserveResources, role)) continue;
+    return refuse("Not authorized for reserve_resources on '" + role.value->str() +
+                  "', for which the agent has a static reservation");
+  }
+  return {};
 }
 
 }  // namespace meseta::master

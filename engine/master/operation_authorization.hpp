@@ -17,4 +17,9 @@ namespace meseta::master {
 [[nodiscard]] Result<void> authorize_operation(const Authorizer& authorizer, const Subject& subject,
                                                const Operation& operation);
 
+// An agent needs `reserve_resources` for each role in its own resources.
+[[nodiscard]] Result<void> authorize_static_reservations(const Authorizer& authorizer,
+                                                         const Subject& subject,
+                                                         const Resources& resources);
+
 }  // namespace meseta::master

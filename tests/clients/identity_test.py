@@ -260,5 +260,20 @@ class Upgrades(Identity):
         self.assertTrue(self.runs(framework, master))
 
 
+class StaticReservations(unittest.TestCase):
+    def test_acls_keep_out_a_new_agent_and_warn_of_a_known_one(self):
+        master = Program(self, "master")
+        flags = ("--master", f"127.0.0.1:{master.port}", "--registration-backoff-factor", "20ms", "--resources", "cpus(vault):1;mem:64")
+        Program(self, "agent", *flags)
+        known = wait_until(lambda: agents(master))
+        self.assertFalse(master.logged("reservation_not_authorized"))
+
+        master.restart("--acls", '{"reserve_resources": [{"principals": {"type": "ANY"}, "roles": {"type": "NONE"}}]}')
+        wait_until(lambda: master.logged("reservation_not_authorized") and agents(master))
+        new = Program(self, "agent", *flags)
+        wait_until(lambda: new.logged("Not authorized for reserve_resources on 'vault'"))
+        self.assertEqual(agents(master), known)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -5,14 +5,11 @@ import socket
 import unittest
 
 from case import Agent, Case, Master, until
-from marks import Cause, Difference, also_v0, differs, mesos
+from marks import also_v0, mesos
 from peers import Scheduler
 from tcp_relay import TcpRelay, end
 from v0_peer import DriverStream, V0Scheduler
 from verdicts import ANY, CREDENTIALS, NONE, acls, credential, login, rules, starts
-
-STATIC_RESERVATION = Difference("an agent with static reservations for a role that `reserve_resources` denies its principal",
-                                "cannot register", "registers", Cause.MISSING)
 
 OPTIONAL = ("--credentials", CREDENTIALS)
 REQUIRED = (*OPTIONAL, "--authenticate-frameworks", "--authenticate-agents")
@@ -158,7 +155,7 @@ class Agents(Case):
         self.agent(master, *credential("ann"))
         self.assertEqual(len({one["id"] for one in master.agents()}), 2)
 
-    @mesos("AuthenticationTest.RetrySlaveAuthentication", "AuthenticationTest.LeaderElectionDuringSlaveAuthentication")
+    @mesos("AuthenticationTest.LeaderElectionDuringSlaveAuthentication")
     def test_an_agent_whose_credential_is_lost_on_the_way_sends_it_again(self) -> None:
         master = self.master(*REQUIRED)
         relay = self.behind_relay(master)
@@ -208,13 +205,11 @@ class Agents(Case):
         self.assert_kept_out(master, agent.link, agent)
 
     @mesos("MasterAuthorizationTest.UnauthorizedToStaticallyReserveResources")
-    @differs(STATIC_RESERVATION)
     def test_an_agent_that_may_not_reserve_has_no_static_reservations(self) -> None:
         master = self.master(*REQUIRED, *acls(reserve_resources=rules("roles", ("ann", NONE))))
         self.assert_does_not_register(master, *credential("ann"), *RESERVING)
 
     @mesos("MasterAuthorizationTest.UnauthorizedToStaticallyReserveRole")
-    @differs(STATIC_RESERVATION)
     def test_an_agent_has_no_static_reservations_for_the_role_of_another(self) -> None:
         master = self.master(*REQUIRED, *acls(reserve_resources=rules("roles", ("bob", "vault"), (NONE, "vault"))))
         self.assert_does_not_register(master, *credential("ann"), *RESERVING)

@@ -9,16 +9,13 @@ from collections.abc import Callable
 from typing import Any
 
 from case import Agent, Case, Master, until
-from marks import Cause, Difference, also_v0, differs, mesos
+from marks import also_v0, mesos
 from messages import Json, capabilities, default_executor, launch, launch_group, scalar, span, task, value
 from peers import Scheduler
 from streams import END
 from v0_peer import V0Scheduler
 from verdicts import (ANY, CREDENTIALS, ME, NONE, PLENTY, GuardedMaster, SharedCase, acls, credential, dynamic, fresh, large_offer, login,
                       operation, outcome, reserved, rules, starts, static, volume)
-
-TOP_RESERVATION = Difference("an operator adds several reservations at once, with `source`", "needs `reserve_resources` for each role",
-                             "needs it only for the last role", Cause.MISSING)
 
 AUTHENTICATING = ("--credentials", CREDENTIALS, "--authenticate-frameworks")
 EVERYBODY = (ANY, ANY)
@@ -214,7 +211,7 @@ class Operators(SharedCase):
                      teardown_frameworks=rules("framework_principals", *ONLY_OPS))
         logs = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-logs-"))
         total = [scalar("cpus", 100), scalar("mem", 1000), *(static("disk", role, 1000) for role in (*ROLES, "open"))]
-        cls.share(GuardedMaster(*flags, "--log-dir", logs), "--resources", json.dumps(total))
+        cls.share(GuardedMaster(*flags, "--log-dir", logs), "--resources", json.dumps(total), *credential("ops"))
 
     def passes(self, status: int) -> bool:
         self.assertIn(status, (200, 202, 403))
@@ -256,7 +253,6 @@ class Operators(SharedCase):
         self.assert_by_role(lambda name, role: self.operate("RESERVE_RESOURCES", name, resources=[reserved("cpus", role, name)]))
 
     @mesos("MasterAuthorizationTest.ReserveResources")
-    @differs(TOP_RESERVATION)
     def test_a_change_of_reservations_needs_the_right_for_each_one_that_goes_or_comes(self) -> None:
         def change(name: str, source: list[Json], target: list[Json]) -> int:
             return self.operate("RESERVE_RESOURCES", name, source=[scalar("mem", 1, reservations=source)],

@@ -3,8 +3,29 @@
 #include <variant>
 
 #include "backends/linux/daemon/log/refused_operations.hpp"
+#include "engine/master/authorization.hpp"
+#include "engine/master/operation_authorization.hpp"
 
 namespace meseta {
+
+namespace {
+
+// The master takes a known agent back, even if it would refuse it as a new one.
+void log_denied_reservations(EventLog& log, const Master& leader, const Event& event) {
+  const auto& message = event.as<RegisterAgent>();
+  if (!leader.leading() || !message.info || !message.agent.valid()) return;
+  const Slot slot = leader.agents().find(message.agent);
+  if (slot == kNoSlot || leader.agents()[slot].session != event.session) return;
+  const auto allowed = master::authorize_static_reservations(
+      leader.authorizer(), master::subject_of(message.principal), message.info->resources);
+  if (allowed) return;
+  log.write(LogLevel::Warning, "reservation_not_authorized",
+            {{"agent", to_string(message.agent)},
+             {"principal", message.principal.str()},
+             {"why", allowed.error().message}});
+}
+
+}  // namespace
 
 void EngineObserver::handled(const Handled& what, std::span<const Want> wants) {
   if (log_.level() == LogLevel::Off) return;
@@ -73,6 +94,8 @@ void EngineObserver::log_event(const Event& event) {
                         {{"agent", to_string(event.as<AgentRegistered>().agent)}});
     case kind_of<AgentRefused>:
       return log_refusal(event.as<AgentRefused>());
+    case kind_of<RegisterAgent>:
+      return log_denied_reservations(log_, master_, event);
     case kind_of<OperationUpdate>: {
       const OperationStatus& status = event.as<OperationUpdate>().status;
       // An operator's operation has no framework, and its call is answered.
