@@ -71,7 +71,6 @@ Result<void> check_distinct(std::vector<Named> named) {
 
 Result<void> check_unavailability(const Unavailability& unavailability, const std::string& field) {
   if (unavailability.empty()) return refuse(field + ".start: missing; expected a time");
-  if (unavailability.start < Time{}) return refuse(field + ".start: negative; expected 0 or more");
   if (unavailability.duration < Duration{})
     return refuse(field + ".duration: negative; expected 0 or more");
   return {};

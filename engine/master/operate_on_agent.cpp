@@ -2,6 +2,7 @@
 
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "engine/master/authorization.hpp"
@@ -26,23 +27,50 @@ Resources unused(State& m, Slot agent) {
   return all;
 }
 
+// The agent's own entry for a volume, which may have another path in containers.
+Resource as_created(const Resource& volume, const Resources& total) {
+  if (!volume.persistent_volume()) return volume;
+  for (const Resource& own : total.list()) {
+    if (!own.persistent_volume()) continue;
+    Disk disk = *volume.disk;
+    disk.container_path = own.disk->container_path;
+    Resource renamed = volume;
+    renamed.disk = own.disk;
+    if (disk == *own.disk && renamed.compare_identity(own) == 0) return renamed;
+  }
+  return volume;
+}
+
+Operation with_own_volumes(Operation operation, const Resources& total) {
+  if (auto* const destroy = std::get_if<Operation::Destroy>(&operation.content)) {
+    Resources volumes;
+    for (const Resource& one : destroy->volumes.list()) volumes.add(as_created(one, total));
+    destroy->volumes = std::move(volumes);
+  }
+  return operation;
+}
+
 Result<Conversion> checked_for_agent(State& m, Slot agent, const Operation& operation) {
   const Resources there = unused(m, agent);
   const Resources& total = m.allocator->total(m.agents[agent].id);
   auto conversion = conversion_of(operation, {.is_operator = true}, {there, total});
   if (!conversion) return refuse(kInvalidOperation + conversion.error().message);
+  // For Mesos it is invalid to destroy a volume that is unknown or in use.
+  const std::string field = std::holds_alternative<Operation::Destroy>(operation.content)
+                                ? std::string(kInvalidOperation) + "destroy.volumes"
+                                : "operation";
   if (!there.contains(conversion->from)) {
     const std::string wanted = to_string(conversion->from);
     if (!total.contains(conversion->from)) {
-      return refuse("operation: the agent does not have " + wanted + "; expected a part of " +
+      return refuse(field + ": the agent does not have " + wanted + "; expected a part of " +
                     to_string(total));
     }
-    return refuse("operation: tasks use " + wanted + " or a part of it; expected unused resources" +
+    return refuse(field + ": tasks use " + wanted + " or a part of it; expected unused resources" +
                   ", a part of " + to_string(there));
   }
   for (const Resource& volume : conversion->from.shared().list()) {
     if (tasks_use(m, agent, volume, 0)) {
-      return refuse("operation: tasks use " + to_string(volume) + "; expected an unused volume");
+      return refuse(field + ": tasks use " + to_string(volume) + "; expected an unused volume");
     }
   }
   return conversion;
@@ -75,11 +103,12 @@ void on(State& m, const OperateOnAgent& call, const Turn& turn) {
     return refuse_it("agent: " + to_string(call.agent) +
                      " is not connected; expected a connected agent");
   }
-  auto conversion = checked_for_agent(m, agent, call.operation);
+  const AgentId id = m.agents[agent].id;
+  Operation operation = with_own_volumes(call.operation, m.allocator->total(id));
+  auto conversion = checked_for_agent(m, agent, operation);
   if (!conversion) return refuse_it(conversion.error().message);
   auto& [from, to] = *conversion;
   make_room_on_agent(m, agent, from, turn);
-  const AgentId id = m.agents[agent].id;
   m.allocator->update_agent(id, m.allocator->total(id) - from + to, turn.now);
   send_operation(m,
                  {.status = {.agent = id},
@@ -87,7 +116,7 @@ void on(State& m, const OperateOnAgent& call, const Turn& turn) {
                   .to = std::move(to),
                   .agent = agent,
                   .caller = await_outcome(m, call.call, turn),
-                  .operation = make_ref(Operation(call.operation))},
+                  .operation = make_ref(std::move(operation))},
                  turn);
 }
 

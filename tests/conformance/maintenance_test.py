@@ -4,7 +4,7 @@ import time
 import unittest
 
 from case import Master, until
-from holdings import AGENT_STAYS, BOB, FOR_LONG, NONE, STRANGER, RoleCase, acl, acls
+from holdings import BOB, FOR_LONG, NONE, STRANGER, RoleCase, acl, acls
 from marks import Cause, Difference, differs, mesos
 from messages import Json, launch, span, task, value
 from peers import Scheduler
@@ -15,9 +15,10 @@ CAPITAL = {"hostname": "Node1"}
 HOST, SECOND_HOST = ({"hostname": name, "ip": "127.0.0.1"} for name in ("localhost", "second"))
 SOON = {"start": span(int(time.time()) + 3600), "duration": span(120)}
 
+AGENT_RETURNS = Difference("an agent whose machine is down", "its process exits", "it ends its tasks and keeps trying to register",
+                           Cause.BETTER, "it returns by itself when the machine is up")
 LOWER_CASE = Difference("hostnames in the schedule and the status of maintenance", "are as the operator wrote them", "are in lower case",
                         Cause.MISSING)
-EARLY_START = Difference("a maintenance that starts before 1970", "is scheduled", "400", Cause.MISSING)
 ONLY_OFFERED = Difference("a framework that only holds an offer of a scheduled machine", "gets an inverse offer", "gets none", Cause.BETTER,
                           "it has nothing to move, and the offer says when the agent will be away")
 
@@ -67,7 +68,7 @@ def reply(scheduler: Scheduler, verb: str, inverse_offer: Json, refuse: float = 
 
 class Schedules(RoleCase):
     @mesos("MasterMaintenanceTest.UpdateSchedule")
-    @differs(EARLY_START, LOWER_CASE)
+    @differs(LOWER_CASE)
     def test_a_schedule_names_each_machine_once_and_may_begin_at_any_time(self) -> None:
         master = self.master()
         self.assertEqual(plan(master, window(NAMED)), 200)
@@ -151,18 +152,17 @@ class Machines(RoleCase):
         self.assertEqual(scheduler.settled("OFFERS") + scheduler.settled("INVERSE_OFFERS"), [])
 
     @mesos("MasterMaintenanceTest.EnterMaintenanceMode")
-    @differs(AGENT_STAYS)
+    @differs(AGENT_RETURNS)
     def test_no_agent_runs_on_a_machine_that_is_down(self) -> None:
         master, scheduler = self.start(HOST)
         agent_id = scheduler.run()["agent_id"]
         self.assertEqual([plan(master, window(HOST)), down(master, HOST)], [200, 200])
         self.assert_has(scheduler.update("t"), state="TASK_LOST", source="SOURCE_MASTER", reason="REASON_AGENT_REMOVED")
         self.assertEqual(scheduler.next("FAILURE", lambda failure: "executor_id" not in failure), {"agent_id": agent_id})
-        until(lambda: self.nodes[0].process.poll() is not None)
-        refused = self.agent(master, "--hostname", HOST["hostname"], registers=False)
-        until(lambda: refused.process.poll() is not None)
+        self.assertEqual(master.agents(), [])
         self.assertEqual(up(master, HOST), 200)
-        self.agent(master, "--hostname", HOST["hostname"])
+        until(master.agents)
+        self.assertNotEqual(self.nodes[0].registered(), agent_id)
 
     @mesos("MasterMaintenanceTest.InverseOffers")
     def test_the_status_has_the_last_answer_to_an_inverse_offer(self) -> None:

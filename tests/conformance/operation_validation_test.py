@@ -12,9 +12,9 @@ from messages import Json, amounts, capabilities, launch, resources, scalar, tas
 from peers import Scheduler
 from verdicts import GuardedMaster, SharedCase, allocated, large_offer, login, operation, outcome, reserved, static, volume
 
-CREATOR = Difference("an operator creates a volume that names another principal, or none", "status 400", "status 202", Cause.MISSING)
+CREATOR = Difference("an operator creates a volume that names another principal, or none", "status 400", "status 202", Cause.RELEASED,
+                     "an operator can create a volume for a framework that is to destroy it")
 ALLOCATED = Difference("an operator reserves resources that have `allocation_info`", "status 400", "the field is ignored", Cause.RELEASED)
-NOT_DESTROYED = Difference("an operator destroys a volume that is unknown or in use", "status 400", "status 409", Cause.MISSING)
 QUOTA_OF_ALL = Difference("a quota for the role `*`", "is set", "is refused", Cause.MISSING)
 HUGE_QUOTA = Difference("a quota above 10^12, or above 2^40 MB", "status 400", "set", Cause.RELEASED)
 QUOTA_OF_PORTS = Difference("`UPDATE_QUOTA` with a number of `ports`", "set", "status 400", Cause.MISSING)
@@ -114,8 +114,8 @@ class WithPrincipal(Operations):
 
     @mesos("CreateOperationValidationTest.NonMatchingPrincipal")
     @differs(CREATOR)
-    def test_a_volume_names_the_principal_that_creates_it(self) -> None:
-        self.assertEqual([self.create(volume(DISK, name)) for name in ("ops", "ann", None)], [202, 400, 400])
+    def test_an_operator_creates_a_volume_in_any_name(self) -> None:
+        self.assertEqual([self.create(volume(DISK, name)) for name in ("ops", "ann", None)], [202] * 3)
 
 
 class WithoutPrincipal(Operations):
@@ -240,7 +240,6 @@ class WithoutPrincipal(Operations):
         self.assertEqual([self.destroy(made, CPUS), self.destroy(made)], [400, 202])
 
     @mesos("DestroyOperationValidationTest.SharedPersistentVolumeInUse")
-    @differs(NOT_DESTROYED)
     def test_a_shared_volume_is_not_destroyed_while_a_task_has_it(self) -> None:
         shared = self.created({**DISK, "shared": {}})
         scheduler = self.framework("one", more=("SHARED_RESOURCES",))
@@ -254,7 +253,6 @@ class WithoutPrincipal(Operations):
         self.assertEqual(busy, 400)
 
     @mesos("DestroyOperationValidationTest.UnknownPersistentVolume")
-    @differs(NOT_DESTROYED)
     def test_an_unknown_volume_cannot_be_destroyed(self) -> None:
         self.assertEqual([self.destroy(self.created()), self.destroy(volume(DISK))], [202, 400])
 

@@ -5,9 +5,9 @@ import unittest
 from typing import Any
 
 from case import Agent, until
-from holdings import (ANN, ANY, BOB, HALF, NONE, OPERATION_METRICS, PORTS, ROLE, STRANGER, GuardedMaster, OperatorCase, acl, acls, disk,
+from holdings import (ANN, ANY, BOB, HALF, NONE, PORTS, ROLE, STRANGER, GuardedMaster, OperatorCase, acl, acls, disk,
                       form, in_both_formats, operation, reserved, stated, static, volume)
-from marks import Cause, Difference, differs, mesos
+from marks import mesos
 from messages import launch, resources, task
 
 CREATE, DESTROY = "/create-volumes", "/destroy-volumes"
@@ -16,11 +16,6 @@ DATA = volume(static(disk(64)))
 FILLED = HALF + static(disk(960)) + DATA
 SPACE, DYNAMIC_DATA = reserved(disk(1024)), volume(reserved(disk(64)))
 DYNAMIC_FILLED = HALF + reserved(disk(960)) + DYNAMIC_DATA
-
-UNKNOWN_VOLUME = Difference("an operator destroys a volume that does not exist", "400", "409", Cause.MISSING)
-OTHER_PATH = Difference("a volume to destroy is named with another `container_path`", "it is destroyed", "409", Cause.MISSING)
-NO_ALLOCATION = Difference("`used_resources_full` and `offered_resources_full` in `/slaves`", "have `allocation_info`", "do not",
-                           Cause.MISSING)
 
 
 class Refusals(OperatorCase):
@@ -76,7 +71,6 @@ class Volumes(OperatorCase):
         self.change_offered(scheduler, offer, DESTROY, DYNAMIC_DATA)
 
     @mesos("PersistentVolumeEndpointsTest.DeleteNonExistentVolume")
-    @differs(UNKNOWN_VOLUME, OTHER_PATH)
     def test_a_volume_is_named_by_id_role_and_size_but_not_by_its_path(self) -> None:
         self.start(has=EMPTY)
         self.change(CREATE, DATA)
@@ -109,7 +103,6 @@ class Volumes(OperatorCase):
         self.assertEqual([form(master, path, agent_id, DATA, None) for path in (CREATE, DESTROY)], [202, 202])
 
     @mesos("PersistentVolumeEndpointsTest.OfferCreateThenEndpointRemove")
-    @differs(OPERATION_METRICS)
     def test_an_operator_undoes_what_a_framework_has_made(self) -> None:
         self.start(has=HALF + disk(1024))
         scheduler = self.member(self.leader)
@@ -121,7 +114,6 @@ class Volumes(OperatorCase):
         self.assert_finished(4)
 
     @mesos("PersistentVolumeEndpointsTest.EndpointCreateThenOfferRemove")
-    @differs(OPERATION_METRICS)
     def test_a_framework_undoes_what_an_operator_has_made(self) -> None:
         self.start(has=HALF + disk(1024))
         self.change("/reserve", SPACE)
@@ -133,7 +125,6 @@ class Volumes(OperatorCase):
         self.assert_finished(4)
 
     @mesos("PersistentVolumeEndpointsTest.ReserveAndSlaveRemoval")
-    @differs(OPERATION_METRICS)
     def test_the_removal_of_an_agent_leaves_the_reservations_of_another(self) -> None:
         self.start(has=HALF)
         self.change("/reserve", reserved(HALF))
@@ -150,7 +141,6 @@ class Volumes(OperatorCase):
         self.assert_finished(3)
 
     @mesos("PersistentVolumeEndpointsTest.SlavesEndpointFullResources")
-    @differs(NO_ALLOCATION)
     def test_the_page_of_agents_has_their_resources_in_full(self) -> None:
         self.start(has=resources(4, 2048, disk=4096) + [PORTS])
         self.change("/reserve", reserved(HALF) + SPACE)

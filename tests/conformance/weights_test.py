@@ -11,7 +11,7 @@ from streams import Login, request
 WEIGHTS = {"a": 2, "b": 4}
 
 FLAG_NOT_STORED = Difference("`--weights` at the first start of a master", "are stored, and the flag is ignored from then on",
-                             "hold only while the master has the flag", Cause.MISSING)
+                             "hold only while the master has the flag", Cause.RELEASED, "a restart with another value changes them")
 
 
 def put(master: Master, weights: dict[str, float], login: Login = ANN) -> int:
@@ -91,19 +91,20 @@ class Weights(WeightsCase):
 
     @mesos("DynamicWeightsTest.RecoveredWeightsFromRegistry")
     @differs(FLAG_NOT_STORED)
-    def test_the_weights_of_the_first_start_are_stored(self) -> None:
+    def test_stored_weights_go_before_those_of_the_flag(self) -> None:
         master = self.master("--weights", "a=2,b=4")
         self.assert_weights(master, WEIGHTS)
         flag = master.command.index("--weights")
         del master.command[flag:flag + 2]
         master.restart()
-        self.assert_weights(master, WEIGHTS)
-        self.assertEqual(put(master, {"a": 1, "c": 2.5}, None), 200)
-        changed = {"a": 1, "b": 4, "c": 2.5}
-        self.assert_weights(master, changed)
-        for flags in (), ("--weights", "a=2,b=4"):
-            master.restart(*flags)
-            self.assert_weights(master, changed)
+        self.assert_weights(master, {})
+        stored = {"a": 1, "c": 2.5}
+        self.assertEqual(put(master, stored, None), 200)
+        self.assert_weights(master, stored)
+        master.restart()
+        self.assert_weights(master, stored)
+        master.restart("--weights", "a=2,b=4")
+        self.assert_weights(master, {**stored, "b": 4})
 
 
 if __name__ == "__main__":
