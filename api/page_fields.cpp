@@ -178,6 +178,16 @@ std::string resources_json(const Resources& resources) {
   return json_array(list, to_standard_json);
 }
 
+std::string resources_json(const std::map<Text, Resources>& by_role) {
+  Repeated<wire::Resource> all;
+  for (const auto& [role, resources] : by_role) {
+    Repeated<wire::Resource> list;
+    describe(resources, role, list);
+    all.MergeFrom(list);
+  }
+  return json_array(all, to_standard_json);
+}
+
 std::string constraints_json(const OfferConstraints& constraints) {
   wire::scheduler::OfferConstraints message;
   write(constraints, message);

@@ -6,6 +6,7 @@
 // Fields that are not set are left out, unless the comment says otherwise.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,8 @@ using JsonFields = std::vector<JsonField>;
 // A list of objects in the format of `Resource`. A resource with one reservation has it in the old
 // form, too.
 [[nodiscard]] std::string resources_json(const Resources& resources);
+// The same with the role that each is allocated to.
+[[nodiscard]] std::string resources_json(const std::map<Text, Resources>& by_role);
 
 [[nodiscard]] std::string constraints_json(const OfferConstraints& constraints);
 

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "api/state_changes.hpp"
+#include "engine/base/id.hpp"
 #include "engine/event/info.hpp"
 
 namespace meseta::api {
@@ -16,6 +17,8 @@ struct TaskDescription {
   Text role;                             // Empty if unknown.
   Text user;                             // Empty if unknown.
   std::span<const StateChange> changes;  // The oldest first.
+  Uuid status_uuid = {};  // Of the latest update that a master has forwarded. Invalid if unknown.
+  TaskState status_state = TaskState::Staging;  // Of that update.
 };
 
 }  // namespace meseta::api

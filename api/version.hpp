@@ -7,9 +7,11 @@ namespace meseta::api {
 
 inline constexpr const char* kMesosVersion = "1.11.0";
 
-// What agents can do, in the words of Mesos.
-inline constexpr std::array kAgentCapabilities{"MULTI_ROLE", "HIERARCHICAL_ROLE",
-                                               "RESERVATION_REFINEMENT", "RESIZE_VOLUME",
-                                               "TASK_RESOURCE_LIMITS"};
+// What agents and masters can do, in the words of Mesos.
+inline constexpr std::array kAgentCapabilities{
+    "MULTI_ROLE",          "HIERARCHICAL_ROLE",        "RESERVATION_REFINEMENT",
+    "RESIZE_VOLUME",       "AGENT_OPERATION_FEEDBACK", "AGENT_DRAINING",
+    "TASK_RESOURCE_LIMITS"};
+inline constexpr std::array kMasterCapabilities{"AGENT_UPDATE", "AGENT_DRAINING", "QUOTA_V2"};
 
 }  // namespace meseta::api

@@ -4,6 +4,7 @@
 
 #include <array>
 
+#include "api/codec/ids.hpp"
 #include "api/codec/numbers.hpp"
 #include "api/version.hpp"
 
@@ -58,6 +59,10 @@ void describe(const TaskDescription& task, wire::Task& to) {
     if (change.state != TaskState::Staging) add_status(change, to);  // No update says that.
   }
   if (!to.statuses().empty()) to.set_status_update_state(to.statuses().rbegin()->state());
+  if (task.status_uuid.valid()) {
+    to.set_status_update_state(static_cast<wire::TaskState>(task.status_state));
+    to.set_status_update_uuid(bytes_of(task.status_uuid));
+  }
   if (!task.user.empty()) to.set_user(task.user.str());
   if (given.has_labels()) *to.mutable_labels() = given.labels();
   if (given.has_discovery()) *to.mutable_discovery() = given.discovery();
@@ -166,7 +171,11 @@ void write_master(const MasterAddress& master, wire::MasterInfo& to) {
   to.mutable_address()->set_ip(ip);
   to.mutable_address()->set_port(master.port);
   if (!master.domain.empty()) write_domain(master.domain, *to.mutable_domain());
-  to.add_capabilities()->set_type(wire::MasterInfo::Capability::AGENT_UPDATE);
+  for (const char* const name : kMasterCapabilities) {
+    wire::MasterInfo::Capability::Type type{};
+    if (wire::MasterInfo::Capability::Type_Parse(name, &type))
+      to.add_capabilities()->set_type(type);
+  }
 }
 
 // A domain is `region/zone/rack`. The API has no racks.

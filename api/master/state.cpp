@@ -62,33 +62,33 @@ void write_entry(const FrameworkDescription& framework, Response::GetFrameworks:
   describe_scalars(framework.offered, {}, *to.mutable_offered_resources());
 }
 
-void write_single(const Resources& resources, wire::Resource& to) {
+void write_single(const Resources& resources, const Text& role, wire::Resource& to) {
   Repeated<wire::Resource> list;
-  describe(resources, {}, list);
+  describe(resources, role, list);
   if (!list.empty()) to = list[0];
 }
 
-void write_entry(const Operation::Content& content, wire::Offer::Operation& to) {
+void write_entry(const Operation::Content& content, const Text& role, wire::Offer::Operation& to) {
   using Type = wire::Offer::Operation;
   if (const auto* const reserve = std::get_if<Operation::Reserve>(&content)) {
     to.set_type(Type::RESERVE);
-    describe(reserve->resources, {}, *to.mutable_reserve()->mutable_resources());
+    describe(reserve->resources, role, *to.mutable_reserve()->mutable_resources());
   } else if (const auto* const unreserve = std::get_if<Operation::Unreserve>(&content)) {
     to.set_type(Type::UNRESERVE);
-    describe(unreserve->resources, {}, *to.mutable_unreserve()->mutable_resources());
+    describe(unreserve->resources, role, *to.mutable_unreserve()->mutable_resources());
   } else if (const auto* const create = std::get_if<Operation::Create>(&content)) {
     to.set_type(Type::CREATE);
-    describe(create->volumes, {}, *to.mutable_create()->mutable_volumes());
+    describe(create->volumes, role, *to.mutable_create()->mutable_volumes());
   } else if (const auto* const destroy = std::get_if<Operation::Destroy>(&content)) {
     to.set_type(Type::DESTROY);
-    describe(destroy->volumes, {}, *to.mutable_destroy()->mutable_volumes());
+    describe(destroy->volumes, role, *to.mutable_destroy()->mutable_volumes());
   } else if (const auto* const grow = std::get_if<Operation::GrowVolume>(&content)) {
     to.set_type(Type::GROW_VOLUME);
-    write_single(grow->volume, *to.mutable_grow_volume()->mutable_volume());
-    write_single(grow->addition, *to.mutable_grow_volume()->mutable_addition());
+    write_single(grow->volume, role, *to.mutable_grow_volume()->mutable_volume());
+    write_single(grow->addition, role, *to.mutable_grow_volume()->mutable_addition());
   } else if (const auto* const shrink = std::get_if<Operation::ShrinkVolume>(&content)) {
     to.set_type(Type::SHRINK_VOLUME);
-    write_single(shrink->volume, *to.mutable_shrink_volume()->mutable_volume());
+    write_single(shrink->volume, role, *to.mutable_shrink_volume()->mutable_volume());
     to.mutable_shrink_volume()->mutable_subtract()->set_value(number_of(shrink->subtract));
   }
 }
@@ -169,13 +169,13 @@ void add_inverse_offer(const std::string& framework, const InverseOffer& offer, 
   to.add(entry);
 }
 
-void add_operation(const std::string& framework, const Ref<Operation>& operation,
+void add_operation(const std::string& framework, const Text& role, const Ref<Operation>& operation,
                    const OperationStatus& status, LongMessage& to) {
   wire::Operation entry;
   if (!framework.empty()) entry.mutable_framework_id()->set_value(framework);
   entry.mutable_agent_id()->set_value(to_string(status.agent));
   wire::Offer::Operation& info = *entry.mutable_info();
-  if (operation) write_entry(operation->content, info);
+  if (operation) write_entry(operation->content, role, info);
   if (!status.operation.empty()) info.mutable_id()->set_value(status.operation.str());
   write(status, {.refined = true}, *entry.mutable_latest_status());
   *entry.add_statuses() = entry.latest_status();

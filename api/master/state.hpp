@@ -63,7 +63,8 @@ void open_framework(const FrameworkDescription& framework, LongMessage& to);  //
 void add_offer(const std::string& framework, const Offer& offer, LongMessage& to);
 void add_inverse_offer(const std::string& framework, const InverseOffer& offer, LongMessage& to);
 // `framework` is empty for the operation of an operator. `operation` is null if it is unknown.
-void add_operation(const std::string& framework, const Ref<Operation>& operation,
+// `role`: that of the offer. Empty if unknown.
+void add_operation(const std::string& framework, const Text& role, const Ref<Operation>& operation,
                    const OperationStatus& status, LongMessage& to);
 
 // Each is a record of RecordIO.

@@ -104,12 +104,12 @@ class Values(unittest.TestCase):
             self.assertEqual([(agent_id, active) for agent_id, _, active in agents], [(cluster.agent_id["value"], True)])
             self.assertEqual(frameworks, [(cluster.framework_id, True, "", ODD)])
             self.assertEqual([task for task in tasks if task[1] == "TASK_RUNNING"], [("web", "TASK_RUNNING", cluster.framework_id, "")])
-        self.assertEqual(tools.framework_names_in_metrics(master), [ODD])
+        self.assertEqual(tools.framework_names_in_metrics(master), [ODD, "execute"])  # The second has completed.
         self.assertEqual(tools.AGENT_METRICS - {*tools.page(agent, "/metrics/snapshot")}, set())
         self.assertEqual(tools.task_labels_of(agent)["web", cluster.framework_id, "web"], LABELS["labels"])
 
         roles = {role["name"]: role for role in cluster.master.page("/roles")["roles"]}
-        self.assertEqual([roles["eng"][key]["cpus"] for key in ("allocated", "offered", "resources")], [1, 3, 1])
+        self.assertEqual([roles["eng"][key]["cpus"] for key in ("allocated", "offered", "resources")], [1, 3, 4])
         self.assertEqual((roles["eng"]["quota"]["limit"], roles["db"]["reserved"]["disk"]), ({"cpus": 8}, 100))
         self.assertEqual(cluster.master.page("/frameworks")["frameworks"][0]["offer_constraints"], CONSTRAINTS)
         for daemon in (cluster.master, cluster.agent):

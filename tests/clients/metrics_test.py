@@ -26,6 +26,7 @@ OF_MASTERS = expanded(COMPUTER + """
     master/tasks_{staging,starting,running,killing,finished,failed,killed,lost,error,unreachable,dropped,gone,gone_by_operator}
     master/event_queue_{messages,dispatches,http_requests} master/{valid,invalid}_status_update{s,_acknowledgements}
     master/slave_{registrations,reregistrations,removals} master/slave_removals/reason_{unhealthy,unregistered,registered}
+    master/operations/{total,pending,recovering,unreachable,finished,failed,error,dropped,gone_by_operator}
     master/slaves_unreachable master/slave_unreachable_{scheduled,completed,canceled}
     master/messages_{,re,un}register_{framework,slave} master/messages_{decline,revive,suppress}_offers
     allocator/mesos/{allocation_runs,event_queue_dispatches} allocator/mesos/resources/{cpus,mem,disk}/{total,offered_or_allocated}
@@ -94,7 +95,8 @@ class Counts(unittest.TestCase):
         framework.call("TEARDOWN")
         self.expect(master, "master/", {"valid_framework_to_executor_messages": 1, "invalid_status_update_acknowledgements": 1,
                                         "task_killed/source_master/reason_framework_removed": 2})
-        self.expect(master, own, {"calls": None})
+        self.expect(master, own, {"calls/teardown": 1, "subscribed": 0, "tasks/active/task_running": 0, "tasks/terminal/task_killed": 2})
+        self.assertNotIn(b"meseta_framework_subscribed", get(master, "/metrics").body)
 
     def test_agents_that_are_lost(self) -> None:
         master = started(self, Daemon("master", "--agent-reregister-timeout=1ms", "--agent-removal-rate-limit=1/1hrs"))

@@ -204,7 +204,7 @@ class Master(ClusterTest):
         self.assertEqual(info["address"]["ip"], "127.0.0.1")
         self.assertEqual(info["version"], "1.11.0")
         self.assertEqual(info["domain"]["fault_domain"]["zone"], {"name": "a"})
-        self.assertEqual(info["capabilities"], [{"type": "AGENT_UPDATE"}])
+        self.assertEqual(info["capabilities"], [{"type": name} for name in ("AGENT_UPDATE", "AGENT_DRAINING", "QUOTA_V2")])
         leader = self.cluster.page("/state")["leader_info"]
         self.assertEqual(leader["domain"], info["domain"])
 

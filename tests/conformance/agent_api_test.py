@@ -5,7 +5,7 @@ import signal
 import unittest
 
 from agent_api import AgentApi, Output, call_of, new_id, record, stdin
-from api_common import ANN, BOB, CREDENTIALS, JSON, LEAVING, MULTI_ROLE, PROTOBUF, RECORDIO, ApiCase, counts, denied, refined, reserve
+from api_common import ANN, BOB, CREDENTIALS, JSON, MULTI_ROLE, PROTOBUF, RECORDIO, ApiCase, counts, denied, refined, reserve
 from case import Agent, Master, until
 from framework import basic
 from marks import Cause, Difference, differs, mesos
@@ -19,7 +19,6 @@ ENDED_TASK = Difference("an executor ends without an update while its framework 
                         "the agent lists its task in `terminated_tasks` as `TASK_RUNNING`", "in `completed_tasks`, with a terminal state",
                         Cause.BETTER, "a task that has ended is not shown as running")
 ONLY_THE_ID = Difference("`info` in an agent's `GET_OPERATIONS`", "the whole operation", "only its id", Cause.MISSING)
-UNKNOWN_PARENT = Difference("a nested container with an unknown parent", "400", "404", Cause.MISSING)
 NEEDLESS_HEADER = Difference("`Message-Content-Type` in a request to an agent that is no stream", "415", "ignored", Cause.RELEASED,
                              "clients that always send it keep working")
 
@@ -80,7 +79,7 @@ class State(ApiCase):
         self.assert_completed(agent)
 
     @mesos("AgentAPITest.GetStateWithNonTerminalCompletedTask")
-    @differs(LEAVING, ENDED_TASK)
+    @differs(ENDED_TASK)
     def test_a_task_that_ended_with_its_agent_is_listed_after_the_next_start(self) -> None:
         _, agent, scheduler = self.cluster(checkpoint=True)
         executor = self.running(scheduler)
@@ -160,7 +159,6 @@ class Containers(ApiCase):
             return received.result()
 
     @mesos("AgentAPITest.LaunchNestedContainerWithUnknownParent")
-    @differs(UNKNOWN_PARENT)
     def test_a_container_needs_a_known_parent(self) -> None:
         self.assertEqual(self.api.status("LAUNCH_NESTED_CONTAINER", container_id=new_id(new_id()), command=value("cat"),
                                          container={"type": "MESOS"}), 400)

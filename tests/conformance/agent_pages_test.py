@@ -5,7 +5,7 @@ import pathlib
 import time
 import unittest
 
-from agent_case import SOFT_LIMITS, AgentCase, executors, members, restart, stop
+from agent_case import AgentCase, executors, members, restart, stop
 from case import Agent, Master, until
 from marks import Cause, Difference, differs, mesos
 from messages import Json, default_executor, launch, launch_group, resources, task, value
@@ -14,12 +14,8 @@ NO_EXECUTOR = Difference("limits of a command", "its resources, and 0.1 cpus and
                          Cause.BETTER, "there is no executor process, so the agent gives away no more than it has")
 OPEN_PAGES = Difference("pages of an agent that waits for its executors after a restart", "status 503", "are served",
                         Cause.BETTER, "one slow executor does not hide the agent and its other tasks")
-CAPABILITIES = Difference("`capabilities` in an agent's `/state`", "all eight",
-                          "lack `AGENT_DRAINING`, `AGENT_OPERATION_FEEDBACK` and `RESOURCE_PROVIDER`", Cause.MISSING)
-COMPLETED_MAX = Difference("`--max_completed_executors_per_framework`", "limits the completed executors in `/state`",
-                           "the number is fixed", Cause.MISSING)
-LATE_LOGIN = Difference("`LAUNCH_NESTED_CONTAINER` without a command and with a wrong token", "status 401", "status 400", Cause.MISSING)
-FILTERS = Difference("parameters of an agent's `/containers`", "select by container, framework or executor", "are ignored", Cause.MISSING)
+CAPABILITIES = Difference("`capabilities` of an agent", "include `RESOURCE_PROVIDER`", "do not, as there are no resource providers",
+                          Cause.MISSING)
 
 LOGIN = ("reader", "secret")
 PAIRS = [{"key": "a", "value": "1"}, {"key": "b", "value": "2"}, {"key": "a", "value": "3"}]
@@ -69,7 +65,6 @@ class Logins(JsonCase):
             self.assertEqual([agent.request(path, login=login).status for login in (None, ("who", "what"), LOGIN)], [401, 401, 200], path)
 
     @mesos("SlaveTest.HTTPExecutorBadAuthentication")
-    @differs(LATE_LOGIN)
     def test_a_token_with_a_wrong_signature_is_refused(self) -> None:
         master = self.master()
         agent = self.agent(master, "--authenticate-http-executors", "true", "--authenticate-http-readwrite", "--executor-containers",
@@ -178,7 +173,6 @@ class State(JsonCase):
             self.assertEqual([[one["ip_address"] for one in network["ip_addresses"]] for network in networks], [["127.0.0.1"]], status)
 
     @mesos("SlaveTest.MaxCompletedExecutorsPerFrameworkFlag")
-    @differs(COMPLETED_MAX)
     def test_a_flag_limits_the_completed_executors(self) -> None:
         for limit in range(3):
             master = self.master()
@@ -190,13 +184,13 @@ class State(JsonCase):
                 scheduler.until(name, "TASK_FINISHED")
                 executor.exit()
                 scheduler.next("FAILURE")
-            until(lambda: not agent.page("/state")["frameworks"])
+            until(lambda: agent.page("/state")["completed_frameworks"])
             self.assertEqual([len(one["completed_executors"]) for one in agent.page("/state")["completed_frameworks"]], [limit])
 
 
 class Containers(JsonCase):
     @mesos("SlaveTest.StatisticsEndpointRunningExecutor")
-    @differs(NO_EXECUTOR, SOFT_LIMITS)
+    @differs(NO_EXECUTOR)
     def test_statistics_have_the_limits_of_a_command(self) -> None:
         _, agent, scheduler = self.cluster()
         scheduler.launch(resources=resources(1, 32))
@@ -205,7 +199,6 @@ class Containers(JsonCase):
         self.assert_has(entry["statistics"], cpus_soft_limit=1, mem_limit_bytes=32 << 20, mem_soft_limit_bytes=32 << 20)
 
     @mesos("SlaveTest.ContainersEndpoint")
-    @differs(FILTERS)
     def test_they_can_be_selected_by_their_ids(self) -> None:
         _, agent, scheduler = self.cluster()
         self.running(scheduler, "a", "e1")

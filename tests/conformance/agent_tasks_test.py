@@ -8,7 +8,7 @@ import unittest
 import uuid
 
 import v0_drivers
-from agent_case import AWARE, AgentCase, executors, for_groups, members, paused, restart, stop
+from agent_case import AGENT_ACL, AWARE, EARLY_STARTING, AgentCase, executors, for_groups, members, paused, restart, stop
 from case import Agent, Master, until
 from marks import Cause, Difference, also_v0, differs, mesos
 from messages import Json, amounts, default_executor, encoded, launch, launch_group, resources, span, task, value
@@ -18,19 +18,9 @@ IDLE_EXECUTOR = Difference("an executor whose tasks were all killed before it su
                            "is killed at once", Cause.BETTER, "its resources are free at once, and it has no work to save")
 SAME_ID = Difference("a command with the id of one that has just ended", "`TASK_LOST` while the earlier executor is still there", "it runs",
                      Cause.BETTER, "an id is free as soon as the end of its task is acknowledged")
-EARLY_START = Difference("`TASK_STARTING` of a command", "comes when its files are fetched and its container runs",
-                         "comes first, also if the command is killed or refused before it starts", Cause.MISSING)
 UNKNOWN_USER = Difference("a command of a user that the agent does not know", "`TASK_DROPPED`", "`TASK_FAILED`", Cause.MISSING)
-SLOW_FETCH = Difference("an executor whose files are not fetched within `--executor-registration-timeout`",
-                        "`REASON_CONTAINER_LAUNCH_FAILED`", "`REASON_EXECUTOR_REGISTRATION_TIMEOUT`", Cause.MISSING)
-AGENT_ACL = Difference("`run_tasks` in the `--acls` of an agent", "a task that is not permitted gets `TASK_ERROR`", "is ignored",
-                       Cause.MISSING)
-DRAINED = Difference("`drain_config` of an agent", "is removed when the agent has drained", "stays", Cause.MISSING)
-DRAINED_AWAY = Difference("a task of a partition-aware framework is drained with `mark_gone`", "`TASK_GONE_BY_OPERATOR`", "`TASK_KILLED`",
-                          Cause.MISSING)
-PENDING_UPDATE = Difference("`status_update_state` and `status_update_uuid` in `GET_TASKS`", "are those of the last update that was sent",
-                            "can be absent", Cause.MISSING)
-OPERATION_METRICS = Difference("metrics `master/operations/...`", "count operations by their state", "are absent", Cause.MISSING)
+DRAINED = Difference("`drain_config` of an agent", "is removed when the agent has drained", "stays until it is reactivated",
+                     Cause.RELEASED, "it shows that the agent takes no tasks")
 V0_AGAIN = Difference("a v0 executor reregisters although its agent has not restarted", "it is shut down", "it goes on", Cause.BETTER,
                       "the agent repeats its request, and a second answer costs no task")
 SECOND_END = Difference("an executor reports a second end of a task, after the first was acknowledged", "the scheduler gets both",
@@ -68,10 +58,11 @@ class Commands(AgentCase):
         self.assert_finishes(scheduler, {**value(f"test $(id -u) = {pwd.getpwnam('nobody').pw_uid}"), "user": "nobody"})
 
     @mesos("SlaveTest.ROOT_RunTaskWithCommandInfoWithInvalidUser")
-    @differs(EARLY_START, UNKNOWN_USER)
+    @differs(EARLY_STARTING, UNKNOWN_USER)
     def test_a_command_of_an_unknown_user_is_dropped(self) -> None:
         _, _, scheduler = self.cluster(capabilities=AWARE)
         scheduler.launch(command_info={**value("true"), "user": "no-such-user"})
+        self.assert_has(scheduler.update("t"), state="TASK_STARTING")
         status = scheduler.update("t")
         self.assert_has(status, state="TASK_DROPPED", source="SOURCE_AGENT")
         self.assertIn("no-such-user", status["message"])
@@ -99,21 +90,32 @@ class Commands(AgentCase):
             self.assert_finishes(scheduler, value(command))
 
     @mesos("SlaveTest.KillMultiplePendingTasks")
-    @differs(EARLY_START)
+    @differs(EARLY_STARTING)
     def test_commands_that_are_killed_before_their_launch_never_start(self) -> None:
         _, _, scheduler = self.cluster()
         offer, (command, _) = scheduler.offer(), self.slow_command()
         scheduler.accept(offer, launch(*(task(offer, name, command_info=command) for name in "ab")))
         for name in "ab":
             scheduler.kill(name)
-        self.assertEqual([scheduler.update(name)["state"] for name in "ab"], ["TASK_KILLED"] * 2)
+        self.assertEqual([scheduler.update(name)["state"] for name in "aabb"], ["TASK_STARTING", "TASK_KILLED"] * 2)
 
 
 class Executors(AgentCase):
-    def impatient(self) -> Scheduler:
+    def impatient(self, timeout: str = "1s") -> Scheduler:
+        """The default is enough for its process to start."""
         master = self.master()
-        self.agent(master, "--executor-registration-timeout", "50ms")
+        self.agent(master, "--executor-registration-timeout", timeout)
         return self.scheduler(master)
+
+    def test_one_gets_each_kill_with_the_policy_that_the_scheduler_has_sent(self) -> None:
+        _, _, scheduler = self.cluster()
+        executor = self.executor()
+        scheduler.launch(executor=executor.info)
+        executor.subscribe()
+        executor.next("LAUNCH")
+        for policy in ({}, {"kill_policy": {"grace_period": span(7)}}, {}):
+            scheduler.kill(**policy)
+            self.assertEqual(set(executor.next("KILL")), {"task_id", *policy})
 
     @mesos("SlaveTest.ShutdownUnregisteredExecutor")
     @also_v0
@@ -123,9 +125,8 @@ class Executors(AgentCase):
         self.assert_has(scheduler.update("t"), state="TASK_FAILED", source="SOURCE_AGENT", reason="REASON_EXECUTOR_REGISTRATION_TIMEOUT")
 
     @mesos("SlaveTest.ExecutorTimeoutCausedBySlowFetch")
-    @differs(SLOW_FETCH)
     def test_one_whose_files_come_too_late_has_failed_to_launch(self) -> None:
-        scheduler = self.impatient()
+        scheduler = self.impatient("50ms")
         scheduler.launch(executor=self.executor(command=self.slow_command()[0]).info)
         self.assert_has(scheduler.next("FAILURE"), executor_id=value("e"))
         self.assert_has(scheduler.update("t"), state="TASK_FAILED", source="SOURCE_AGENT", reason="REASON_CONTAINER_LAUNCH_FAILED")
@@ -163,12 +164,12 @@ class Executors(AgentCase):
 
     @mesos("SlaveTest.RemoveExecutorUponFailedTaskAuthorization")
     @differs(AGENT_ACL)
-    def test_one_is_forgotten_if_the_agent_does_not_permit_its_task(self) -> None:
+    def test_one_starts_although_the_agent_does_not_permit_its_user(self) -> None:
         master = self.master()
         self.agent(master, "--acls", self.file({"run_tasks": [{"principals": {"type": "ANY"}, "users": {"type": "NONE"}}]}))
         scheduler = self.scheduler(master)
         scheduler.launch(executor=self.executor(command=value("true")).info)
-        self.assert_has(scheduler.update("t"), state="TASK_ERROR")
+        self.assert_has(scheduler.update("t"), state="TASK_FAILED", reason="REASON_EXECUTOR_TERMINATED")
         until(lambda: not master.call("GET_EXECUTORS").get("executors"))
 
     @mesos("SlaveTest.ExecutorShutdownGracePeriod")
@@ -298,7 +299,7 @@ class Groups(AgentCase):
 class Draining(AgentCase):
     @mesos("SlaveTest.DrainAgentKillsRunningTask")
     @differs(DRAINED)
-    def test_an_agent_drains_until_the_end_of_its_task_is_acknowledged(self) -> None:
+    def test_an_agent_drains_until_it_is_reactivated(self) -> None:
         master, agent, scheduler = self.cluster()
         scheduler.launch()
         self.assertEqual([scheduler.update("t")["state"] for _ in STARTS], STARTS)
@@ -310,6 +311,9 @@ class Draining(AgentCase):
             self.assertIn("drain_config", shown)
             self.assertEqual(int(shown["drain_config"]["max_grace_period"]["nanoseconds"]), 0)
         scheduler.acknowledge(status)
+        until(lambda: master.page("/slaves")["slaves"][0]["drain_info"]["state"] == "DRAINED")
+        self.assertIn("drain_config", agent.call("GET_AGENT"))
+        master.call("REACTIVATE_AGENT", agent_id=status["agent_id"])
         until(lambda: "drain_config" not in agent.call("GET_AGENT"))
 
     def drain_a_waiting_task(self, master: Master, agent: Agent, scheduler: Scheduler) -> Json:
@@ -324,7 +328,6 @@ class Draining(AgentCase):
         self.assert_has(self.drain_a_waiting_task(*self.cluster()), state="TASK_KILLED", reason="REASON_AGENT_DRAINING")
 
     @mesos("SlaveTest.DrainAgentKillsQueuedTask")
-    @differs(DRAINED_AWAY)
     def test_a_partition_aware_framework_learns_that_the_agent_goes_for_good(self) -> None:
         status = self.drain_a_waiting_task(*self.cluster(capabilities=AWARE))
         self.assert_has(status, state="TASK_GONE_BY_OPERATOR", reason="REASON_AGENT_DRAINING")
@@ -413,7 +416,6 @@ class Updates(AgentCase):
         self.assertEqual([one["state"] for one in self.overtaken()], ["TASK_RUNNING", "TASK_FINISHED"])
 
     @mesos("SlaveTest.ReregisterWithStatusUpdateTaskState")
-    @differs(PENDING_UPDATE)
     def test_the_master_shows_which_update_is_not_acknowledged(self) -> None:
         status, shown = self.overtaken()
         self.assert_has(shown, state="TASK_FINISHED", status_update_state="TASK_RUNNING", status_update_uuid=status["uuid"])
@@ -434,7 +436,6 @@ class Updates(AgentCase):
         self.assertEqual([one["state"] for one in master.page("/tasks")["tasks"]], ["TASK_FINISHED"])
 
     @mesos("SlaveTest.RetryOperationStatusUpdateAfterRecovery")
-    @differs(OPERATION_METRICS)
     def test_the_result_of_an_operation_is_repeated_after_a_restart(self) -> None:
         master, agent, scheduler = self.cluster(role="r")
         offer = scheduler.offer()

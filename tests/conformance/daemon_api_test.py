@@ -9,10 +9,8 @@ import unittest
 
 from api_common import BOB, DOMAIN, JSON, ApiCase, counts, denied
 from case import Agent, Master, Server, until
-from marks import Cause, Difference, differs, mesos
+from marks import mesos
 from messages import Json, span
-
-GROUP_NUMBER = Difference("`gid` of a listed file", "the name of the group", "its number", Cause.MISSING)
 
 
 class Reading(ApiCase):
@@ -126,7 +124,6 @@ class Files(ApiCase):
         self.assert_reads(self.master("--log-dir", str(self.folder)), "/master/log", b"text")
 
     @mesos("AgentAPITest.ListFiles")
-    @differs(GROUP_NUMBER)
     def test_an_agent_lists_a_folder_in_order(self) -> None:
         agent, path, folder = self.sandbox()
         for name in ("b", "a"):

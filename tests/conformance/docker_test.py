@@ -10,6 +10,7 @@ import unittest
 import uuid
 from typing import Any
 
+from agent_case import EARLY_STARTING
 from case import until
 from docker_case import Docker, start_engine
 from docker_engine import NO_SECCOMP, Engine
@@ -18,14 +19,9 @@ from marks import Cause, Difference, also_v0, differs, mesos
 from messages import SLEEP, Json, encoded, launch, resources, span, task, value
 from peers import Executor
 from streams import Patience
-from task_case import FLAPPING, HEALTH_OF_KILLING, KILLING, ROLE, STAGING_STATUS
+from task_case import FLAPPING, KILLING, ROLE
 from task_case import TaskCase, certificate, creation, health, port_health, volume
 
-NO_DATA = Difference("`data` of `TASK_RUNNING` of a Docker task", "the output of `docker inspect`", "is absent", Cause.MISSING)
-EARLY_STARTING = Difference("a command whose files or image cannot be fetched", "`TASK_FAILED`", "`TASK_STARTING`, and then `TASK_FAILED`",
-                            Cause.MISSING)
-NO_SOFT_LIMITS = Difference("`cpus_soft_limit` and `mem_soft_limit_bytes` of a Docker task", "are its `cpus` and `mem`",
-                            "the first is absent, and the second can be unlimited", Cause.MISSING)
 NO_DEFAULT_DNS = Difference("`--default_container_dns`", "sets the name servers of containers", "is refused", Cause.MISSING)
 NO_AGENT_IPV6 = Difference("`--ip6` of an agent", "the status of a task has this address, too", "daemons have only an IPv4 address",
                            Cause.MISSING)
@@ -110,7 +106,6 @@ class DockerCase(TaskCase):
 
 class Launches(DockerCase):
     @mesos(*suite("Launch"))
-    @differs(NO_DATA)
     @also_v0
     def test_a_running_task_tells_of_its_container(self) -> None:
         self.begin()
@@ -194,11 +189,8 @@ class Failures(DockerCase):
         self.framework.accept(offer, launch(
             task(offer, "file", container=BUSYBOX, command_info={"value": "true", "uris": [value(str(self.folder / "absent"))]}),
             task(offer, "image", container=docker(f"127.0.0.1:{self.serve()}/absent"))))
-        firsts = {name: self.framework.update(name) for name in ("file", "image")}
-        for name, first in firsts.items():
-            last = first if first["state"] == "TASK_FAILED" else self.goes(name, "FAILED")
-            self.assert_has(last, reason="REASON_CONTAINER_LAUNCH_FAILED")
-        self.assertEqual({first["state"] for first in firsts.values()}, {"TASK_FAILED"})
+        for name in ("file", "image"):
+            self.assert_has(self.goes(name, "STARTING", "FAILED"), reason="REASON_CONTAINER_LAUNCH_FAILED")
 
     @mesos(*suite("DockerInspectDiscard"))
     def test_an_executor_whose_container_cannot_start_is_lost(self) -> None:
@@ -217,7 +209,7 @@ class Failures(DockerCase):
         TaskCase.begin(self, "--containerizers", "docker,mesos", "--docker-socket", str(self.folder / "socket"),
                        "--executor-registration-timeout", "100ms", "--docker-timeout", "1s")
         self.framework.launch(container=BUSYBOX)
-        self.assert_has(self.goes("t", "FAILED"), reason="REASON_CONTAINER_LAUNCH_FAILED")
+        self.assert_has(self.goes("t", "STARTING", "FAILED"), reason="REASON_CONTAINER_LAUNCH_FAILED")
 
 
 class Kills(DockerCase):
@@ -226,6 +218,18 @@ class Kills(DockerCase):
         self.begin()
         self.start(container=BUSYBOX, max_completion_time=span(0.05))
         self.assert_has(self.goes("t", "FAILED"), reason="REASON_MAX_COMPLETION_TIME_REACHED")
+
+    def test_the_data_of_a_short_task_have_no_values_of_variables(self) -> None:
+        self.begin()
+        self.framework.acknowledges = False
+        variables = {"variables": [{"name": "WORD", "value": "hush"}]}
+        self.framework.launch(container=BUSYBOX, command_info={"value": "true", "environment": variables})
+        starting = self.goes("t", "STARTING")
+        until(lambda: "TASK_FINISHED" in json.dumps(self.worker.page("/state")))
+        self.framework.acknowledge(starting)
+        data = base64.b64decode(self.goes("t", "RUNNING")["data"])
+        self.assertIn("WORD=", json.loads(data)[0]["Config"]["Env"])
+        self.assertNotIn(b"hush", data)
 
     @mesos(*suite("OverrideKillPolicy"))
     def test_a_kill_ends_the_container_after_its_own_grace_period(self) -> None:
@@ -247,7 +251,6 @@ class Kills(DockerCase):
         self.assertFalse(self.is_running(container_of(running)))
 
     @mesos(*suite("NoTransitionFromKillingToRunning"))
-    @differs(HEALTH_OF_KILLING)
     def test_health_is_not_reported_once_a_kill_has_begun(self) -> None:
         self.begin(**KILLING)
         with socket.create_server(("127.0.0.1", 0), backlog=1000) as server:
@@ -264,7 +267,6 @@ class Limits(DockerCase):
         return self.engine.inspect(container_of(running))["HostConfig"]
 
     @mesos(*suite("Usage"))
-    @differs(NO_SOFT_LIMITS)
     def test_the_statistics_have_requests_limits_and_use(self) -> None:
         self.begin()
         self.start("exec dd if=/dev/zero of=/dev/null", container=BUSYBOX, resources=resources(1, 64), kill_policy=NO_GRACE,
@@ -277,7 +279,6 @@ class Limits(DockerCase):
         self.assert_has(used, cpus_soft_limit=1, cpus_limit=2, mem_soft_limit_bytes=64 * MEGABYTE, mem_limit_bytes=128 * MEGABYTE)
 
     @mesos(*suite("CGROUPS_CFS_CgroupsEnableCFS"))
-    @differs(NO_DATA)
     def test_with_cfs_the_processors_of_a_task_are_its_quota(self) -> None:
         self.begin("--cgroups-enable-cfs")
         running = self.start(container=BUSYBOX, resources=resources(1), kill_policy=NO_GRACE)
@@ -285,7 +286,6 @@ class Limits(DockerCase):
         self.assertIn("data", running)
 
     @mesos(*suite("CGROUPS_CFS_CommandTaskLimits"))
-    @differs(NO_DATA)
     def test_requests_are_soft_and_limits_are_hard(self) -> None:
         memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") // MEGABYTE
         self.begin("--resources", f"cpus:2;mem:{memory}")
@@ -297,7 +297,6 @@ class Limits(DockerCase):
         self.assertIn("data", running)
 
     @mesos(*suite("CGROUPS_CFS_CommandTaskInfiniteLimits"))
-    @differs(NO_DATA)
     def test_infinite_limits_are_none(self) -> None:
         self.begin()
         running = self.start(container=BUSYBOX, kill_policy=NO_GRACE, limits={"cpus": {"value": "Infinity"}, "mem": {"value": "Infinity"}})
@@ -367,7 +366,7 @@ class Networks(DockerCase):
         self.assertIn("greeting", self.lines("t", "stdout"))
 
     @mesos(*suite("DefaultDNS"))
-    @differs(NO_DEFAULT_DNS, NO_DATA)
+    @differs(NO_DEFAULT_DNS)
     def test_the_agent_gives_containers_their_name_servers(self) -> None:
         dns = {"nameservers": ["127.0.0.2", "127.0.0.3"], "search": ["one.test", "two.test"], "options": ["timeout:1", "ndots:2"]}
         self.begin("--default_container_dns", json.dumps({"docker": [{"network_mode": "BRIDGE", "dns": dns}]}))
@@ -377,7 +376,7 @@ class Networks(DockerCase):
         self.assertIn("data", running)
 
     @mesos("DockerContainerizerIPv6Test.ROOT_DOCKER_LaunchIPv6HostNetwork")
-    @differs(NO_AGENT_IPV6, NO_DATA)
+    @differs(NO_AGENT_IPV6)
     def test_a_task_in_the_network_of_the_machine_has_both_addresses_of_the_agent(self) -> None:
         self.begin("--ip6", "::1")
         running = self.start(container=BUSYBOX, kill_policy=NO_GRACE)
@@ -388,7 +387,7 @@ class Networks(DockerCase):
         self.assertIsInstance(json.loads(base64.b64decode(running["data"])), list)
 
     @mesos("DockerContainerizerIPv6UserNetworkTest.ROOT_DOCKER_USERNETWORK_LaunchIPv6Container")
-    @differs(NO_CONTAINER_IPV6, STAGING_STATUS, NO_DATA)
+    @differs(NO_CONTAINER_IPV6)
     def test_a_task_has_both_addresses_of_its_network(self) -> None:
         self.begin()
         running = self.start(container=docker(**DUAL), kill_policy=NO_GRACE)

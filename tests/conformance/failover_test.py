@@ -15,7 +15,7 @@ FIRST, SECOND = ("first", "secret"), ("second", "other secret")
 CREDENTIALS = {"credentials": [{"principal": name, "secret": secret} for name, secret in (FIRST, SECOND)]}
 
 LISTED_TWICE = Difference("a framework that has ended on an agent, in its `/state`", "is only in `completed_frameworks`",
-                          "is in `frameworks`, too", Cause.MISSING)
+                          "is in `frameworks`, too", Cause.RELEASED, "scripts find the sandbox of an ended task there")
 STRANGER = Difference("an executor reports a task that its agent does not know", "the scheduler gets the update", "it is dropped",
                       Cause.BETTER, "a scheduler hears only of tasks that it has launched, which pages and reconciliation know too")
 
@@ -224,7 +224,7 @@ class MasterFailovers(FailureCase):
         agent.reconnect()
         agent.registered()
         self.assertEqual(counts(master.page("/state")), (1, 0))
-        self.assertEqual(counts(on_agent), (0, 1))
+        self.assertEqual(counts(on_agent), (1, 1))
 
     @also_v0
     @mesos("FaultToleranceTest.ReregisterFrameworkExitedExecutor")

@@ -7,7 +7,7 @@ from images import BUSYBOX, Image, shell
 from marks import also_v0, differs, mesos
 from messages import SLEEP, value
 from rights import needs_containers, needs_other_users
-from task_case import EMPTY_VARIABLE, FLAPPING, STAGING_STATUS, TaskCase, after, health, port_health, with_variables
+from task_case import EMPTY_VARIABLE, FLAPPING, TaskCase, after, health, port_health, with_variables
 
 IMAGE = {"type": "MESOS", "mesos": {"image": {"type": "DOCKER", "docker": {"name": "shell"}}}}
 
@@ -25,7 +25,6 @@ class Health(TaskCase):
         self.start(name="lax", health_check=health({"value": "true", "environment": {"variables": [{"name": "EMPTY"}]}}))
 
     @mesos("HealthCheckTest.HealthyTask")
-    @differs(STAGING_STATUS)
     @also_v0
     def test_health_is_reported_reconciled_and_shown(self) -> None:
         self.begin()
@@ -134,7 +133,6 @@ class Images(TaskCase):
         self.begin("--isolation", "filesystem/linux", "--images-dir", str(self.folder))
 
     @mesos("HealthCheckTest.ROOT_HealthyTaskWithContainerImage")
-    @differs(STAGING_STATUS)
     def test_the_health_of_a_task_with_an_image_is_reported_and_shown(self) -> None:
         self.start(container=IMAGE, health_check=health("true"))
         self.reports_health(True)

@@ -20,14 +20,13 @@ FOR_LONG = 3600  # Seconds of a refusal.
 WHOLE, HALF, QUARTER = resources(2, 1024), resources(1, 512), resources(0.5, 256)
 PORTS = {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": 31000, "end": 32000}]}}
 
-OPERATION_METRICS = Difference("metrics `master/operations/...`", "count operations by their state", "are absent", Cause.MISSING)
 ROLE_LIST = Difference("`--roles` of a master", "only these roles can subscribe, or get a weight or a quota; `/roles` lists them",
                        "the master does not start", Cause.MISSING)
 ZEROS = Difference("amounts in `/roles`", "have only the resources that are not 0", "always have `cpus`, `mem`, `disk` and `gpus`",
-                   Cause.MISSING)
-CONSUMED_OFFERS = Difference("what a role consumes, in `/roles` and for the check of a new limit", "leaves out what is only offered",
+                   Cause.RELEASED, "scripts read these keys without a check")
+CONSUMED_OFFERS = Difference("what a role consumes, in `/roles`", "leaves out what is only offered",
                              "includes it", Cause.MISSING)
-AGENT_STAYS = Difference("an agent that is marked gone, or whose machine is down", "its process exits", "its process stays, unregistered",
+AGENT_STAYS = Difference("an agent that is marked gone", "its process exits", "its process stays, unregistered",
                          Cause.MISSING)
 SHRUNK_AGENT = Difference("an agent restarts with too little for its reservations or volumes", "it does not start",
                           "it starts, and offers those that still fit. The data of volumes stay", Cause.RELEASED,

@@ -13,17 +13,13 @@ AWARE = capabilities("PARTITION_AWARE")
 IN_ROLE = {"roles": ["eng"], "capabilities": MULTI_ROLE}
 STATIC = {"reservations": [{"type": "STATIC", "role": "eng"}]}
 MACHINES = [{"hostname": "Machine1"}, {"ip": "0.0.0.2"}]
-OFFERED_TO_ROLE = Difference("`resources` of a role in `GET_ROLES`", "include what is offered", "leave it out", Cause.MISSING)
 ROLE_LIST = Difference("`--roles` of a master", "only these roles can subscribe, or get a weight or a quota; `/roles` lists them",
                        "the master does not start", Cause.MISSING)
-OLD_FIELDS = Difference("`agent_info.resources` in `GET_AGENTS`", "have only `reservations`", "also have `role`", Cause.MISSING)
+OLD_FIELDS = Difference("`agent_info.resources` in `GET_AGENTS`", "have only `reservations`", "also have `role`", Cause.RELEASED,
+                        "clients may read that key")
 LOWER_CASE = Difference("hostnames in the schedule of maintenance", "shown as they were given", "shown in lower case", Cause.MISSING)
 GONE_STAYS = Difference("the process of an agent that is marked gone", "exits, also after each new start", "stays, without tasks",
                         Cause.BETTER, "a service manager does not start it again and again")
-GONE_UNTOLD = Difference("an unreachable agent is marked gone", "frameworks get `TASK_GONE_BY_OPERATOR` for its tasks",
-                         "they get no update", Cause.MISSING)
-OPERATION_METRICS = Difference("metrics `master/operations/...`", "count operations by their state", "are absent", Cause.MISSING)
-UNALLOCATED = Difference("resources in a master's `GET_OPERATIONS`", "have `allocation_info`", "lack it", Cause.MISSING)
 
 
 def volume(size: float) -> Json:
@@ -86,7 +82,7 @@ class State(ApiCase):
         self.assertEqual(running["tasks"][0]["health_check"]["command"]["value"], "exit 0")
 
     @mesos("MasterAPITest.GetRoles")
-    @differs(OFFERED_TO_ROLE, ROLE_LIST)
+    @differs(ROLE_LIST)
     def test_a_role_is_listed_with_its_weight_and_what_it_is_offered(self) -> None:
         master = self.master("--weights", "eng=2.5")
         self.agent(master, "--resources", "cpus(eng):0.5;mem(eng):512;disk(eng):1024;ports(eng):[31000-31001]")
@@ -116,7 +112,7 @@ class State(ApiCase):
                 self.assertEqual([one["role"] for one in entry.get("reservations", [])], [] if entry["role"] == "*" else [role])
                 self.assert_has(entry, allocation_info=None, reservation={"principal": "ann"} if dynamic and entry["role"] != "*" else None)
         for entry in declared:
-            self.assert_has(entry, role=None, allocation_info=None, reservation=None)
+            self.assert_has(entry, role="ops" if "reservations" in entry else "*", allocation_info=None, reservation=None)
 
     @mesos("MasterAPITest.GetRecoveredAgents")
     def test_an_agent_is_listed_as_recovered_until_it_finds_the_next_master(self) -> None:
@@ -286,7 +282,6 @@ class GoneAgents(ApiCase):
         self.assert_has(scheduler.update("other"), state="TASK_GONE_BY_OPERATOR")
 
     @mesos("MasterAPITest.UnreachableAgentMarkedGone")
-    @differs(GONE_UNTOLD)
     def test_an_unreachable_task_is_completed_when_its_agent_is_marked_gone(self) -> None:
         master, agent, scheduler = self.cluster(*QUICK_LOSS, relayed=True, capabilities=AWARE, checkpoint=True)
         scheduler.launch()
@@ -302,7 +297,6 @@ class GoneAgents(ApiCase):
 
 class PendingOperations(ApiCase):
     @mesos("MasterAPITest.GetOperations")
-    @differs(UNALLOCATED)
     def test_a_pending_operation_is_listed_for_those_who_see_its_role(self) -> None:
         master = self.guarded(view_roles=denied("bob", "roles"))
         agent, scheduler = self.agent(master), self.scheduler(master, ANN, **IN_ROLE)
@@ -317,7 +311,6 @@ class PendingOperations(ApiCase):
         self.assertEqual(refined(shown["info"]), operation)
 
     @mesos("MasterAPITest.OperationUpdatesUponAgentGone")
-    @differs(OPERATION_METRICS)
     def test_a_pending_operation_is_gone_with_its_agent(self) -> None:
         master, agent, scheduler = self.cluster(principal="ann", **IN_ROLE)
         offer = scheduler.offer()
@@ -330,7 +323,6 @@ class PendingOperations(ApiCase):
         self.assertEqual(master.metric("master/operations/gone_by_operator"), 1)
 
     @mesos("MasterAPITest.OperationUpdatesUponUnreachable")
-    @differs(OPERATION_METRICS)
     def test_a_pending_operation_is_unreachable_with_its_agent(self) -> None:
         master, agent, scheduler = self.cluster(*QUICK_LOSS, principal="ann", **IN_ROLE)
         offer = scheduler.offer()

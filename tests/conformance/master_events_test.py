@@ -4,9 +4,8 @@ import getpass
 import signal
 import unittest
 
-from api_common import ANN, DOMAIN, LEAVING, MULTI_ROLE, ApiCase, counts, denied, kinds
+from api_common import ANN, DOMAIN, MULTI_ROLE, ApiCase, counts, denied, kinds
 from case import until
-from cluster import meseta
 from marks import Cause, Difference, differs, mesos
 from messages import value
 from streams import END, Stream
@@ -14,9 +13,8 @@ from streams import END, Stream
 FROM_REGISTRY = Difference("frameworks after a change of the leader", "known once they subscribe, or their agents reregister",
                            "known from the registry, with their `failover_timeout`", Cause.BETTER,
                            "one that does not come back is ended in time")
-FIXED_SUBSCRIBERS = Difference("too many subscribers of the operator API",
-                               "the oldest loses its stream; `--max_operator_event_stream_subscribers` sets the limit",
-                               "the newest gets 503; the limit is 256", Cause.MISSING)
+NEWEST_REFUSED = Difference("more subscribers than `--max_operator_event_stream_subscribers`", "the oldest loses its stream",
+                            "the newest gets 503", Cause.BETTER, "clients that subscribe again would end each other's streams for ever")
 
 
 def changes(events: Stream) -> list[str]:
@@ -25,7 +23,6 @@ def changes(events: Stream) -> list[str]:
 
 class Events(ApiCase):
     @mesos("MasterAPITest.SubscribeAgentEvents")
-    @differs(LEAVING)
     def test_an_agent_is_added_and_removed(self) -> None:
         master = self.master("--domain", "north/n1")
         events = self.events(master)
@@ -138,9 +135,8 @@ class Events(ApiCase):
         self.assertEqual(kinds(self.events(self.master("--heartbeat-interval", "100ms")), 3), ["SUBSCRIBED", "HEARTBEAT", "HEARTBEAT"])
 
     @mesos("MasterAPITest.MaxEventStreamSubscribers")
-    @differs(FIXED_SUBSCRIBERS)
-    def test_the_oldest_subscriber_makes_room_for_a_new_one(self) -> None:
-        self.assertIn("--max-operator-event-stream-subscribers", meseta("master", "--help").stdout)
+    @differs(NEWEST_REFUSED)
+    def test_a_flag_limits_the_subscribers(self) -> None:
         master = self.master("--max-operator-event-stream-subscribers", "2")
 
         def subscriber() -> Stream:
@@ -150,9 +146,8 @@ class Events(ApiCase):
 
         first, second = subscriber(), subscriber()
         self.assertEqual(master.metric("master/operator_event_stream_subscribers"), 2)
-        third = subscriber()
-        first.next(END)
-        third.close()
+        self.assertEqual(master.post("SUBSCRIBE").status, 503)
+        first.close()
         until(lambda: master.metric("master/operator_event_stream_subscribers") == 1)
         subscriber()
         self.scheduler(master)

@@ -8,17 +8,15 @@ import urllib.parse
 
 from case import Master, until
 from marks import Cause, Difference, differs, mesos
-from master_case import ALICE, BOB, CREDENTIALS, STAGING_STATUS, MasterCase, in_roles, metrics
+from master_case import ALICE, BOB, CREDENTIALS, MasterCase, in_roles, metrics
 from messages import Json, capabilities, labels, launch, resources, task, value
 
 UNREACHABLE_LISTED = Difference("`/slaves`", "has no list of unreachable agents", "also has `unreachable_slaves`", Cause.BETTER,
                                 "an operator sees which agents are missing")
-MASTER_CAPABILITIES = Difference("`capabilities` of a master", "include `AGENT_DRAINING` and `QUOTA_V2`", "only `AGENT_UPDATE`",
-                                 Cause.MISSING)
-AGENT_CAPABILITIES = Difference("`capabilities` of an agent in the master's pages",
-                                "include `AGENT_DRAINING`, `AGENT_OPERATION_FEEDBACK` and `RESOURCE_PROVIDER`", "do not", Cause.MISSING)
-METRICS_END = Difference("metrics of a completed framework", "stay while it is remembered", "end with it", Cause.MISSING)
-SEMICOLON = Difference("`;` in the query of a URL", "separates parameters, as `&` does", "is part of the value", Cause.MISSING)
+AGENT_CAPABILITIES = Difference("`capabilities` of an agent", "include `RESOURCE_PROVIDER`", "do not, as there are no resource providers",
+                                Cause.MISSING)
+SEMICOLON = Difference("`;` in the query of a URL", "separates parameters, as `&` does", "is part of the value", Cause.RELEASED,
+                       "clients ask for files and tasks with a `;` in their names")
 LOGIN_FOR_QUOTAS = Difference("the flag that guards `GET /quota`", "`--authenticate_http_readwrite`", "`--authenticate-http-readonly`",
                               Cause.MISSING)
 
@@ -78,7 +76,6 @@ class EmptyCluster(MasterCase):
         self.assert_has(self.empty.page("/frameworks"), frameworks=[], completed_frameworks=[], unregistered_frameworks=[])
 
     @mesos("MasterTest.StateEndpoint")
-    @differs(MASTER_CAPABILITIES)
     def test_the_state_describes_the_master(self) -> None:
         state, version = self.empty.page("/state"), self.empty.page("/version")
         self.assert_has(state, **{key: version[key] for key in ("version", "build_date", "build_time", "build_user")})
@@ -178,7 +175,6 @@ class Frameworks(MasterCase):
         self.assertEqual(master.page("/state")["unregistered_frameworks"], [])
 
     @mesos("MasterTest.MaxCompletedFrameworksFlag")
-    @differs(METRICS_END)
     def test_only_the_latest_frameworks_are_remembered_with_their_metrics(self) -> None:
         for limit in range(3):
             master = self.master("--max-completed-frameworks", str(limit))
@@ -218,8 +214,8 @@ class Tasks(MasterCase):
         first, second = sorted(master.page("/tasks")["tasks"], key=lambda one: one["id"])
         self.assert_has(first, id="a", name="a", limits={"cpus": 0.5, "mem": 64}, **shared)
         self.assert_has(second, id="b", name="b", **shared)
-        for separator in "&;":
-            self.assertEqual(master.page(f"/tasks?task_id=a{separator}framework_id={scheduler.id['value']}")["tasks"], [first])
+        for separator, expected in (("&", [first]), (";", [])):
+            self.assertEqual(master.page(f"/tasks?task_id=a{separator}framework_id={scheduler.id['value']}")["tasks"], expected)
 
     @mesos("MasterTest.StateSummaryEndpoint")
     def test_the_summary_counts_tasks_by_agent_and_by_framework(self) -> None:
@@ -249,7 +245,6 @@ class Tasks(MasterCase):
         self.assert_has(first_task(master), name="t", discovery=discovery)
 
     @mesos("MasterTest.TaskStatusLabels")
-    @differs(STAGING_STATUS)
     def test_the_state_has_the_labels_of_an_update(self) -> None:
         master, _, scheduler = self.cluster()
         offer, executor = scheduler.offer(), self.executor()
@@ -263,7 +258,6 @@ class Tasks(MasterCase):
         self.assertEqual(len(statuses), 1)
 
     @mesos("MasterTest.TaskStatusContainerStatus")
-    @differs(STAGING_STATUS)
     def test_the_address_of_a_task_is_in_its_update_in_reconciliations_and_in_the_state(self) -> None:
         master, _, scheduler = self.cluster()
         scheduler.launch(executor=(executor := self.executor()).info)

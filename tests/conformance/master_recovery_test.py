@@ -6,19 +6,11 @@ from collections.abc import Iterator
 
 from case import QUICK_LOSS, Agent, Master, until
 from marks import Cause, Difference, also_v0, differs, mesos
-from master_case import AWARE, STAGING_STATUS, MasterCase, in_roles, metrics, size
+from master_case import AWARE, MasterCase, in_roles, metrics, size
 from messages import Json, amounts, encoded, launch, resources, span, task, value
 from peers import Scheduler
 
 NO_PAGE_OF_THE_REGISTRY = Difference("`/registrar(1)/registry`", "shows the registry", "no such page", Cause.MISSING)
-NO_UNREACHABLE_TIME = Difference("`unreachable_time` in updates", "the time at which the agent became unreachable", "left out",
-                                 Cause.MISSING)
-SILENT_RETURN = Difference("an unreachable agent comes back", "all frameworks get updates of its tasks",
-                           "only those that are partition-aware", Cause.MISSING)
-LEFT_ROLE = Difference("a role that a framework has left, when its agent comes back with a task in it", "is in `/roles` again",
-                       "is not", Cause.MISSING)
-GONE_AGENTS_MAX = Difference("`--registry_max_agent_count`", "also limits the agents that are marked gone", "limits only unreachable ones",
-                             Cause.MISSING)
 
 LASTING: Json = {"failover_timeout": 3600}
 ONE_REMOVAL = {"slave_removals": 1, "slave_removals/reason_unhealthy": 1, "slave_removals/reason_unregistered": 0,
@@ -56,7 +48,6 @@ class Frameworks(MasterCase):
         return shown
 
     @mesos("MasterTest.RecoveredFramework")
-    @differs(STAGING_STATUS)
     def test_a_framework_is_recovered_with_its_task_until_it_subscribes(self) -> None:
         master, agent, scheduler = self.cluster(**LASTING)
         self.start(scheduler, scheduler.offer(), "t")
@@ -224,7 +215,6 @@ class RecoveredAgents(MasterCase):
         self.assertEqual(scheduler.settled("FAILURE"), [])
 
     @mesos("MasterTest.UnreachableTaskAfterFailover")
-    @differs(NO_UNREACHABLE_TIME, SILENT_RETURN)
     def test_the_task_of_an_agent_that_misses_the_election_is_lost_and_runs_again(self) -> None:
         for timeout in timeouts():
             master, agent, scheduler = self.cluster(relayed=True, **LASTING)
@@ -274,7 +264,6 @@ class RecoveredAgents(MasterCase):
 
 class LostAgents(MasterCase):
     @mesos("MasterTest.AgentRestartNoReregister")
-    @differs(NO_UNREACHABLE_TIME)
     def test_an_agent_that_restarts_and_does_not_register_is_unreachable_until_it_does(self) -> None:
         master, agent, scheduler = self.cluster(*QUICK_LOSS, relayed=True, checkpoint=True, **AWARE)
         known, began = scheduler.run()["agent_id"], time.time()
@@ -315,7 +304,6 @@ class LostAgents(MasterCase):
         self.assertEqual(master.post("MARK_AGENT_GONE", agent_id=offer["agent_id"]).status, 200)
 
     @mesos("MasterTest.MultiRoleSchedulerUnsubscribeFromRole")
-    @differs(LEFT_ROLE)
     def test_a_role_that_a_framework_has_left_goes_and_comes_with_its_task(self) -> None:
         master, agent, first = self.cluster(*QUICK_LOSS, relayed=True, checkpoint=True, **in_roles("r", also=("PARTITION_AWARE",)))
         offer = first.offer()
@@ -337,7 +325,6 @@ class LostAgents(MasterCase):
         self.assertEqual([(one["name"], one["frameworks"]) for one in master.page("/roles")["roles"]], [("r", [second.id["value"]])])
 
     @mesos("MasterTest.RegistryGcByCount")
-    @differs(GONE_AGENTS_MAX)
     def test_only_the_latest_gone_agents_are_remembered(self) -> None:
         master = self.master("--registry-max-agent-count", "1")
         old, new = (self.agent(master).registered() for _ in range(2))
@@ -349,7 +336,6 @@ class LostAgents(MasterCase):
             self.assert_has(scheduler.update("t"), state=state)
 
     @mesos("MasterTest.LostTaskCleanup")
-    @differs(SILENT_RETURN)
     def test_a_task_that_outlives_the_maintenance_of_its_machine_runs_again_and_is_listed_once(self) -> None:
         master, agent, scheduler = self.cluster(relayed=True, checkpoint=True)
         self.start(scheduler, offer := scheduler.offer(), "t")

@@ -11,9 +11,6 @@ from peers import Scheduler
 ROLE = "reserving"
 INFO: Json = {"roles": [ROLE], "capabilities": capabilities("MULTI_ROLE", "RESERVATION_REFINEMENT"), "failover_timeout": 3600}
 
-OPERATION_METRICS = Difference("metrics `master/operations/...`", "count operations by their state", "are absent", Cause.MISSING)
-GONE_RESULT = Difference("an agent is marked gone while the result of an operation is not acknowledged",
-                         "the framework gets `OPERATION_GONE_BY_OPERATOR`", "it gets nothing", Cause.MISSING)
 OPERATION_REPEATED = Difference("an operation that is lost with the connection to the agent", "`OPERATION_DROPPED`",
                                 "it is sent again if the agent still has the resources", Cause.BETTER, "it is done without a new offer")
 
@@ -64,7 +61,6 @@ class OperationCase(FailureCase):
 
 class Results(OperationCase):
     @mesos("AgentOperationFeedbackTest.CleanupAcknowledgedTerminalOperation", "AgentOperationFeedbackTest.OperationUpdateContainsAgentID")
-    @differs(OPERATION_METRICS)
     def test_a_finished_operation_is_listed_until_it_is_acknowledged(self) -> None:
         master, _, scheduler = self.cluster(**INFO)
         status = self.finished(scheduler)
@@ -76,7 +72,6 @@ class Results(OperationCase):
         self.assert_metrics(master, {"operations/finished": 1})
 
     @mesos("AgentOperationFeedbackTest.RetryOperationStatusUpdate")
-    @differs(OPERATION_METRICS)
     def test_a_result_is_repeated_until_it_is_acknowledged(self) -> None:
         master, agent, scheduler = self.cluster(relayed=True, **INFO)
         status = self.finished(scheduler)
@@ -148,7 +143,6 @@ class Questions(OperationCase):
 
     @mesos("OperationReconciliationTest.ReconcileUnackedAgentOperation",
            "OperationReconciliationTest.UnackedAgentOperationAfterMasterFailover")
-    @differs(OPERATION_METRICS)
     def test_a_result_that_is_not_acknowledged_is_known_to_this_master_and_the_next(self) -> None:
         master, agent, scheduler = self.cluster(relayed=True, **INFO)
         agent_id = self.finished(scheduler)["agent_id"]
@@ -163,7 +157,6 @@ class Questions(OperationCase):
         self.assertEqual(metrics.get("master/operations/finished"), 1)
 
     @mesos("OperationReconciliationTest.ReconcileAgentOperationOnGoneAgent")
-    @differs(GONE_RESULT, OPERATION_METRICS)
     def test_a_result_that_is_not_acknowledged_is_gone_with_its_agent(self) -> None:
         master, _, scheduler = self.cluster(**INFO)
         agent_id = self.finished(scheduler)["agent_id"]

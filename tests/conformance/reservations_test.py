@@ -5,7 +5,7 @@ import unittest
 from typing import Any
 
 from case import Agent, Master, until
-from holdings import (ANN, ANY, BOB, FOR_LONG, HALF, NONE, OPERATION_METRICS, PORTS, QUARTER, ROLE, SHRUNK_AGENT, STRANGER, WHOLE,
+from holdings import (ANN, ANY, BOB, FOR_LONG, HALF, NONE, PORTS, QUARTER, ROLE, SHRUNK_AGENT, STRANGER, WHOLE,
                       GuardedMaster, OperatorCase, RoleCase, acl, acls, disk, form, in_both_formats, operation, reserved, stated, static,
                       volume)
 from marks import Cause, Difference, differs, mesos
@@ -296,7 +296,7 @@ class ByOperators(OperatorCase):
         self.offered(self.member(self.leader), reserved(HALF) + reserved(HALF, ROLE, "bob"))
 
     @mesos("ReservationEndpointsTest.AgentStateEndpointResources")
-    @differs(NO_EXECUTOR, OPERATION_METRICS)
+    @differs(NO_EXECUTOR)
     def test_the_state_of_an_agent_has_its_resources_by_reservation(self) -> None:
         fixed, dynamic = static(resources(2, 512)), reserved(resources(1, 512, disk=1024), "other")
         self.start(has=resources(4, 2048, disk=4096) + fixed + [PORTS])

@@ -17,7 +17,6 @@ INVALID = ("", ".", "..", "-a", "/", "/a", "a/", "a//b", "a/b/", "a b", "a\tb", 
 
 ANCESTORS = Difference("the roles above one that is in `/roles`", "are listed, too", "are not", Cause.MISSING)
 ROLE_PORTS = Difference("amounts in `/roles`, for `ports`", "have their number", "leave them out", Cause.MISSING)
-ROLE_RESOURCES = Difference("`resources` of a role in `/roles`", "include what is `offered`", "leave out what is `offered`", Cause.MISSING)
 
 
 def entry(name: str, *frameworks: Scheduler, consumed: Json | None = None, **more: Any) -> Json:
@@ -38,7 +37,8 @@ class Roles(RoleCase):
         answer = master.request("/roles")
         self.assertEqual(answer.headers["Content-Type"], "application/json")
         self.assertEqual(without_zeros(answer.json), {"roles": list(expected)})
-        self.assertEqual(answer.json, {"roles": list(expected)})
+        for role in answer.json["roles"]:
+            self.assertLessEqual({"cpus", "mem", "disk", "gpus"}, role["allocated"].keys())
 
     @mesos("RoleTest.Validate")
     def test_a_framework_subscribes_only_with_valid_roles(self) -> None:
@@ -95,7 +95,7 @@ class Roles(RoleCase):
         self.assert_roles(master)
 
     @mesos("RoleTest.RolesEndpointContainsConsumedQuota")
-    @differs(CONSUMED_OFFERS, ROLE_PORTS, ROLE_RESOURCES, ZEROS)
+    @differs(CONSUMED_OFFERS, ROLE_PORTS, ZEROS)
     def test_a_role_consumes_its_reservations_and_what_its_tasks_use(self) -> None:
         master = self.master()
         scheduler = self.member(master)
@@ -140,7 +140,6 @@ class Roles(RoleCase):
         scheduler.call("TEARDOWN")
         until(lambda: not master.page("/frameworks")["frameworks"])
         self.assert_roles(master)
-        self.assertEqual(shown, expected)
 
     @mesos("RoleTest.VolumesInOverlappingHierarchies")
     def test_the_volume_of_a_role_does_not_contain_those_of_roles_below_it(self) -> None:

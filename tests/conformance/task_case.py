@@ -12,8 +12,6 @@ from marks import Cause, Difference
 from messages import SLEEP, Json, capabilities, default_executor, launch, launch_group, resources, scalar, task, value
 from peers import Scheduler
 
-STAGING_STATUS = Difference("the `statuses` of a task in pages", "only its updates", "they begin with `TASK_STAGING`", Cause.MISSING)
-HEALTH_OF_KILLING = Difference("`TASK_KILLING` of a healthy task", "has no `healthy`", "has `healthy`", Cause.MISSING)
 EMPTY_VARIABLE = Difference("a variable without a value in the command of a check", "`TASK_ERROR`", "the task runs", Cause.RELEASED,
                             "such tasks run today")
 

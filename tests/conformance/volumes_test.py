@@ -21,8 +21,6 @@ SHARING = "SHARED_RESOURCES"
 USABLE_AT_ONCE = Difference("a task with a volume that the same `ACCEPT` resizes", "`TASK_ERROR`", "runs, if it names the new size",
                             Cause.RELEASED, "a framework needs no second offer")
 LEFT_IN_SANDBOX = Difference("the path of a volume in the sandbox of a task that has ended", "is removed", "stays", Cause.MISSING)
-SHARED_NOT_USED = Difference("the metrics `master/disk_used` and `slave/disk_used`", "count each shared volume once", "leave them out",
-                             Cause.MISSING)
 
 
 def create(entries: list[Json]) -> Json:
@@ -274,7 +272,6 @@ class SharedVolumes(VolumeCase):
         self.assert_rescinded(first, other)
 
     @mesos("PersistentVolumeTest.SharedPersistentVolumeMultipleFrameworks")
-    @differs(SHARED_NOT_USED)
     def test_it_counts_once_in_the_metrics_however_many_frameworks_use_it(self) -> None:
         scheduler, offer = self.start(self.master(), SHARING)
         used = resources(1, 512) + self.shared()

@@ -78,6 +78,7 @@ Result<void> read_webui_dir(const std::string& text, Options& to) {
 Duration& leader_timeout(Options& o) { return o.leader_timeout; }
 Duration& heartbeat_interval(Options& o) { return o.heartbeat_interval; }
 Duration& stream_timeout(Options& o) { return o.event_stream_timeout; }
+std::uint32_t& subscribers_max(Options& o) { return o.subscribers_max; }
 bool& registry_upgrade(Options& o) { return o.upgrade_registry; }
 std::string& cluster_name(Options& o) { return o.cluster; }
 std::uint32_t& frameworks_kept(Options& o) { return o.policy.completed_frameworks_max; }
@@ -115,6 +116,9 @@ OptionFlags general_options_of_master() {
       duration_flag("event-stream-timeout",
                     "Time after which an operator that does not read its events is disconnected.",
                     stream_timeout, {seconds(1), hours(1)}),
+      count_flag("max-operator-event-stream-subscribers",
+                 "Number of operators that can subscribe to events at the same time.",
+                 subscribers_max, {0, kRememberedMax}),
       bool_flag(
           "upgrade-registry",
           "With --standby or --store, convert the registry of an earlier release. Masters of that "
@@ -133,6 +137,19 @@ OptionFlags general_options_of_master() {
                  "Number of ended tasks to remember for each framework.", tasks_kept,
                  {0, kRememberedMax}),
   };
+}
+
+OptionFlag agent_count_flag() {
+  OptionFlag flag =
+      count_flag("registry-max-agent-count",
+                 "Number of unreachable agents to remember, and of those marked gone.", agents_kept,
+                 {1, kRememberedMax});
+  flag.read = [read = std::move(flag.read)](const std::string& text, Options& to) -> Result<void> {
+    TRY(read(text, to));
+    to.policy.gone_agents_max = agents_kept(to);
+    return {};
+  };
+  return flag;
 }
 
 OptionFlags agent_health_options() {
@@ -158,8 +175,7 @@ OptionFlags agent_health_options() {
                            "least 1/1h.",
                    .standard = "no limit"},
                   read_removal_rate, show_nothing),
-      count_flag("registry-max-agent-count", "Number of unreachable agents to remember.",
-                 agents_kept, {1, kRememberedMax}),
+      agent_count_flag(),
   };
 }
 

@@ -19,6 +19,8 @@ std::int64_t& stdout_size(Daemon::Options& o) { return o.sandboxes.stdout_bytes_
 std::int64_t& stderr_size(Daemon::Options& o) { return o.sandboxes.stderr_bytes_max; }
 std::int64_t& cache_size(Daemon::Options& o) { return o.sandboxes.fetch_cache_bytes_max; }
 std::string& cache_folder(Daemon::Options& o) { return o.sandboxes.fetch_cache; }
+std::string& hadoop_home(Daemon::Options& o) { return o.sandboxes.hadoop_home; }
+std::uint32_t& executors_listed(Daemon::Options& o) { return o.completed_executors_max; }
 Duration& sandbox_delay(Daemon::Options& o) { return o.sandbox_gc.delay; }
 Duration& sandbox_pause(Daemon::Options& o) { return o.sandbox_gc.pause; }
 
@@ -66,6 +68,10 @@ OptionFlags sandbox_options() {
                      "Largest size of a task's stderr. When it is reached, the older half is "
                      "removed.",
                      stderr_size, {4'096, kSizeMax}),
+          count_flag("max-completed-executors-per-framework",
+                     "Number of ended executors of each framework that the page /state lists. It "
+                     "lists at most 1000 in all.",
+                     executors_listed, {0, 1'000'000}),
           bytes_flag("fetcher-cache-size",
                      "Largest size of the cache of fetched files, for each user. 0 disables the "
                      "cache.",
@@ -75,6 +81,11 @@ OptionFlags sandbox_options() {
                      .help = "Folder of the cache of fetched files.",
                      .standard = "a folder in --work-dir"},
                     cache_folder),
+          text_flag({.name = "hadoop-home",
+                     .value = "DIR",
+                     .help = "Folder with bin/hadoop, which fetches hdfs:// and s3a:// URIs.",
+                     .standard = "HADOOP_HOME, or else the PATH finds the program"},
+                    hadoop_home),
           delay_flag(),
           parsed_flag({.name = "gc-disk-headroom",
                        .value = "FRACTION",

@@ -46,6 +46,12 @@ CommonMetrics common_metrics_of(const Agent& agent, const std::vector<CompletedT
                                 Duration uptime) {
   Resources used = bare(agent.total().non_shared());  // What is free has no reservations.
   used.subtract_saturating(agent.free());
+  if (!agent.total().shared().empty()) {
+    for (const RunTask& run : agent.launched()) used += run.task->resources->shared();
+    for (const CompletedTask& task : tasks) {
+      if (!is_terminal(task.state)) used += task.task->resources->shared();
+    }
+  }
   CommonMetrics common{
       .key = "slave",
       .name = "agent",

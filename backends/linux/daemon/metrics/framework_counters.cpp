@@ -6,6 +6,7 @@ void FrameworkCounters::count(const Event& event, std::span<const Want> wants) {
   if (event.body.is<Elected>()) {
     sessions_.clear();
     counts_.clear();
+    removed_.clear();
     for (const Record& record : event.as<Elected>().records) count_record(record);
   }
   if (event.body.is<SessionClosed>()) sessions_.erase(event.as<SessionClosed>().session);
@@ -27,8 +28,12 @@ void FrameworkCounters::count_record(const Record& record) {
   if (const auto* const admitted = std::get_if<FrameworkAdmitted>(&record)) {
     counts_.insert(admitted->framework, {});
   } else if (const auto* const removed = std::get_if<FrameworkRemoved>(&record)) {
-    counts_.erase(removed->framework);
+    if (counts_.find(removed->framework) != nullptr) removed_.push_back(removed->framework);
   }
+}
+
+void FrameworkCounters::forget_removed(std::size_t kept) {
+  for (; removed_.size() > kept; removed_.pop_front()) counts_.erase(removed_.front());
 }
 
 void FrameworkCounters::count_message(SessionId session, const Body& message) {

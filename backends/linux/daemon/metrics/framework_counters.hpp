@@ -1,10 +1,12 @@
 // FrameworkCounters are the calls, events, offers and ended tasks of each framework of a master.
 //
-// They begin with an election, and a framework's are dropped with it.
+// They begin with an election, and a framework's are dropped when it is no longer remembered.
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <span>
 #include <variant>
 
@@ -28,6 +30,8 @@ class FrameworkCounters {
   // The master has handled this event.
   void count(const Event& event, std::span<const Want> wants);
   void task_ended(const StatusUpdate& status);
+  // Keeps those of the latest `kept` removed frameworks.
+  void forget_removed(std::size_t kept);
 
   // Valid until the next event.
   [[nodiscard]] const FrameworkCounts& of(FrameworkId framework) const;
@@ -38,6 +42,7 @@ class FrameworkCounters {
 
   Lookup<SessionId, FrameworkId> sessions_;
   Lookup<FrameworkId, FrameworkCounts> counts_;
+  std::deque<FrameworkId> removed_;  // The oldest first.
 };
 
 }  // namespace meseta

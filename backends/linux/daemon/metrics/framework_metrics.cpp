@@ -150,11 +150,12 @@ void FrameworkMetrics::write_ended_tasks() const {
 }
 
 void FrameworkMetrics::write_suppressed() const {
+  const bool completed = master_.frameworks().find(framework_.id) == kNoSlot;
   for (const Text& role : framework_.info->roles) {
     out_.add({"master/frameworks/{framework}/{framework_id}/roles/{role}/suppressed",
               "framework_suppressed", "1 if the framework wants no offers in the role, else 0."},
              {name_, id_, role.view()},
-             master_.allocator()->suppressed(framework_.id, role) ? 1U : 0U);
+             !completed && master_.allocator()->suppressed(framework_.id, role) ? 1U : 0U);
   }
 }
 

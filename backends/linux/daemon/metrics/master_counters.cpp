@@ -62,6 +62,8 @@ void MasterCounters::handled(const Handled& what, std::span<const Want> wants) {
     count_message(what.event, wants);
     count_removals(what.event, wants);
     frameworks_.count(what.event, wants);
+    frameworks_.forget_removed(master_.options().completed_frameworks_max);
+    operations_.count(master_, what.event, wants);
     before_ = master_.stats();
   }
   next_.handled(what, wants);
@@ -139,6 +141,7 @@ void MasterCounters::time_registry(const Handled& what, std::span<const Want> wa
 void MasterCounters::write(MetricWriter& out) const {
   write_messages(out);
   write_removals(out);
+  operations_.write(out);
   for (const auto& [end, count] : reasons_) {
     const auto& [state, source, reason] = end;
     out.add({"master/task_{state}/source_{source}/reason_{reason}", "master_task_end_reasons_total",
@@ -194,8 +197,9 @@ void MasterCounters::write_removals(MetricWriter& out) const {
   out.add(kRemovals, {"unhealthy"}, stats.agents_unreachable);
   out.add(kRemovals, {"unregistered"}, unregistered_);
   out.add(kRemovals, {"gone"}, stats.agents_gone);
+  out.add(kRemovals, {"registered"}, stats.agents_replaced);
   out.add({.key = "master/slave_removals"}, {},
-          stats.agents_unreachable + unregistered_ + stats.agents_gone);
+          stats.agents_unreachable + unregistered_ + stats.agents_gone + stats.agents_replaced);
   out.add({"master/recovery_slave_removals", "master_agents_missed_after_election_total",
            "Agents that did not reregister in time after an election."},
           {}, missed_after_election_);

@@ -14,6 +14,7 @@
 
 #include "backends/linux/daemon/metrics/common_metrics.hpp"
 #include "backends/linux/daemon/metrics/framework_counters.hpp"
+#include "backends/linux/daemon/metrics/operation_counters.hpp"
 #include "engine/loop/dispatcher.hpp"
 #include "engine/master/master.hpp"
 #include "engine/ports/clock.hpp"
@@ -50,6 +51,7 @@ class MasterCounters final : public Observer {
   NodeId node_;         // That of the master. Agents of this process have others.
   MasterStats before_;  // As they were before the present event.
   FrameworkCounters frameworks_;
+  OperationCounters operations_;
 
   TasksByState ends_{};
   std::map<std::tuple<TaskState, StatusSource, StatusReason>, std::uint64_t> reasons_;

@@ -1,6 +1,7 @@
 #include "backends/linux/daemon/metrics/master_metrics.hpp"
 
 #include <array>
+#include <map>
 #include <set>
 
 namespace meseta {
@@ -8,15 +9,11 @@ namespace meseta {
 namespace {
 
 // Tools fail without these keys, but Meseta does not have what they count.
-constexpr std::array kAlwaysZero{"master/event_queue_messages",
-                                 "master/event_queue_dispatches",
-                                 "master/event_queue_http_requests",
-                                 "allocator/mesos/event_queue_dispatches",
-                                 "allocator/event_queue_dispatches",
-                                 "master/slave_shutdowns_scheduled",
-                                 "master/slave_shutdowns_completed",
-                                 "master/slave_shutdowns_canceled",
-                                 "master/slave_removals/reason_registered"};
+constexpr std::array kAlwaysZero{
+    "master/event_queue_messages",      "master/event_queue_dispatches",
+    "master/event_queue_http_requests", "allocator/mesos/event_queue_dispatches",
+    "allocator/event_queue_dispatches", "master/slave_shutdowns_scheduled",
+    "master/slave_shutdowns_completed", "master/slave_shutdowns_canceled"};
 
 PeerCounts count_frameworks(const Master& master) {
   PeerCounts frameworks;
@@ -74,6 +71,29 @@ Quantities revocable_in_use(const Master& master) {
   return used;
 }
 
+// Each volume counts once. Reads the tasks of those frameworks only that take shared resources.
+Quantities shared_in_use(const Master& master) {
+  std::map<Slot, Resources> by_agent;
+  const auto note = [&](Slot agent, const Resources& resources) {
+    if (!resources.simple()) by_agent[agent].add(resources.shared());
+  };
+  for (const Slot owner : master.frameworks().ordered()) {
+    const FrameworkRecord& framework = master.frameworks()[owner];
+    if (!framework.info || !framework.info->capabilities.shared_resources) continue;
+    master.task_table().for_each(framework.tasks, [&](Slot slot) {
+      const TaskRecord& task = master.task_table()[slot];
+      if (!is_terminal(task.state)) note(task.agent, *task.info->resources);
+    });
+    for_each<&ExecutorRecord::of_framework>(
+        master.executor_table(), framework.executors, [&](Slot slot) {
+          note(master.executor_table()[slot].agent, master.executor_table()[slot].info->resources);
+        });
+  }
+  Quantities used;
+  for (const auto& [agent, volumes] : by_agent) used += volumes.scalars();
+  return used;
+}
+
 CommonMetrics common_metrics_of_master(const MasterMetrics& from) {
   CommonMetrics common{
       .key = "master", .name = "master", .uptime = from.uptime, .tasks = from.counters.ends()};
@@ -86,6 +106,7 @@ CommonMetrics common_metrics_of_master(const MasterMetrics& from) {
   common.revocable.total = master.allocator()->revocable();
   if (!common.revocable.total.empty()) common.revocable.used = revocable_in_use(master);
   common.lasting = {master.allocator()->capacity(), master.allocated() - common.revocable.used};
+  common.lasting.used += shared_in_use(master);
   return common;
 }
 

@@ -129,7 +129,7 @@ void hide_containers(const Approver& viewer, bool by_task, std::vector<RunTask>&
 
 std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
                                        const DaemonInfo& info, const Subject& reader,
-                                       bool by_task) {
+                                       const ContainerQuery& query) {
   if (agent >= agents_.size()) return std::nullopt;
   if (path == "/state") return state(agent, info, reader);
   if (const auto format = metric_format_of(path)) return metrics(agent, info, *format);
@@ -138,9 +138,15 @@ std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
   if (path == "/volumes" && info.volumes != nullptr) {
     return volumes_page(*info.volumes, agent, authorizer_.approver(reader, Action::ViewRoles));
   }
-  if (path == "/containers") return containers(agent, &reader, by_task);
-  if (path == "/monitor/statistics") return containers(agent, nullptr, by_task);
-  return std::nullopt;
+  if (path == "/monitor/statistics") return containers(agent, nullptr, {.by_task = query.by_task});
+  if (path != "/containers") return std::nullopt;
+  if (!query.container.empty() && !(query.framework.empty() && query.executor.empty())) {
+    return refused(400, "container_id: expected it without framework_id and executor_id");
+  }
+  if (!query.executor.empty() && query.framework.empty()) {
+    return refused(400, "executor_id: expected framework_id, too");
+  }
+  return containers(agent, &reader, query);
 }
 
 DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subject& reader) const {
@@ -153,6 +159,7 @@ DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subj
         return changes(nodes_[agent], task);
       },
       clock_);
+  page->set_completed_max(info.completed_executors_max);
   write_agent(*agents_[agent], agent, info, since_, page->json());
   write_agent_reservations(*agents_[agent], authorizer_.approver(reader, Action::ViewRoles),
                            page->json());
@@ -179,16 +186,19 @@ AnyPage AgentPages::metrics(std::size_t agent, const DaemonInfo& info, MetricFor
   return networks.empty() ? AnyPage(finish()) : AnyPage(finish);
 }
 
-PendingPage AgentPages::containers(std::size_t agent, const Subject* viewer, bool by_task) {
+PendingPage AgentPages::containers(std::size_t agent, const Subject* viewer,
+                                   const ContainerQuery& query) {
   const auto page =
       std::make_shared<ContainerPage>(ContainerPage{.runs = agents_[agent]->launched(),
                                                     .containers = {},
                                                     .now = clock_.now(),
-                                                    .with_status = viewer != nullptr});
-  GroupUsage* const groups = by_task ? nullptr : &groups_[agent];
+                                                    .with_status = viewer != nullptr,
+                                                    .query = query});
+  GroupUsage* const groups = query.by_task ? nullptr : &groups_[agent];
   if (groups != nullptr) groups->follow(page->runs, launcher_, nodes_[agent]);
   if (viewer != nullptr) {
-    hide_containers(authorizer_.approver(*viewer, Action::ViewContainers), by_task, page->runs);
+    hide_containers(authorizer_.approver(*viewer, Action::ViewContainers), query.by_task,
+                    page->runs);
   }
   return [page, groups, node = nodes_[agent],
           &launcher = launcher_](std::function<void(DiskPage)> done) {

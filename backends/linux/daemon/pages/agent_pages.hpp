@@ -24,6 +24,7 @@
 
 #include "backends/linux/containers/launcher/host_launcher.hpp"
 #include "backends/linux/daemon/metrics/agent_metrics.hpp"
+#include "backends/linux/daemon/pages/container_page.hpp"
 #include "backends/linux/daemon/pages/daemon_info.hpp"
 #include "backends/linux/daemon/pages/disk_page.hpp"
 #include "backends/linux/daemon/pages/group_usage.hpp"
@@ -52,11 +53,10 @@ class AgentPages {
   // `node`: of the next agent.
   void add_agent(NodeId node) { nodes_.push_back(node); }
 
-  // The page of the agent with the index `agent`. None if the page is unknown. `by_task`: lists of
-  // containers have the tasks of a group instead of its executor.
+  // The page of the agent with the index `agent`. None if the page is unknown.
   [[nodiscard]] std::optional<AnyPage> get(std::string_view path, std::size_t agent,
                                            const DaemonInfo& info, const Subject& reader,
-                                           bool by_task = false);
+                                           const ContainerQuery& query = {});
 
  private:
   [[nodiscard]] DiskPage state(std::size_t agent, const DaemonInfo& info,
@@ -64,7 +64,8 @@ class AgentPages {
   [[nodiscard]] AnyPage metrics(std::size_t agent, const DaemonInfo& info,
                                 MetricFormat format) const;
   // The containers that `viewer` may see, with their status; null: all, without status.
-  [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer, bool by_task);
+  [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer,
+                                       const ContainerQuery& query);
 
   const std::vector<std::unique_ptr<Agent>>& agents_;
   const SandboxFiles& files_;

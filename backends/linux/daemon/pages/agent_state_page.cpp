@@ -101,6 +101,13 @@ void AgentStatePage::add_steps() {
     Executors& its = frameworks_[key.first];
     (runs ? its.running : its.completed).push_back(&sandbox);
   });
+  steps_.once([this] {
+    for (auto& [folder, its] : frameworks_) {
+      if (its.completed.size() <= completed_max_) continue;
+      std::stable_sort(its.completed.begin(), its.completed.end(),
+                       [](const auto* a, const auto* b) { return a->modified < b->modified; });
+    }
+  });
   for (const bool completed : {false, true}) {
     steps_.once([this, completed] {
       json_.key(completed ? "completed_frameworks" : "frameworks").open_array();
@@ -120,14 +127,20 @@ void AgentStatePage::add_framework(const Executors& its) {
     write_owner(*(its.running.empty() ? its.completed : its.running).front());
   });
   add_executors("executors", its.running);
-  add_executors("completed_executors", its.completed);
+  add_executors("completed_executors",
+                std::span(its.completed).last(std::min(its.completed.size(), completed_max_)));
   steps_.once([this] { json_.close(); });
 }
 
 void AgentStatePage::add_executors(const char* key,
-                                   const std::vector<const SandboxFiles::Sandbox*>& all) {
+                                   std::span<const SandboxFiles::Sandbox* const> all) {
   steps_.once([this, key] { json_.key(key).open_array(); });
-  for_each(all, [this](const SandboxFiles::Sandbox* sandbox) { write_executor(*sandbox); });
+  steps_.add([this, all]() mutable {
+    if (all.empty()) return false;
+    write_executor(*all.front());
+    all = all.subspan(1);
+    return true;
+  });
   steps_.once([this] { json_.close(); });
 }
 

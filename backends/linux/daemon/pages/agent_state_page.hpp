@@ -11,6 +11,8 @@
 // of a master are.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <span>
@@ -50,6 +52,7 @@ class AgentStatePage {
   [[nodiscard]] JsonWriter& json() { return json_; }
   // Must be set before the first part. Any thread may do so.
   void set_sandboxes(std::vector<SandboxFiles::Sandbox> all) { sandboxes_ = std::move(all); }
+  void set_completed_max(std::size_t of_framework) { completed_max_ = of_framework; }
 
   // Appends the next part.
   HttpPart write(std::string& text);
@@ -79,7 +82,7 @@ class AgentStatePage {
   void for_each(const All& all, Visit visit);
   void add_steps();
   void add_framework(const Executors& its);
-  void add_executors(const char* key, const std::vector<const SandboxFiles::Sandbox*>& all);
+  void add_executors(const char* key, std::span<const SandboxFiles::Sandbox* const> all);
   [[nodiscard]] bool sees(const SandboxFiles::Sandbox& sandbox) const;
   [[nodiscard]] static Key key_of(const SandboxFiles::Sandbox& sandbox);
   // `folder`: that of the task's framework.
@@ -103,6 +106,7 @@ class AgentStatePage {
   std::string text_;
   JsonWriter json_{text_};
   Steps steps_;
+  std::size_t completed_max_ = SIZE_MAX;
   bool begun_ = false;
 };
 

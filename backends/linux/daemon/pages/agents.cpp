@@ -66,6 +66,29 @@ void write_service_tasks(const Page& page, const AgentRecord& agent) {
   json.close();
 }
 
+void write_allocations(const Page& page, const AgentRecord& agent) {
+  const Master& master = page.master;
+  std::map<Text, Resources> used;
+  std::map<Text, Resources> offered;
+  const auto role_of = [&](const auto& record) -> const Text& {
+    return master.frameworks()[record.framework].roles[record.role];
+  };
+  master.task_table().for_each(agent.tasks, [&](Slot slot) {
+    const TaskRecord& task = master.task_table()[slot];
+    if (!is_terminal(task.state)) used[role_of(task)].add(page.view.visible(*task.info->resources));
+  });
+  for_each<&ExecutorRecord::of_agent>(master.executor_table(), agent.executors, [&](Slot slot) {
+    const ExecutorRecord& executor = master.executor_table()[slot];
+    used[role_of(executor)].add(page.view.visible(executor.info->resources));
+  });
+  for_each<&OfferRecord::of_agent>(master.offer_table(), agent.offers, [&](Slot slot) {
+    const OfferRecord& offer = master.offer_table()[slot];
+    offered[role_of(offer)].add(page.view.visible(offer.resources));
+  });
+  page.json.key("used_resources_full").raw(api::resources_json(used));
+  page.json.key("offered_resources_full").raw(api::resources_json(offered));
+}
+
 }  // namespace
 
 void write_agent_capabilities(JsonWriter& json) {
@@ -115,8 +138,7 @@ void write_slave_fields(const Page& page, const AgentRecord& agent, bool full) {
   write_reservations(shown.total, "", json);
   if (!full) return;
   write_reservations(shown.total, "_full", json);
-  json.key("used_resources_full").raw(api::resources_json(shown.allocated));
-  json.key("offered_resources_full").raw(api::resources_json(shown.offered));
+  write_allocations(page, agent);
 }
 
 bool is_listed(const AgentRecord& agent) {

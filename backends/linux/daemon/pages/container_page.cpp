@@ -30,6 +30,12 @@ ContainerUsage with_limits(ContainerUsage usage, const TaskInfo& task) {
   if (!usage.mem_limit_bytes && mem != kNone) {
     usage.mem_limit_bytes = static_cast<std::uint64_t>(mem / kThousandths) << 20U;
   }
+  usage.cpus_soft_limit = static_cast<double>(asked.get(KnownName::Cpus).milli) / kThousandths;
+  // Some kernels ignore the soft limit of a cgroup, and show the largest number of whole pages.
+  if (usage.mem_soft_limit_bytes.value_or(kNone) > kNone / 2) {
+    usage.mem_soft_limit_bytes =
+        static_cast<std::uint64_t>(asked.get(KnownName::Mem).milli / kThousandths) << 20U;
+  }
   return usage;
 }
 
@@ -97,6 +103,13 @@ HttpResponse ContainerPage::make() const {
 void ContainerPage::write(const RunTask& run, const HostLauncher::RunningContainer& container,
                           JsonWriter& json) const {
   const SandboxPlace place = sandbox_place("", run);
+  const auto fits = [](const std::string& wanted, std::string_view id) {
+    return wanted.empty() || wanted == id;
+  };
+  if (!fits(query.container, container.id) || !fits(query.framework, place.framework) ||
+      !fits(query.executor, place.executor)) {
+    return;
+  }
   TaskInfo titled = *run.task;
   if (titled.command)
     titled.executor = nullptr;  // The entry of one task of a group names the task.

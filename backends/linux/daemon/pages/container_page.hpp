@@ -8,6 +8,7 @@
 // network statistics has the reason in `network_unavailable`.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "backends/linux/containers/launcher/host_launcher.hpp"
@@ -18,11 +19,20 @@
 
 namespace meseta {
 
+// The parameters of a request for such a list. Empty ids select all.
+struct ContainerQuery {
+  bool by_task = false;  // The list has the tasks of a group instead of its executor.
+  std::string container;
+  std::string framework;
+  std::string executor;
+};
+
 struct ContainerPage {
   std::vector<RunTask> runs;                   // Tasks of the agent,
   HostLauncher::RunningContainers containers;  // and the container of each.
   Time now;
   bool with_status = false;
+  ContainerQuery query;
 
   // Thread-safe.
   [[nodiscard]] HttpResponse make() const;

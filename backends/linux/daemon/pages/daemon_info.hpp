@@ -69,6 +69,8 @@ struct DaemonInfo {
   std::string process = "master";                       // The name in the pid of a master.
   std::string agent_address;                            // For the pid of an agent that has none.
   std::function<bool()> paused = [] { return false; };  // Only a simulated master can know that.
+  std::uint32_t subscribers_max = 256;                  // Of the operator API's events.
+  std::uint32_t completed_executors_max = UINT32_MAX;   // Of each framework, in an agent's /state.
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

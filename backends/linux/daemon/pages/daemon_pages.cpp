@@ -166,7 +166,10 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
   DaemonInfo info = info_;
   if (!authorizer.permits(reader, Action::ViewFlags, {})) info.flags.clear();
   return agents_->get(path, agent.value_or(0), info, reader,
-                      request.parameter("by_task") == "true");
+                      {.by_task = request.parameter("by_task") == "true",
+                       .container = request.parameter("container_id"),
+                       .framework = request.parameter("framework_id"),
+                       .executor = request.parameter("executor_id")});
 }
 
 std::optional<AnyPage> DaemonPages::files(std::string_view path, const HttpRequest& request,

@@ -24,7 +24,7 @@ constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",
 // As in the event SUBSCRIBED.
 void write_capabilities(JsonWriter& json) {
   json.key("capabilities").open_array(JsonWriter::Shape::Flat);
-  json.text("AGENT_UPDATE");
+  for (const char* const capability : api::kMasterCapabilities) json.text(capability);
   json.close();
 }
 
@@ -55,7 +55,7 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .v0_authentications = status.v0_authentications,
                          .security = info_.security_metrics,
                          .statuses = std::move(statuses)},
-                        master_history_.removed(), *format, reader, clock_);
+                        master_history_, *format, reader, clock_);
   }
   if (path == "/readyz" || path == "/leaderz") {
     const MasterStatus status = info_.master_status();

@@ -1,5 +1,7 @@
 #include "backends/linux/daemon/pages/master_reader.hpp"
 
+#include <set>
+
 #include "engine/master/authorization.hpp"
 
 namespace meseta {
@@ -130,7 +132,12 @@ void MasterReader::add_to_roles(const FrameworkRecord& framework, Roles& roles) 
     roles[role].offered += master_.allocator()->offered(framework.id, role);
   }
   if (!view_.sees(framework)) return;
-  for (const Text& role : framework.info->roles) {
+  // A framework that has left a role stays in it with its tasks.
+  std::set<Text> its(framework.info->roles.begin(), framework.info->roles.end());
+  for (const Text& role : framework.roles) {
+    if (!master_.allocator()->used(framework.id, role).empty()) its.insert(role);
+  }
+  for (const Text& role : its) {
     roles[role].frameworks.push_back(known_as(framework.id, framework.info));
     roles[role].listed = true;
   }

@@ -15,11 +15,11 @@ namespace {
 
 class MetricsPageWriter {
  public:
-  MetricsPageWriter(const MasterMetrics& metrics, const RemovedTasks& removed, MetricFormat format,
+  MetricsPageWriter(const MasterMetrics& metrics, const MasterHistory& history, MetricFormat format,
                     const Subject& reader)
       : master_(metrics.master),
         counters_(metrics.counters.frameworks()),
-        removed_(removed),
+        history_(history),
         statuses_(metrics.statuses),
         out_(format) {
     metrics.write(out_);
@@ -41,17 +41,41 @@ class MetricsPageWriter {
     for (const FrameworkMetrics::Part part : FrameworkMetrics::kParts) {
       for_each_framework([this, part, &view](const FrameworkRecord& framework) {
         if (!view.sees(framework)) return;
-        std::invoke(part, FrameworkMetrics(master_, framework, counters_.of(framework.id),
-                                           removed_.of(framework.id).in_state_unreachable, out_));
+        std::invoke(
+            part, FrameworkMetrics(master_, framework, counters_.of(framework.id),
+                                   history_.removed().of(framework.id).in_state_unreachable, out_));
         out_.flush(text_);
       });
     }
+    if (out_.format() == MetricFormat::Snapshot) add_completed_frameworks(view);
     for_each_framework(
         [this](const FrameworkRecord& framework) { roles_.add(*master_.allocator(), framework); });
     steps_.once([this, &view] {
       if (!master_.leading()) return;
       roles_.write(*master_.allocator(), view, out_);
       write_loan_metrics(master_, view, out_);
+    });
+  }
+
+  void add_completed_frameworks(const View& view) {
+    const auto& all = history_.completed_frameworks();
+    std::vector<FrameworkRecord> left;
+    for (std::uint64_t n = all.added() - all.size(); n < all.added(); ++n) {
+      const FrameworkRecord& ended = all.nth(n)->framework;
+      // The history has a framework as soon as its removal begins.
+      if (master_.frameworks().find(ended.id) != kNoSlot) continue;
+      left.push_back({.id = ended.id, .info = ended.info});
+    }
+    steps_.add([this, &view, left = std::move(left)]() mutable {
+      if (left.empty() || !master_.leading()) return false;
+      if (view.sees(left.back())) {
+        const FrameworkMetrics metrics(master_, left.back(), counters_.of(left.back().id), 0, out_);
+        for (const FrameworkMetrics::Part part : FrameworkMetrics::kParts)
+          std::invoke(part, metrics);
+        out_.flush(text_);
+      }
+      left.pop_back();
+      return true;
     });
   }
 
@@ -81,7 +105,7 @@ class MetricsPageWriter {
 
   const Master& master_;
   const FrameworkCounters& counters_;
-  const RemovedTasks& removed_;
+  const MasterHistory& history_;
   ServiceSource::Statuses statuses_;
   MetricWriter out_;
   std::optional<View> view_;  // With the ACLs at the time of the request.
@@ -99,9 +123,9 @@ std::optional<MetricFormat> metric_format_of(std::string_view path) {
   return std::nullopt;
 }
 
-HttpResponse metrics_page(const MasterMetrics& metrics, const RemovedTasks& removed,
+HttpResponse metrics_page(const MasterMetrics& metrics, const MasterHistory& history,
                           MetricFormat format, const Subject& reader, const Clock& clock) {
-  const auto writer = std::make_shared<MetricsPageWriter>(metrics, removed, format, reader);
+  const auto writer = std::make_shared<MetricsPageWriter>(metrics, history, format, reader);
   return {.headers = {{"Content-Type", media_type_of(format)}},
           .rest = [writer, &clock](std::string& text) { return writer->write(clock, text); }};
 }

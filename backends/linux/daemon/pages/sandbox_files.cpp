@@ -2,6 +2,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <grp.h>
 #include <linux/openat2.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -325,6 +326,15 @@ void write_entry(const api::FileEntry& file, JsonWriter& json) {
   json.close();
 }
 
+// Its number if it has none.
+std::string group_name(gid_t gid) {
+  std::array<char, 16'384> texts{};
+  group entry{};
+  group* known = nullptr;
+  getgrgid_r(gid, &entry, texts.data(), texts.size(), &known);
+  return known == nullptr ? std::to_string(gid) : known->gr_name;
+}
+
 }  // namespace
 
 std::vector<std::string> SandboxFiles::logs() const {
@@ -407,7 +417,7 @@ tl::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
                      .links = about.st_nlink,
                      .mode = about.st_mode,
                      .user = user_name(about.st_uid),
-                     .group = std::to_string(about.st_gid),
+                     .group = group_name(about.st_gid),
                      .modified_seconds = about.st_mtim.tv_sec});
   }
   return files;
@@ -445,9 +455,11 @@ std::vector<SandboxFiles::Sandbox> SandboxFiles::list(std::size_t agent) const {
     }
     const Descriptor sandbox(open(directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
     if (sandbox.get() < 0) continue;
+    std::error_code error;
     all.push_back({percent_decoded(framework.filename().string()),
                    percent_decoded(executor.filename().string()), directory,
-                   user_names(users_of(directory, sandbox.get(), "")), owner});
+                   user_names(users_of(directory, sandbox.get(), "")), owner,
+                   fs::last_write_time(directory, error)});
   }
   return all;
 }

@@ -19,6 +19,7 @@
 #pragma once
 
 #include <cstddef>
+#include <filesystem>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -82,6 +83,7 @@ class SandboxFiles {
     std::vector<std::string> users;  // The owner; for a group the owners of all its tasks.
     // Describes the framework: see api/framework_file.hpp. Null or empty: unknown.
     std::shared_ptr<const std::string> owner;
+    std::filesystem::file_time_type modified;
   };
   [[nodiscard]] std::vector<Sandbox> list(std::size_t agent) const;
 

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <boost/algorithm/string/join.hpp>
 #include <filesystem>
 #include <system_error>
@@ -11,6 +12,7 @@
 #include "backends/linux/daemon/libprocess/http_messenger.hpp"
 #include "backends/linux/daemon/log/request_log.hpp"
 #include "backends/linux/daemon/process/daemon_address.hpp"
+#include "backends/linux/daemon/process/departure.hpp"
 #include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/os/machine.hpp"
@@ -79,6 +81,17 @@ void set_cgroup_home(DaemonOptions& options) {
   }
 }
 
+// An agent of Mesos applies `run_tasks` to the tasks of frameworks, too.
+void warn_of_task_acls(const DaemonOptions& options, EventLog& log) {
+  const auto is_for_tasks = [](const Acl& acl) { return acl.action == Action::RunTasks; };
+  if (options.master.empty() || std::ranges::none_of(options.policy.acls.list, is_for_tasks))
+    return;
+  log.write(LogLevel::Warning, "acls_not_for_tasks",
+            {{"why",
+              "run_tasks in the --acls of an agent restricts only its operator API; for the tasks "
+              "of frameworks, put it in the --acls of the masters"}});
+}
+
 }  // namespace
 
 Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
@@ -144,6 +157,7 @@ Result<void> Daemon::begin() {
   TRY(listen());
   TRY(add_master());
   TRY(add_agents());
+  warn_of_task_acls(options_, log_);
   TRY(add_frameworks());
   if (local_master_) return local_master_->run([this](Epoch epoch) { announce_leader(epoch); });
   announce_leader(RemoteMaster::kEpoch);
@@ -205,7 +219,9 @@ Result<void> Daemon::listen() {
                        [this](MetricWriter& out) {
                          security_watch_.write(out);
                          messenger_->write_metrics(out);
-                       }});
+                       },
+                   .subscribers_max = options_.subscribers_max,
+                   .completed_executors_max = options_.completed_executors_max});
   return {};
 }
 
@@ -360,6 +376,7 @@ void Daemon::stop() { reactor_.stop(); }
 
 void Daemon::stop_on_signal() {
   reactor_.when_signaled([this] { stop(); });
+  if (!options_.master.empty()) leave_on_sigusr1(services(), agents_);
 }
 
 }  // namespace meseta

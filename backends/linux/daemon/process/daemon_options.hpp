@@ -89,6 +89,9 @@ struct DaemonOptions {
 
   V0Options v0;
   std::string java_library;  // libmesos.so, for MESOS_NATIVE_JAVA_LIBRARY of tasks. Empty: none.
+
+  std::uint32_t subscribers_max = 256;            // Of the events of the operator API.
+  std::uint32_t completed_executors_max = 1'000;  // Of each framework, in /state of an agent.
 };
 
 }  // namespace meseta

@@ -68,7 +68,12 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   const auto encoding = encoding_of(request);
   if (!encoding) return exchange->answer(encoding.error());
   const auto call = api::read_agent_call(request.body, *encoding);
-  if (!call) return exchange->answer(refused(400, call.error().message));
+  if (!call) {
+    // The call may be one that changes something, so a stranger is first asked to log in.
+    const auto writer = options_.daemon_calls.logins().writers.authenticate(request);
+    const bool known = writer || options_.executors.container_of(request);
+    return exchange->answer(known ? refused(400, call.error().message) : writer.error());
+  }
   if (!call->container.empty())
     return container_calls_.handle(*call, agent->first, request, exchange);
   const auto encodings = call_encodings(request);

@@ -63,9 +63,9 @@ EventStreams::EventStreams(Reactor& reactor, const Master& master, const MasterS
 
 void EventStreams::subscribe(StateAnswers::Request request) {
   collect_news();
-  if (all_.size() >= kSubscribersMax) {
-    return request.exchange->answer(
-        try_again("Too many subscribers: at most " + std::to_string(kSubscribersMax)));
+  if (all_.size() >= sources_.info.subscribers_max) {
+    return request.exchange->answer(try_again("Too many subscribers: at most " +
+                                              std::to_string(sources_.info.subscribers_max)));
   }
   const auto subscriber = std::make_shared<Subscriber>(
       Subscriber{.client = request.client, .encoding = request.encoding});

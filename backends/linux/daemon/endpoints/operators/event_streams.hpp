@@ -21,7 +21,6 @@ namespace meseta {
 
 class EventStreams {
  public:
-  static constexpr std::size_t kSubscribersMax = 256;
   static constexpr std::size_t kBehindMax = 250'000;  // Events.
 
   // All must outlive it. It must outlive the run of the reactor.

@@ -33,6 +33,15 @@ struct OperationSubject {
   }
 };
 
+// The master does not keep the role of the offer. Empty if several roles can have been it.
+Text allocation_role(const FrameworkRecord& owner, const Operation& operation) {
+  const Resources subject = std::visit(OperationSubject(), operation.content);
+  std::vector<Text> roles = owner.roles;
+  std::erase_if(roles,
+                [&](const Text& role) { return subject.allocatable_to(role.view()) != subject; });
+  return roles.size() == 1 ? roles.front() : Text();
+}
+
 }  // namespace
 
 StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client,
@@ -81,7 +90,8 @@ void StateSnapshot::note_tasks() {
     const FrameworkRecord* const owner = remember(framework);
     master_.task_table().for_each(framework.tasks, [&](Slot slot) {
       const TaskRecord& task = master_.task_table()[slot];
-      present.push_back({owner, task.info, task.state, nullptr});
+      present.push_back(
+          {owner, task.info, task.state, nullptr, task.status_uuid, task.status_state});
     });
     for (const auto& [key, task] : master_history_.removed().of(framework.id).unreachable) {
       unreachable.push_back({owner, task->info, task->state(), task});
@@ -106,13 +116,18 @@ void StateSnapshot::note_tasks() {
 void StateSnapshot::write_task(const Task& task) {
   if (!reader_.view().sees(*task.owner, *task.info)) return;
   api::TaskDescription shown = MasterReader::task(*task.owner, *task.info, task.state);
+  shown.status_uuid = task.status_uuid;
+  shown.status_state = task.status_state;
   if (task.removed) {
     shown.changes = task.removed->changes;
     return api::add_task(shown, text_);
   }
   shown.changes = master_history_.changes(task.owner->id, task.info->name);
-  const auto last = std::find_if(shown.changes.begin(), shown.changes.end(),
-                                 [&](const auto& change) { return change.state == task.state; });
+  auto last = std::ranges::find(shown.changes, task.state, &api::StateChange::state);
+  // The master learns of a state before its update, if an earlier one is not acknowledged.
+  if (last == shown.changes.end() && task.status_uuid.valid()) {
+    last = std::ranges::find(shown.changes, task.status_state, &api::StateChange::state);
+  }
   std::vector<api::StateChange> reported;
   if (last != shown.changes.end()) {
     shown.changes = {shown.changes.begin(), last + 1};  // Later ones came after the snapshot.
@@ -231,12 +246,14 @@ void StateSnapshot::write_operation(const OperationRecord& record) {
   if (hidden(record.status.converted)) return;
   if (record.operation && hidden(std::visit(OperationSubject(), record.operation->content))) return;
   std::string name;
+  Text role;
   if (const Slot slot = master_.frameworks().find(record.status.framework); slot != kNoSlot) {
     const FrameworkRecord& owner = master_.frameworks()[slot];
     if (!view.sees(owner)) return;
     name = known_as(owner.id, owner.info);
+    if (record.operation) role = allocation_role(owner, *record.operation);
   }
-  api::add_operation(name, record.operation, record.status, text_);
+  api::add_operation(name, role, record.operation, record.status, text_);
 }
 
 }  // namespace meseta

@@ -31,6 +31,8 @@ class StateSnapshot {
     Ref<TaskInfo> info;
     TaskState state;
     SharedRemovedTask removed;  // Null unless it was removed with its agent.
+    Uuid status_uuid = {};
+    TaskState status_state = TaskState::Staging;
   };
 
   template <class Entry, class Write>
