@@ -73,6 +73,13 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
     return refuse("resources: only tasks can use persistent volumes");
   }
   if (!nested) return call;
+  const mesos::v1::LinuxInfo& linux_info = task.container().linux_info();
+  if (linux_info.has_share_cgroups() && !linux_info.share_cgroups() &&
+      (type == AgentCallType::LaunchSession || call->container.size() > 2)) {
+    return refuse(
+        "container.linux_info.share_cgroups: false in a session or in a container that is nested "
+        "twice; expected true");
+  }
   if (const auto met = check_nested(task); !met) call->unsupported = met.error().message;
   return call;
 }

@@ -4,11 +4,9 @@ import unittest
 from typing import Any
 
 from case import Master
-from marks import Cause, Difference, differs, mesos
+from marks import differs, mesos
 from messages import Json, resources, scalar, value
 from verdicts import EMPTY_VARIABLE, SHARED_CGROUPS, SharedCase, fresh
-
-OWN_CGROUPS = Difference("a session, or a container nested twice, with `share_cgroups` false", "status 400", "status 501", Cause.MISSING)
 
 NO_VALUE = {"value": "true", "environment": {"variables": [{"name": "KEY", "type": "VALUE"}]}}
 COMMAND = {"value": "true", "environment": {"variables": [{"name": "KEY", "type": "VALUE", "value": "text"}]}}
@@ -78,14 +76,14 @@ class Calls(SharedCase):
         self.assert_launches_nested("LAUNCH_NESTED_CONTAINER", self.parent())
 
     @mesos("AgentCallValidationTest.LaunchNestedContainerSession")
-    @differs(EMPTY_VARIABLE, OWN_CGROUPS)
+    @differs(EMPTY_VARIABLE)
     def test_a_session_has_a_parent_and_shares_cgroups(self) -> None:
         kind, parent = "LAUNCH_NESTED_CONTAINER_SESSION", self.parent()
         self.assert_launches_nested(kind, parent, container=cgroups(True))
         self.assertEqual(self.status(kind, nested("own", parent), command=COMMAND, container=cgroups(False)), 400)
 
     @mesos("AgentCallValidationTest.LaunchContainer")
-    @differs(EMPTY_VARIABLE, SHARED_CGROUPS, OWN_CGROUPS)
+    @differs(EMPTY_VARIABLE, SHARED_CGROUPS)
     def test_a_container_is_valid_and_shares_cgroups_as_its_depth_allows(self) -> None:
         def standalone(**fields: Any) -> int:
             usual = {"container_id": value(fresh()), "command": COMMAND, "resources": resources()}
