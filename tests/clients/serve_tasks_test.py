@@ -261,7 +261,7 @@ class Executors(Case):
         client.framework.call("MESSAGE", message={"agent_id": client.agent, "executor_id": CUSTOM["executor_id"], "data": "aGk="})
         client.kill("long")
         self.assertEqual([(one["state"], one["source"], one["executor_id"]["value"]) for one in client.story("long")],
-                         [(state, "SOURCE_EXECUTOR", "own") for state in (*LIVE, "TASK_KILLED")])
+                         [(state, "SOURCE_EXECUTOR", "own") for state in ("TASK_RUNNING", "TASK_KILLING", "TASK_KILLED")])
         self.assertEqual(container_of(client.end("long")), container_of(client.end("short")))
         client.launch(task("clock", "sleep 70"))
         client.end("clock")
@@ -312,7 +312,7 @@ class Faults(Case):
         self.assertEqual([client.reason(name) for name in self.BOTH], [("TASK_KILLED", None)] * 2)
         self.assertGreaterEqual(client.outcome("command")[1], 30)
         client.kill("stays")
-        self.assertEqual([one["state"] for one in client.story("stays")], [*LIVE, "TASK_KILLED"])
+        self.assertEqual([one["state"] for one in client.story("stays")], ["TASK_RUNNING", "TASK_KILLING", "TASK_KILLED"])
 
     def test_an_end_without_an_agent_is_reported_later(self) -> None:
         client = self.serve("{duration: 30s}", checkpoint=True)
