@@ -120,6 +120,24 @@ class Frameworks(unittest.TestCase):
         driver.registration()
         self.assertEqual([one["principal"] for one in served.page("/frameworks")["frameworks"]], ["alice", "bob"])
 
+    def test_the_pid_in_a_url_is_no_login(self) -> None:
+        served = started(self, Served(ENDLESS, *FAST))
+        framework = served.framework(login=("master", ""), principal="mine")
+        framework.subscribe()
+        self.addCleanup(framework.disconnect)
+        framework.next("SUBSCRIBED")
+
+    def test_agents_have_ports_and_disk_unless_they_name_their_own(self) -> None:
+        listed = json.dumps([{"name": name, "type": "SCALAR", "scalar": {"value": 64}} for name in ("cpus", "mem")])
+        served = started(self, Served(f"""{SMALL}
+  - {{name: plain, count: 1, resources: "cpus:4;mem:4096"}}
+  - {{name: listed, count: 1, resources: '{listed}'}}
+  - {{name: bare, count: 1, resources: "cpus:4;mem:4096;disk:0;ports:[]"}}"""))
+        self.assertEqual({agent["hostname"].split("-")[0]: (agent["resources"]["disk"], agent["resources"].get("ports"))
+                          for agent in served.page("/slaves")["slaves"]},
+                         {"rack": (4096, "[31000-31009]"), "plain": (102400, "[31000-32000]"), "listed": (102400, "[31000-32000]"),
+                          "bare": (0, None)})
+
     def test_drivers_reach_a_new_leader_by_its_pid_and_by_the_plain_one(self) -> None:
         served = started(self, Served(ENDLESS, *FAST))
         self.assertEqual(served.page("/state")["leader"], f"master@{served.address}")
