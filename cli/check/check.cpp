@@ -97,8 +97,9 @@ Command check_command() {
            "With a COMMAND it tests that framework, in any language. Each seed starts it once, "
            "with "
            "the address of a simulated cluster in place of {master} and in MESOS_MASTER, and a "
-           "folder of its own in place of {folder} and in MESETA_FOLDER. Faults also hit its "
-           "connection. It fails if it does not know the state of its tasks in the end.\n\n"
+           "folder of its own in place of {folder} and in MESETA_FOLDER. {port} is a free "
+           "port. Faults also hit its connection. It fails if it does not know the state of its "
+           "tasks in the end. The seeds count only if it passes a run without faults.\n\n"
            "The exit status is 0 if no seed failed, 2 for invalid input or a seed without a "
            "verdict, 3 if a seed failed, and 4 "
            "if --require-coverage found that something did not occur.",

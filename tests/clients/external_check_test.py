@@ -39,6 +39,33 @@ import workers
 workers.Workers.updated = lambda *_: os.write(1, b'<a b="&">]]>\0\x1b[2J\xff\xef\xbf\xbf\xed\xa0\x80 last words\n') and os._exit(9)
 workers.main(workers.Workers)""", "{master}")
 
+GOAL = ("--set", "goals=[external.tasks.running == 4]")
+
+
+def changed(code: str) -> tuple[str, ...]:
+    """The correct framework, after this code has changed its class W."""
+    return (sys.executable, "-c", f"""import os, sys, time
+sys.path.insert(0, {os.path.dirname(MISTAKEN[1])!r})
+import workers
+from workers_repaired import RepairedWorkers as W
+{code}
+workers.main(W)""", "{master}")
+
+
+GREEDY = changed("workers.NEEDS['cpus'] = 5; print('too small')")
+QUITTING = changed("""updated = W.updated
+W.updated = lambda self, master, status: (master.call("TEARDOWN"), sys.exit("a bug")) if status["state"] == "TASK_FAILED" else updated(
+    self, master, status)""")
+# It ends with its stream, as Spark does.
+BRITTLE = changed("""run, start = W.run, W.__init__
+W.__init__ = lambda self, *more: start(self, *more) or self.info.update(failover_timeout=0)
+def once(self, master):
+    try:
+        run(self, master)
+    finally:
+        os._exit(1)
+W.run = once""")
+
 
 class CheckCase(unittest.TestCase):
     def setUp(self) -> None:
@@ -133,13 +160,64 @@ class Reports(CheckCase):
         return check.returncode, text
 
     def test_an_interrupted_check_is_no_pass(self) -> None:
-        self.assertEqual(self.interrupted_at(b"1 running, 49 waiting", "--jobs", "1", "--", *CORRECT)[0], 2)
+        self.assertEqual(self.interrupted_at(b"50 waiting; also a run without faults", "--jobs", "1", "--", *CORRECT)[0], 2)
         self.assertEqual(self.cases(), {"check": "incomplete"})
 
     def test_interrupted_shrinking_reports_the_failure(self) -> None:
         status, text = self.interrupted_at(b"shrinking", *ONE_SEED, "--jobs", "1", "--repeat", "100", "--", *CRASHING)
         self.assertEqual(status, 3)
         self.assertIn("crashed: 1 of 1 seed (7)", text)
+
+
+class WithoutFaults(CheckCase):
+    def test_a_failure_there_leaves_no_verdict_on_faults(self) -> None:
+        self.scenario.write_text(SCENARIO + FAULTS)
+        text = self.check(3, "--seeds", "3..6", *QUICKLY, "--", *CRASHING).stdout
+        self.assertRegex(text, r"(?s)crashed: without faults\n.*offers: it .* last words\n.*no verdict on faults\n$")
+        self.assertEqual((self.cases(), sorted(os.listdir(self.folder))), ({"seed 3": "crashed"}, ["junit.xml", "small.yaml"]))
+        again = text.partition("repeat with: ")[2].partition("\n")[0]
+        self.assertIn("1 of 1 seed failed without faults", self.run_here(3, "bash", "-c", again).stdout)
+
+    def test_no_seed_counts_before_that_run_has_passed(self) -> None:
+        slow = changed("workers.NEEDS['cpus'] = 5; W.heartbeat = lambda *_: os.environ['MESETA_SEED'] == '0' or os._exit(1)")
+        result = json.loads(self.check(2, "--seeds", "1..2", *QUICKLY, "--set", "faults=[{at: 0s, kind: restart, agents: rack}]",
+                                       "--fail-fast", "--json", "--", *slow).stdout)
+        self.assertEqual((result["without_faults"], result["seeds"], result["failures"]), ("no-verdict", 0, []))
+
+    def test_a_framework_that_fits_nowhere_is_not_accused(self) -> None:
+        ran = self.check(2, "--seeds", "1..2", *QUICKLY, *GOAL, "--", *GREEDY)
+        self.assertRegex(ran.stderr, r"(?s)launched no task.* it declined \d+ offers, the largest had cpus:4;.*mem:4096.*too small")
+        self.assertEqual(ran.stdout, "nothing was tested: the run without faults has no verdict\n")
+
+    def test_the_first_launch_has_the_whole_duration(self) -> None:
+        late = changed("""begun = time.monotonic()
+def heartbeat(self, master):
+    if not self.count and time.monotonic() > begun + 9:
+        self.count = 1
+        master.call("REVIVE")
+W.heartbeat = heartbeat""")
+        self.check(0, "--seeds", "1", "--faults", "none", "--speed", "1", "--settle", "3s", "--", *late, "--count", "0")
+
+    def test_a_repeat_needs_that_run_only_if_nothing_was_launched(self) -> None:
+        self.scenario.write_text(SCENARIO + FAULTS)
+        for status, command, result in ((3, MISTAKEN, ""), (2, GREEDY, "no-verdict")):
+            ran = self.check(status, *ONE_SEED, *GOAL, "--repeat", "0", "--json", "--", *command)
+            self.assertEqual(json.loads(ran.stdout)["without_faults"], result)
+
+
+class GivingUp(CheckCase):
+    def test_it_fails_with_a_goal_and_is_counted_without(self) -> None:
+        self.scenario.write_text(SCENARIO + "external: {tasks: [{duration: 3s, fail: 100%}]}")
+        self.assertRegex(self.check(3, *ONE_SEED, *GOAL, "--repeat", "0", "--", *QUITTING).stdout, r"(?s)\nmisses-goal: .*a bug\n")
+        self.assertIn("no seed failed, but the framework gave up in 1 of 1 seed (7)\n", self.check(0, *ONE_SEED, "--", *QUITTING).stdout)
+
+    def test_an_end_with_the_stream_is_told_once_and_is_no_failure(self) -> None:
+        text = self.check(0, "--seeds", "1..4", "--faults", "break_stream,new_leader", *QUICKLY, *GOAL, "--", *BRITTLE).stdout
+        self.assertEqual(text.count("failover_timeout of 0"), 1)
+
+    def test_such_a_framework_is_still_tested(self) -> None:
+        self.check(3, *ONE_SEED, *GOAL, "--repeat", "0", "--", *BRITTLE, "--count", "3")
+        self.assertEqual(self.cases(), {"seed 7": "misses-goal"})
 
 
 class Shrinking(CheckCase):
@@ -166,10 +244,12 @@ class Shrinking(CheckCase):
         self.scenario.write_text(SCENARIO + "jobs: [{name: job, command: ./job.sh, files: [job.sh]}]\n"
                                  "traces: [{format: swf, jobs: log.swf}]\nframeworks: [{name: log, trace: {}}]\n"
                                  "external: {faults: [{kind: lose_call, after: ACCEPT}]}")
+        in_seeds = [word.replace("workers.Workers.updated", "if os.environ['MESETA_SEED'] != '0': workers.Workers.updated")
+                    for word in CRASHING]
         mine = self.folder / "it's out/small-1.yaml"
         mine.parent.mkdir()
         mine.write_text("mine")
-        text = self.check(3, "--seeds", "1..2", "--faults", "none", *QUICKLY, "--repeat", "2", "--out", "it's out", "--", *CRASHING).stdout
+        text = self.check(3, "--seeds", "1..2", "--faults", "none", *QUICKLY, "--repeat", "2", "--out", "it's out", "--", *in_seeds).stdout
         self.assertIn("crashed: 2 of 2 seeds (1, 2)\n", text)
         self.assertIn("shrunk to no fault: it's out/small-1-2.yaml, which failed in 2 of 2 repetitions\n", text)
         self.assertEqual(text.count("repair: "), 1)

@@ -113,7 +113,8 @@ class Check:
 OWN_FILES = f"""set -e; test -e ../scenario.yaml; test -z "$(cat)$MESETA_MASTER$(ls {{folder}})"
     test "{{master}} {{folder}}" = "$MESOS_MASTER $MESETA_FOLDER"
     mkdir state $TMPDIR/state; touch state/x; chmod 0 state
-    echo $MESETA_SEED >> $NOTES/seeds; {STRAYS}; exec {WORKERS}"""
+    port=own; test ${{port}} = own; {PYTHON} -c "import socket; socket.socket().bind(('127.0.0.1', {{port}}))"
+    echo {{port}} >> $NOTES/ports; echo $MESETA_SEED >> $NOTES/seeds; {STRAYS}; exec {WORKERS}"""
 KILLED = f"""test -e $NOTES/strays && kill -0 $(cat $NOTES/strays) && exit 9
     {STRAYS}; until test -s $NOTES/strays; do sleep 0.1; done; echo $(ls {{folder}}) >> $NOTES/found; {WORKERS}"""
 
@@ -133,7 +134,7 @@ class WholeTrials(unittest.TestCase):
             "start script": Check(f"{WORKERS} > log & until grep -q RUNNING log; do sleep 0.1; done; sleep 0.5"),
             "helper": Check(f"{brief}; sleep 600 &", "--set", "external.tasks.duration=20s"),
             "failing helper": Check(f"{brief}; (sleep 0.5; exit 1) &", "--set", "external.tasks.duration=20s"),
-            "killed": Check(KILLED, "--set", "external.faults=[{kind: kill_framework, after: ACKNOWLEDGE, number: 4}]"),
+            "killed": Check(KILLED, "--repeat", "0", "--set", "external.faults=[{kind: kill_framework, after: ACKNOWLEDGE, number: 4}]"),
             "alone": Check(fragile),
             "supervised": Check(fragile, "--restart"),
             "looping": Check(f"echo >> $NOTES/starts; mkdir once && {fragile}", "--restart"),
@@ -144,6 +145,7 @@ class WholeTrials(unittest.TestCase):
         check = self.checks["own files"]
         self.assertEqual(check.ends_with(0)["tasks"], 12)
         self.assertEqual(sorted(check.noted("seeds")), ["1", "2", "3"])
+        self.assertEqual(len(set(check.noted("ports"))), 3)
         self.assertEqual(check.left(), [])
         self.assertFalse((check.source / "state").exists())
 

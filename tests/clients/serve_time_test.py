@@ -218,7 +218,7 @@ def launch(name, executor, needs="gpus"):
         # The stream is not ended while a fault waits for its trigger.
         external = "external: {tasks: [{duration: 1s}], faults: [{kind: lose_call, after: SUPPRESS}]}"
         scenario.write_text(ONE.replace("cpus:4", "cpus:4;gpus:1") + f"duration: 2m\n{external}\n{more}", encoding="utf-8")
-        done = meseta("check", str(scenario), "--seeds", "1..1", "--faults", "none", "--speed", "10", "--settle", "5s", "--out", folder,
+        done = meseta("check", str(scenario), "--seeds", "1..1", "--faults", "none", "--speed", "10", "--settle", "5s", "--repeat", "0",
                       "--", sys.executable, "-c", self.FRAMEWORK + program, PYTHONPATH=str(Path(__file__).resolve().parent))
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
@@ -229,7 +229,7 @@ for needs in ("cpus", "gpus"):
         launch(executor + needs, executor, needs)
         framework.state_of(executor + needs, "TASK_FINISHED")
 framework.call("SUPPRESS")
-while not framework.status_where(lambda status: False):  # Goals are not judged after a teardown.
+while not framework.status_where(lambda status: False):  # These goals are not judged after a teardown.
     framework.subscribe()
 """)
 
