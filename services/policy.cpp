@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/event/decoder.hpp"
+#include "engine/event/unreachable_status.hpp"
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
 #include "services/agent_rules.hpp"
@@ -270,6 +271,7 @@ void ServicesPolicy::agent_failed(AgentId agent, Time, Calls&) {
 }
 
 void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) {
+  if (precedes_cause(status)) return;
   Service* const service = state_.find(service_of(status.task));
   Instance* const instance = service == nullptr ? nullptr : service->find(instance_of(status.task));
   if (service != nullptr) touch(*service);

@@ -1,5 +1,6 @@
 #include "api/codec/tasks.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -8,10 +9,13 @@
 #include "api/codec/priorities.hpp"
 #include "api/codec/process_io.hpp"
 #include "api/codec/supervision.hpp"
+#include "api/command.hpp"
 #include "api/fields/unmet_fields.hpp"
 #include "api/task_limits.hpp"
 #include "api/volume_uses.hpp"
 #include "engine/base/try.hpp"
+#include "engine/event/unreachable_status.hpp"
+#include "engine/resources/text_cursor.hpp"
 
 namespace meseta::api {
 
@@ -109,6 +113,98 @@ Result<Ref<ExecutorInfo>> executor_info(const wire::ExecutorInfo& executor) {
                                .custom = custom});
 }
 
+// The functions below find what every agent would fail to start. They pass over what is only handed
+// to a custom executor, which can give it any meaning.
+
+Result<void> check_secrets(const wire::CommandInfo& command) {
+  const auto& variables = command.environment().variables();
+  const auto is_secret = [](const wire::Environment::Variable& variable) {
+    return variable.has_secret() || variable.type() == wire::Environment::Variable::SECRET;
+  };
+  if (std::none_of(variables.begin(), variables.end(), is_secret)) return {};
+  for (const auto& [name, secret] : command_from(command).secrets) {
+    const std::string field = "command.environment: variable " + quote_input(name) + ": ";
+    if (secret.kind != Secret::Kind::Value && secret.kind != Secret::Kind::Reference) {
+      return refuse(field + "secret: expected either one value or a reference, as its type says");
+    }
+    if (secret.value.find('\0') != std::string::npos) {
+      return refuse(field + "expected a secret without zero bytes; only a volume can have them");
+    }
+  }
+  return {};
+}
+
+Result<void> check_docker(const wire::ContainerInfo& container) {
+  if (!container.has_type() || container.type() != wire::ContainerInfo::DOCKER) return {};
+  if (!container.has_docker()) {
+    return refuse("container.docker: missing; expected it in a container of type DOCKER");
+  }
+  for (const wire::Parameter& parameter : container.docker().parameters()) {
+    if (parameter.key() != "name") continue;
+    return refuse(
+        "container.docker.parameters: 'name': the agent names the container; use network-alias or "
+        "label");
+  }
+  return {};
+}
+
+Result<void> of_executor(Result<void> checked) {
+  if (checked) return checked;
+  return refuse("executor." + checked.error().message);
+}
+
+Result<void> check_program(const wire::ExecutorInfo& executor) {
+  if (!executor.has_command()) {
+    return refuse("executor.command: missing; expected the program of a custom executor");
+  }
+  TRY(of_executor(check_secrets(executor.command())));
+  return of_executor(check_docker(executor.container()));
+}
+
+Result<void> check_start(const wire::TaskInfo& task) {
+  if (!task.has_executor()) {
+    TRY(check_secrets(task.command()));
+    return check_docker(task.container());
+  }
+  if (task.executor().type() != wire::ExecutorInfo::DEFAULT) return check_program(task.executor());
+  return refuse("executor.type: DEFAULT is for LAUNCH_GROUP; expected CUSTOM");
+}
+
+bool has_image(const wire::ContainerInfo& container) {
+  return !container.docker().image().empty() || container.mesos().has_image();
+}
+
+// A task inherits the container of a default executor, or only its image.
+Result<void> check_start(const wire::TaskInfo& task, const wire::ExecutorInfo& executor) {
+  if (executor.type() != wire::ExecutorInfo::DEFAULT) return check_program(executor);
+  TRY(check_secrets(task.command()));
+  if (!task.has_container()) return of_executor(check_docker(executor.container()));
+  if (task.container().docker().image().empty() && has_image(executor.container())) return {};
+  return check_docker(task.container());
+}
+
+Result<Ref<TaskInfo>> single_task(const wire::TaskInfo& task, const TaskDefaults& defaults) {
+  auto info = task_info(task, defaults);
+  if (info) TRY(check_start(task));
+  return info;
+}
+
+// A task that repeats the executor of its group is the same as one that does not.
+Result<Ref<TaskInfo>> group_task(const wire::TaskInfo& task, const wire::ExecutorInfo& executor,
+                                 const TaskDefaults& defaults) {
+  if (task.has_executor()) {
+    if (task.executor().SerializePartialAsString() != executor.SerializePartialAsString()) {
+      return refuse("executor: differs from the executor of the group; expected the same, or none");
+    }
+    wire::TaskInfo plain = task;
+    plain.clear_executor();
+    return group_task(plain, executor, defaults);
+  }
+  auto info = task_info(task, defaults);
+  if (info) TRY(check_start(task, executor));
+  return info;
+}
+
 Ref<TaskInfo> invalid_task(const wire::TaskInfo& task, const Refusal& refusal) {
   return make_ref(TaskInfo{.name = Text(task.task_id().value()),
                            .agent = agent_id(task.agent_id().value()),
@@ -119,7 +215,7 @@ Operation::Launch launch(const wire::Offer::Operation::Launch& from, const TaskD
   Operation::Launch launch;
   launch.tasks.reserve(static_cast<std::size_t>(from.task_infos_size()));
   for (const wire::TaskInfo& task : from.task_infos()) {
-    auto info = task_info(task, defaults);
+    auto info = single_task(task, defaults);
     launch.tasks.push_back(info ? *std::move(info) : invalid_task(task, info.error()));
   }
   return launch;
@@ -131,7 +227,8 @@ Operation::LaunchGroup launch_group(const wire::Offer::Operation::LaunchGroup& f
   if (auto valid = check_group_volumes(from); !valid) executor = tl::unexpected(valid.error());
   Operation::LaunchGroup group{.executor = executor.value_or(nullptr), .tasks = {}};
   for (const wire::TaskInfo& task : from.task_group().tasks()) {
-    auto info = executor ? task_info(task, defaults) : tl::unexpected(executor.error());
+    auto info =
+        executor ? group_task(task, from.executor(), defaults) : tl::unexpected(executor.error());
     group.tasks.push_back(info ? *std::move(info) : invalid_task(task, info.error()));
   }
   return group;
@@ -302,6 +399,7 @@ void write(const StatusUpdate& status, wire::TaskStatus& to) {
   if (status.agent.valid()) to.mutable_agent_id()->set_value(to_string(status.agent));
   if (status.uuid.valid()) to.set_uuid(bytes_of(status.uuid));
   to.set_timestamp(seconds_of(status.timestamp));
+  if (says_unreachable(status)) to.mutable_unreachable_time()->set_nanoseconds(status.timestamp.ns);
 }
 
 void write(const OperationStatus& status, const ResourceForm& form, wire::OperationStatus& to) {

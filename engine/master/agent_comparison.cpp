@@ -21,6 +21,7 @@
 #include "engine/master/quota_recovery.hpp"
 #include "engine/master/reported_operations.hpp"
 #include "engine/master/tasks.hpp"
+#include "engine/master/unreachable_tasks.hpp"
 #include "engine/master/updates.hpp"
 
 namespace meseta::master {
@@ -69,8 +70,8 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
                        .role = m.tasks[task].role});
     }
   }
-  // For an ended task the agent repeats the unacknowledged update, which the framework may know.
-  if (was_given_up && owner.info->partition_aware && !is_terminal(running.state)) {
+  // If earlier updates of an ended task still wait, the agent tells them and the end in order.
+  if (was_given_up && is_terminal(running.state) == is_terminal(m.tasks[task].told())) {
     // Many recorded histories have this text, and another one would change their digests.
     tell_of(m, task, m.tasks[task].told(), StatusReason::AgentReregistered, Text("Agent is back"),
             turn);
@@ -206,6 +207,7 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   agent.watched = true;
   turn.out.send(agent.session, AgentRegistered{agent.id, m.cluster});
   for (const Slot operation : reported.lost) say_operation(m, operation, turn);
+  take_unreachable_tasks(m, agent.id);
   compare(m, slot, message, std::exchange(agent.given_up, false), turn);
   for (const Slot framework : end_allotments_on_agent(m, slot, turn.now)) {
     const FrameworkRecord& owner = m.frameworks[framework];

@@ -1,10 +1,12 @@
 #include "engine/master/agents.hpp"
 
 #include <utility>
+#include <vector>
 
 #include "engine/base/probe.hpp"
 #include "engine/event/calls.hpp"
 #include "engine/event/registration_messages.hpp"
+#include "engine/event/unreachable_status.hpp"
 #include "engine/master/allotments.hpp"
 #include "engine/master/announce.hpp"
 #include "engine/master/executors.hpp"
@@ -15,6 +17,7 @@
 #include "engine/master/operations.hpp"
 #include "engine/master/spared_tasks.hpp"
 #include "engine/master/tasks.hpp"
+#include "engine/master/unreachable_tasks.hpp"
 #include "engine/master/updates.hpp"
 
 namespace meseta::master {
@@ -29,11 +32,14 @@ struct Fate {
 };
 
 constexpr Fate kUnreachable{TaskState::Unreachable, StatusReason::AgentRemoved,
-                            OperationState::Unreachable, "Agent is unreachable"};
+                            OperationState::Unreachable, kAgentIsUnreachable};
 constexpr Fate kShutDown{TaskState::Gone, StatusReason::AgentRemoved,
                          OperationState::GoneByOperator, "Agent was shut down"};
 constexpr Fate kLeft{TaskState::Lost, StatusReason::AgentRemoved, OperationState::GoneByOperator,
                      "Agent unregistered"};
+constexpr Fate kReplaced{TaskState::Lost, StatusReason::AgentRemoved,
+                         OperationState::GoneByOperator,
+                         "A new agent registered at the same address"};
 constexpr Fate kGone{TaskState::GoneByOperator, StatusReason::AgentRemovedByOperator,
                      OperationState::GoneByOperator, "Agent was marked gone"};
 
@@ -71,6 +77,23 @@ void remove_agent(State& m, Slot slot, const Fate& fate, const Turn& turn) {
   }
 }
 
+void tell_unreachable_tasks_gone(State& m, AgentId agent, const Turn& turn) {
+  for (const TaskId& task : take_unreachable_tasks(m, agent)) {
+    const Slot framework = m.frameworks.find(task.framework);
+    if (framework == kNoSlot) continue;
+    tell(m, framework,
+         {.framework = task.framework,
+          .agent = agent,
+          .task = task.name,
+          .timestamp = turn.now,
+          .state = kGone.state,
+          .latest_state = kGone.state,
+          .reason = kGone.reason,
+          .message = Text(kGone.message)},
+         turn);
+  }
+}
+
 // Later messages from the agent's process do not count for this agent.
 void forget_process(State& m, Slot slot) {
   const NodeId node = std::exchange(m.agents[slot].node, {});
@@ -80,6 +103,8 @@ void forget_process(State& m, Slot slot) {
 void release(State& m, Slot slot) {
   enter(m, slot, AgentState::Unreachable);
   forget_process(m, slot);
+  take_unreachable_tasks(m, m.agents[slot].id);
+  m.replaced.erase(m.agents[slot].id);
   m.agents.release(slot);
 }
 
@@ -115,6 +140,8 @@ void enter(State& m, Slot slot, AgentState state) {
   AgentRecord& agent = m.agents[slot];
   const bool was_in_transition = agent.in_transition();
   const bool was_awaited = agent.state == AgentState::Awaited;
+  if (agent.state == AgentState::Disconnected) m.disconnected.erase(agent.id);
+  if (state == AgentState::Disconnected) m.disconnected.insert(agent.id);
   agent.state = state;
   m.agents_in_transition += agent.in_transition();
   m.agents_in_transition -= was_in_transition;
@@ -158,6 +185,25 @@ void shut_down_agent(State& m, Slot slot, std::string_view reason, const Turn& t
   store_unreachable(m, {.agent = agent.id, .since = turn.now, .shut_down = told}, turn);
 }
 
+void replace_agent_at(State& m, const AgentInfo& fresh, const Turn& turn) {
+  if (fresh.ip.empty() || fresh.port.empty()) return;
+  std::vector<Slot> there;
+  for (const AgentId id : m.disconnected) {
+    const Slot slot = m.agents.find(id);
+    const AgentInfo& old = *m.agents[slot].info;
+    // Agents on different machines can have the same private address.
+    if (old.ip == fresh.ip && old.port == fresh.port && old.hostname == fresh.hostname)
+      there.push_back(slot);
+  }
+  // The agents of one process share its address, but each has its own ports.
+  if (there.size() != 1 || m.agents[there[0]].info->resources != fresh.resources) return;
+  const AgentId id = m.agents[there[0]].id;
+  disarm_agent(m, there[0], turn);
+  enter(m, there[0], AgentState::Condemned);
+  m.replaced.insert(id);
+  persist(m, AgentForgotten{id}, turn);
+}
+
 void on(State& m, const UnregisterAgent&, Slot slot, const Turn& turn) {
   // An agent can unregister only when it is registered.
   if (m.agents[slot].state != AgentState::Registered) {
@@ -177,6 +223,11 @@ void on_durable(State& m, const AgentUnreachable& record, const Turn& turn) {
   enter(m, slot, AgentState::Unreachable);
   ++m.stats.agents_unreachable;
   agent.given_up = true;
+  if (record.shut_down) {
+    take_unreachable_tasks(m, agent.id);
+  } else {
+    keep_unreachable_tasks(m, slot);
+  }
   remove_agent(m, slot, record.shut_down ? kShutDown : kUnreachable, turn);
   if (record.shut_down) forget_process(m, slot);
   forget_oldest(m, turn);
@@ -185,7 +236,9 @@ void on_durable(State& m, const AgentUnreachable& record, const Turn& turn) {
 void on_durable(State& m, const AgentForgotten& record, const Turn& turn) {
   const Slot slot = m.agents.find(record.agent);
   if (slot != kNoSlot) {
-    if (m.agents[slot].accounted) remove_agent(m, slot, kLeft, turn);
+    const bool replaced = m.replaced.contains(record.agent);
+    m.stats.agents_replaced += replaced;
+    if (m.agents[slot].accounted) remove_agent(m, slot, replaced ? kReplaced : kLeft, turn);
     release(m, slot);
   }
   forget_oldest(m, turn);
@@ -198,9 +251,10 @@ void on_durable(State& m, const AgentGone& record, const Turn& turn) {
   if (agent.session.valid()) turn.out.send(agent.session, ShutdownAgent{Text(kAgentIsGone), true});
   end_session(m, slot, turn);
   disarm_agent(m, slot, turn);
-  // If the agent was unreachable, frameworks have been told before.
+  // If the agent was unreachable, frameworks have been told of its failure before.
   const bool given_up = agent.state == AgentState::Unreachable;
   ++m.stats.agents_gone;
+  tell_unreachable_tasks_gone(m, agent.id, turn);
   if (!given_up) remove_agent(m, slot, kGone, turn);
   release(m, slot);
   stop_awaiting(m, turn);

@@ -85,17 +85,20 @@ void tell_outcome(State& m, Slot framework, OperationStatus status, const Turn& 
 void give_up_operation(State& m, Slot operation, OperationState state, const Text& message,
                        const Turn& turn) {
   OperationRecord& record = m.operations[operation];
-  if (!is_unfinished(record.status)) {
-    answer_caller(m, operation, turn);
-  } else {
+  const bool unfinished = is_unfinished(record.status);
+  if (unfinished) {
     record.status.state = state;
     record.status.message = message;
-    answer_caller(m, operation, turn);
-    if (record.framework != kNoSlot) {
-      OperationStatus status = record.status;
-      status.uuid = {};
-      tell_outcome(m, record.framework, std::move(status), turn);
-    }
+  }
+  answer_caller(m, operation, turn);
+  // An agent that is gone does not repeat a result that the framework may have missed.
+  if (record.framework != kNoSlot && (unfinished || state == OperationState::GoneByOperator)) {
+    OperationStatus status = record.status;
+    status.state = state;
+    status.message = message;
+    status.uuid = {};
+    if (!unfinished) status.converted = {};
+    tell_outcome(m, record.framework, std::move(status), turn);
   }
   remove_operation(m, operation);
 }

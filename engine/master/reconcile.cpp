@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "engine/base/probe.hpp"
+#include "engine/event/unreachable_status.hpp"
 #include "engine/master/updates.hpp"
 
 namespace meseta::master {
@@ -35,7 +36,7 @@ std::optional<Verdict> verdict_on_unknown(const State& m, AgentId id) {
                    Text("Reconciliation: Task is gone as its agent was shut down")};
   }
   if (agent.state == AgentState::Unreachable) {
-    return Verdict{TaskState::Unreachable, Text("Reconciliation: Task is unreachable")};
+    return Verdict{TaskState::Unreachable, Text(kTaskIsUnreachable)};
   }
   return Verdict{TaskState::Gone, Text("Reconciliation: Task is unknown to the agent")};
 }

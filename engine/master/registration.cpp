@@ -12,6 +12,7 @@
 #include "engine/master/foreign_agents.hpp"
 #include "engine/master/leadership.hpp"
 #include "engine/master/maintenance.hpp"
+#include "engine/master/operation_authorization.hpp"
 #include "engine/master/readmission.hpp"
 #include "engine/master/reported_operations.hpp"
 #include "engine/master/validation.hpp"
@@ -23,6 +24,17 @@ namespace {
 void refuse_agent(State& m, SessionId session, std::string_view reason, const Turn& turn) {
   ++m.stats.refusals;
   turn.out.send(session, ShutdownAgent{Text(reason)});
+}
+
+// Only for a new agent, so that a change of the ACLs ends no tasks. A refused one keeps trying.
+bool admits_reservations(State& m, const RegisterAgent& message, const Turn& turn) {
+  const auto allowed = authorize_static_reservations(m.authorizer, subject_of(message.principal),
+                                                     message.info->resources);
+  if (allowed) return true;
+  ++m.stats.refusals;
+  turn.out.send(turn.event.session, AgentRefused{Text(allowed.error().message)});
+  turn.out.close(turn.event.session);
+  return false;
 }
 
 // The id of the agent. If a known process sends none, it missed the answer on an earlier session.
@@ -162,14 +174,16 @@ void on(State& m, const RegisterAgent& message, const Turn& turn) {
     return refuse_agent(m, session, kAgentWasShutDown, turn);
   const bool fresh = slot == kNoSlot;
   if (fresh) {
-    // All ids of this epoch are known. The registry may have deleted older ones.
-    if (id.valid() && id.epoch >= m.epoch.value) {
+    // The registry may have forgotten an agent of this epoch or of an earlier one.
+    if (id.valid() && id >= AgentId{m.epoch.value, m.next_agent}) {
       return refuse_agent(m, session, "Agent id " + to_string(id) + " was never assigned", turn);
     }
+    if (!admits_reservations(m, message, turn)) return;
     // An agent of an earlier release could not store the cluster.
     const ClusterId cluster = message.earlier ? ClusterId{} : m.cluster_of_ids();
     const AgentId given = id.valid() ? id : AgentId{m.epoch.value, m.next_agent++, cluster};
-    slot = m.agents.make({.id = given, .info = message.info});
+    if (!id.valid()) replace_agent_at(m, *message.info, turn);
+    slot = m.agents.make({.id = given, .info = message.info, .given_up = id.valid()});
   }
   AgentRecord& agent = m.agents[slot];
   if (agent.state == AgentState::Condemned) {  // It must repeat the message.

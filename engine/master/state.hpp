@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -105,6 +106,7 @@ struct KeptRoom {
 struct JobAllocations;
 using Allotments [[deprecated("use JobAllocations")]] = JobAllocations;
 struct Preemption;
+struct UnreachableTasks;
 
 struct State {
   explicit State(MasterOptions chosen)
@@ -170,6 +172,10 @@ struct State {
   Time elected;
   bool has_services = false;        // A namespace has declared some.
   std::vector<KeptRoom> kept_room;  // That is not offered yet.
+
+  std::shared_ptr<UnreachableTasks> unreachable_tasks;  // Null before the first.
+  std::set<AgentId> disconnected;                       // The agents in this state.
+  std::set<AgentId> replaced;  // Those that are being removed for a new agent.
 };
 
 }  // namespace meseta::master

@@ -60,6 +60,8 @@ struct MasterStats {
   std::uint64_t lost_cpu_ms = 0;                // Their CPUs times their run time until the kill.
   std::uint64_t lost_gpu_ms = 0;
 
+  std::uint64_t agents_replaced = 0;  // Removed because a new agent has their address.
+
   [[nodiscard]] std::uint64_t decisions() const { return offers_made + accepts + refusals; }
 };
 

@@ -11,6 +11,7 @@
 #include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/preemption/preemption_state.hpp"
 #include "engine/master/reconcile.hpp"
+#include "engine/master/unreachable_tasks.hpp"
 
 namespace meseta::master {
 
@@ -53,6 +54,7 @@ Slot add_task(State& m, TaskRecord record) {
   record.history.add(record.state);
   const Slot agent = record.agent;
   const Slot framework = record.framework;
+  if (m.unreachable_tasks) forget_unreachable_task(m, {m.frameworks[framework].id, record.name});
   m.agents[agent].described_bytes += described_bytes(*record.info);
   const Slot task = m.tasks.make(std::move(record));
   m.tasks.enroll(m.agents[agent].tasks, task);

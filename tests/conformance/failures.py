@@ -6,7 +6,6 @@ import threading
 from typing import Any
 
 from case import Agent, Case, Master, until
-from marks import Cause, Difference
 from messages import Json, capabilities
 from peers import Scheduler
 from tcp_relay import TcpRelay, end, pump
@@ -15,9 +14,6 @@ AWARE: Json = {"capabilities": capabilities("PARTITION_AWARE"), "checkpoint": Tr
 UNAWARE: Json = {"checkpoint": True}
 AT_ONCE = ("--agent-reregister-timeout", "10ms")  # For a master that awaits no agent after a restart.
 PATIENT = ("--agent-reregister-timeout", "10m")
-
-UNREACHABLE_TIME = Difference("`unreachable_time` of a task's status", "says when the agent was marked unreachable", "is absent",
-                              Cause.MISSING)
 
 
 class LossyLink(TcpRelay):

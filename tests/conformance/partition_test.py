@@ -4,20 +4,13 @@ import time
 import unittest
 
 from case import QUICK_LOSS, Agent, Master, until
-from failures import AT_ONCE, AWARE, PATIENT, UNAWARE, UNREACHABLE_TIME, FailureCase, framework_of, task_lists
+from failures import AT_ONCE, AWARE, PATIENT, UNAWARE, FailureCase, framework_of, task_lists
 from marks import Cause, Difference, also_v0, differs, mesos
 from messages import Json, value
 from peers import Scheduler
 from streams import END
 from v0_peer import V0Scheduler
 
-SILENT_RETURN = Difference("an unreachable agent returns with a task of a framework that is not partition-aware",
-                           "the framework gets the state of the task", "it gets nothing", Cause.MISSING)
-END_NOT_TOLD = Difference("an unreachable agent returns with a task that has ended",
-                          "the master reports the state before the executor's update comes", "only the executor's update comes",
-                          Cause.MISSING)
-UNCOUNTED_LOSS = Difference("`master/tasks_lost`, if an agent becomes unreachable while the framework is away", "counts the task",
-                            "does not", Cause.MISSING)
 SAME_IN_PAGES = Difference("an unreachable task of a framework that is not partition-aware, in pages and gauges", "`TASK_LOST`",
                            "`TASK_UNREACHABLE`, as for all frameworks", Cause.BETTER, "an operator sees that the task may still run")
 LISTED_AS_GONE = Difference("an unreachable agent returns without a task", "the task is in no list",
@@ -100,7 +93,7 @@ class Partitions(PartitionCase):
         self.assert_metrics(master, {"tasks_lost": 0})
 
     @mesos("PartitionTest.ReregisterSlaveNotPartitionAware")
-    @differs(SAME_IN_PAGES, SILENT_RETURN, UNREACHABLE_TIME)
+    @differs(SAME_IN_PAGES)
     def test_a_task_is_lost_for_an_unaware_framework_and_runs_again_when_its_agent_returns(self) -> None:
         master, agent, scheduler = self.cluster(*AT_ONCE, relayed=True, **UNAWARE)
         self.running(scheduler)
@@ -117,7 +110,6 @@ class Partitions(PartitionCase):
         self.assert_has(scheduler.update("t"), state="TASK_RUNNING")
 
     @mesos("PartitionTest.PartitionedSlaveReregistrationMasterFailover")
-    @differs(SILENT_RETURN, UNREACHABLE_TIME)
     def test_the_tasks_of_an_agent_that_returns_to_the_next_master_run_on(self) -> None:
         master, agent, unaware = self.cluster(*AT_ONCE, relayed=True, failover_timeout=3600, **UNAWARE)
         self.running(unaware)
@@ -139,7 +131,6 @@ class Partitions(PartitionCase):
         self.assert_has(unaware.update("t"), state="TASK_RUNNING")
 
     @mesos("PartitionTest.PartitionedSlaveOrphanedTask")
-    @differs(UNREACHABLE_TIME)
     def test_the_unreachable_task_of_a_removed_framework_is_ended_when_its_agent_returns(self) -> None:
         master, agent, scheduler = self.cluster(*AT_ONCE, relayed=True, **AWARE)
         executor = self.running(scheduler)
@@ -159,7 +150,7 @@ class Partitions(PartitionCase):
         self.assertIn("unreachable_time", unreachable)
 
     @mesos("PartitionTest.DisconnectedFramework")
-    @differs(SAME_IN_PAGES, UNCOUNTED_LOSS, UNREACHABLE_TIME)
+    @differs(SAME_IN_PAGES)
     def test_a_framework_that_was_away_learns_by_reconciliation_that_its_agent_is_lost(self) -> None:
         master, agent, scheduler = self.cluster(*QUICK_LOSS, relayed=True, failover_timeout=3600, **UNAWARE)
         self.running(scheduler)
@@ -177,7 +168,6 @@ class Partitions(PartitionCase):
         self.assertIn("unreachable_time", status)
 
     @mesos("ReconciliationTest.PartitionedAgentThenMasterFailover")
-    @differs(UNREACHABLE_TIME)
     def test_the_next_master_knows_since_when_an_agent_is_unreachable(self) -> None:
         master, agent, scheduler = self.cluster(*AT_ONCE, relayed=True, failover_timeout=3600, **UNAWARE)
         self.running(scheduler)
@@ -239,14 +229,12 @@ class Partitions(PartitionCase):
         return lost, updates
 
     @mesos("PartitionTest.TaskCompletedOnPartitionedAgent")
-    @differs(UNREACHABLE_TIME)
     def test_a_lost_task_that_has_finished_meanwhile_is_reported_when_its_agent_returns(self) -> None:
         lost, updates = self.finish_while_unreachable("TASK_LOST", "TASK_LOST", **UNAWARE)
         self.assert_has(updates[0], state="TASK_FINISHED", agent_id=lost["agent_id"])
         self.assertIn("unreachable_time", lost)
 
     @mesos("PartitionTest.PartitionAwareTaskCompletedOnPartitionedAgent")
-    @differs(UNREACHABLE_TIME, END_NOT_TOLD)
     def test_an_unreachable_task_that_has_finished_meanwhile_is_reported_by_master_and_executor(self) -> None:
         unreachable, updates = self.finish_while_unreachable("TASK_UNREACHABLE", "TASK_GONE", **AWARE)
         self.assert_has(updates[0], state="TASK_FINISHED", source="SOURCE_MASTER", reason="REASON_AGENT_REREGISTERED")
@@ -278,7 +266,6 @@ class ForgottenAgents(PartitionCase):
         return [(agent, self.lose(agent, scheduler)) for agent in agents]
 
     @mesos("PartitionTest.RegistryGcByCount", "PartitionTest.RegistryGcByCountManySlaves")
-    @differs(UNREACHABLE_TIME)
     def test_only_the_latest_unreachable_agents_are_remembered(self) -> None:
         master, first, scheduler = self.cluster(*AT_ONCE, "--registry-max-agent-count", "1", relayed=True, failover_timeout=3600,
                                                 **AWARE)
@@ -302,7 +289,6 @@ class ForgottenAgents(PartitionCase):
         self.assertEqual(latest[0]["unreachable_time"], latest[1].get("unreachable_time"))
 
     @mesos("PartitionTest.RegistryGcRace")
-    @differs(UNREACHABLE_TIME)
     def test_an_agent_returns_between_one_that_is_forgotten_and_one_that_is_remembered(self) -> None:
         master = self.master(*AT_ONCE, "--registry-max-agent-count", "1")
         scheduler = self.scheduler(master, **AWARE)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/event/unreachable_status.hpp"
 #include "model/components/simulated_team.hpp"
 #include "services/host.hpp"
 #include "services/job_runs.hpp"
@@ -134,6 +135,7 @@ void ServiceChecker::restored(std::size_t, Time) {
 }
 
 void ServiceChecker::heard(const StatusUpdate& status) {
+  if (precedes_cause(status)) return;
   auto& tasks = tasks_[services::service_of(status.task)];
   const auto found = tasks.find(services::instance_of(status.task));
   if (found == tasks.end()) return;

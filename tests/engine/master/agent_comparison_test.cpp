@@ -182,8 +182,8 @@ TEST_F(MasterComeback, TasksComeBackWithWhatIsKnownOfTheirHealth) {
   EXPECT_EQ(m.heard(kFramework)[0].details, healthy.details);
 }
 
-// The framework may already know the terminal state. The agent sends the unacknowledged updates.
-TEST_F(MasterComeback, OfATaskThatHasEndedTheMasterSaysNothing) {
+// The agent sends the unacknowledged updates in order.
+TEST_F(MasterComeback, AnEndIsNotToldBeforeAnEarlierUpdateThatWaits) {
   m.report(PeerSilent{NodeId{kAgent.value}, m.now()});
   m.store();
 

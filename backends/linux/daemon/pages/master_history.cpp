@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "api/page_fields.hpp"
+#include "engine/event/unreachable_status.hpp"
 
 namespace meseta {
 
@@ -182,6 +183,7 @@ void MasterHistory::note_sent(const Body& message, Time now) {
     }
     case kind_of<UpdateForward>: {
       const StatusUpdate& status = message.as<UpdateForward>().status;
+      if (precedes_cause(status)) return;
       // The time of this answer is not that of the state.
       if (status.reason == StatusReason::Reconciliation && !is_terminal(status.state)) return;
       if (reached_at(status.framework, status.task, status.state) != nullptr) return;

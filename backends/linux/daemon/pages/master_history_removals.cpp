@@ -89,7 +89,13 @@ RemovedTask MasterHistory::removed_task(const StatusUpdate& last, const Ref<Task
 
 void MasterHistory::note_task_removed(const MasterNews& news) {
   RemovedTask task = removed_task(news.status, news.task);
-  if (!is_terminal(task.state())) return removed_.add_unreachable(std::move(task));
+  if (!is_terminal(task.state())) {
+    if (news.framework && !news.framework->partition_aware) {
+      uncounted_.push_back(news.status);
+      uncounted_.back().state = TaskState::Lost;
+    }
+    return removed_.add_unreachable(std::move(task));
+  }
   add_ended(std::move(task));
   uncounted_.push_back(news.status);
 }
