@@ -22,6 +22,11 @@ void Agent::handle(const Event& event, Time now, Outbox& out) {
 
 void Agent::prefetch(const Event& event, int step) const { agent::prefetch(state_, event, step); }
 
+Ref<TaskInfo> Agent::find_task(const TaskId& task) const {
+  const agent::Slot slot = state_.tasks.find(task.framework, task.name);
+  return slot == agent::kNoSlot ? nullptr : state_.tasks[slot].info;
+}
+
 std::vector<RunTask> Agent::launched() const { return agent::launched(state_); }
 
 std::vector<CompletedTask> Agent::running() const {

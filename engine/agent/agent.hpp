@@ -47,6 +47,7 @@ class Agent : public Component {
   [[nodiscard]] std::vector<OperationStatus> operations() const {
     return state_.outcomes.statuses();
   }
+  [[nodiscard]] Ref<TaskInfo> find_task(const TaskId& task) const;  // Null if it has none.
   // What the launcher was asked to run, custom executors included.
   [[nodiscard]] std::vector<RunTask> launched() const;
   // The tasks that the agent has, with their states, and the latest ones that are completed.

@@ -25,6 +25,7 @@ struct CustomExecutor {
     bool silent = false;     // The executor has sent no update of it since.
     std::size_t untold = 0;  // Bytes of its updates that the framework has not acknowledged.
     std::optional<Duration> killed;  // The grace, if the task was killed.
+    bool grace_named = false;        // A kill has named that grace, so the executor is told it.
   };
   struct Heard {
     Uuid uuid;  // The update's.
@@ -43,6 +44,7 @@ struct CustomExecutor {
   SessionId session;       // Invalid while it is not connected.
   std::vector<Task> tasks;
   std::vector<Heard> heard;  // The latest updates.
+  bool started = false;      // Its program has begun to run.
 };
 
 }  // namespace meseta

@@ -58,9 +58,14 @@ TaskStatus end_of(const CustomExecutor& executor, const CustomExecutor::Task& ta
   TaskStatus status{.timestamp = now, .message = ended.message, .state = TaskState::Failed};
   if (executor.recovered && (unknown || executor.overdue)) {
     status.message = Text("The task's executor did not reregister after the agent restarted");
-    status.state = task.silent ? TaskState::Dropped : TaskState::Gone;
+    // One that still ran may have started the task without a word.
+    const bool unstarted = task.silent && unknown;
+    status.state = unstarted ? TaskState::Dropped : TaskState::Gone;
     status.reason =
-        task.silent ? StatusReason::AgentRestarted : StatusReason::ExecutorReregistrationTimeout;
+        unstarted ? StatusReason::AgentRestarted : StatusReason::ExecutorReregistrationTimeout;
+  } else if (executor.overdue && !executor.started) {
+    status.message = Text("The container of the task's executor did not start in time");
+    status.reason = StatusReason::ContainerLaunchFailed;
   } else if (executor.overdue) {
     status.message = Text("The task's executor did not register in time");
     status.reason = StatusReason::ExecutorRegistrationTimeout;
@@ -200,14 +205,16 @@ void CustomExecutors::give(Executor& executor, Outbox& out) {
   }
 }
 
-bool CustomExecutors::kill(FrameworkId framework, const TaskInfo& task, Duration grace, Time now,
-                           Outbox& out) {
+bool CustomExecutors::kill(FrameworkId framework, const TaskInfo& task,
+                           std::optional<Duration> grace, Time now, Outbox& out) {
   Executor* const executor = find(framework, task.executor->name);
   if (executor == nullptr) return true;
   Task* const its = first_of(executor->tasks, named(task.name));
   if (its == nullptr) return true;
   if (its->given) {
-    its->killed = grace;  // Repeated when the executor registers again.
+    // Repeated when the executor registers again.
+    if (grace || !its->killed) its->killed = grace.value_or(task.kill_grace);
+    its->grace_named |= grace.has_value();
     if (executor->session.valid()) {
       out.send(executor->session, KillTask{framework, task.name, grace});
     }
@@ -252,9 +259,9 @@ void CustomExecutors::subscribe(const SubscribeExecutor& message, SessionId sess
     return shut_down(*executor, now, out);
   }
   for (const Task& task : executor->tasks) {
-    if (task.killed) {
-      out.send(session, KillTask{executor->framework, task.info->name, task.killed});
-    }
+    if (!task.killed) continue;
+    out.send(session, KillTask{executor->framework, task.info->name,
+                               task.grace_named ? task.killed : std::nullopt});
   }
   give(*executor, out);
 }
@@ -363,6 +370,13 @@ void CustomExecutors::alarm(std::uint64_t owner, Outbox& out) {
   executor->overdue = executor->phase == Phase::Starting;
   executor->phase = Phase::Ending;
   out.kill(executor->framework, process_name(executor->info->name), Duration{});
+}
+
+void CustomExecutors::started(const TaskStarted& report_of) {
+  const std::string_view name = report_of.task.view();
+  if (!name.starts_with(kMark)) return;
+  Executor* const executor = find(report_of.framework, Text(name.substr(1)));
+  if (executor != nullptr) executor->started = true;
 }
 
 bool CustomExecutors::ended(const TaskEnded& report_of, Time now, Outbox& out) {

@@ -66,8 +66,9 @@ class CustomExecutors {
 
   // True: the executor's process starts for this task.
   bool assign(FrameworkId framework, const Ref<TaskInfo>& task, Time now, Outbox& out);
-  // False: the task and its group never reached the executor.
-  bool kill(FrameworkId framework, const TaskInfo& task, Duration grace, Time now, Outbox& out);
+  // Without a grace the executor chooses one. False: the task and its group never reached it.
+  bool kill(FrameworkId framework, const TaskInfo& task, std::optional<Duration> grace, Time now,
+            Outbox& out);
   // Of one framework, or of all. Their tasks are reported when they have ended.
   void shut_down(std::optional<FrameworkId> framework, Time now, Outbox& out);
   void shut_down(const ShutdownExecutor& message, Time now, Outbox& out);
@@ -94,6 +95,7 @@ class CustomExecutors {
 
   void closed(SessionId session);
   void alarm(std::uint64_t owner, Outbox& out);
+  void started(const TaskStarted& report);
   // False: the report is about no executor.
   [[nodiscard]] bool ended(const TaskEnded& report, Time now, Outbox& out);
 

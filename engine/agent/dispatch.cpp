@@ -114,6 +114,9 @@ void dispatch(State& a, const Turn& turn) {
     case kind_of<AgentTotal>:
       if (!event.session.valid()) lend(a, event.as<AgentTotal>().total, turn);
       return;
+    case kind_of<UnregisterAgent>:
+      if (!event.session.valid()) leave_cluster(a, turn);
+      return;
     default:
       // Another session is an executor's, or an earlier one with a master, whose late messages the
       // switch for executors ignores.

@@ -124,6 +124,14 @@ void on_shutdown_agent(State& a, const ShutdownAgent& message, const Turn& turn)
   if (!await_last_tasks(a, turn)) a.link.restart(turn.now, turn.out);
 }
 
+void leave_cluster(State& a, const Turn& turn) {
+  if (a.standing != Standing::Unregistered) turn.out.send(a.link.session(), UnregisterAgent{});
+  a.shutting_down = false;
+  disconnect(a, turn);
+  kill_silently(a, {}, turn);
+  a.link.suspend(turn.out);
+}
+
 bool await_last_tasks(State& a, const Turn& turn) {
   a.shutting_down = a.tasks.size() + a.custom_executors.size() > 0;
   if (a.shutting_down) a.link.suspend(turn.out);

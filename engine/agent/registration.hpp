@@ -24,6 +24,9 @@ void disconnect(State& a, const Turn& turn);
 
 // The agent kills all its tasks. Unless it is gone for good it then registers as a new agent.
 void on_shutdown_agent(State& a, const ShutdownAgent& message, const Turn& turn);
+// The agent tells the master if it can, and kills all its tasks. This process registers no more;
+// the next one does so with the same id.
+void leave_cluster(State& a, const Turn& turn);
 // True: tasks or executors of the id given up still run, and no session is opened before they end.
 [[nodiscard]] bool await_last_tasks(State& a, const Turn& turn);
 // Opens a session again if the agent waited for this, and nothing runs.

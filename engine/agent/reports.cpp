@@ -27,7 +27,8 @@ TaskStatus lost(TaskState state, Time now) {
 
 void on_task_started(State& a, const TaskStarted& report, const Turn& turn) {
   const Slot slot = a.tasks.find(report.framework, report.task);
-  if (slot == kNoSlot || a.tasks[slot].muted) return;
+  if (slot == kNoSlot) return a.custom_executors.started(report);
+  if (a.tasks[slot].muted) return;
   const HostedTask& task = a.tasks[slot];
   const Ref<Supervision> terms = task.info->supervision;
   const bool late =

@@ -25,6 +25,33 @@ void explain(const HostedTask& task, TaskStatus& status) {
   status.reason = StatusReason::MaxCompletionTimeReached;
 }
 
+// A framework that knows the state learns that the agent will not come back.
+void explain_departure(const State& a, const HostedTask& task, TaskStatus& status) {
+  if (!task.drained || status.state != TaskState::Killed || !a.drain || !a.drain->mark_gone) return;
+  const Ref<FrameworkInfo> owner = a.owners.find(task.framework);
+  if (owner && owner->partition_aware) status.state = TaskState::GoneByOperator;
+}
+
+// Asks the launcher or the custom executor to end the task. False: it never reached its executor.
+bool request_end(State& a, const HostedTask& task, std::optional<Duration> grace,
+                 const Turn& turn) {
+  const Duration own = task.info->kill_grace;
+  if (a.drain && a.drain->grace_max) grace = std::min(grace.value_or(own), *a.drain->grace_max);
+  if (has_custom_executor(task)) {
+    return a.custom_executors.kill(task.framework, *task.info, grace, turn.now, turn.out);
+  }
+  turn.out.kill(task.framework, task.name, grace.value_or(own));
+  return true;
+}
+
+// The launcher keeps the earlier of two deadlines. A kill that names no grace leaves it as it is,
+// because masters and schedulers repeat kills in this form.
+void kill_again(State& a, const HostedTask& task, std::optional<Duration> grace, const Turn& turn) {
+  if (task.muted || (!grace && !has_custom_executor(task))) return;
+  request_end(a, task, grace, turn);
+  handle_executor_reports(a, turn);
+}
+
 // The task runs no more, or never will. Releases what it had, and its executor with the last of its
 // tasks.
 void release(State& a, Slot slot, const Turn& turn) {
@@ -62,6 +89,8 @@ void on_kill_task(State& a, const KillTask& message, const Turn& turn) {
   const Slot slot = a.tasks.find(message.framework, message.task);
   if (slot == kNoSlot) return;
   if (message.preemption) return preempt_task(a, slot, message.preemption, turn);
+  const HostedTask& task = a.tasks[slot];
+  if (task.killed && task.phase == Phase::Launched) return kill_again(a, task, message.grace, turn);
   kill_task(a, slot, message.grace, turn);
 }
 
@@ -97,6 +126,7 @@ void kill_task(State& a, Slot slot, std::optional<Duration> grace, const Turn& t
                       .state = TaskState::Killed,
                       .reason = task.drained ? StatusReason::AgentDraining
                                              : StatusReason::TaskKilledDuringLaunch};
+    explain_departure(a, task, status);
     if (a.victims) explain_victim(a, slot, status);
     report_status(a, slot, std::move(status), turn);
     return kill_group(a, slot, turn);
@@ -104,13 +134,10 @@ void kill_task(State& a, Slot slot, std::optional<Duration> grace, const Turn& t
   if (task.killed || task.phase == Phase::Ended) return;
   task.killed = true;
   a.supervisor.end(slot, turn.out);
-  Duration span = grace.value_or(task.info->kill_grace);
-  if (a.drain && a.drain->grace_max) span = std::min(span, *a.drain->grace_max);
-  if (!has_custom_executor(task)) {
-    report_transition(a, slot, TaskState::Killing, turn);
-    return turn.out.kill(task.framework, task.name, span);
-  }
-  const bool given = a.custom_executors.kill(task.framework, *task.info, span, turn.now, turn.out);
+  const bool custom = has_custom_executor(task);
+  if (!custom && !task.overdue) report_transition(a, slot, TaskState::Killing, turn);
+  const bool given = request_end(a, task, grace, turn);
+  if (!custom) return;
   handle_executor_reports(a, turn);
   if (!given) kill_group(a, slot, turn);  // Otherwise the executor does that.
 }
@@ -143,6 +170,7 @@ void end_task(State& a, Slot slot, TaskStatus status, const Turn& turn) {
     return register_if_empty(a, turn);
   }
   explain(task, status);
+  explain_departure(a, task, status);
   if (a.victims) explain_victim(a, slot, status);
   const bool succeeded = status.state == TaskState::Finished;
   const Ref<TaskInfo> info = task.info;

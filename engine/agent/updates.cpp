@@ -20,6 +20,14 @@ StatusUpdate update_of(AgentId agent, const HostedTask& task, const TaskStatus& 
   return update;
 }
 
+// No health is checked before a task runs, or once it is being killed.
+Ref<StatusDetails> without_health(const Ref<StatusDetails>& details) {
+  if (!details || !details->healthy) return details;
+  StatusDetails rest = *details;
+  rest.healthy.reset();
+  return lasting(make_ref(std::move(rest)));
+}
+
 }  // namespace
 
 void on_ack(State& a, const AckForward& message, const Turn& turn) {
@@ -72,7 +80,7 @@ void report_transition(State& a, Slot slot, TaskState state, const Turn& turn) {
                 {.timestamp = turn.now,
                  .state = state,
                  .source = StatusSource::Executor,
-                 .details = a.tasks.details(slot)},
+                 .details = without_health(a.tasks.details(slot))},
                 turn);
 }
 

@@ -199,7 +199,7 @@ class Guards(AgentTest):
         self.assert_logged("--authenticate-http-executors")
 
     def test_without_the_protocol_the_task_names_the_flag(self) -> None:
-        self.start("--executor-registration-timeout=100ms")
+        self.start("--executor-registration-timeout=1s")
         self.launch("t", executor=INFO)
         self.assertIn("--v0-api", self.update("t", "TASK_FAILED")["message"])
 

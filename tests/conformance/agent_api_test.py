@@ -18,6 +18,7 @@ MEGABYTE = bytes(range(256)) * 4096
 ENDED_TASK = Difference("an executor ends without an update while its framework or agent is shut down",
                         "the agent lists its task in `terminated_tasks` as `TASK_RUNNING`", "in `completed_tasks`, with a terminal state",
                         Cause.BETTER, "a task that has ended is not shown as running")
+FORGOTTEN_TASKS = Difference("completed tasks of an agent after its restart", "are listed", "are not", Cause.MISSING)
 ONLY_THE_ID = Difference("`info` in an agent's `GET_OPERATIONS`", "the whole operation", "only its id", Cause.MISSING)
 NEEDLESS_HEADER = Difference("`Message-Content-Type` in a request to an agent that is no stream", "415", "ignored", Cause.RELEASED,
                              "clients that always send it keep working")
@@ -79,7 +80,7 @@ class State(ApiCase):
         self.assert_completed(agent)
 
     @mesos("AgentAPITest.GetStateWithNonTerminalCompletedTask")
-    @differs(ENDED_TASK)
+    @differs(FORGOTTEN_TASKS, ENDED_TASK)
     def test_a_task_that_ended_with_its_agent_is_listed_after_the_next_start(self) -> None:
         _, agent, scheduler = self.cluster(checkpoint=True)
         executor = self.running(scheduler)

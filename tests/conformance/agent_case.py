@@ -11,7 +11,11 @@ from messages import Json, amounts, capabilities, resources, task, value
 from peers import Executor, Scheduler
 from streams import Patience
 
-SOFT_LIMITS = Difference("statistics of a container", "have `cpus_soft_limit` and `mem_soft_limit_bytes`", "lack them", Cause.MISSING)
+EARLY_STARTING = Difference("`TASK_STARTING` of a command", "comes when its files and its image are fetched",
+                            "comes first, also if the command then fails or is killed before it starts", Cause.BETTER,
+                            "during a long pull a framework knows that the task has reached its agent, and its container")
+AGENT_ACL = Difference("`run_tasks` in the `--acls` of an agent", "a task that is not permitted gets `TASK_ERROR`",
+                       "restricts only the agent's operator API, and the agent warns of that. The masters decide on tasks", Cause.RELEASED)
 
 ALL = {"cpus": 2, "mem": 1024, "disk": 1024}
 AWARE = capabilities("PARTITION_AWARE")

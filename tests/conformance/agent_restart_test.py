@@ -10,7 +10,7 @@ import subprocess
 import unittest
 import uuid
 
-from agent_case import ALL, AWARE, SOFT_LIMITS, AgentCase, executors, for_groups, members, offered, paused, restart, stop
+from agent_case import ALL, AWARE, AgentCase, executors, for_groups, members, offered, paused, restart, stop
 from case import QUICK_LOSS, Agent, until
 from cluster import free_port
 from marks import Cause, Difference, also_v0, differs, mesos
@@ -24,15 +24,11 @@ ANY_CHANGE = Difference("an agent restarts with other resources, attributes, hos
                         "it does not start, unless `--reconfiguration_policy=additive` permits the change",
                         "it starts, and ends the tasks that no longer fit", Cause.BETTER,
                         "nobody has to delete its records, which would end all its tasks")
-LEAVING = Difference("`SIGUSR1` to an agent", "it ends its tasks and leaves the cluster", "it ends as in a crash", Cause.MISSING)
 GOES_ON = Difference("an agent restarts while it launches a command", "`TASK_FAILED`", "the launch goes on", Cause.BETTER,
                      "the restart costs no task")
 VANISHED = Difference("the container of a task was killed while its agent was down", "`TASK_FAILED`",
-                      "`TASK_LOST`, or `TASK_GONE` if the framework is partition-aware", Cause.MISSING)
-NEVER_SUBSCRIBED = Difference("an executor subscribes neither before nor after a restart of its agent",
-                              "`REASON_EXECUTOR_REREGISTRATION_TIMEOUT`", "`REASON_AGENT_RESTARTED`", Cause.MISSING)
-SAME_ADDRESS = Difference("a new agent registers at the address of a disconnected one", "the old one is removed, and its tasks are lost",
-                          "the old one stays until `--agent-reregister-timeout`", Cause.MISSING)
+                      "`TASK_LOST`, or `TASK_GONE` if the framework is partition-aware", Cause.BETTER,
+                      "as after a reboot, the task is not to blame, so it does not count as a failure")
 
 PATIENT = ("--executor-reregistration-timeout", "1h")
 IMPATIENT = ("--executor-reregistration-timeout", "20ms")
@@ -172,7 +168,6 @@ class Commands(AgentCase):
         self.assert_can_be_killed(scheduler, "b")
 
     @mesos("MesosContainerizerSlaveRecoveryTest.ResourceStatistics")
-    @differs(SOFT_LIMITS)
     @also_v0
     def test_a_recovered_container_has_its_limits(self) -> None:
         _, agent, scheduler = self.cluster(checkpoint=True)
@@ -209,14 +204,14 @@ class Commands(AgentCase):
 
     @mesos("SlaveRecoveryTest.RecoverTerminatedHTTPExecutor")
     @differs(VANISHED)
-    def test_a_task_whose_container_was_killed_meanwhile_has_failed(self) -> None:
+    def test_a_task_whose_container_was_killed_meanwhile_is_lost(self) -> None:
         _, agent, scheduler = self.cluster(checkpoint=True)
         pids = run_with_pids(agent, scheduler)
         stop(agent)
         end_processes(pids)
         restart(agent)
         self.assert_offered(scheduler)
-        scheduler.until("t", "TASK_FAILED")
+        self.assertNotIn("--v0-api", scheduler.until("t", "TASK_LOST")["message"])
 
     @mesos("SlaveRecoveryTest.RestartBeforeContainerizerLaunch")
     @differs(GOES_ON)
@@ -310,7 +305,6 @@ class Executors(AgentCase):
             self.assertEqual(one.next("SHUTDOWN"), {})
 
     @mesos("SlaveRecoveryTest.RecoverUnregisteredExecutor", "SlaveRecoveryTest.DISABLED_RecoverUnregisteredHTTPExecutor")
-    @differs(NEVER_SUBSCRIBED)
     @also_v0
     def test_the_task_of_one_that_never_subscribes_is_lost(self) -> None:
         agent, scheduler, _ = self.waiting()
@@ -349,7 +343,6 @@ class Executors(AgentCase):
 
 class Leaving(AgentCase):
     @mesos("SlaveTest.Shutdown")
-    @differs(LEAVING)
     def test_an_agent_that_leaves_is_removed_at_once(self) -> None:
         master, agent, scheduler = self.cluster()
         offer = scheduler.offer()
@@ -360,7 +353,6 @@ class Leaving(AgentCase):
                          [1, 1, 0])
 
     @mesos("SlaveRecoveryTest.ShutdownSlaveSIGUSR1")
-    @differs(LEAVING)
     @also_v0
     def test_an_agent_that_leaves_ends_its_tasks(self) -> None:
         _, agent, scheduler = self.cluster(checkpoint=True)
@@ -394,7 +386,6 @@ class Leaving(AgentCase):
         self.assert_has(scheduler.update("t"), **REMOVED)
 
     @mesos("SlaveRecoveryTest.RegisterDisconnectedSlave")
-    @differs(SAME_ADDRESS)
     @also_v0
     def test_a_new_agent_at_the_same_address_replaces_the_old_one(self) -> None:
         master, agent, scheduler = self.cluster(checkpoint=True)

@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from typing import Any
 
 from case import Case, Master, Server, until
-from marks import Cause, Difference
 from messages import Json, capabilities, scalar
 from peers import Scheduler
 from streams import Stream
@@ -19,7 +18,6 @@ ANN, BOB = ("ann", "a"), ("bob", "b")
 CREDENTIALS = {"credentials": [{"principal": name, "secret": secret} for name, secret in (ANN, BOB)]}
 DOMAIN = {"fault_domain": {"region": {"name": "north"}, "zone": {"name": "n1"}}}
 MULTI_ROLE = capabilities("MULTI_ROLE", "RESERVATION_REFINEMENT")
-LEAVING = Difference("`SIGUSR1` to an agent", "it ends its tasks and leaves the cluster", "it ends as in a crash", Cause.MISSING)
 
 
 def denied(principal: str, objects: str) -> list[Json]:

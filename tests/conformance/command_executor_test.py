@@ -5,10 +5,8 @@ import unittest
 from case import until
 from marks import Cause, Difference, differs, mesos
 from messages import SLEEP, span
-from task_case import HEALTH_OF_KILLING, KILLING, ROLE, TaskCase, after, health
+from task_case import KILLING, ROLE, TaskCase, after, health
 
-KILLING_AT_LIMIT = Difference("a task reaches its `max_completion_time`", "`TASK_FAILED`", "`TASK_KILLING`, and then `TASK_FAILED`",
-                              Cause.MISSING)
 NO_SOCKET = Difference("`--http_executor_domain_sockets`", "tasks and executors get a socket of the agent, in `MESOS_DOMAIN_SOCKET`",
                        "the flag is refused", Cause.MISSING)
 
@@ -35,15 +33,26 @@ class Commands(TaskCase):
         self.framework.kill()
         self.assert_has(self.goes("t", "KILLED"), source="SOURCE_EXECUTOR")
 
+    def test_a_second_kill_shortens_the_grace_period_and_sends_no_second_signal(self) -> None:
+        self.begin(**KILLING)
+        signals = self.folder / "signals"
+        self.start(f"trap 'echo TERM >> {signals}' TERM; : > {signals}; while :; do sleep 0.01; done")
+        until(signals.exists)
+        self.framework.kill(kill_policy={"grace_period": span(3600)})
+        self.goes("t", "KILLING")
+        until(signals.read_text)
+        self.framework.kill()
+        self.framework.kill(kill_policy={"grace_period": span(0.2)})
+        self.goes("t", "KILLED")
+        self.assertEqual(signals.read_text(), "TERM\n")
+
     @mesos("CommandExecutorTest.MaxCompletionTime")
-    @differs(KILLING_AT_LIMIT)
     def test_a_task_fails_at_its_time_limit_without_a_state_of_killing(self) -> None:
         self.begin(**KILLING)
         self.start(max_completion_time=span(0.05))
         self.assert_has(self.goes("t", "FAILED"), reason="REASON_MAX_COMPLETION_TIME_REACHED")
 
     @mesos("CommandExecutorTest.NoTransitionFromKillingToRunning")
-    @differs(HEALTH_OF_KILLING)
     def test_health_is_not_reported_once_a_kill_has_begun(self) -> None:
         self.begin(**KILLING)
         well, ill = self.folder / "well", self.folder / "ill"

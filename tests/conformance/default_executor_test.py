@@ -8,10 +8,8 @@ from messages import SLEEP, Json, default_executor, labels, resources, span, tas
 from rights import needs_containers, needs_other_users
 from task_case import KILLING, RESERVED, ROLE, TaskCase, after, creation, health, volume
 
-OWN_EXECUTOR = Difference("a task of a group names the executor of the group", "it runs", "`TASK_ERROR`", Cause.MISSING)
 NO_SHARED_PIDS = Difference("`share_pid_namespace` of a task of a group", "it has the PID namespace of its executor", "the task fails",
                             Cause.MISSING)
-NO_LIMITATION = Difference("`limitation` of a task that exceeds a limit", "names the resources", "is absent", Cause.MISSING)
 EARLY_KILL = Difference("a task of a group cannot start", "the others start, and are then killed",
                         "the others are killed at once, perhaps before `TASK_RUNNING`", Cause.BETTER,
                         "the resources are free without a wait for the files and images of the others")
@@ -55,7 +53,6 @@ class Launches(Group):
         self.finishes('test "$(stat -c %U .)" = nobody', grouped=True)
 
     @mesos("DefaultExecutorTest.TaskUsesExecutor")
-    @differs(OWN_EXECUTOR)
     def test_a_task_may_name_the_executor_of_its_group(self) -> None:
         self.begin()
         self.start(grouped=True, executor=default_executor(self.framework.id), command_info=value(SLEEP))
@@ -190,7 +187,6 @@ class Ends(Group):
         self.assert_executor_ends()
 
     @mesos("DefaultExecutorTest.ResourceLimitation")
-    @differs(NO_LIMITATION)
     def test_a_task_that_fills_its_disk_is_told_the_limit(self) -> None:
         self.begin("--isolation", "disk/du", "--enforce-container-disk-quota", "--container-disk-watch-interval", "20ms")
         offer = self.framework.offer()

@@ -8,8 +8,6 @@ from holdings import AGENT_STAYS
 from marks import Cause, Difference, differs, mesos
 from messages import Json, capabilities, launch, span, task
 
-DRAINED_AWAY = Difference("a task of a partition-aware framework is drained with `mark_gone`", "`TASK_GONE_BY_OPERATOR`", "`TASK_KILLED`",
-                          Cause.MISSING)
 CALLED_OFF = Difference("`REACTIVATE_AGENT` while the agent still drains", "400", "it ends the drain", Cause.RELEASED,
                         "an operator can call off a drain, and instances that have not moved stay")
 
@@ -125,7 +123,7 @@ class BusyAgents(DrainCase):
         self.assert_offered_again()
 
     @mesos("MasterDrainingTest.DrainAgentMarkGone")
-    @differs(AGENT_STAYS, DRAINED_AWAY)
+    @differs(AGENT_STAYS)
     def test_the_tasks_of_one_that_is_to_be_marked_gone_are_gone(self) -> None:
         self.start()
         self.order("DRAIN_AGENT", mark_gone=True)

@@ -12,8 +12,6 @@ from peers import Scheduler
 
 ROLE_LIST = Difference("`--roles` of a master", "only these roles can subscribe, or get a weight or a quota; `/roles` lists them",
                        "the master does not start", Cause.MISSING)
-LEAVING = Difference("`SIGUSR1` to an agent", "it ends its tasks and leaves the cluster", "it ends as in a crash", Cause.MISSING)
-EPHEMERAL_PORTS = Difference("`ephemeral_ports` of an agent without `network/port_mapping`", "not offered", "offered", Cause.MISSING)
 NO_LIMIT_OF_EXECUTORS = Difference("`--max_executors_per_agent`", "an agent with so many executors is not offered",
                                    "executors are not counted", Cause.MISSING)
 NO_REQUIRED_DOMAIN = Difference("`--require_agent_domain`", "agents without a domain cannot register", "the flag is refused", Cause.MISSING)
@@ -46,7 +44,6 @@ class Offers(OfferCase):
         self.assertEqual(size(*scheduler.next("OFFERS")["offers"]), (2, 1024))
 
     @mesos("MasterTest.IgnoreEphemeralPortsResource")
-    @differs(EPHEMERAL_PORTS)
     def test_ephemeral_ports_are_not_offered(self) -> None:
         _, _, scheduler = self.sized("cpus:2;gpus:0;mem:1024;disk:1024;ports:[31000-32000];ephemeral_ports:[30001-30999]")
         (offer,) = scheduler.next("OFFERS")["offers"]
@@ -181,7 +178,6 @@ class ResourcesComeBack(OfferCase):
         self.assertEqual((second.id, size(second.offer())), (first.id, (2, 768)))
 
     @mesos("MasterAllocatorTest.SlaveLost")
-    @differs(LEAVING)
     def test_nothing_of_an_agent_that_has_shut_down_is_offered(self) -> None:
         master, agent, scheduler = self.cluster()
         executor = self.start(scheduler, offer := scheduler.offer(), "t", resources=resources(2, 512), refuse=LONG)

@@ -47,12 +47,14 @@ struct ContainerUsage {
     std::uint64_t used_bytes = 0;
   };
   std::vector<Volume> volumes;  // The persistent ones. visit_fields() leaves them out, too.
+  std::optional<double> cpus_soft_limit;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("cpus_user_time_secs", self.cpus_user_time_secs);
     v("cpus_system_time_secs", self.cpus_system_time_secs);
     v("cpus_limit", self.cpus_limit);
+    v("cpus_soft_limit", self.cpus_soft_limit);
     v("cpus_throttled_time_secs", self.cpus_throttled_time_secs);
     v("cpus_nr_periods", self.cpus_nr_periods);
     v("cpus_nr_throttled", self.cpus_nr_throttled);

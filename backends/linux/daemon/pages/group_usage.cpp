@@ -120,6 +120,7 @@ void GroupUsage::merge(Group& group, const std::vector<std::size_t>& places, Con
     const ContainerUsage usage = with_limits(member->usage, *page.runs[place].task);
     add_usage_gauges(usage, sum.usage);
     add_usage_limit(usage.cpus_limit, sum.usage.cpus_limit);
+    add_usage_limit(usage.cpus_soft_limit, sum.usage.cpus_soft_limit);
     add_usage_limit(usage.mem_limit_bytes, sum.usage.mem_limit_bytes);
     if (usage.network && usage.network->shared) {
       once.network = usage.network;

@@ -2,8 +2,12 @@
 
 #include <optional>
 
+#include "api/limitation.hpp"
 #include "api/payload_priorities.hpp"
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/daemon/transport/registration_size.hpp"
+#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/store/held_framework.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/event/registration_messages.hpp"
@@ -18,9 +22,9 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
         completed({from, {status.framework, status.task}}, status.state, status.details, executor);
     add_warning(from, status);
     add_health_failure(from, status);
-    if (status.reason == StatusReason::ExecutorRegistrationTimeout ||
-        status.reason == StatusReason::ExecutorReregistrationTimeout)
-      status.message = Text(status.message.str() + registration_hint_);
+    add_hint(from, status);
+    add_limitation(from, status);
+    add_inspection(from, status);
     changes_.note(from, status);
     message = bodies_.make(Update{std::move(status)});
   } else if (message.is<RegisterAgent>()) {
@@ -72,6 +76,69 @@ void AgentTransport::add_health_failure(NodeId agent, StatusUpdate& status) cons
     return;
   const auto known = tasks_.find({agent, {status.framework, status.task}});
   if (known != tasks_.end()) status.message = Text(known->second.facts.health_failure);
+}
+
+void AgentTransport::add_hint(NodeId agent, StatusUpdate& status) const {
+  if (status.reason != StatusReason::ExecutorRegistrationTimeout &&
+      status.reason != StatusReason::ExecutorReregistrationTimeout)
+    return;
+  const Ref<TaskInfo> task = find_task_(agent, {status.framework, status.task});
+  if (task && !(task->executor && task->executor->custom)) return;
+  status.message = Text(status.message.str() + registration_hint_);
+}
+
+void AgentTransport::add_limitation(NodeId agent, StatusUpdate& status) const {
+  if (!api::has_limitation(status.reason) || status.source != StatusSource::Agent) return;
+  const Ref<TaskInfo> task = find_task_(agent, {status.framework, status.task});
+  if (!task) return;
+  StatusDetails all = status.details ? *status.details : StatusDetails();
+  all.known = api::with_limitation(all.known, status.reason, *task);
+  status.details = make_ref(std::move(all));
+}
+
+void AgentTransport::add_inspection(NodeId agent, StatusUpdate& status) {
+  const auto found = inspections_.find({agent, {status.framework, status.task}});
+  if (found == inspections_.end() || status.state == TaskState::Starting) return;
+  if (status.state != TaskState::Running || status.reason != StatusReason::None) {
+    inspections_.erase(found);
+    return;
+  }
+  StatusDetails all = status.details ? *status.details : StatusDetails();
+  all.data = found->second;
+  status.details = make_ref(std::move(all));
+}
+
+HostLauncher::Listener AgentTransport::listener() {
+  return {.started =
+              [this](NodeId agent, const TaskId& task) {
+                keep_inspection({agent, task});
+                return false;
+              },
+          .ended =
+              [this](NodeId agent, const TaskEnded& end) {
+                forget_inspection_later({agent, {end.framework, end.task}});
+                return false;
+              }};
+}
+
+void AgentTransport::keep_inspection(const Key& task) {
+  inspections_.erase(task);
+  const auto container = launcher_.find_started(task.first, task.second);
+  if (!container) return;
+  const auto text =
+      read_file(container->folder + init_protocol::kDockerFile + keeper_protocol::kInspectionFile);
+  if (text) inspections_.emplace(task, Text(*text));
+}
+
+// No end is sent of the tasks of a framework that was removed.
+void AgentTransport::forget_inspection_later(const Key& task) {
+  if (!inspections_.contains(task)) return;
+  inspected_ended_.push_back(task);
+  if (inspected_ended_.size() <= kEndedMax) return;
+  const Key& oldest = inspected_ended_.front();
+  // A later task may have the same name.
+  if (!launcher_.find_started(oldest.first, oldest.second)) inspections_.erase(oldest);
+  inspected_ended_.pop_front();
 }
 
 void AgentTransport::forget_later(const Key& task) {

@@ -3,12 +3,16 @@
 //
 //     agent --Update{RUNNING}--> AgentTransport --Update{RUNNING, container 4ce0}--> master
 //
+// It also adds the `data` of a Docker container to TASK_RUNNING, and the `limitation` to the end of
+// a task that has exceeded a limit.
+//
 // An agent repeats updates, also of tasks that have ended. So the latest of these are remembered.
 // When the agent registers, it adds to the ended tasks when they reached their states.
 #pragma once
 
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -34,6 +38,11 @@ class AgentTransport final : public Transport {
   void set_ip(std::string ip) { ip_ = std::move(ip); }
   // Ends the message of tasks whose executor has not registered in time.
   void set_registration_hint(std::string hint) { registration_hint_ = std::move(hint); }
+  // Returns null for a task that the agent does not have.
+  using FindTask = std::function<Ref<TaskInfo>(NodeId, const TaskId&)>;
+  void set_tasks(FindTask find) { find_task_ = std::move(find); }
+  // For the launcher. A short task can be gone before its TASK_RUNNING is sent.
+  [[nodiscard]] HostLauncher::Listener listener();
   [[nodiscard]] const TaskChanges& changes() const { return changes_; }
 
   void open(NodeId from, NodeId peer) override { next_.open(from, peer); }
@@ -57,7 +66,12 @@ class AgentTransport final : public Transport {
                                              const std::string& executor);
   void add_warning(NodeId agent, StatusUpdate& status) const;
   void add_health_failure(NodeId agent, StatusUpdate& status) const;
+  void add_hint(NodeId agent, StatusUpdate& status) const;
+  void add_limitation(NodeId agent, StatusUpdate& status) const;
+  void add_inspection(NodeId agent, StatusUpdate& status);
   void forget_later(const Key& task);
+  void keep_inspection(const Key& task);
+  void forget_inspection_later(const Key& task);
 
   Transport& next_;
   Bodies& bodies_;
@@ -67,6 +81,9 @@ class AgentTransport final : public Transport {
   std::map<Key, Known> tasks_;
   std::deque<Key> ended_;  // In the order in which they are forgotten.
   TaskChanges changes_;
+  FindTask find_task_ = [](NodeId, const TaskId&) { return Ref<TaskInfo>(); };
+  std::map<Key, Text> inspections_;  // Of Docker containers, until a later update is sent.
+  std::deque<Key> inspected_ended_;
 };
 
 }  // namespace meseta

@@ -46,7 +46,7 @@ class Daemon {
 
   void run();             // Until stop().
   void stop();            // Thread-safe.
-  void stop_on_signal();  // SIGINT or SIGTERM call stop().
+  void stop_on_signal();  // SIGINT or SIGTERM call stop(). For SIGUSR1 see departure.hpp.
 
   [[nodiscard]] std::uint16_t port() const { return options_.port; }  // On which it listens.
   [[nodiscard]] const Resources& resources() const { return options_.resources; }

@@ -155,6 +155,11 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
   volumes_ = std::make_shared<LocalVolumes>(services.reactor, options.sandbox_gc.pause,
                                             logging_volumes(services.log));
   transport_.set_registration_hint(registration_hint(options));
+  transport_.set_tasks([this](NodeId node, const TaskId& task) {
+    const auto found = std::ranges::find(nodes_, node);
+    return found == nodes_.end() ? nullptr : agents_[found - nodes_.begin()]->find_task(task);
+  });
+  launcher_->listen(transport_.listener());
   services.reactor.loop().attach_volumes(*volumes_);
   launcher_->on_full_disk([this](std::function<void()> done) { sandbox_gc_.run(std::move(done)); });
 }

@@ -36,6 +36,8 @@ std::span<const Command<AgentSubject>> AgentSubject::commands() {
        "the launcher says that it is over, or never began"},
       {"checked TASK [health] VALUE|none", &S::checked, "the launcher says what came of a check"},
 
+      {"executor-started FRAMEWORK NAME", &S::executor_started,
+       "the launcher says that its process runs"},
       {"executor-subscribes FRAMEWORK NAME [task=NAME]... [update=TASK STATE UUID]...",
        &S::executor_subscribes, "a custom one registers, with what was not acknowledged"},
       {"executor-update NAME TASK STATE [uuid=UUID] [reason=REASON] [data=TEXT] "

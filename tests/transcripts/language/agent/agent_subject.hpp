@@ -55,6 +55,7 @@ class AgentSubject final : public LinkSubject {
   void executor_subscribes(Words& words);
   void executor_update(Words& words);
   void executor_closed(Words& words);
+  void executor_started(Words& words);
   void executor_ended(Words& words);
   void executor_message(Words& words);
   void message_to(Words& words);

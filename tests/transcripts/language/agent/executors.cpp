@@ -59,6 +59,13 @@ void AgentSubject::executor_closed(Words& words) {
   report(SessionClosed{{}, session});
 }
 
+void AgentSubject::executor_started(Words& words) {
+  const FrameworkId framework = framework_id(words.next("its framework"));
+  const std::string name = words.next("the executor");
+  words.finish();
+  report(TaskStarted{framework, Text("/" + name)});
+}
+
 void AgentSubject::executor_ended(Words& words) {
   const FrameworkId framework = framework_id(words.next("its framework"));
   const std::string name = words.next("the executor");

@@ -10,6 +10,9 @@ namespace meseta::keeper_protocol {
 
 // The engine's id of the container. Written before the container is started.
 inline constexpr const char* kIdFile = ".id";
+// What `docker inspect` says of the started container, without values that can be secret. Written
+// before the file `docker`, if there is room.
+inline constexpr const char* kInspectionFile = ".inspect";
 // The memory limit in bytes, if the container has failed because of it. Written before the status.
 inline constexpr const char* kOomFile = ".oom";
 // The step `destroy`, as on the report pipe. Written after the status.

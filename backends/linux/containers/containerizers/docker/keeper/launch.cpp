@@ -19,6 +19,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/container_user.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/gpu_request.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/image_pull.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/parameter_files.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/sandbox_access.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/volume_creation.hpp"
@@ -36,6 +37,7 @@ namespace meseta::docker {
 namespace {
 
 constexpr std::size_t kFailureMax = 400;  // Bytes. The agent reads the report at once.
+constexpr std::size_t kInspectionBytesMax = 256U << 10U;  // It is a part of a status update.
 // The agent waits a bit longer before it ends this process.
 constexpr Duration kAnswerAfterSignal = seconds(2);
 constexpr const char* kEnded = "killed before the program ran";
@@ -52,6 +54,37 @@ std::string address_of(const DockerEngine::Answer& state) {
     if (std::string address = value_at(network, "IPAddress"); !address.empty()) return address;
   }
   return {};
+}
+
+void clear_texts(JsonValue& value) {
+  if (value.kind == JsonValue::Kind::String) value.text.clear();
+  for (JsonValue& item : value.items) clear_texts(item);
+}
+
+// Variables can be secrets. The options of drivers can have passwords, also those of the engine.
+void clear_secrets(JsonValue& value, const std::string& name) {
+  for (std::size_t i = 0; i < value.items.size(); ++i) {
+    JsonValue& item = value.items[i];
+    const std::string key = i < value.keys.size() ? value.keys[i] : "";
+    if (name == "Env") {
+      const std::size_t equals = item.text.find('=');
+      if (equals != std::string::npos) item.text.resize(equals + 1);
+    } else if ((name == "LogConfig" && key == "Config") ||
+               (name == "DriverConfig" && key == "Options")) {
+      clear_texts(item);
+    } else {
+      clear_secrets(item, key);
+    }
+  }
+}
+
+// The task runs without it, too.
+void write_inspection(const std::string& path, const DockerEngine::Answer& state) {
+  auto parsed = parse_json(state.body);
+  if (!parsed) return;
+  clear_secrets(*parsed, "");
+  const std::string text = json_array({compact(*parsed)});
+  if (text.size() <= kInspectionBytesMax) static_cast<void>(init::write_file(path, text));
 }
 
 // For tasks of all users, in the sandbox of their executor (container/sandbox.hpp). They can have
@@ -307,6 +340,7 @@ Result<void> Launch::inspect() {
   container_.terminal = state->value("Config.Tty") == "true";
   container_.stop_signal = state->value("Config.StopSignal");
   const std::string record = std::to_string(container_.pid) + " " + address_of(*state);
+  write_inspection(plan_.docker.record + keeper_protocol::kInspectionFile, *state);
   // The next process of the agent would wait for this file.
   if (init::write_file(plan_.docker.record, record)) return {};
   return refuse(plan_.docker.record + ": cannot be written");
