@@ -61,7 +61,12 @@ TEST(Accepts, AnInvalidTaskHasTheReasonAndNoResources) {
            "nanoseconds": -5}})",
        "executor.shutdown_grace_period: expected 0 or more nanoseconds, not -5"},
       {R"("executor": {"executor_id": {"value": "e"}, )" + cpus + R"("value": -1}}]})",
-       "executor: resource 'cpus': "}};
+       "executor: resource 'cpus': "},
+      {R"("executor": {"executor_id": {"value": "e"}})", "executor.command: missing; "},
+      {R"("executor": {"executor_id": {"value": "e"}, "type": "DEFAULT"})", "executor.type: "},
+      {R"("container": {"type": "DOCKER"})", "container.docker: missing; "},
+      {R"("command": {"value": "", "environment": {"variables": [{"name": "A", "type": "SECRET"}]}})",
+       "command.environment: variable 'A': secret: "}};
   for (const auto& [fields, why] : cases) {
     const auto tasks = launched(fields);
     ASSERT_THAT(tasks, SizeIs(2));
@@ -90,6 +95,36 @@ TEST(Accepts, TheTasksOfAGroupWithAnInvalidExecutorAreInvalid) {
     }})");
   EXPECT_FALSE(group.tasks.at(0)->resources);
   EXPECT_THAT(group.tasks.at(0)->payload.str(), testing::StartsWith("executor: resource 'mem'"));
+}
+
+// The only task of a group. Each text has further fields.
+Ref<TaskInfo> grouped(const std::string& executor, const std::string& task) {
+  const std::string head =
+      R"({"name": "", "task_id": {"value": "t"}, "agent_id": {"value": "a"}, )";
+  return only<Operation::LaunchGroup>(
+             R"({"type": "LAUNCH_GROUP", "launch_group": {"executor": {"executor_id": {
+                 "value": "e"}, )" +
+             executor + R"(}, "task_group": {"tasks": [)" + head + task + "}]}}}")
+      .tasks.at(0);
+}
+
+TEST(Accepts, ATaskCanRepeatOnlyTheExecutorOfItsGroup) {
+  const std::string type = R"("type": "DEFAULT")";
+  const auto naming = [&](const std::string& id) {
+    return grouped(type,
+                   R"("executor": {"executor_id": {"value": ")" + id + R"("}, )" + type + "}");
+  };
+  EXPECT_TRUE(naming("e")->resources);
+  EXPECT_FALSE(naming("e")->executor);
+  EXPECT_THAT(naming("f")->payload.str(), testing::StartsWith("executor: differs from "));
+}
+
+TEST(Accepts, ADockerContainerNeedsNoImageIfItInheritsOneOrIsOnlyHandedOn) {
+  const std::string bare = R"("container": {"type": "DOCKER"})";
+  const std::string with_image = R"("container": {"type": "DOCKER", "docker": {"image": "a"}})";
+  EXPECT_FALSE(grouped(R"("type": "DEFAULT")", bare)->resources);
+  EXPECT_TRUE(grouped(R"("type": "DEFAULT", )" + with_image, bare)->resources);
+  EXPECT_TRUE(grouped(R"("command": {"value": "a"})", bare)->resources);
 }
 
 TEST(Accepts, ALaunchGroupWithoutItsContentIsRefused) {

@@ -102,7 +102,7 @@ TEST(PageFields, ResourcesHaveTheirReservationInBothForms) {
   const std::string reserved = resources_json(*parse_resources("cpus(eng):1"));
   EXPECT_NE(reserved.find(R"("role":"eng")"), std::string::npos) << reserved;
   EXPECT_NE(reserved.find(R"("reservations":[{)"), std::string::npos) << reserved;
-  EXPECT_EQ(resources_json({}), "[]");
+  EXPECT_EQ(resources_json(Resources()), "[]");
 }
 
 TEST(ContainerStatus, IsAddedToWhatIsKnown) {

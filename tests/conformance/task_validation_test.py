@@ -13,8 +13,6 @@ from module_case import BUILD, loading
 from peers import Executor, Scheduler
 from verdicts import EMPTY_VARIABLE, PLENTY, SHARED_CGROUPS, SharedCase, allocated, fresh, large_offer
 
-FAILS_LATE = Difference("a task whose executor, Docker container or secret is described so that it cannot run",
-                        "`TASK_ERROR` by the master", "`TASK_FAILED` by the agent", Cause.MISSING)
 FRAMEWORK_OF_EXECUTOR = Difference("`framework_id` of an executor is that of another framework, or is missing in a group", "`TASK_ERROR`",
                                    "the executor runs for the framework that launches it", Cause.RELEASED)
 MIXED_ALLOCATION = Difference("a task or an executor with a resource whose `allocation_info` names another role", "`TASK_ERROR`",
@@ -150,12 +148,10 @@ class Tasks(Launches):
         self.refuses(executor=custom(), command_info=value("true"))
 
     @mesos("TaskValidationTest.TaskUsesExecutorInfoWithoutCommandInfo")
-    @differs(FAILS_LATE)
     def test_an_executor_without_a_command_is_refused(self) -> None:
         self.refuses(executor={"executor_id": value("e")})
 
     @mesos("TaskValidationTest.TaskUsesDefaultExecutor")
-    @differs(FAILS_LATE)
     def test_the_default_executor_is_refused_outside_of_a_group(self) -> None:
         self.refuses(executor={"executor_id": value("e"), "type": "DEFAULT"})
 
@@ -214,7 +210,7 @@ class Tasks(Launches):
         self.assert_runs(self.send(command_info=NO_VALUE))
 
     @mesos("AgentValidationTest.Environment")
-    @differs(EMPTY_VARIABLE, FAILS_LATE)
+    @differs(EMPTY_VARIABLE)
     def test_a_variable_has_either_a_value_or_a_secret_as_its_type_says(self) -> None:
         running: list[Json] = [{"value": "text"}, {"type": "SECRET", "secret": SECRET}, {}, {"type": "UNKNOWN", "value": "text"}]
         for variable in running:
@@ -226,7 +222,6 @@ class Tasks(Launches):
             self.refuses(command_info=with_variable(**variable))
 
     @mesos("AgentValidationTest.Secret")
-    @differs(FAILS_LATE)
     def test_a_secret_has_either_a_value_or_a_reference_as_its_type_says(self) -> None:
         for secret in (SECRET, REFERENCE):
             status = self.framework.update(self.send(command_info=with_variable(type="SECRET", secret=secret)))
@@ -235,12 +230,10 @@ class Tasks(Launches):
             self.refuses(command_info=with_variable(type="SECRET", secret=secret))
 
     @mesos("TaskValidationTest.TaskMissingDockerInfo")
-    @differs(FAILS_LATE)
     def test_a_docker_container_without_its_description_is_refused(self) -> None:
         self.refuses(container={"type": "DOCKER"})
 
     @mesos("TaskValidationTest.TaskSettingDockerParameterName")
-    @differs(FAILS_LATE)
     def test_a_docker_container_cannot_choose_its_name(self) -> None:
         self.refuses(container={"type": "DOCKER", "docker": {"image": "image", "parameters": [{"key": "name", "value": "mine"}]}})
 
@@ -274,7 +267,7 @@ class Tasks(Launches):
 
 class Groups(Launches):
     @mesos("ExecutorValidationTest.ExecutorType")
-    @differs(DEFAULT_EXECUTOR, FAILS_LATE)
+    @differs(DEFAULT_EXECUTOR)
     def test_a_custom_executor_needs_a_command_and_the_default_one_is_not_in_docker(self) -> None:
         self.assert_taken(*self.send_group(self.default(type="CUSTOM", command=value("exec sleep 600")), {}))
         self.assert_runs(*self.send_group(self.default(), {}), *self.send_group(self.default(command=value("true")), {}))
@@ -294,7 +287,6 @@ class Groups(Launches):
         self.assert_taken(*self.send_group(self.default(), *group(ports(31000, 31001), ports(31002, 31003), zones("ab"), zones("cd"))))
 
     @mesos("TaskGroupValidationTest.ExecutorUsesDockerContainerInfo")
-    @differs(FAILS_LATE)
     def test_a_default_executor_in_docker_is_refused(self) -> None:
         self.refuses_group(self.default(container={"type": "DOCKER"}))
 
