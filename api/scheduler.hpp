@@ -55,6 +55,11 @@ using DefaultsOf = std::function<TaskDefaults(FrameworkId)>;
 [[nodiscard]] Result<SchedulerCall> read_scheduler_call(std::string_view body, Encoding encoding,
                                                         const DefaultsOf& defaults_of);
 
+// Whether read_scheduler_call() refuses a SUBSCRIBE for the roles, the offer filters or the
+// failover timeout of its framework. The API tells that error in an ERROR event, not with status
+// 400.
+[[nodiscard]] bool is_refused_subscription(std::string_view body, Encoding encoding);
+
 // The master, as it describes itself to frameworks.
 struct MasterAddress {
   std::string id;
@@ -90,5 +95,6 @@ struct Subscriber {
 [[nodiscard]] std::vector<std::string> write_scheduler_events(const Body& message,
                                                               const Subscriber& subscriber);
 [[nodiscard]] std::string write_heartbeat(Encoding encoding);
+[[nodiscard]] std::string write_error(const std::string& message, Encoding encoding);
 
 }  // namespace meseta::api

@@ -7,6 +7,7 @@
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
 #include "api/codec/numbers.hpp"
+#include "api/codec/priorities.hpp"
 #include "api/codec/tasks.hpp"
 #include "api/scheduler.hpp"
 #include "api/usual_ack.hpp"
@@ -224,6 +225,15 @@ Result<SchedulerCall> read_scheduler_call(std::string_view body, Encoding encodi
     return refuse("framework_id: missing");
   }
   return read;
+}
+
+bool is_refused_subscription(std::string_view body, Encoding encoding) {
+  ArenaMessage<Call> message;
+  Call& call = *message;
+  if (!parse(body, encoding, call) || call.type() != Call::SUBSCRIBE) return false;
+  const auto& info = call.subscribe().framework_info();
+  return info.id().value() == call.framework_id().value() && priority_of(info).has_value() &&
+         !framework_info(info, {}).has_value();
 }
 
 }  // namespace meseta::api

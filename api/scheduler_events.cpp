@@ -77,7 +77,12 @@ class EventWriter {
                                    : (*subscriber_.describe)(subscriber_.framework, from.agent);
     write_url(*from.info, agent.number, *to.mutable_url());
     for (const Text& executor : agent.executors) to.add_executor_ids()->set_value(executor.str());
-    api::write(from.resources, form(from.role), *to.mutable_resources());
+    auto& resources = *to.mutable_resources();
+    api::write(from.resources, form(from.role), resources);
+    // An agent hands these out itself.
+    for (int i = resources.size(); i-- > 0;) {
+      if (resources[i].name() == "ephemeral_ports") resources.DeleteSubrange(i, 1);
+    }
     if (subscriber_.format.multi_role) to.mutable_allocation_info()->set_role(from.role.str());
     if (!from.shape.empty()) to.set_shape(from.shape.str());
   }
@@ -185,6 +190,13 @@ std::vector<std::string> write_scheduler_events(const Body& message, const Subsc
     events.push_back(serialize(event, subscriber.format.encoding));
   });
   return events;
+}
+
+std::string write_error(const std::string& message, Encoding encoding) {
+  Event event;
+  event.set_type(Event::ERROR);
+  event.mutable_error()->set_message(message);
+  return serialize(event, encoding);
 }
 
 std::string write_heartbeat(Encoding encoding) {

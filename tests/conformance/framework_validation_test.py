@@ -10,8 +10,6 @@ from messages import Json, capabilities, value
 from streams import END, Patience
 from verdicts import starts
 
-REFUSED_BY_STATUS = Difference("`SUBSCRIBE` with the wrong one of `role` and `roles`, or with a negative amount in `offer_filters`",
-                               "status 200, and an `ERROR` event", "status 400", Cause.MISSING)
 LISTED_ROLES = Difference("`--roles`", "frameworks with other roles are refused", "the flag is refused", Cause.MISSING)
 
 MULTI = {"capabilities": capabilities("MULTI_ROLE")}
@@ -40,7 +38,6 @@ class Descriptions(Case):
         self.assertEqual(second.subscribe()["framework_id"], first.id)
 
     @mesos("FrameworkInfoValidationTest.ValidateRoles")
-    @differs(REFUSED_BY_STATUS)
     def test_a_framework_has_role_or_roles_as_its_capability_says(self) -> None:
         two = {"roles": ["a", "b"]}
         valid: list[Json] = [{}, {"role": "c"}, MULTI, {**MULTI, **two}]
@@ -56,7 +53,6 @@ class Descriptions(Case):
                          ["SUBSCRIBED", "SUBSCRIBED", "ERROR", "ERROR"])
 
     @mesos("FrameworkInfoValidationTest.ValidateOfferFilters")
-    @differs(REFUSED_BY_STATUS)
     def test_a_negative_least_offer_is_refused(self) -> None:
         filters = {"a": {"min_allocatable_resources": {"quantities": [{"quantities": {"cpus": {"value": -2}}}]}}}
         self.assertEqual(self.answer(**MULTI, roles=["a"], offer_filters=filters), "ERROR")
@@ -69,7 +65,6 @@ class Descriptions(Case):
         self.assertEqual([answer.status for answer in answers], [200, 400, 400, 400])
 
     @mesos("FrameworkInfoValidationTest.MissingMultiRoleCapability")
-    @differs(REFUSED_BY_STATUS)
     def test_roles_need_their_capability(self) -> None:
         stream = self.scheduler(self.leader, subscribes=False, roles=["a"]).open()
         self.assertEqual(stream.status, 200)

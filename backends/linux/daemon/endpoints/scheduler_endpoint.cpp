@@ -34,6 +34,15 @@ HttpResponse response_to(const SchedulerGate::Objection& objection) {
   return refused(objection.forbidden ? 403 : 400, objection.message);
 }
 
+// Answers with a stream that has only an ERROR event.
+void refuse_subscription(const std::string& why, api::Encoding encoding, HttpExchange& exchange) {
+  const auto stream =
+      exchange.stream({.headers = {{"Content-Type", std::string(media_type(encoding))},
+                                   {"Mesos-Stream-Id", new_secret()}}});
+  stream->write(api::with_size_line(api::write_error(why, encoding)));
+  stream->close();
+}
+
 }  // namespace
 
 // The stream of a framework, and its session.
@@ -189,8 +198,18 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     const Subscription* const caller = find(framework);
     return caller == nullptr ? api::TaskDefaults() : caller->task_defaults();
   });
-  if (!call) return refused(400, call.error().message);
   const std::string_view stream_id = request.header("Mesos-Stream-Id");
+  if (!call) {
+    const std::string& why = call.error().message;
+    const auto answer = accepted(request.header_list("Accept"));
+    if (!answer || !stream_id.empty() || !api::is_refused_subscription(request.body, *encoding)) {
+      return refused(400, why);
+    }
+    // For a check of the framework it is an invalid call like any other.
+    if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr) tap->refused(400, why);
+    refuse_subscription(why, *answer, *exchange);
+    return {};
+  }
   auto* const subscription = std::get_if<Subscribe>(&call->content);
   if (subscription != nullptr && !SchedulerGate::set_principal(*subscription, principal)) {
     return refused(400, "framework_info.principal: differs from the authenticated principal '" +
