@@ -94,7 +94,12 @@ class VolumeData {
     VolumeNote note{volume_, *identity};
     if (struct stat about{}; stat(folder_.c_str(), &about) == 0)
       note.mode &= about.st_mode | S_IRWXU;
-    TRY(note.write(work_));
+    if (auto written = note.write(work_); !written) {
+      // As on a full disk. No destruction will follow, and rmdir(2) leaves a folder with data.
+      if (!VolumeNote::of(work_, volume_)) note.remove(work_);
+      if (!is_mount()) rmdir(folder_.c_str());
+      return written;
+    }
     fault_point("create: note written");
     if (to_adopt() && ::unlink((folder_ + kAdoptionFile).c_str()) != 0) {
       return refuse(folder_ + kAdoptionFile + ": " + strerror(errno));
