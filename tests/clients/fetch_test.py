@@ -62,7 +62,7 @@ class Transfers(FetchTest):
                          ("not a regular file", "file:///dev/zero"),
                          ("not a regular file", self.outside),
                          *(("expected http://", uri) for uri in
-                           ("hdfs://host/a", "ftp://host/a", "file://host/a", "a/b")),
+                           ("gopher://host/a", "file://host/a", "a/b")),
                          ("invalid file name", self.url), ("invalid file name", self.url + "/folder/")):
             self.assertIn(f"cannot fetch {uri}: ", self.refused(why, "--uri", uri))
         self.assertEqual(self.files(), {})
@@ -101,7 +101,7 @@ class Secrets(FetchTest):
         self.page("/a?X-Amz-Signature=sesame&v=1", b"text")
         host = self.url.removeprefix("http://")
         for uri in ("http://ann:sesame@HOST/a?X-Amz-Signature=sesame&v=1", "http://sesame@HOST/none", "http://HOST/a@b?token=sesame",
-                    "ftp://ann:sesame@HOST/a", "ann:sesame@HOST/a"):
+                    "gopher://ann:sesame@HOST/a", "ann:sesame@HOST/a"):
             told = self.fetch("--cache-dir", self.outside + "/none", "--uri", uri.replace("HOST", host), "--cached").stderr
             self.assertIn(uri.replace("HOST", host).replace("sesame", "***"), told)
             self.assertNotIn("sesame", told)

@@ -54,6 +54,7 @@ struct SandboxOptions {
   std::shared_ptr<const SecretResolver> secret_resolver;  // Null: references are refused.
   std::string secrets_tmpfs = "/dev/shm";                 // See SecretFiles.
   std::string secrets_folder;  // That of `secret_resolver`; empty: it has none.
+  std::string hadoop_home;     // Empty: HADOOP_HOME, or else the PATH finds `hadoop`.
 };
 
 // `work`: folder of the agent that runs the task.

@@ -1,12 +1,35 @@
 #include "backends/linux/containers/containerizers/fetch_command.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <functional>
 #include <initializer_list>
 #include <system_error>
 
 namespace meseta {
+
+namespace {
+
+// The program runs as the user of the task, who can read its environment. So it gets only variables
+// that say where things are, and none with a key.
+void add_hadoop(std::string home, std::vector<std::string>& arguments) {
+  const char* const usual_home = std::getenv("HADOOP_HOME");
+  if (home.empty() && usual_home != nullptr) home = usual_home;
+  if (!home.empty()) {
+    std::error_code error;
+    home = std::filesystem::absolute(home, error);
+    arguments.insert(arguments.end(), {"--hadoop", home + "/bin/hadoop", "--hadoop-variable",
+                                       "HADOOP_HOME=" + home});
+  }
+  for (const char* const name :
+       {"PATH", "JAVA_HOME", "HADOOP_CONF_DIR", "HADOOP_CLASSPATH", "KRB5_CONFIG"}) {
+    if (const char* const value = std::getenv(name))
+      arguments.insert(arguments.end(), {"--hadoop-variable", std::string(name) + "=" + value});
+  }
+}
+
+}  // namespace
 
 std::vector<std::string> fetch_command(const std::string& programs,
                                        const std::vector<api::Command::File>& files,
@@ -25,6 +48,7 @@ std::vector<std::string> fetch_command(const std::string& programs,
     add({"--cache-dir", fetch_cache_of(owner, sandboxes.fetch_cache), "--cache-bytes-max",
          std::to_string(sandboxes.fetch_cache_bytes_max)});
   }
+  add_hadoop(sandboxes.hadoop_home, arguments);
   for (const api::Command::File& file : files) {
     add({"--uri", file.uri});
     if (!file.name.empty()) add({"--output", file.name});

@@ -13,7 +13,7 @@ namespace meseta {
 
 namespace {
 
-const std::array<option, 19> kFlags{{{"uri", required_argument, nullptr, 'u'},
+const std::array<option, 21> kFlags{{{"uri", required_argument, nullptr, 'u'},
                                      {"output", required_argument, nullptr, 'o'},
                                      {"executable", no_argument, nullptr, 'x'},
                                      {"extract", no_argument, nullptr, 'e'},
@@ -31,6 +31,8 @@ const std::array<option, 19> kFlags{{{"uri", required_argument, nullptr, 'u'},
                                      {"gid", required_argument, nullptr, 'G'},
                                      {"group", required_argument, nullptr, 'g'},
                                      {"report", required_argument, nullptr, 'R'},
+                                     {"hadoop", required_argument, nullptr, 'H'},
+                                     {"hadoop-variable", required_argument, nullptr, 'V'},
                                      {}}};
 
 // False: the flag does not describe the URI before it.
@@ -106,6 +108,10 @@ Result<FetchArguments> read_arguments(int argc, char** argv) {
       std::strncpy(optarg, masked_uri(optarg).c_str(), read.uris.back().value.size());
     } else if (flag == 'd') {
       read.cache = optarg;
+    } else if (flag == 'H') {
+      read.hadoop = optarg;
+    } else if (flag == 'V') {
+      read.hadoop_variables.emplace_back(optarg);
     } else if (flag == 'L' || flag == 'F') {
       (flag == 'L' ? read.kept.layers : read.kept.fetched) = optarg;
     } else if ((read.uris.empty() || !describe(read.uris.back(), flag)) &&

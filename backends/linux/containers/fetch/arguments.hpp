@@ -38,6 +38,8 @@ struct FetchArguments {
   std::vector<FetchedUri> uris;
   // Program to run afterwards, with its arguments: the end of argv. Null: none.
   char** program = nullptr;
+  std::string hadoop = "hadoop";              // A path, or a name in the PATH of the next.
+  std::vector<std::string> hadoop_variables;  // Its whole environment, as NAME=VALUE.
 };
 
 // Masks the URIs in `argv`, which all users of the computer can see.

@@ -208,6 +208,8 @@ struct CurlClient::Transfer {
 
 void CurlClient::read_authorities() { authorities(); }
 
+void CurlClient::trust_authorities(CURL* curl) { set_authorities(curl); }
+
 CURLcode CurlClient::attempt(Transfer& transfer) {
   CURL* const curl = curl_.get();
   const Request& request = transfer.request;

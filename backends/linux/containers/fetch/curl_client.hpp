@@ -59,6 +59,7 @@ class CurlClient {
 
   // Reads SSL_CERT_FILE now, for a process that is about to give up the right to do so.
   static void read_authorities();
+  static void trust_authorities(CURL* curl);  // For a transfer of another protocol.
 
   explicit CurlClient(Options options) : options_(std::move(options)) {}
 

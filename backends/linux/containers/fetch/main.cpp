@@ -3,14 +3,16 @@
 //
 //     meseta-fetch [LIMIT]... [--cache-dir DIR] [--uid N --gid N [--group N]...] [--report N]
 //                  [--kept-layers DIR] [--kept-fetched DIR]
+//                  [--hadoop PROGRAM] [--hadoop-variable NAME=VALUE]...
 //                  [--uri URI [--output NAME] [--executable] [--extract] [--cached]]...
 //                  [-- PROGRAM ARGUMENT...]
 //
 //   --uid N        with --gid and --group: the user who reads and writes the files
 //   --report N     a descriptor that gets one line with the cause of a failure
 //   --kept-...     what can be removed to make room (room_maker.hpp)
-//   --uri URI      http://, https://, file:/// or an absolute path; #sha256=HEX at its end is the
-//                  digest that the content must have
+//   --hadoop...    the program for hdfs:// and s3a://, and its environment (hadoop_source.hpp)
+//   --uri URI      a URL or an absolute path; #sha256=HEX at its end is the digest that the content
+//                  must have
 //   --output NAME  in the working folder. Default: the last part of the URI's path
 //   --executable   users who can read the file can execute it
 //   --extract      unpack the file if it is an archive (unpack.hpp)
@@ -53,7 +55,7 @@ Result<void> copy_cached(const Source& source, const std::string& uri,
                          const FetchArguments& arguments, NewFile& file) {
   const CacheEntry entry(arguments.cache, uri, source.sha256);
   if (entry.file() >= 0) return copy_all(entry.file(), file);
-  return copy(source, arguments.limits, file).map([&] {
+  return copy(source, arguments, file).map([&] {
     const auto kept = entry.keep(file, arguments.limits.cache_bytes_max);
     if (kept) return;
     std::fprintf(stderr, "%s: not kept: %s\n", masked_uri(uri).c_str(),
@@ -72,7 +74,7 @@ Result<std::int64_t> fetch(const FetchedUri& uri, const FetchArguments& argument
       .and_then([&] {
         return uri.cached && !arguments.cache.empty()
                    ? copy_cached(*source, uri.value, arguments, file)
-                   : copy(*source, limits, file);
+                   : copy(*source, arguments, file);
       })
       .and_then([&] { return file.appear(); })
       .and_then([&] {

@@ -15,6 +15,8 @@
 #include <vector>
 
 #include "backends/linux/containers/fetch/curl_client.hpp"
+#include "backends/linux/containers/fetch/ftp_source.hpp"
+#include "backends/linux/containers/fetch/hadoop_source.hpp"
 #include "backends/linux/containers/fetch/sha256.hpp"
 #include "engine/base/try.hpp"
 
@@ -74,15 +76,35 @@ Result<Source> place_of(const std::string& uri) {
     if (!uri.starts_with(start)) continue;
     const std::string path = uri.substr(start.size() - 1);
     const bool executable = access(path.c_str(), X_OK) == 0;
-    return Source{.local = true, .place = path, .name = last_part(path), .executable = executable};
+    return Source{.place = path, .name = last_part(path), .executable = executable};
   }
+  if (is_for_hadoop(uri))
+    return Source{.kind = Source::Kind::Hadoop, .place = uri, .name = last_part(uri)};
   const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> url(curl_url(), curl_url_cleanup);
   curl_url_set(url.get(), CURLUPART_URL, uri.c_str(), 0);
   const std::string scheme = part(url.get(), CURLUPART_SCHEME);
-  if (scheme != "http" && scheme != "https") {
-    return refuse("expected http://, https://, file:/// or an absolute path");
+  const bool is_ftp = uri.starts_with("ftp://") || uri.starts_with("ftps://");
+  if (scheme != "http" && scheme != "https" && (!is_ftp || scheme.empty())) {
+    return refuse(
+        "expected http://, https://, ftp://, hdfs://, s3a://, file:/// or an absolute path");
   }
-  return Source{.place = uri, .name = last_part(part(url.get(), CURLUPART_PATH))};
+  return Source{.kind = is_ftp ? Source::Kind::Ftp : Source::Kind::Http,
+                .place = uri,
+                .name = last_part(part(url.get(), CURLUPART_PATH))};
+}
+
+Result<void> copy_unchecked(const Source& source, const FetchArguments& arguments, NewFile& file) {
+  switch (source.kind) {
+    case Source::Kind::Http:
+      return download(source.place, arguments.limits, file);
+    case Source::Kind::Ftp:
+      return copy_by_ftp(source.place, arguments.limits, file);
+    case Source::Kind::Hadoop:
+      return copy_with_hadoop(source.place, arguments, file);
+    case Source::Kind::File:
+      break;
+  }
+  return copy_file(source.place, file);
 }
 
 }  // namespace
@@ -99,9 +121,9 @@ Result<Source> source_of(const std::string& uri) {
   return refuse("expected 64 hexadecimal digits after #sha256=");
 }
 
-Result<void> copy(const Source& source, const FetchLimits& limits, NewFile& file) {
-  return (source.local ? copy_file(source.place, file) : download(source.place, limits, file))
-      .and_then([&] { return check_sha256(file.descriptor(), source.sha256); });
+Result<void> copy(const Source& source, const FetchArguments& arguments, NewFile& file) {
+  TRY(copy_unchecked(source, arguments, file));
+  return check_sha256(file.descriptor(), source.sha256);
 }
 
 Result<void> copy_all(int original, NewFile& file) {

@@ -4,6 +4,7 @@
 // that digest and no other.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "backends/linux/containers/fetch/arguments.hpp"
@@ -13,8 +14,10 @@
 namespace meseta {
 
 struct Source {
-  bool local = false;
-  std::string place;  // A path if local, otherwise a URL.
+  enum class Kind : std::uint8_t { File, Http, Ftp, Hadoop };
+
+  Kind kind = Kind::File;
+  std::string place;  // The path of a file, otherwise a URL.
   std::string name;   // The last part of its path; may be empty.
   bool executable = false;
   std::string sha256;  // In hexadecimal digits; empty: any digest.
@@ -24,7 +27,7 @@ Result<Source> source_of(const std::string& uri);
 
 // Writes it to a file that was created. Blocks, within the limits. Also refuses a file with the
 // wrong digest.
-Result<void> copy(const Source& source, const FetchLimits& limits, NewFile& file);
+Result<void> copy(const Source& source, const FetchArguments& arguments, NewFile& file);
 // Copies the content of an open file.
 Result<void> copy_all(int original, NewFile& file);
 // Refused: the digest of the open file is not `expected` (see Source::sha256).

@@ -1,0 +1,20 @@
+// copy_with_hadoop() reads a file of HDFS or of an object store through the site's `hadoop`
+// program, which knows the servers and the logins.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "backends/linux/containers/fetch/arguments.hpp"
+#include "backends/linux/containers/fetch/new_file.hpp"
+#include "engine/base/result.hpp"
+
+namespace meseta {
+
+[[nodiscard]] bool is_for_hadoop(std::string_view uri);
+
+// Blocks until the program ends, or has sent nothing for `stall_seconds_max`.
+[[nodiscard]] Result<void> copy_with_hadoop(const std::string& uri, const FetchArguments& arguments,
+                                            NewFile& file);
+
+}  // namespace meseta
