@@ -23,6 +23,17 @@ copy_notice() { # FILE NAME
   fi
 }
 
+# See drivers/older_glibc.cpp. The loader accepts a missing version whose entry has the flag VER_FLG_WEAK, which is 2.
+spare_glibc_2_36() { # FILE
+  local versions table entry
+  [[ $(objdump -T "$1" | awk '/[(]GLIBC_2.36[)]/ { print $NF }') == arc4random ]] || return 0
+  versions=$(readelf --version-info "$1" | sed -n '/^Version needs/,$p')
+  table=$(sed -n 's/.*Offset: \(0x[0-9a-f]*\).*/\1/p' <<<"$versions")
+  entry=$(sed -n 's/^ *\(0x[0-9a-f]*\): *Name: GLIBC_2.36 .*/\1/p' <<<"$versions")
+  printf '\2' | dd of="$1" bs=1 seek=$((table + entry + 4)) conv=notrunc status=none
+  patchelf --clear-symbol-version arc4random "$1"
+}
+
 # Each file needs its own RUNPATH, as that is not inherited. Old versions of patchelf can do only one change at a time.
 adopt() { # NAME
   local name names file
@@ -35,6 +46,7 @@ adopt() { # NAME
       file=$(realpath -e "$(sed -n "s/^\t$name => \(.*\) (0x.*/\1/p" <<<"$found")")
       install -m 644 "$file" "$new/$own"
       copy_notice "$file" "$own"
+      spare_glibc_2_36 "$new/$own"
       adopt "$own"
     fi
   done
@@ -44,6 +56,7 @@ adopt() { # NAME
 }
 
 umask 022
+export LC_ALL=C
 found=$(ldd "$library")
 mapfile -t files < <(sed -n 's/^\t.* => \(.*\) (0x.*/\1/p' <<<"$found" | xargs -r -d '\n' realpath -e)
 # One search for all, as each reads the lists of all packages. dpkg knows some files of /usr/lib by their path in /lib.

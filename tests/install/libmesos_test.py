@@ -5,6 +5,7 @@
 """
 
 import os
+import platform
 import re
 import shutil
 import sys
@@ -58,6 +59,10 @@ class Folder(unittest.TestCase):
             if re.match(r"(libc|libm|ld-linux.*)[.]so", file.name):
                 run("install", "-D", file, f"{self.root}{file}")
         run(*chroot, self.root, "/loader", "/moved/libmesos.so")
+        if platform.libc_ver()[1] == "2.36":  # Without this version and its function it stands for that of Ubuntu 22.04.
+            libc = next(self.root.glob("**/libc.so.6"))
+            libc.write_bytes(libc.read_bytes().replace(b"GLIBC_2.36\0", b"HIDDEN_2.3\0").replace(b"arc4random\0", b"old_random\0"))
+            run(*chroot, self.root, "/loader", "/moved/libmesos.so")
 
     def test_it_loads_in_a_process_that_has_older_libraries(self) -> None:
         """These are as old as can be: they have the usual names, and no symbols."""
@@ -70,7 +75,7 @@ class Folder(unittest.TestCase):
     def test_it_exports_only_what_the_jvm_calls(self) -> None:
         symbols = run("nm", "--dynamic", "--defined-only", "--format=just-symbols", self.library).split()
         self.assertIn("JNI_OnLoad", symbols)
-        self.assertEqual([symbol for symbol in symbols if not symbol.startswith(("Java_org_apache_mesos_", "JNI_On"))], [])
+        self.assertEqual([symbol for symbol in symbols if not symbol.startswith(("Java_org_apache_mesos_", "JNI_On"))], ["arc4random"])
 
     def test_it_stays_loaded_for_its_threads(self) -> None:
         self.assertIn("NODELETE", run("readelf", "--dynamic", self.library))
