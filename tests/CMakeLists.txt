@@ -123,6 +123,7 @@ if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
 endif()
 
 add_subdirectory(clients)
+add_subdirectory(conformance)
 add_subdirectory(determinism)
 if(MESETA_WITH_LINUX)
   add_subdirectory(fuzz)

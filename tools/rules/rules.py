@@ -2,8 +2,8 @@
 """rules: checks that each rule of Mesos' behaviour has a test.
 
 A list of rules (tests/rules/*.txt) has one rule on each line: `id | rule | what shows it`. The last
-field contains tests (Suite.Name) and transcripts (a path), separated by commas, or `departs: ...`
-or `later: ...` with the reason. Lines without any of these and names that do not exist are findings:
+field contains tests (Suite.Name) and transcripts (a path), separated by commas, or `departs: ...`,
+`internal: ...` or `later: ...` with the reason. Lines without any of these and names that do not exist are findings:
 
     PATH:LINE: what is wrong
 """
@@ -19,7 +19,7 @@ CLIENTS = "tests/clients/*_test.py"
 TEST = re.compile(r"\b(?:TEST|TEST_F|TEST_P|RC_GTEST_PROP|RC_GTEST_FIXTURE_PROP)\(\s*(\w+),\s*(\w+)")
 METHOD = re.compile(r"^(?:    )?(class|def) (\w+)", re.M)
 TRANSCRIPT = re.compile(r"tests/transcripts/[\w/]+\.txt")
-REASON = re.compile(r"(departs|later):\s*(.*)", re.S)
+REASON = re.compile(r"(departs|internal|later):\s*(.*)", re.S)
 
 
 def tests_in(root: str) -> set[str]:
