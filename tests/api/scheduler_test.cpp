@@ -320,7 +320,7 @@ TEST_F(SchedulerEvents, ASubscriptionDescribesTheMaster) {
   EXPECT_EQ(info.address().ip(), "127.0.0.1");
   EXPECT_EQ(info.version(), "1.11.0");
   EXPECT_EQ(info.domain().fault_domain().region().name(), "eu");
-  EXPECT_EQ(info.capabilities_size(), 1);
+  EXPECT_EQ(info.capabilities_size(), 3);
 }
 
 TEST_F(SchedulerEvents, AnOfferInTheNewFormHasItsRoleAndAllReservations) {

@@ -356,7 +356,7 @@ class Networks(DockerCase):
     def test_a_port_of_the_machine_leads_to_the_container(self) -> None:
         self.begin()
         ports = {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": 31000, "end": 31000}]}}
-        running = self.start("nc -l -p 80 -e sh -c 'cat > /tmp/heard' && cat /tmp/heard", resources=[*resources(), ports],
+        running = self.start("nc -l -p 80 -e sh -c 'cat > heard' && cat heard", resources=[*resources(), ports],
                              container=docker(network="BRIDGE", port_mappings=[{"host_port": 31000, "container_port": 80}]))
         pid = self.engine.inspect(container_of(running))["State"]["Pid"]
         until(lambda: any(":0050 " in pathlib.Path(f"/proc/{pid}/net/{table}").read_text() for table in ("tcp", "tcp6")))
@@ -411,7 +411,7 @@ class Health(DockerCase):
 
     @mesos("DockerContainerizerHealthCheckTest.ROOT_DOCKER_USERNETWORK_NETNAMESPACE_HealthyTaskViaHTTP")
     def test_a_page_is_checked_in_the_network_of_the_container(self) -> None:
-        self.assert_healthy_by_both_protocols(": > /tmp/index.html; exec httpd -f -h /tmp", docker(**DUAL), "HTTP")
+        self.assert_healthy_by_both_protocols("mkdir site; : > site/index.html; exec httpd -f -h site", docker(**DUAL), "HTTP")
 
     @mesos("DockerContainerizerHealthCheckTest.ROOT_DOCKER_USERNETWORK_NETNAMESPACE_HealthyTaskViaHTTPS")
     def test_a_page_with_tls_is_checked_in_the_network_of_the_container(self) -> None:
