@@ -211,8 +211,7 @@ bool note_failed_on_own_agent(Service& service, const Instance& instance, std::s
 
 void abandon_unused_volume(Service& service, const Instance& failed, bool has_choice) {
   DataVolume* const volume = volume_of(service, failed.index);
-  if (volume == nullptr || volume->phase != DataVolume::Phase::Ready || !failed.first_on_volume)
-    return;
+  if (volume == nullptr || volume->phase != DataVolume::Phase::Ready) return;
   volume->unused = true;
   if (!has_choice) return;
   PROBE("services: an unused volume is given up");

@@ -34,8 +34,8 @@ void note_failed_launch(Service& service, const Instance& instance, std::string 
 // The same for a task that only its agent can run. Returns false if that has counted as a failure.
 bool note_failed_on_own_agent(Service& service, const Instance& instance, std::string why,
                               Time now);
-// For an instance whose agent has said that it could not launch it. A silence proves nothing.
-// `has_choice`: another agent may take the volume. note_failed_launch() must follow.
+// For an instance on an unused volume whose agent has reported a failed launch. A timeout is no
+// proof. `has_choice`: another agent may take the volume. note_failed_launch() must follow.
 void abandon_unused_volume(Service& service, const Instance& failed, bool has_choice);
 // The agent has not made a new volume in time.
 void note_failed_volume(Service& service, const DataVolume& volume, Time now);

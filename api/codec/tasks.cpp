@@ -189,7 +189,7 @@ Result<Ref<TaskInfo>> single_task(const wire::TaskInfo& task, const TaskDefaults
   return info;
 }
 
-// A task that repeats the executor of its group is the same as one that does not.
+// A task can repeat the executor of its group. That has no effect.
 Result<Ref<TaskInfo>> group_task(const wire::TaskInfo& task, const wire::ExecutorInfo& executor,
                                  const TaskDefaults& defaults) {
   if (task.has_executor()) {

@@ -34,7 +34,7 @@ std::string roles_response(const std::map<Text, RoleDescription>& roles, Respons
     to.set_name(name.str());
     to.set_weight(number_of(Quantity{role.weight_milli}));
     for (const std::string& id : role.frameworks) to.add_frameworks()->set_value(id);
-    describe_scalars(role.allocated + role.offered, {}, *to.mutable_resources());
+    describe_scalars(role.allocated, {}, *to.mutable_resources());
   }
   return in_form(Response::GET_ROLES, response, all, form);
 }

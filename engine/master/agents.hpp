@@ -41,10 +41,10 @@ void give_up_agent(State& m, Slot agent, Time since, const Turn& turn);
 
 void on_durable(State& m, const AgentUnreachable& record, const Turn& turn);
 
-// The agent unregisters.
 // Removes the disconnected agent with the address and the resources of a new one.
 void replace_agent_at(State& m, const AgentInfo& fresh, const Turn& turn);
 
+// The agent unregisters.
 void on(State& m, const UnregisterAgent& message, Slot agent, const Turn& turn);
 
 // The agent has unregistered, or it was the oldest of too many unreachable agents.

@@ -55,22 +55,18 @@ Result<Conversion> checked_for_agent(State& m, Slot agent, const Operation& oper
   const Resources& total = m.allocator->total(m.agents[agent].id);
   auto conversion = conversion_of(operation, {.is_operator = true}, {there, total});
   if (!conversion) return refuse(kInvalidOperation + conversion.error().message);
-  // For Mesos it is invalid to destroy a volume that is unknown or in use.
-  const std::string field = std::holds_alternative<Operation::Destroy>(operation.content)
-                                ? std::string(kInvalidOperation) + "destroy.volumes"
-                                : "operation";
   if (!there.contains(conversion->from)) {
     const std::string wanted = to_string(conversion->from);
     if (!total.contains(conversion->from)) {
-      return refuse(field + ": the agent does not have " + wanted + "; expected a part of " +
+      return refuse("operation: the agent does not have " + wanted + "; expected a part of " +
                     to_string(total));
     }
-    return refuse(field + ": tasks use " + wanted + " or a part of it; expected unused resources" +
+    return refuse("operation: tasks use " + wanted + " or a part of it; expected unused resources" +
                   ", a part of " + to_string(there));
   }
   for (const Resource& volume : conversion->from.shared().list()) {
     if (tasks_use(m, agent, volume, 0)) {
-      return refuse(field + ": tasks use " + to_string(volume) + "; expected an unused volume");
+      return refuse("operation: tasks use " + to_string(volume) + "; expected an unused volume");
     }
   }
   return conversion;

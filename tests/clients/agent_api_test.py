@@ -61,7 +61,7 @@ class Containers(WithTask):
         image = {"type": "MESOS", "mesos": {"image": {"type": "DOCKER", "docker": {"name": "none"}}}}
         for change, status, text in (
                 *(({"container_id": {"value": value}}, 400, "container_id") for value in ("", "..", "a/b", "x" * 243)),
-                ({"container_id": new_id()}, 400, "resources"), ({"container_id": new_id(new_id())}, 400, "unknown"),
+                ({"container_id": new_id()}, 400, "resources"), ({"container_id": new_id(new_id())}, 404, "unknown"),
                 ({"container_id": new_id(), "resources": SMALL, "command": {"value": "none", "shell": False}}, 400, "No such file"),
                 ({"command": {}}, 400, "command.value"), ({"command": {**TRUE, "user": "root\0"}}, 400, "command.user"),
                 ({"command": {**TRUE, "user": "no-one"}}, 400, "unknown user"), ({"container": image}, 501, "image"), ({}, 200, "")):

@@ -109,7 +109,7 @@ class Values(unittest.TestCase):
         self.assertEqual(tools.task_labels_of(agent)["web", cluster.framework_id, "web"], LABELS["labels"])
 
         roles = {role["name"]: role for role in cluster.master.page("/roles")["roles"]}
-        self.assertEqual([roles["eng"][key]["cpus"] for key in ("allocated", "offered", "resources")], [1, 3, 4])
+        self.assertEqual([roles["eng"][key]["cpus"] for key in ("allocated", "offered", "resources")], [1, 3, 1])
         self.assertEqual((roles["eng"]["quota"]["limit"], roles["db"]["reserved"]["disk"]), ({"cpus": 8}, 100))
         self.assertEqual(cluster.master.page("/frameworks")["frameworks"][0]["offer_constraints"], CONSTRAINTS)
         for daemon in (cluster.master, cluster.agent):

@@ -219,7 +219,8 @@ class Pages(ClusterTest):
         self.assertEqual((task["id"], task["state"], task["framework_id"]),
                          ("long", "TASK_RUNNING", framework.info["id"]["value"]))
         self.assertEqual(task["resources"]["cpus"], 0.1)
-        self.assertEqual([status["state"] for status in task["statuses"]], ["TASK_STARTING", "TASK_RUNNING"])
+        self.assertEqual([status["state"] for status in task["statuses"]],
+                         ["TASK_STAGING", "TASK_STARTING", "TASK_RUNNING"])
         state = self.cluster.page("/master/state.json")
         self.assertEqual(state["frameworks"][0]["tasks"], [task])
         self.assertEqual(state["slaves"][0]["resources"]["ports"], "[31000-31009]")

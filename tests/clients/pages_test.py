@@ -47,7 +47,7 @@ class Pages(unittest.TestCase):
         run_task(self.cluster, "a")
         ended = self.cluster.page("/frameworks")["completed_frameworks"][0]
         self.assertEqual([status["state"] for status in ended["completed_tasks"][0]["statuses"]],
-                         ["TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"])
+                         ["TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"])
         self.assertGreaterEqual(ended["unregistered_time"], ended["registered_time"])
         self.assertEqual(self.cluster.page("/metrics/snapshot")["master/tasks_finished"], 1)
 

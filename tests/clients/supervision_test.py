@@ -68,8 +68,8 @@ class Supervised(ClusterTest):
         self.assertEqual(told[-1]["state"], "TASK_KILLED")
         page = self.cluster.page("/tasks")
         self.assertEqual([status.get("healthy") for status in page["tasks"][0]["statuses"]],
-                         # Starting, running, being killed, killed.
-                         [None, False, None, False])
+                         # Staging, starting, running, being killed, killed.
+                         [None, None, False, None, False])
 
     def test_a_framework_hears_what_comes_of_a_check(self):
         server = Server()

@@ -22,6 +22,7 @@ FORGOTTEN_TASKS = Difference("completed tasks of an agent after its restart", "a
 ONLY_THE_ID = Difference("`info` in an agent's `GET_OPERATIONS`", "the whole operation", "only its id", Cause.MISSING)
 NEEDLESS_HEADER = Difference("`Message-Content-Type` in a request to an agent that is no stream", "415", "ignored", Cause.RELEASED,
                              "clients that always send it keep working")
+UNKNOWN_PARENT = Difference("a nested container with an unknown parent", "status 400", "status 404", Cause.RELEASED)
 
 
 class State(ApiCase):
@@ -160,9 +161,10 @@ class Containers(ApiCase):
             return received.result()
 
     @mesos("AgentAPITest.LaunchNestedContainerWithUnknownParent")
+    @differs(UNKNOWN_PARENT)
     def test_a_container_needs_a_known_parent(self) -> None:
         self.assertEqual(self.api.status("LAUNCH_NESTED_CONTAINER", container_id=new_id(new_id()), command=value("cat"),
-                                         container={"type": "MESOS"}), 400)
+                                         container={"type": "MESOS"}), 404)
 
     @mesos("AgentAPITest.LaunchNestedContainerSession")
     def test_a_session_answers_with_both_outputs(self) -> None:

@@ -16,7 +16,7 @@ from peers import Executor, Scheduler
 
 IDLE_EXECUTOR = Difference("an executor whose tasks were all killed before it subscribed", "gets `SHUTDOWN` when it subscribes",
                            "is killed at once", Cause.BETTER, "its resources are free at once, and it has no work to save")
-SAME_ID = Difference("a command with the id of one that has just ended", "`TASK_LOST` while the earlier executor is still there", "it runs",
+SAME_ID = Difference("a command reuses the id of a task that has just ended", "`TASK_LOST` while the old executor runs", "it runs",
                      Cause.BETTER, "an id is free as soon as the end of its task is acknowledged")
 UNKNOWN_USER = Difference("a command of a user that the agent does not know", "`TASK_DROPPED`", "`TASK_FAILED`", Cause.MISSING)
 DRAINED = Difference("`drain_config` of an agent", "is removed when the agent has drained", "stays until it is reactivated",

@@ -1,7 +1,6 @@
 """Calls of the operator API that masters and agents both have."""
 
 import base64
-import grp
 import pathlib
 import pwd
 import time
@@ -9,8 +8,10 @@ import unittest
 
 from api_common import BOB, DOMAIN, JSON, ApiCase, counts, denied
 from case import Agent, Master, Server, until
-from marks import mesos
+from marks import Cause, Difference, differs, mesos
 from messages import Json, span
+
+GROUP_NUMBER = Difference("`gid` of a listed file", "the name of the group", "its number", Cause.RELEASED)
 
 
 class Reading(ApiCase):
@@ -124,6 +125,7 @@ class Files(ApiCase):
         self.assert_reads(self.master("--log-dir", str(self.folder)), "/master/log", b"text")
 
     @mesos("AgentAPITest.ListFiles")
+    @differs(GROUP_NUMBER)
     def test_an_agent_lists_a_folder_in_order(self) -> None:
         agent, path, folder = self.sandbox()
         for name in ("b", "a"):
@@ -133,7 +135,7 @@ class Files(ApiCase):
         entries = agent.call("LIST_FILES", path=f"{path}/top/")["file_infos"]
         self.assertEqual([entry["path"] for entry in entries], [f"{path}/top/{name}" for name in ("a", "b", "note")])
         self.assert_has(entries[2], nlink=1, size=4, mode=facts.st_mode, mtime={"nanoseconds": int(facts.st_mtime) * 10**9},
-                        uid=pwd.getpwuid(facts.st_uid).pw_name, gid=grp.getgrgid(facts.st_gid).gr_name)
+                        uid=pwd.getpwuid(facts.st_uid).pw_name, gid=str(facts.st_gid))
 
 
 if __name__ == "__main__":

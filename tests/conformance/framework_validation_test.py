@@ -5,12 +5,12 @@ import unittest
 from typing import Any
 
 from case import Case, Master
-from marks import Cause, Difference, differs, mesos
+from holdings import ROLE_LIST
+from marks import differs, mesos
 from messages import Json, capabilities, value
 from streams import END, Patience
 from verdicts import starts
 
-LISTED_ROLES = Difference("`--roles`", "frameworks with other roles are refused", "the flag is refused", Cause.MISSING)
 
 MULTI = {"capabilities": capabilities("MULTI_ROLE")}
 
@@ -90,7 +90,7 @@ class Descriptions(Case):
 
 class OwnMasters(Case):
     @mesos("FrameworkInfoValidationTest.MultiRoleWhitelist")
-    @differs(LISTED_ROLES)
+    @differs(ROLE_LIST)
     def test_each_role_of_a_framework_must_be_listed_if_the_master_lists_roles(self) -> None:
         self.assertTrue(starts("--roles", "a"))
         scheduler = self.scheduler(self.master("--roles", "a"), subscribes=False, **MULTI, roles=["a", "b"])

@@ -4,6 +4,7 @@ import os
 import unittest
 
 from images import BUSYBOX, Image, shell
+from master_case import STAGING_STATUS
 from marks import also_v0, differs, mesos
 from messages import SLEEP, value
 from rights import needs_containers, needs_other_users
@@ -25,6 +26,7 @@ class Health(TaskCase):
         self.start(name="lax", health_check=health({"value": "true", "environment": {"variables": [{"name": "EMPTY"}]}}))
 
     @mesos("HealthCheckTest.HealthyTask")
+    @differs(STAGING_STATUS)
     @also_v0
     def test_health_is_reported_reconciled_and_shown(self) -> None:
         self.begin()
@@ -37,7 +39,7 @@ class Health(TaskCase):
             self.assert_has(shown["health_check"], type="COMMAND", **times)
             self.assert_has(shown["health_check"]["command"], value="true")
         for shown in self.shown_tasks():
-            self.assert_has(shown["statuses"][1], healthy=True)
+            self.assert_has(shown["statuses"][2], healthy=True)
 
     @mesos("HealthCheckTest.HealthyTaskNonShell")
     @also_v0
@@ -133,11 +135,12 @@ class Images(TaskCase):
         self.begin("--isolation", "filesystem/linux", "--images-dir", str(self.folder))
 
     @mesos("HealthCheckTest.ROOT_HealthyTaskWithContainerImage")
+    @differs(STAGING_STATUS)
     def test_the_health_of_a_task_with_an_image_is_reported_and_shown(self) -> None:
         self.start(container=IMAGE, health_check=health("true"))
         self.reports_health(True)
         for shown in self.shown_tasks():
-            self.assert_has(shown["statuses"][1], healthy=True)
+            self.assert_has(shown["statuses"][2], healthy=True)
 
     @mesos("HealthCheckTest.ROOT_INTERNET_CURL_HealthyTaskViaHTTPWithContainerImage",
            "HealthCheckTest.ROOT_INTERNET_CURL_HealthyTaskViaHTTPSWithContainerImage",

@@ -31,6 +31,10 @@ AGENT_STAYS = Difference("an agent that is marked gone", "its process exits", "i
 SHRUNK_AGENT = Difference("an agent restarts with too little for its reservations or volumes", "it does not start",
                           "it starts, and offers those that still fit. The data of volumes stay", Cause.RELEASED,
                           "an agent can restart with any `--resources`")
+NOT_DESTROYED = Difference("an operator destroys a volume that is unknown or in use", "status 400", "status 409", Cause.RELEASED)
+ROLE_RESOURCES = Difference("`resources` of a role in `/roles` and `GET_ROLES`", "include what is offered", "leave it out", Cause.RELEASED)
+LOWER_CASE = Difference("hostnames in the schedule and the status of maintenance", "are as the operator wrote them", "are in lower case",
+                        Cause.MISSING)
 
 
 class GuardedMaster(Master):

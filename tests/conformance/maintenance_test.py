@@ -4,6 +4,7 @@ import time
 import unittest
 
 from case import Master, until
+from holdings import LOWER_CASE
 from holdings import BOB, FOR_LONG, NONE, STRANGER, RoleCase, acl, acls
 from marks import Cause, Difference, differs, mesos
 from messages import Json, launch, span, task, value
@@ -17,8 +18,6 @@ SOON = {"start": span(int(time.time()) + 3600), "duration": span(120)}
 
 AGENT_RETURNS = Difference("an agent whose machine is down", "its process exits", "it ends its tasks and keeps trying to register",
                            Cause.BETTER, "it returns by itself when the machine is up")
-LOWER_CASE = Difference("hostnames in the schedule and the status of maintenance", "are as the operator wrote them", "are in lower case",
-                        Cause.MISSING)
 ONLY_OFFERED = Difference("a framework that only holds an offer of a scheduled machine", "gets an inverse offer", "gets none", Cause.BETTER,
                           "it has nothing to move, and the offer says when the agent will be away")
 

@@ -5,6 +5,7 @@ import unittest
 
 from api_common import ANN, BOB, MULTI_ROLE, ApiCase, counts, denied, refined, reserve, reserved, stopped
 from case import QUICK_LOSS, Master, until
+from holdings import AGENT_STAYS, LOWER_CASE, ROLE_LIST, ROLE_RESOURCES
 from marks import Cause, Difference, differs, mesos
 from messages import Json, amounts, capabilities, launch, resources, scalar, span, task, value
 from streams import END
@@ -13,13 +14,8 @@ AWARE = capabilities("PARTITION_AWARE")
 IN_ROLE = {"roles": ["eng"], "capabilities": MULTI_ROLE}
 STATIC = {"reservations": [{"type": "STATIC", "role": "eng"}]}
 MACHINES = [{"hostname": "Machine1"}, {"ip": "0.0.0.2"}]
-ROLE_LIST = Difference("`--roles` of a master", "only these roles can subscribe, or get a weight or a quota; `/roles` lists them",
-                       "the master does not start", Cause.MISSING)
 OLD_FIELDS = Difference("`agent_info.resources` in `GET_AGENTS`", "have only `reservations`", "also have `role`", Cause.RELEASED,
                         "clients may read that key")
-LOWER_CASE = Difference("hostnames in the schedule of maintenance", "shown as they were given", "shown in lower case", Cause.MISSING)
-GONE_STAYS = Difference("the process of an agent that is marked gone", "exits, also after each new start", "stays, without tasks",
-                        Cause.BETTER, "a service manager does not start it again and again")
 
 
 def volume(size: float) -> Json:
@@ -82,7 +78,7 @@ class State(ApiCase):
         self.assertEqual(running["tasks"][0]["health_check"]["command"]["value"], "exit 0")
 
     @mesos("MasterAPITest.GetRoles")
-    @differs(ROLE_LIST)
+    @differs(ROLE_RESOURCES, ROLE_LIST)
     def test_a_role_is_listed_with_its_weight_and_what_it_is_offered(self) -> None:
         master = self.master("--weights", "eng=2.5")
         self.agent(master, "--resources", "cpus(eng):0.5;mem(eng):512;disk(eng):1024;ports(eng):[31000-31001]")
@@ -253,7 +249,7 @@ class Shares(ApiCase):
 
 class GoneAgents(ApiCase):
     @mesos("MasterAPITest.MarkRegisteredAgentGone")
-    @differs(GONE_STAYS)
+    @differs(AGENT_STAYS)
     def test_an_agent_that_is_marked_gone_is_shut_down_and_cannot_return(self) -> None:
         master, agent, scheduler = self.cluster()
         executor = self.running(scheduler)
@@ -265,6 +261,7 @@ class GoneAgents(ApiCase):
         agent.restart()
         until(lambda: master.metric("master/messages_reregister_slave") > attempts)
         self.assertEqual((master.agents(), agent.metric("slave/registered")), ([], 0))
+        until(lambda: agent.process.poll() is not None)
 
     @mesos("MasterAPITest.MarkRegisteredAgentGoneUnauthorized")
     def test_marking_an_agent_gone_needs_the_permission(self) -> None:

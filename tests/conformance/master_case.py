@@ -3,12 +3,14 @@
 from typing import Any
 
 from case import Case, Master, until
+from marks import Cause, Difference
 from messages import Json, amounts, capabilities, launch, task
 from peers import Executor, Scheduler
 
 ALICE, BOB = ("alice", "secret of alice"), ("bob", "secret of bob")
 CREDENTIALS = {"credentials": [{"principal": principal, "secret": secret} for principal, secret in (ALICE, BOB)]}
 AWARE: Json = {"capabilities": capabilities("PARTITION_AWARE")}
+STAGING_STATUS = Difference("`statuses` of a task in pages", "begin with the first update", "begin with `TASK_STAGING`", Cause.RELEASED)
 
 
 def in_roles(*roles: str, also: tuple[str, ...] = ()) -> Json:

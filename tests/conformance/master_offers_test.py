@@ -5,13 +5,12 @@ import unittest
 from typing import Any
 
 from case import Agent, Master, until
+from holdings import ROLE_LIST
 from marks import Cause, Difference, also_v0, differs, mesos
 from master_case import MasterCase, in_roles, metrics, plain, size
 from messages import Json, capabilities, launch, resources, scalar, task, value
 from peers import Scheduler
 
-ROLE_LIST = Difference("`--roles` of a master", "only these roles can subscribe, or get a weight or a quota; `/roles` lists them",
-                       "the master does not start", Cause.MISSING)
 NO_LIMIT_OF_EXECUTORS = Difference("`--max_executors_per_agent`", "an agent with so many executors is not offered",
                                    "executors are not counted", Cause.MISSING)
 NO_REQUIRED_DOMAIN = Difference("`--require_agent_domain`", "agents without a domain cannot register", "the flag is refused", Cause.MISSING)

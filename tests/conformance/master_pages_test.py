@@ -8,7 +8,7 @@ import urllib.parse
 
 from case import Master, until
 from marks import Cause, Difference, differs, mesos
-from master_case import ALICE, BOB, CREDENTIALS, MasterCase, in_roles, metrics
+from master_case import ALICE, BOB, CREDENTIALS, STAGING_STATUS, MasterCase, in_roles, metrics
 from messages import Json, capabilities, labels, launch, resources, task, value
 
 UNREACHABLE_LISTED = Difference("`/slaves`", "has no list of unreachable agents", "also has `unreachable_slaves`", Cause.BETTER,
@@ -245,6 +245,7 @@ class Tasks(MasterCase):
         self.assert_has(first_task(master), name="t", discovery=discovery)
 
     @mesos("MasterTest.TaskStatusLabels")
+    @differs(STAGING_STATUS)
     def test_the_state_has_the_labels_of_an_update(self) -> None:
         master, _, scheduler = self.cluster()
         offer, executor = scheduler.offer(), self.executor()
@@ -255,9 +256,10 @@ class Tasks(MasterCase):
         scheduler.until("t", "TASK_RUNNING")
         statuses = first_task(master)["statuses"]
         self.assert_has(statuses[-1], labels=LABELS)
-        self.assertEqual(len(statuses), 1)
+        self.assertEqual([one["state"] for one in statuses], ["TASK_STAGING", "TASK_RUNNING"])
 
     @mesos("MasterTest.TaskStatusContainerStatus")
+    @differs(STAGING_STATUS)
     def test_the_address_of_a_task_is_in_its_update_in_reconciliations_and_in_the_state(self) -> None:
         master, _, scheduler = self.cluster()
         scheduler.launch(executor=(executor := self.executor()).info)
@@ -272,7 +274,7 @@ class Tasks(MasterCase):
         for status in (*updates, statuses[-1]):
             (network,) = status["container_status"]["network_infos"]
             self.assertEqual((status["state"], [one["ip_address"] for one in network["ip_addresses"]]), ("TASK_RUNNING", ["127.0.0.1"]))
-        self.assertEqual(len(statuses), 1)
+        self.assertEqual([one["state"] for one in statuses], ["TASK_STAGING", "TASK_RUNNING"])
 
 
 class Access(MasterCase):

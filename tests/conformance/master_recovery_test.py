@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from case import QUICK_LOSS, Agent, Master, until
 from marks import Cause, Difference, also_v0, differs, mesos
-from master_case import AWARE, MasterCase, in_roles, metrics, size
+from master_case import AWARE, STAGING_STATUS, MasterCase, in_roles, metrics, size
 from messages import Json, amounts, encoded, launch, resources, span, task, value
 from peers import Scheduler
 
@@ -15,6 +15,8 @@ NO_PAGE_OF_THE_REGISTRY = Difference("`/registrar(1)/registry`", "shows the regi
 LASTING: Json = {"failover_timeout": 3600}
 ONE_REMOVAL = {"slave_removals": 1, "slave_removals/reason_unhealthy": 1, "slave_removals/reason_unregistered": 0,
                "slave_unreachable_scheduled": 1, "slave_unreachable_completed": 1}
+GONE_AGENTS_MAX = Difference("`--registry_max_agent_count`", "also limits the agents that are marked gone", "limits only unreachable ones",
+                             Cause.MISSING)
 
 
 def timeouts() -> Iterator[float]:
@@ -48,11 +50,13 @@ class Frameworks(MasterCase):
         return shown
 
     @mesos("MasterTest.RecoveredFramework")
+    @differs(STAGING_STATUS)
     def test_a_framework_is_recovered_with_its_task_until_it_subscribes(self) -> None:
         master, agent, scheduler = self.cluster(**LASTING)
         self.start(scheduler, scheduler.offer(), "t")
         self.await_acknowledgements(master, 1)
         (before,) = self.assert_shown(master, scheduler, True)["tasks"]
+        self.assertEqual(before["statuses"].pop(0)["state"], "TASK_STAGING")  # A new leader knows only the last update.
         master.restart()
         agent.registered()
         recovered = self.assert_shown(master, scheduler, False)["tasks"]
@@ -325,6 +329,7 @@ class LostAgents(MasterCase):
         self.assertEqual([(one["name"], one["frameworks"]) for one in master.page("/roles")["roles"]], [("r", [second.id["value"]])])
 
     @mesos("MasterTest.RegistryGcByCount")
+    @differs(GONE_AGENTS_MAX)
     def test_only_the_latest_gone_agents_are_remembered(self) -> None:
         master = self.master("--registry-max-agent-count", "1")
         old, new = (self.agent(master).registered() for _ in range(2))

@@ -7,6 +7,7 @@ import unittest
 from typing import Any
 
 from case import Case, Master, until
+from holdings import NOT_DESTROYED
 from marks import Cause, Difference, differs, mesos
 from messages import Json, amounts, capabilities, launch, resources, scalar, task
 from peers import Scheduler
@@ -240,6 +241,7 @@ class WithoutPrincipal(Operations):
         self.assertEqual([self.destroy(made, CPUS), self.destroy(made)], [400, 202])
 
     @mesos("DestroyOperationValidationTest.SharedPersistentVolumeInUse")
+    @differs(NOT_DESTROYED)
     def test_a_shared_volume_is_not_destroyed_while_a_task_has_it(self) -> None:
         shared = self.created({**DISK, "shared": {}})
         scheduler = self.framework("one", more=("SHARED_RESOURCES",))
@@ -250,11 +252,12 @@ class WithoutPrincipal(Operations):
         scheduler.kill()
         scheduler.until("t", "TASK_KILLED")
         until(lambda: self.destroy(shared) == 202)
-        self.assertEqual(busy, 400)
+        self.assertEqual(busy, 409)
 
     @mesos("DestroyOperationValidationTest.UnknownPersistentVolume")
+    @differs(NOT_DESTROYED)
     def test_an_unknown_volume_cannot_be_destroyed(self) -> None:
-        self.assertEqual([self.destroy(self.created()), self.destroy(volume(DISK))], [202, 400])
+        self.assertEqual([self.destroy(self.created()), self.destroy(volume(DISK))], [202, 409])
 
     @mesos("GrowVolumeOperationValidationTest.Valid", "ShrinkVolumeOperationValidationTest.Valid")
     def test_a_volume_grows_and_shrinks(self) -> None:

@@ -4,8 +4,8 @@ import unittest
 from typing import Any
 
 from case import Master, until
-from holdings import (CONSUMED_OFFERS, HALF, ROLE, ROLE_LIST, STRANGER, ZEROS, RoleCase, disk, operation, reserved, static, volume,
-                      without_zeros)
+from holdings import (CONSUMED_OFFERS, HALF, ROLE, ROLE_LIST, ROLE_RESOURCES, STRANGER, ZEROS, RoleCase, disk, operation, reserved,
+                      static, volume, without_zeros)
 from marks import Cause, Difference, differs, mesos
 from messages import Json, capabilities, launch, resources, task
 from peers import Scheduler
@@ -15,7 +15,7 @@ VALID = ("eng", "42", "eng_42", "*", "a-b", "a.b", "a..b", "...", "a/b", "a/.b",
 INVALID = ("", ".", "..", "-a", "/", "/a", "a/", "a//b", "a/b/", "a b", "a\tb", "a\nb", "./.", "../..", "./a", "../a", "a/.", "a/..",
            "a/./b", "a/../b", "a/-b", "a/*", "a/*/b", "*/a")
 
-ANCESTORS = Difference("the roles above one that is in `/roles`", "are listed, too", "are not", Cause.MISSING)
+ANCESTORS = Difference("`/roles` with the role `a/b`", "also lists `a`", "does not", Cause.MISSING)
 ROLE_PORTS = Difference("amounts in `/roles`, for `ports`", "have their number", "leave them out", Cause.MISSING)
 
 
@@ -95,7 +95,7 @@ class Roles(RoleCase):
         self.assert_roles(master)
 
     @mesos("RoleTest.RolesEndpointContainsConsumedQuota")
-    @differs(CONSUMED_OFFERS, ROLE_PORTS, ZEROS)
+    @differs(ROLE_RESOURCES, CONSUMED_OFFERS, ROLE_PORTS, ZEROS)
     def test_a_role_consumes_its_reservations_and_what_its_tasks_use(self) -> None:
         master = self.master()
         scheduler = self.member(master)

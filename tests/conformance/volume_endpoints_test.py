@@ -5,9 +5,10 @@ import unittest
 from typing import Any
 
 from case import Agent, until
+from holdings import NOT_DESTROYED
 from holdings import (ANN, ANY, BOB, HALF, NONE, PORTS, ROLE, STRANGER, GuardedMaster, OperatorCase, acl, acls, disk,
                       form, in_both_formats, operation, reserved, stated, static, volume)
-from marks import mesos
+from marks import differs, mesos
 from messages import launch, resources, task
 
 CREATE, DESTROY = "/create-volumes", "/destroy-volumes"
@@ -71,12 +72,13 @@ class Volumes(OperatorCase):
         self.change_offered(scheduler, offer, DESTROY, DYNAMIC_DATA)
 
     @mesos("PersistentVolumeEndpointsTest.DeleteNonExistentVolume")
+    @differs(NOT_DESTROYED)
     def test_a_volume_is_named_by_id_role_and_size_but_not_by_its_path(self) -> None:
         self.start(has=EMPTY)
         self.change(CREATE, DATA)
         others = volume(static(disk(64)), "w", "v"), volume(static(disk(64), "other")), volume(static(disk(128)))
         statuses = [form(self.leader, DESTROY, self.agent_id, one) for one in (*others, volume(static(disk(64)), "v", "elsewhere"))]
-        self.assertEqual(statuses, [400, 400, 400, 202])
+        self.assertEqual(statuses, [409, 409, 409, 202])
 
     @mesos("PersistentVolumeEndpointsTest.GoodCreateACLMultipleRoles", "PersistentVolumeEndpointsTest.BadCreateACLMultipleRoles")
     def test_acls_must_permit_each_role_of_a_request(self) -> None:

@@ -139,19 +139,6 @@ OptionFlags general_options_of_master() {
   };
 }
 
-OptionFlag agent_count_flag() {
-  OptionFlag flag =
-      count_flag("registry-max-agent-count",
-                 "Number of unreachable agents to remember, and of those marked gone.", agents_kept,
-                 {1, kRememberedMax});
-  flag.read = [read = std::move(flag.read)](const std::string& text, Options& to) -> Result<void> {
-    TRY(read(text, to));
-    to.policy.gone_agents_max = agents_kept(to);
-    return {};
-  };
-  return flag;
-}
-
 OptionFlags agent_health_options() {
   return {
       duration_flag("agent-ping-timeout", "Interval between pings of an agent.", ping_interval,
@@ -175,7 +162,8 @@ OptionFlags agent_health_options() {
                            "least 1/1h.",
                    .standard = "no limit"},
                   read_removal_rate, show_nothing),
-      agent_count_flag(),
+      count_flag("registry-max-agent-count", "Number of unreachable agents to remember.",
+                 agents_kept, {1, kRememberedMax}),
   };
 }
 

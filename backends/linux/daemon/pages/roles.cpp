@@ -60,7 +60,7 @@ void write_role(const Page& page, const Text& name, const api::RoleDescription& 
   for (const std::string& framework : role.frameworks) json.text(framework);
   json.close();
   json.key("resources");
-  write_resources(role.allocated + role.offered, json);
+  write_resources(role.allocated, json);
   json.key("offered");
   write_resources(role.offered, json);
   json.key("allocated");

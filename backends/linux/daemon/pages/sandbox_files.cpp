@@ -2,7 +2,6 @@
 
 #include <dirent.h>
 #include <fcntl.h>
-#include <grp.h>
 #include <linux/openat2.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -326,15 +325,6 @@ void write_entry(const api::FileEntry& file, JsonWriter& json) {
   json.close();
 }
 
-// Its number if it has none.
-std::string group_name(gid_t gid) {
-  std::array<char, 16'384> texts{};
-  group entry{};
-  group* known = nullptr;
-  getgrgid_r(gid, &entry, texts.data(), texts.size(), &known);
-  return known == nullptr ? std::to_string(gid) : known->gr_name;
-}
-
 }  // namespace
 
 std::vector<std::string> SandboxFiles::logs() const {
@@ -417,7 +407,7 @@ tl::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
                      .links = about.st_nlink,
                      .mode = about.st_mode,
                      .user = user_name(about.st_uid),
-                     .group = group_name(about.st_gid),
+                     .group = std::to_string(about.st_gid),
                      .modified_seconds = about.st_mtim.tv_sec});
   }
   return files;

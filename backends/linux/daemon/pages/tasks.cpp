@@ -50,15 +50,15 @@ void write_statuses(const std::vector<TaskState>& states, std::span<const api::S
   Text known;
   api::JsonFields fields;  // Of `known`, which is mostly the same in all states.
   for (const TaskState state : states) {
-    // No update has this state. It stands in until the first one, so that there is a last status.
-    if (state == TaskState::Staging && states.size() > 1) continue;
     json.open_object();
     json.key("state").text(to_string(state));
-    const auto found = std::find_if(changes.begin(), changes.end(),
-                                    [&](const auto& one) { return one.state == state; });
+    auto found = std::find_if(changes.begin(), changes.end(),
+                              [&](const auto& one) { return one.state == state; });
     if (found != changes.end()) {
       if (found->at != Time{}) write_time("timestamp", found->at, json);
       if (found->healthy) json.key("healthy").boolean(*found->healthy);
+      // Tools look for the container in the first status, which in Mesos is the next one.
+      if (state == TaskState::Staging && found + 1 != changes.end()) ++found;
       if (std::exchange(known, found->known) != found->known) fields = api::status_fields(known);
       write_fields(fields, json);
     }

@@ -69,7 +69,7 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   if (!encoding) return exchange->answer(encoding.error());
   const auto call = api::read_agent_call(request.body, *encoding);
   if (!call) {
-    // The call may be one that changes something, so a stranger is first asked to log in.
+    // An invalid call may be meant to change something, so 401 comes before 400.
     const auto writer = options_.daemon_calls.logins().writers.authenticate(request);
     const bool known = writer || options_.executors.container_of(request);
     return exchange->answer(known ? refused(400, call.error().message) : writer.error());

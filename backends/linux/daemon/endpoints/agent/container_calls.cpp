@@ -95,8 +95,7 @@ ContainerCalls::Found ContainerCalls::find(const Subject& caller, const api::Age
   api::ContainerPath path = call.container;
   if (call.launch) path.pop_back();
   Container container = containers_.find(path);
-  if (!container)
-    return tl::unexpected(about_container(call.launch ? 400 : 404, path, "is unknown"));
+  if (!container) return tl::unexpected(about_container(404, path, "is unknown"));
   // An executor could use a container that an operator has started in its own as another user.
   if (!caller.claims.empty() && container->other_user) {
     return tl::unexpected(about_container(403, path, "runs as a user that an operator has chosen"));
