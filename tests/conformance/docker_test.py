@@ -394,7 +394,7 @@ class Networks(DockerCase):
         statuses = self.shown_tasks()[1]["statuses"]
         self.assert_ends_with_its_framework(running)
         self.assertEqual(set(addresses(running)), {"IPv4", "IPv6"})
-        self.assertEqual(addresses(statuses[2]), addresses(running))
+        self.assertEqual(addresses(statuses[1]), addresses(running))
         self.assertIn("data", running)
 
 

@@ -39,7 +39,7 @@ class Health(TaskCase):
             self.assert_has(shown["health_check"], type="COMMAND", **times)
             self.assert_has(shown["health_check"]["command"], value="true")
         for shown in self.shown_tasks():
-            self.assert_has(shown["statuses"][2], healthy=True)
+            self.assert_has([one for one in shown["statuses"] if one["state"] != "TASK_STAGING"][1], healthy=True)
 
     @mesos("HealthCheckTest.HealthyTaskNonShell")
     @also_v0
@@ -140,7 +140,7 @@ class Images(TaskCase):
         self.start(container=IMAGE, health_check=health("true"))
         self.reports_health(True)
         for shown in self.shown_tasks():
-            self.assert_has(shown["statuses"][2], healthy=True)
+            self.assert_has([one for one in shown["statuses"] if one["state"] != "TASK_STAGING"][1], healthy=True)
 
     @mesos("HealthCheckTest.ROOT_INTERNET_CURL_HealthyTaskViaHTTPWithContainerImage",
            "HealthCheckTest.ROOT_INTERNET_CURL_HealthyTaskViaHTTPSWithContainerImage",
