@@ -120,6 +120,8 @@ void write_frameworks(const Page& page) {
 void write_completed_frameworks(const Page& page) {
   begin_list(page, "completed_frameworks");
   walk_completed_frameworks(page, [&page](const MasterHistory::CompletedFramework& ended) {
+    // The history has a framework as soon as its removal begins.
+    if (page.master.frameworks().find(ended.framework.id) != kNoSlot) return;
     const api::FrameworkDescription shown = MasterReader::framework(ended);
     if (!page.wants("framework_id", shown.id)) return;
     page.json.open_object();

@@ -25,9 +25,14 @@ std::size_t count_folders(const std::filesystem::path& parent) {
 constexpr const char* kCgroupsRoot = "meseta-leavings";
 
 // The host's resources of containers: mounts, cgroups, open files, and child processes including
-// ended ones.
-std::array<std::size_t, 4> count_leavings() {
-  const std::string mounts = read_file("/proc/self/mountinfo").value_or("");
+// ended ones. Other tests make mounts too, so only those from or to `work` count.
+std::array<std::size_t, 4> count_leavings(const std::string& work) {
+  std::size_t mounts = 0;
+  std::istringstream lines(read_file("/proc/self/mountinfo").value_or(""));
+  const std::string name = std::filesystem::path(work).filename();
+  for (std::string line; std::getline(lines, line);) {
+    if (line.find(name) != std::string::npos) ++mounts;
+  }
   std::size_t cgroups = 0;
   for (const auto& hierarchy : std::filesystem::directory_iterator("/sys/fs/cgroup")) {
     cgroups += count_folders(hierarchy.path() / kCgroupsRoot);
@@ -38,8 +43,8 @@ std::array<std::size_t, 4> count_leavings() {
     std::istringstream its(read_file(thread.path() / "children").value_or(""));
     processes += static_cast<std::size_t>(std::distance(std::istream_iterator<int>(its), {}));
   }
-  return {static_cast<std::size_t>(std::count(mounts.begin(), mounts.end(), '\n')), cgroups,
-          static_cast<std::size_t>(std::distance(begin(files), end(files))), processes};
+  return {mounts, cgroups, static_cast<std::size_t>(std::distance(begin(files), end(files))),
+          processes};
 }
 
 constexpr const char* kOwnFolder =
@@ -53,15 +58,15 @@ TEST(Containers, LeaveNothingBehind) {
   ContainerHost host(
       "namespaces/pid,namespaces/ipc,filesystem/shared,cgroups/cpu,cgroups/mem,cgroups/pids",
       {.cgroups_root = kCgroupsRoot});
-  const auto before = count_leavings();
+  const auto before = count_leavings(host.work().path());
   for (int i = 0; i < launches; ++i) {
     ASSERT_EQ(host.run("true", kOwnFolder).end.state, TaskState::Finished) << i;
   }
   // The end of the last container is reported before its files are closed.
-  for (int i = 0; i < 1'000 && count_leavings() != before; ++i) {
+  for (int i = 0; i < 1'000 && count_leavings(host.work().path()) != before; ++i) {
     EXPECT_FALSE(host.heard<TaskEnded>(milliseconds(10)));
   }
-  EXPECT_EQ(count_leavings(), before);
+  EXPECT_EQ(count_leavings(host.work().path()), before);
 }
 
 }  // namespace
