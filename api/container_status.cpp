@@ -61,6 +61,16 @@ Text with_container(const Text& known, const ContainerFacts& facts) {
   return Text(status.SerializePartialAsString());
 }
 
+Text status_labels(const Labels& labels) {
+  mesos::v1::TaskStatus status;
+  for (const auto& [key, value] : labels) {
+    auto& label = *status.mutable_labels()->add_labels();
+    label.set_key(key);
+    label.set_value(value);
+  }
+  return Text(status.SerializePartialAsString());
+}
+
 std::string executor_in(const Text& known) {
   mesos::v1::TaskStatus status;
   static_cast<void>(status.ParsePartialFromString(known.str()));

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "api/task_labels.hpp"
 #include "engine/base/text.hpp"
 
 namespace meseta::api {
@@ -36,6 +37,9 @@ struct ContainerFacts {
 
 // Adds what is missing to `known`, see StatusDetails. Custom executors may have set some of it.
 [[nodiscard]] Text with_container(const Text& known, const ContainerFacts& facts);
+
+// The `known` of a status that has nothing but these labels.
+[[nodiscard]] Text status_labels(const Labels& labels);
 
 // The `executor_id` in `known`. Only custom executors set it.
 [[nodiscard]] std::string executor_in(const Text& known);

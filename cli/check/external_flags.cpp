@@ -21,6 +21,12 @@ std::vector<Flag> external_flags() {
        .help = "Real time that the command has to subscribe.",
        .range = "1s to 1h",
        .standard = "1m"},
+      {.name = "zk",
+       .value = "URL",
+       .help =
+           "ZooKeeper in which the masters announce themselves, as zk://HOST:PORT/PATH. {zk} in "
+           "the command is a path below it for each seed.",
+       .standard = "none"},
       {.name = "kill", .help = "Also kill the command with SIGKILL, and start it again."},
       {.name = "restart", .help = "Start the command again when it fails, as a supervisor does."},
       {.name = "repeat",

@@ -116,7 +116,7 @@ constexpr MesosFlag kOfMaster[]{
     ignored("registry_strict", "agents of another cluster are always refused; see --cluster-id"),
     not_taken("require_agent_domain", "agents without a domain would be admitted; start all agents with --domain, and leave this out", "false"),
     renamed("role_sorter", "allocation-policy", kOnePolicy),
-    not_taken("roles", "any role would be allowed; use register_frameworks in --acls"),
+    applied("roles"),
     not_taken("root_submissions", "tasks could run as root; use run_tasks in --acls", "true"),
     renamed("user_sorter", "allocation-policy", kOnePolicy),
     applied("webui_dir"),

@@ -17,6 +17,11 @@ namespace {
 
 constexpr const char* kKeysOfClusterFaults[] = {"domain", "agents", "framework", "master", "size"};
 
+std::string in_capitals(std::string name) {
+  for (char& c : name) c = static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
+  return name;
+}
+
 std::string checked_pattern(const scenario::TaskRule& from, const std::string& key,
                             const std::string& pattern, const Building& building) {
   if (!building.places.given(from, key)) return {};
@@ -35,12 +40,43 @@ std::string checked_pattern(const scenario::TaskRule& from, const std::string& k
   return pattern;
 }
 
+std::vector<ExecutorSends> build_sends(const scenario::TaskRule& rule, const Building& building) {
+  constexpr TaskState kStates[] = {TaskState::Starting, TaskState::Running, TaskState::Killing,
+                                   TaskState::Finished, TaskState::Failed,  TaskState::Killed};
+  std::vector<ExecutorSends> all;
+  for (const scenario::ExecutorSends& from : rule.sends()) {
+    const std::string name = in_capitals(from.state());
+    const auto* const state = std::ranges::find_if(kStates, [&](TaskState one) {
+      return to_string(one) == name || to_string(one) == "TASK_" + name;
+    });
+    if (state == std::end(kStates)) {
+      building.refuse(from, "state",
+                      "state is " + quote_input(from.state()) +
+                          "; expected TASK_STARTING, TASK_RUNNING, TASK_KILLING, TASK_FINISHED, "
+                          "TASK_FAILED or TASK_KILLED");
+      continue;
+    }
+    if (std::ranges::count(all, *state, &ExecutorSends::state) > 0) {
+      building.refuse(from, "state",
+                      "an earlier item has " + name + " too; expected one item for each state");
+    }
+    all.push_back({.state = *state,
+                   .data = from.data(),
+                   .message = from.message(),
+                   .framework_message = from.framework_message()});
+    for (const scenario::Variable& label : from.labels())
+      all.back().labels.emplace_back(label.name(), label.value());
+  }
+  return all;
+}
+
 TaskRule build_task_rule(const scenario::TaskRule& from, const Building& building) {
   TaskRule made{.name = checked_pattern(from, "name", from.name(), building),
                 .label = checked_pattern(from, "label", from.label(), building),
                 .command = checked_pattern(from, "command", from.command(), building),
                 .failures_per_million = from.fail(),
-                .unhealthy_per_million = from.unhealthy()};
+                .unhealthy_per_million = from.unhealthy(),
+                .sends = build_sends(from, building)};
   if (from.has_start()) made.start = build_distribution(from.start(), building);
   if (from.has_duration()) made.duration = build_distribution(from.duration(), building);
   if (!from.has_unhealthy_after()) return made;
@@ -83,9 +119,7 @@ FaultTrigger build_trigger(const scenario::ExternalFault& from, const ExternalKi
   if (from.has_at()) {
     building.refuse(from, "at", "the fault has 'at' and 'after'; expected only one of them");
   }
-  std::string name = from.after();
-  for (char& c : name) c = static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
-  const auto on = find_trigger(name);
+  const auto on = find_trigger(in_capitals(from.after()));
   if (!on || (kind != nullptr && !kind->follows(*on))) {
     building.refuse(from, "after",
                     "after is " + quote_input(from.after()) + "; expected " +
@@ -161,7 +195,8 @@ ExternalFault build_external_fault(const scenario::ExternalFault& from, const Sc
 
 ExternalSpec build_external(const scenario::External& from, const Scenario& within,
                             const Building& building) {
-  ExternalSpec made;
+  ExternalSpec made{.real_addresses = from.real_addresses(),
+                    .real_executors = from.real_executors()};
   for (const scenario::TaskRule& one : from.tasks()) {
     const TaskRule rule = build_task_rule(one, building);
     if (std::any_of(made.tasks.begin(), made.tasks.end(),
@@ -169,6 +204,11 @@ ExternalSpec build_external(const scenario::External& from, const Scenario& with
       building.findings.warn(building.places.of(one),
                              "an earlier rule matches all tasks of this one; expected the more "
                              "specific rule first");
+    }
+    if (made.real_executors && !rule.sends.empty()) {
+      building.refuse(one, "sends",
+                      "with real_executors, the executors decide what they send; expected only "
+                      "one of the two keys");
     }
     made.tasks.push_back(rule);
   }

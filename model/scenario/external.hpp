@@ -5,12 +5,25 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "engine/event/task_state.hpp"
 #include "model/scenario/fault.hpp"
 #include "model/workload/distribution.hpp"
 
 namespace meseta {
+
+// What a simulated custom executor sends when a task reaches the state.
+struct ExecutorSends {
+  TaskState state = TaskState::Running;
+  std::vector<std::pair<std::string, std::string>> labels;
+  std::string data;
+  std::string message;
+  std::string framework_message;
+
+  friend bool operator==(const ExecutorSends&, const ExecutorSends&) = default;
+};
 
 // How the tasks behave that match all of its patterns. The first such rule decides.
 struct TaskRule {
@@ -24,6 +37,7 @@ struct TaskRule {
   std::uint32_t failures_per_million = 0;
   std::uint32_t unhealthy_per_million = 0;
   Distribution unhealthy_after;
+  std::vector<ExecutorSends> sends;  // At most one for each state.
 
   friend bool operator==(const TaskRule&, const TaskRule&) = default;
 };
@@ -76,6 +90,9 @@ struct ExternalFault {
 struct ExternalSpec {
   std::vector<TaskRule> tasks;
   std::vector<ExternalFault> faults;
+  bool real_addresses =
+      false;  // Masters have their own ports, and agents their addresses as names.
+  bool real_executors = false;
 
   friend bool operator==(const ExternalSpec&, const ExternalSpec&) = default;
 };

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/gogo/protobuf/proto"
+	_ "github.com/mesos/mesos-go/api/v0/detector/zoo"
 	mesos "github.com/mesos/mesos-go/api/v0/mesosproto"
 	util "github.com/mesos/mesos-go/api/v0/mesosutil"
 	"github.com/mesos/mesos-go/api/v0/scheduler"

@@ -13,7 +13,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 import docs_test
 from cluster import free_port
 
-PORTS = ("5050", "5060", "5070", "5051", "5061", "9095")
+PORTS = ("5050", "5070", "5080", "5051", "5071", "9095")
 
 
 class Guides(unittest.TestCase):

@@ -52,6 +52,8 @@ class Client:
         self.updates: dict[str, list[dict]] = defaultdict(list)
         self.offers: list[dict] = []
         self.exits: list[int | None] = []
+        self.messages: list[str] = []
+        self.events: list[dict] = []
         self.until(lambda: self.offers)
         self.agent = self.offers[0]["agent_id"]
 
@@ -59,7 +61,10 @@ class Client:
         events = self.framework.events(60)
         while not condition():
             event = next(events)
-            if event["type"] == "OFFERS":
+            self.events.append(event)
+            if event["type"] == "MESSAGE":
+                self.messages.append(event["message"]["data"])
+            elif event["type"] == "OFFERS":
                 self.offers += event["offers"]["offers"]
             elif event["type"] == "RESCIND":
                 self.offers = [one for one in self.offers if one["id"] != event["rescind"]["offer_id"]]
@@ -261,7 +266,7 @@ class Executors(Case):
         client.framework.call("MESSAGE", message={"agent_id": client.agent, "executor_id": CUSTOM["executor_id"], "data": "aGk="})
         client.kill("long")
         self.assertEqual([(one["state"], one["source"], one["executor_id"]["value"]) for one in client.story("long")],
-                         [(state, "SOURCE_EXECUTOR", "own") for state in ("TASK_RUNNING", "TASK_KILLING", "TASK_KILLED")])
+                         [(state, "SOURCE_EXECUTOR", "own") for state in ("TASK_RUNNING", "TASK_KILLED")])
         self.assertEqual(container_of(client.end("long")), container_of(client.end("short")))
         client.launch(task("clock", "sleep 70"))
         client.end("clock")
@@ -272,6 +277,21 @@ class Executors(Case):
         client.launch(task("short2", None))
         self.assertEqual(client.outcome("short2"), ("TASK_FINISHED", 3))
         self.assertNotEqual(container_of(client.end("short2")), container_of(client.end("short")))
+
+    def test_it_sends_what_the_rule_says_and_nothing_else(self) -> None:
+        client = self.serve("""{name: plain, duration: 1s}, {name: talks, sends: [
+            {state: TASK_STARTING}, {state: running, framework_message: hi}, {state: TASK_KILLING},
+            {state: TASK_KILLED, labels: {wallTime: "3"}, data: done, message: bye}]}""")
+        client.launch(task("plain", None), task("talks", None))
+        client.running("talks")
+        self.assertEqual(client.messages, ["aGk="])
+        client.kill("talks")
+        said = {name: [(one["state"], {key: one[key] for key in ("labels", "data", "message", "reason") if key in one})
+                       for one in client.story(name)] for name in ("plain", "talks")}
+        self.assertEqual(said, {"plain": [("TASK_RUNNING", {}), ("TASK_FINISHED", {})], "talks": [
+            ("TASK_STARTING", {}), ("TASK_RUNNING", {}), ("TASK_KILLING", {}),
+            ("TASK_KILLED", {"labels": label("wallTime", "3"), "data": "ZG9uZQ==", "message": "bye"})]})
+        self.assertEqual(container_of(client.end("talks")), container_of(client.end("plain")))
 
     def test_shutdown_and_teardown_end_it(self) -> None:
         client = self.serve(speed=10)
@@ -312,7 +332,7 @@ class Faults(Case):
         self.assertEqual([client.reason(name) for name in self.BOTH], [("TASK_KILLED", None)] * 2)
         self.assertGreaterEqual(client.outcome("command")[1], 30)
         client.kill("stays")
-        self.assertEqual([one["state"] for one in client.story("stays")], ["TASK_RUNNING", "TASK_KILLING", "TASK_KILLED"])
+        self.assertEqual([one["state"] for one in client.story("stays")], ["TASK_RUNNING", "TASK_KILLED"])
 
     def test_an_end_without_an_agent_is_reported_later(self) -> None:
         client = self.serve("{duration: 30s}", checkpoint=True)

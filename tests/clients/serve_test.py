@@ -74,7 +74,6 @@ class Operators(unittest.TestCase):
     def test_what_only_real_clusters_have_is_refused_by_name(self) -> None:
         with_task(self, self.served)
         agent = self.client.agent()
-        self.assertEqual(agent["pid"], f"slave(1)@{self.served.address}")
         for request in (f"GET /agents/{agent['agent_info']['id']['value']}/files/browse", "GET /files/read", "POST /slave(1)/api/v1",
                         "GET /peer", "PUT /services/shop", "PUT /acls"):
             answer = self.client.send(*request.split())

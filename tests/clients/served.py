@@ -26,10 +26,11 @@ class Served(Daemon):
         with self.out.open("w") as out:
             self.process = subprocess.Popen([MESETA, "serve", self.scenario, "--port", "0", *flags], stdout=out, stderr=out)
         try:
-            self.port = int(self.prints(r"Serving .*:(\d+)\n")[1])
+            self.ports = [int(port) for port in re.findall(r":(\d+)", self.prints(r"Serving .*\n")[0])]
         except BaseException:
             self.process.kill()
             raise
+        self.port = self.ports[0]
         self.address = f"127.0.0.1:{self.port}"
 
     def printed(self) -> str:

@@ -67,7 +67,7 @@ class StoreFlags(StoreCase, ModuleCase):
         self.assertRegex(self.log(), "(?s)--leader-timeout: ignored.*--session-timeout: ignored.*MESOS_QUORUM: --quorum: ignored")
 
     def test_the_commands_of_the_guide_work(self) -> None:
-        ports = {"2181": self.server.port, **{port: free_port() for port in ("5050", "5051", "5060", "5070")}}
+        ports = {"2181": self.server.port, **{port: free_port() for port in ("5050", "5051", "5070", "5080")}}
         with unittest.mock.patch.dict(os.environ, MESOS_ZK_SESSION_TIMEOUT="1mins"):
             check_page(self, "docs/mesos/zookeeper.md", self.folder, 10,
                        lambda text: re.sub("|".join(ports), lambda port: str(ports[port[0]]), text))

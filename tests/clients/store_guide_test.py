@@ -11,7 +11,7 @@ from cluster import free_port
 from docs_test import check_page, without_root
 from store_servers import ZOOKEEPER_JARS, need_package
 
-PORTS = ("5050", "5060", "5070", "5051", "2181", "12379", "12380")
+PORTS = ("5050", "5070", "5080", "5051", "2181", "12379", "12380")
 
 
 class Guide(unittest.TestCase):

@@ -5,7 +5,6 @@ import unittest
 from typing import Any
 
 from case import Case, Master
-from holdings import ROLE_LIST
 from marks import differs, mesos
 from messages import Json, capabilities, value
 from streams import END, Patience
@@ -90,7 +89,6 @@ class Descriptions(Case):
 
 class OwnMasters(Case):
     @mesos("FrameworkInfoValidationTest.MultiRoleWhitelist")
-    @differs(ROLE_LIST)
     def test_each_role_of_a_framework_must_be_listed_if_the_master_lists_roles(self) -> None:
         self.assertTrue(starts("--roles", "a"))
         scheduler = self.scheduler(self.master("--roles", "a"), subscribes=False, **MULTI, roles=["a", "b"])

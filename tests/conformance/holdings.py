@@ -20,8 +20,6 @@ FOR_LONG = 3600  # Seconds of a refusal.
 WHOLE, HALF, QUARTER = resources(2, 1024), resources(1, 512), resources(0.5, 256)
 PORTS = {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": 31000, "end": 32000}]}}
 
-ROLE_LIST = Difference("`--roles` of a master", "only these roles can subscribe, or get a weight or a quota; `/roles` lists them",
-                       "the master does not start", Cause.MISSING)
 ZEROS = Difference("amounts in `/roles`", "have only the resources that are not 0", "always have `cpus`, `mem`, `disk` and `gpus`",
                    Cause.RELEASED, "scripts read these keys without a check")
 CONSUMED_OFFERS = Difference("what a role consumes, in `/roles`", "leaves out what is only offered",

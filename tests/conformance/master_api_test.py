@@ -5,7 +5,7 @@ import unittest
 
 from api_common import ANN, BOB, MULTI_ROLE, ApiCase, counts, denied, refined, reserve, reserved, stopped
 from case import QUICK_LOSS, Master, until
-from holdings import AGENT_STAYS, LOWER_CASE, ROLE_LIST, ROLE_RESOURCES
+from holdings import AGENT_STAYS, LOWER_CASE, ROLE_RESOURCES
 from marks import Cause, Difference, differs, mesos
 from messages import Json, amounts, capabilities, launch, resources, scalar, span, task, value
 from streams import END
@@ -78,7 +78,7 @@ class State(ApiCase):
         self.assertEqual(running["tasks"][0]["health_check"]["command"]["value"], "exit 0")
 
     @mesos("MasterAPITest.GetRoles")
-    @differs(ROLE_RESOURCES, ROLE_LIST)
+    @differs(ROLE_RESOURCES)
     def test_a_role_is_listed_with_its_weight_and_what_it_is_offered(self) -> None:
         master = self.master("--weights", "eng=2.5")
         self.agent(master, "--resources", "cpus(eng):0.5;mem(eng):512;disk(eng):1024;ports(eng):[31000-31001]")

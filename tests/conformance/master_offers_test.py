@@ -5,7 +5,6 @@ import unittest
 from typing import Any
 
 from case import Agent, Master, until
-from holdings import ROLE_LIST
 from marks import Cause, Difference, also_v0, differs, mesos
 from master_case import MasterCase, in_roles, metrics, plain, size
 from messages import Json, capabilities, launch, resources, scalar, task, value
@@ -82,7 +81,6 @@ class Offers(OfferCase):
         self.assertEqual([offer["hostname"] for offer in self.scheduler(master).next("OFFERS")["offers"]], ["listed"])
 
     @mesos("MasterAllocatorTest.RoleTest")
-    @differs(ROLE_LIST)
     def test_only_frameworks_of_listed_roles_subscribe(self) -> None:
         master = self.master("--roles", "listed")
         self.assertTrue(self.scheduler(master, **in_roles("listed")).id["value"])

@@ -6,7 +6,7 @@ import signal
 import unittest
 
 from case import Master, until
-from holdings import (ANN, ANY, BOB, HALF, NONE, ROLE_LIST, STRANGER, WHOLE, ZEROS, GuardedMaster, RoleCase, acl, acls,
+from holdings import (ANN, ANY, BOB, HALF, NONE, STRANGER, WHOLE, ZEROS, GuardedMaster, RoleCase, acl, acls,
                       disk, reserved, static, volume, without_zeros)
 from marks import Cause, Difference, differs, mesos
 from messages import Json, amounts, resources, scalar
@@ -121,7 +121,6 @@ class Quotas(QuotaCase):
         self.assertEqual([update(master, one, force=True) for one in (*configs, config("a", disk(EXABYTE + 1), []))], [200] * 3)
 
     @mesos("MasterQuotaTest.SetForNonExistentRole")
-    @differs(ROLE_LIST)
     def test_with_a_list_of_roles_no_other_gets_a_quota(self) -> None:
         self.assertEqual(set_quota(self.master("--roles", "a,b"), "c", HALF, force=True), 400)
 

@@ -4,7 +4,7 @@ import unittest
 from typing import Any
 
 from case import Master, until
-from holdings import (CONSUMED_OFFERS, HALF, ROLE, ROLE_LIST, ROLE_RESOURCES, STRANGER, ZEROS, RoleCase, disk, operation, reserved,
+from holdings import (CONSUMED_OFFERS, HALF, ROLE, ROLE_RESOURCES, STRANGER, ZEROS, RoleCase, disk, operation, reserved,
                       static, volume, without_zeros)
 from marks import Cause, Difference, differs, mesos
 from messages import Json, capabilities, launch, resources, task
@@ -51,7 +51,6 @@ class Roles(RoleCase):
         self.assertTrue(refused("a", ".", "*"))
 
     @mesos("RoleTest.BadRegister", "RoleTest.EndpointWithWhitelistNoFrameworks")
-    @differs(ROLE_LIST)
     def test_with_a_list_of_roles_there_are_just_these(self) -> None:
         master = self.master("--roles", "a,b", "--weights", "a=5")
         self.assert_roles(master, entry("*"), entry("a", weight=5), entry("b"))

@@ -4,7 +4,7 @@ import contextlib
 import unittest
 
 from case import Master
-from holdings import ANN, ANY, BOB, ROLE_LIST, STRANGER, GuardedMaster, RoleCase, acl, acls
+from holdings import ANN, ANY, BOB, STRANGER, GuardedMaster, RoleCase, acl, acls
 from marks import Cause, Difference, differs, mesos
 from streams import Login, request
 
@@ -59,7 +59,6 @@ class Refusals(WeightsCase):
 
 class Weights(WeightsCase):
     @mesos("DynamicWeightsTest.UnknownRole", "DynamicWeightsTest.UpdateWeightsWithExplictRoles")
-    @differs(ROLE_LIST)
     def test_with_a_list_of_roles_only_these_get_weights(self) -> None:
         master = self.master("--roles", "a,b")
         self.assertEqual(put(master, {"c": 3}, None), 400)

@@ -72,7 +72,7 @@ class Guides(unittest.TestCase):
             run("chown", "-R", str(NOBODY), cache)
         zookeeper = ZooKeeper()
         self.addCleanup(zookeeper.close)
-        own = {"2181": zookeeper.port, "5051": free_port(), "5060": free_port(), "go build": f"go build {shlex.join(QUICKLY)}"}
+        own = {"2181": zookeeper.port, "5051": free_port(), "5070": free_port(), "go build": f"go build {shlex.join(QUICKLY)}"}
         self.follow("docs/mesos/v0.md", ["meseta"], 24, lambda text: re.sub("|".join(own), lambda old: str(own[old[0]]), text),
                     GOCACHE=cache, GOFLAGS=go_flags())
 

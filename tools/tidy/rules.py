@@ -30,7 +30,7 @@ _LINUX = _IO + _CONTAINERS + _DAEMON + ["services/common", "services/folder", "s
 _LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "check", "sweep", "import", "manifests", "questions", "moves", "search", "answers",
              "dry_run", "calibrate"]
-_EXTERNAL = ["observer", "tasks", "world", "faults", "front", "judge", "trials", "check"]
+_EXTERNAL = ["processes", "observer", "tasks", "world", "faults", "front", "judge", "trials", "check"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",

@@ -35,9 +35,20 @@ function decoded(text) {
   }
 }
 
+// Frameworks link to the page of Mesos, as in `#/agents/A/frameworks/F/executors/E/browse`. The executor of a command has its task's id.
+function withoutFormOfMesos(parts) {
+  if (!['agents', 'slaves'].includes(parts[0])) return parts;
+  const [, agentId, ...rest] = parts;
+  const after = word => rest[0] === 'frameworks' && rest.find((_, i) => i % 2 === 1 && rest[i - 1] === word);
+  const taskId = after('tasks') || after('executors');
+  if (taskId) return ['tasks', after('frameworks'), taskId];
+  if (after('frameworks')) return ['frameworks', after('frameworks')];
+  return rest.length === 0 || rest[0] === 'browse' ? ['agents', agentId].filter(Boolean) : parts;
+}
+
 export function routeOf(hash) {
   const [path, query] = hash.replace(/^#\/?/, '').split('?');
-  const [name, ...ids] = path.split('/').map(decoded);
+  const [name, ...ids] = withoutFormOfMesos(path.split('/').map(decoded));
   const section = SECTIONS.find(one => one.name === name);
   return {path, section, view: section && section.views[ids.length] || unknown, ids, parameters: new URLSearchParams(query)};
 }

@@ -50,6 +50,17 @@ Result<void> read_weights(const std::string& text, Options& to) {
   return {};
 }
 
+Result<void> read_listed_roles(const std::string& text, Options& to) {
+  to.roles = {};
+  for (const std::string_view role : split(text, ',')) {
+    if (role.empty()) continue;
+    if (const auto valid = validate_role(role); !valid)
+      return refuse("--roles: " + valid.error().message);
+    to.roles.names.insert({Text(role), Text("*")});
+  }
+  return {};
+}
+
 Result<std::vector<Text>> hostnames_in(const std::string& path) {
   const auto text = DiskFiles().read(path);
   TRY(text);
@@ -126,6 +137,12 @@ OptionFlags allocation_options() {
                            "FILE.lua, or the name of a module."},
                   read_allocation_policy,
                   [](const Options& o) { return o.policy.allocator.policy.str(); }),
+      parsed_flag({.name = "roles",
+                   .value = "ROLE,...",
+                   .help = "The only roles, besides *, that frameworks can have, and that can get "
+                           "a weight or a quota.",
+                   .standard = "any role"},
+                  read_listed_roles, show_nothing),
       parsed_flag({.name = "weights",
                    .value = "ROLE=N,...",
                    .help = "Weights of roles. A role with the weight 2 gets twice the share of a "

@@ -2,6 +2,7 @@
 
 import http.client
 import json
+import urllib.parse
 from collections.abc import Iterator
 from typing import Any
 
@@ -46,7 +47,7 @@ class Connection:
         """The master only confirms the receipt. The result comes as an event."""
         self.post(kind, fields).close()
 
-    def post(self, kind: str, fields: Json) -> http.client.HTTPResponse:
+    def post(self, kind: str, fields: Json, redirections: int = 3) -> http.client.HTTPResponse:
         body: Json = {"type": kind}
         if self.framework_id:
             body["framework_id"] = self.framework_id
@@ -59,6 +60,10 @@ class Connection:
         response = client.getresponse()
         if response.status in (200, 202):
             return response
+        if response.status == 307 and kind == "SUBSCRIBE" and redirections > 0:  # A standby names the leader.
+            response.close()
+            self.master = urllib.parse.urlsplit(response.headers["Location"]).netloc
+            return self.post(kind, fields, redirections - 1)
         with response:
             problem = f"{kind}: {response.status} {response.read(1000).decode(errors='replace').strip()}"
         # A call can reach a master that has ended the subscription, or a new one that has never seen it.

@@ -238,6 +238,10 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
   if (const SchedulerTap* const tap = gate_.options().tap; tap != nullptr && !tap->reachable()) {
     return refused(503, "A simulated fault keeps frameworks from the master; try again");
   }
+  if (const auto unlisted = gate_.check_roles(*subscription)) {
+    refuse_subscription(unlisted->message, *answer, *exchange);
+    return {};
+  }
   call->format.encoding = *answer;
   subscribe(*std::move(call), exchange);
   return {};

@@ -76,6 +76,14 @@ std::optional<SchedulerGate::Objection> SchedulerGate::check_origin(const Subscr
       "framework_info.failover_timeout: this value marks namespaces; expected any other"};
 }
 
+std::optional<SchedulerGate::Objection> SchedulerGate::check_roles(const Subscribe& call) const {
+  for (const Text& role : call.info->roles) {
+    if (const auto listed = options_.roles.check(role); !listed)
+      return Objection{listed.error().message};
+  }
+  return std::nullopt;
+}
+
 std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscribe& update) const {
   const Ref<FrameworkInfo> known = options_.master.registry().framework(update.framework);
   const FrameworkInfo& info = *update.info;
@@ -87,6 +95,7 @@ std::optional<SchedulerGate::Objection> SchedulerGate::check_update(const Subscr
   if (auto valid = master::validate_subscription(update, options_.master.options()); !valid) {
     return Objection{valid.error().message};
   }
+  if (auto unlisted = check_roles(update)) return unlisted;
   Subject subject;
   if (!info.principal.empty()) subject.principal = info.principal;
   const Approver approver =

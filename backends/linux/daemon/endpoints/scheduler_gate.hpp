@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "api/scheduler.hpp"
+#include "backends/linux/daemon/pages/listed_roles.hpp"
 #include "backends/linux/daemon/transport/agent_endpoint.hpp"
 #include "backends/linux/daemon/transport/session_router.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
@@ -43,6 +44,7 @@ class SchedulerGate {
     std::function<std::uint32_t(AgentId)> agent_number;  // See DaemonInfo.
     Hook* hook = nullptr;
     SchedulerTap* tap = nullptr;
+    ListedRoles roles;
   };
   struct Objection {
     std::string message;
@@ -65,6 +67,7 @@ class SchedulerGate {
                                           const std::optional<std::string>& principal);
   // Keeps clients from the frameworks of namespaces.
   [[nodiscard]] std::optional<Objection> check_origin(const Subscribe& call) const;
+  [[nodiscard]] std::optional<Objection> check_roles(const Subscribe& call) const;
   [[nodiscard]] std::optional<Objection> check_update(const Subscribe& update) const;
   // Removes a framework whose session has ended, as if it had asked for that.
   void tear_down(const FrameworkRecord& framework) const;

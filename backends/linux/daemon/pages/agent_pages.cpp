@@ -1,5 +1,6 @@
 #include "backends/linux/daemon/pages/agent_pages.hpp"
 
+#include <functional>
 #include <set>
 #include <string>
 #include <utility>
@@ -71,6 +72,23 @@ void write_agent_reservations(const Agent& agent, const Approver& roles, JsonWri
   write_reservations(allocated_on(agent).filter(is_visible), "_allocated", json);
 }
 
+// The sum of a group tells of all its tasks, so the viewer must be allowed to see each of them.
+void hide_containers(const Approver& viewer, bool by_task, std::vector<RunTask>& runs) {
+  std::set<TaskId> groups;
+  std::erase_if(runs, [&](const RunTask& run) {
+    if (viewer.permits({.value = run.task->user, .container = {}})) return false;
+    if (GroupUsage::is_member(*run.task)) groups.insert({run.framework, run.task->executor->name});
+    return true;
+  });
+  if (by_task) return;
+  std::erase_if(runs, [&](const RunTask& run) {
+    return GroupUsage::is_member(*run.task) &&
+           groups.contains({run.framework, run.task->executor->name});
+  });
+}
+
+}  // namespace
+
 void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add({"slave/recovery_time_secs", "agent_recovery_seconds", "Time to recover at the start."},
           {}, status.recovery, seconds(1));
@@ -110,22 +128,23 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
           {}, status.sandbox_age_max, seconds(1));
 }
 
-// The sum of a group tells of all its tasks, so the viewer must be allowed to see each of them.
-void hide_containers(const Approver& viewer, bool by_task, std::vector<RunTask>& runs) {
-  std::set<TaskId> groups;
-  std::erase_if(runs, [&](const RunTask& run) {
-    if (viewer.permits({.value = run.task->user, .container = {}})) return false;
-    if (GroupUsage::is_member(*run.task)) groups.insert({run.framework, run.task->executor->name});
-    return true;
-  });
-  if (by_task) return;
-  std::erase_if(runs, [&](const RunTask& run) {
-    return GroupUsage::is_member(*run.task) &&
-           groups.contains({run.framework, run.task->executor->name});
-  });
+std::shared_ptr<AgentStatePage> begin_agent_state(const Agent& agent, std::size_t index,
+                                                  const DaemonInfo& info,
+                                                  const AgentStateSources& sources) {
+  const auto approver = [&](Action action) {
+    return sources.authorizer.approver(sources.reader, action);
+  };
+  auto page = std::make_shared<AgentStatePage>(
+      agent,
+      AgentStatePage::Reader{.frameworks = approver(Action::ViewFrameworks),
+                             .executors = approver(Action::ViewExecutors),
+                             .tasks = approver(Action::ViewTasks)},
+      std::bind_front(info.task_changes, sources.node), sources.clock);
+  page->set_completed_max(info.completed_executors_max);
+  write_agent(agent, index, info, sources.since, page->json());
+  write_agent_reservations(agent, approver(Action::ViewRoles), page->json());
+  return page;
 }
-
-}  // namespace
 
 std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
                                        const DaemonInfo& info, const Subject& reader,
@@ -150,19 +169,8 @@ std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
 }
 
 DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subject& reader) const {
-  const auto page = std::make_shared<AgentStatePage>(
-      *agents_[agent],
-      AgentStatePage::Reader{.frameworks = authorizer_.approver(reader, Action::ViewFrameworks),
-                             .executors = authorizer_.approver(reader, Action::ViewExecutors),
-                             .tasks = authorizer_.approver(reader, Action::ViewTasks)},
-      [this, agent, changes = info.task_changes](const TaskId& task) {
-        return changes(nodes_[agent], task);
-      },
-      clock_);
-  page->set_completed_max(info.completed_executors_max);
-  write_agent(*agents_[agent], agent, info, since_, page->json());
-  write_agent_reservations(*agents_[agent], authorizer_.approver(reader, Action::ViewRoles),
-                           page->json());
+  const auto page = begin_agent_state(*agents_[agent], agent, info,
+                                      {authorizer_, reader, nodes_[agent], clock_, since_});
   return [page, files = files_, agent] {
     page->set_sandboxes(files.list(agent));
     HttpResponse response = json_response({});

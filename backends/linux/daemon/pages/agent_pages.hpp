@@ -35,6 +35,22 @@
 
 namespace meseta {
 
+class AgentStatePage;
+
+struct AgentStateSources {
+  const Authorizer& authorizer;
+  const Subject& reader;
+  NodeId node;
+  const Clock& clock;
+  Time since;  // The start of the agent's process.
+};
+// The page /state of the agent with this index in its process. It still lacks its sandboxes.
+[[nodiscard]] std::shared_ptr<AgentStatePage> begin_agent_state(const Agent& agent,
+                                                                std::size_t index,
+                                                                const DaemonInfo& info,
+                                                                const AgentStateSources& sources);
+void write_status_metrics(const AgentStatus& status, MetricWriter& out);
+
 class AgentPages {
  public:
   // All arguments must outlive it.

@@ -69,6 +69,15 @@ AgentStatePage::Key AgentStatePage::key_of(const SandboxFiles::Sandbox& sandbox)
   return {executor.parent_path().parent_path().filename(), executor.filename()};
 }
 
+void AgentStatePage::assume_sandboxes(const std::string& work) {
+  for (const auto& [key, executor] : executors_) {
+    if (executor.id.empty()) continue;
+    sandboxes_.push_back({.executor = executor.id,
+                          .directory = work + "/frameworks/" + key.first + "/executors/" +
+                                       key.second + "/runs/latest"});
+  }
+}
+
 HttpPart AgentStatePage::write(std::string& text) {
   if (!std::exchange(begun_, true)) add_steps();
   return steps_.write_part(clock_, text_, text);

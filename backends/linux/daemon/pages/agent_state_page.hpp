@@ -52,6 +52,8 @@ class AgentStatePage {
   [[nodiscard]] JsonWriter& json() { return json_; }
   // Must be set before the first part. Any thread may do so.
   void set_sandboxes(std::vector<SandboxFiles::Sandbox> all) { sandboxes_ = std::move(all); }
+  // In its place, for an agent without a disk: each known executor has one below `work`.
+  void assume_sandboxes(const std::string& work);
   void set_completed_max(std::size_t of_framework) { completed_max_ = of_framework; }
 
   // Appends the next part.

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "api/state_changes.hpp"
+#include "backends/linux/daemon/pages/listed_roles.hpp"
 #include "engine/base/id.hpp"
 
 namespace meseta {
@@ -67,15 +68,15 @@ struct DaemonInfo {
   LocalVolumes* volumes = nullptr;  // Of the agents here.
   std::function<void(MetricWriter&)> security_metrics = [](MetricWriter&) {};
   std::string process = "master";                       // The name in the pid of a master.
-  std::string agent_address;                            // For the pid of an agent that has none.
   std::function<bool()> paused = [] { return false; };  // Only a simulated master can know that.
   std::uint32_t subscribers_max = 256;                  // Of the operator API's events.
   std::uint32_t completed_executors_max = UINT32_MAX;   // Of each framework, in an agent's /state.
+  ListedRoles roles;
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {
     const std::uint32_t number = agent_number ? agent_number(agent) : 1;
-    return "slave(" + std::to_string(number) + ")@" + (address.empty() ? agent_address : address);
+    return "slave(" + std::to_string(number) + ")@" + address;
   }
 };
 

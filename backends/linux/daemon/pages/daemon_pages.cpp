@@ -35,15 +35,6 @@ bool is_callback(std::string_view name) {
          });
 }
 
-HttpResponse version_page() {
-  std::string body;
-  JsonWriter json(body);
-  json.open_object(JsonWriter::Shape::Flat);
-  write_version(json);
-  json.close();
-  return json_response(std::move(body));
-}
-
 // Maps the path of each sandbox that the reader may access to its folder.
 HttpResponse sandbox_paths_page(const SandboxFiles& files, const Approver& reader, bool with_logs) {
   std::map<std::string, std::string> folders;
@@ -71,6 +62,15 @@ HttpResponse sandbox_paths_page(const SandboxFiles& files, const Approver& reade
 }
 
 }  // namespace
+
+HttpResponse version_page() {
+  std::string body;
+  JsonWriter json(body);
+  json.open_object(JsonWriter::Shape::Flat);
+  write_version(json);
+  json.close();
+  return json_response(std::move(body));
+}
 
 HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback) {
   // A page that hides its origin can look like a program, but its browser obeys this. It also keeps

@@ -41,6 +41,7 @@ struct ScriptCallback {
   bool for_known_page;
 };
 [[nodiscard]] HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback);
+[[nodiscard]] HttpResponse version_page();
 
 class DaemonPages {
  public:

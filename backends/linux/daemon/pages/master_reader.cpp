@@ -121,6 +121,7 @@ MasterReader::Roles MasterReader::configured_roles() const {
   Roles all;
   for (const auto& [role, milli] : weights()) all[role] = {.weight_milli = milli, .listed = true};
   for (const QuotaConfig& quota : quotas()) all[quota.role].listed = true;
+  for (const Text& role : info_.roles.names) all[role].listed = true;
   return all;
 }
 

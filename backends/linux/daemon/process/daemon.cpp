@@ -221,7 +221,8 @@ Result<void> Daemon::listen() {
                          messenger_->write_metrics(out);
                        },
                    .subscribers_max = options_.subscribers_max,
-                   .completed_executors_max = options_.completed_executors_max});
+                   .completed_executors_max = options_.completed_executors_max,
+                   .roles = options_.roles});
   return {};
 }
 

@@ -13,6 +13,7 @@
 #include "backends/linux/containers/launcher/sandbox_gc.hpp"
 #include "backends/linux/daemon/libprocess/v0_options.hpp"
 #include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/pages/listed_roles.hpp"
 #include "backends/linux/daemon/process/oversubscription.hpp"
 #include "backends/linux/daemon/process/whitelist_watch.hpp"
 #include "backends/linux/io/coordination/coordinator.hpp"
@@ -92,6 +93,7 @@ struct DaemonOptions {
 
   std::uint32_t subscribers_max = 256;            // Of the events of the operator API.
   std::uint32_t completed_executors_max = 1'000;  // Of each framework, in /state of an agent.
+  ListedRoles roles;
 };
 
 }  // namespace meseta

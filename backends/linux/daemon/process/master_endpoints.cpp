@@ -20,7 +20,8 @@ api::MasterAddress api_address(const DaemonInfo& info) {
 MasterEndpoints::MasterEndpoints(const Parts& parts, MasterSettings::Options settings)
     : gate_({parts.reactor, parts.router, parts.log, agents_, parts.master, parts.node,
              api_address(parts.pages.info()), parts.options.heartbeat_interval,
-             parts.pages.info().agent_number, parts.options.hook.get(), parts.tap}),
+             parts.pages.info().agent_number, parts.options.hook.get(), parts.tap,
+             parts.options.roles}),
       schedulers_(gate_, {.realm = "mesos-master-scheduler",
                           .required = parts.options.security.frameworks}),
       changes_(parts.reactor, parts.router, parts.log, parts.master, parts.node),
@@ -36,6 +37,7 @@ MasterEndpoints::MasterEndpoints(const Parts& parts, MasterSettings::Options set
       web_(
           parts.daemon_calls.logins().readers, WebFiles(parts.reactor, parts.options.webui_dir),
           AgentFiles(parts.reactor, parts.master, parts.pages, parts.options.security.caller.tls)) {
+  changes_.set_roles(parts.options.roles);
   parts.pages.master_history().follow_news(parts.master);
 }
 

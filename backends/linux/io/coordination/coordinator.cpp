@@ -26,4 +26,10 @@ Result<std::shared_ptr<Coordinator>> Coordinator::of(
 #endif
 }
 
+#ifndef MESETA_WITH_ZOOKEEPER
+Result<void> remove_zookeeper_path(const StoreUrl& /*url*/) {
+  return refuse("this program was built without ZooKeeper");
+}
+#endif
+
 }  // namespace meseta

@@ -106,4 +106,7 @@ class Coordinator {
   [[nodiscard]] virtual Result<std::vector<std::string>> master_infos() = 0;
 };
 
+// Removes the path in ZooKeeper, with all nodes below it.
+[[nodiscard]] Result<void> remove_zookeeper_path(const StoreUrl& url);
+
 }  // namespace meseta

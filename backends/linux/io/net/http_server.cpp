@@ -60,7 +60,9 @@ struct HttpServer::Listener {
     using Accepted = asio::basic_stream_socket<Protocol, Socket::executor_type>;
     acceptor.async_accept([this, &acceptor, tls](error_code error, Accepted socket) {
       if (error == asio::error::operation_aborted) return;
-      const auto go_on = [this, &acceptor, tls] { accept(acceptor, tls); };
+      const auto go_on = [this, &acceptor, tls] {
+        if (acceptor.is_open()) accept(acceptor, tls);
+      };
       // With too many open files an immediate retry would fail, too.
       if (error) return reactor.after(kAcceptPause, go_on);
       probe(socket.native_handle());
@@ -101,7 +103,7 @@ Result<std::uint16_t> HttpServer::listen(const std::string& ip, std::uint16_t po
   if (error) return refuse("'" + ip + "': expected an IP address, as in 127.0.0.1");
   const asio::ip::tcp::endpoint endpoint(address, port);
   auto& acceptor = listener_->at_port;
-  acceptor.open(endpoint.protocol(), error);
+  if (!acceptor.is_open()) acceptor.open(endpoint.protocol(), error);
   if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
   if (!error) acceptor.bind(endpoint, error);
   // A killed process may have left a child that holds the port until its exec.
@@ -121,6 +123,19 @@ void HttpServer::take_port(HttpServer& other) {
   const auto protocol = from.local_endpoint().protocol();
   listener_->at_port.assign(protocol, from.release());
   listener_->accept(listener_->at_port, nullptr);
+}
+
+void HttpServer::close_port() {
+  error_code ignored;
+  listener_->at_port.close(ignored);
+}
+
+Result<std::uint16_t> HttpServer::listen_on_loopback() {
+  error_code error;
+  listener_->at_port.open(asio::ip::tcp::v4(), error);
+  const bool tied = !error && setsockopt(listener_->at_port.native_handle(), SOL_SOCKET,
+                                         SO_BINDTODEVICE, "lo", sizeof "lo") == 0;
+  return listen(tied ? "0.0.0.0" : "127.0.0.1", 0);
 }
 
 Result<void> HttpServer::listen_at(const std::string& path) {

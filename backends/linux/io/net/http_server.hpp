@@ -72,6 +72,11 @@ class HttpServer {
   // Takes over a port without TLS, and the clients that wait there. `other` can have another
   // reactor.
   void take_port(HttpServer& other);
+  // New clients are refused, until the next listen() or take_port(). Connections stay.
+  void close_port();
+  // Listens on all addresses of the loopback network, at a port that the kernel chooses. Before
+  // Linux 5.7 only root can do that, and others get 127.0.0.1 alone.
+  [[nodiscard]] Result<std::uint16_t> listen_on_loopback();
 
  private:
   struct Listener;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/error_texts.hpp"
+#include "engine/base/try.hpp"
 #include "engine/master/operate_on_agent.hpp"
 
 namespace meseta {
@@ -75,6 +76,18 @@ Result<void> check_storable(const api::MasterChange& change, std::uint32_t encod
   return {};
 }
 
+// The quota of a role that is no longer listed can be removed.
+Result<void> check_listed(const api::MasterChange& change, const ListedRoles& roles) {
+  if (const auto* const weights = std::get_if<UpdateWeights>(&change.message)) {
+    for (const RoleWeight& one : weights->weights) TRY(roles.check(one.role));
+  } else if (const auto* const quotas = std::get_if<UpdateQuotas>(&change.message)) {
+    for (const QuotaConfig& one : quotas->configs) {
+      if (!one.guarantees.empty() || !one.limits.empty()) TRY(roles.check(one.role));
+    }
+  }
+  return {};
+}
+
 // A reply has only a text, so that tells a valid call for which resources are lacking.
 unsigned refusal_status(const api::MasterChange& change, std::string_view error) {
   if (is_change<KillFrameworkTask>(change) || is_change<MarkAgentGone>(change)) return 404;
@@ -116,6 +129,9 @@ void OperatorSession::forward(std::uint64_t call) {
     waiting_.extract(call).mapped().answer(refused(status, why));
   };
   if (const auto valid = meet_former_quota(master_, waiting.change, waiting.client); !valid) {
+    return refuse_it(400, valid.error().message);
+  }
+  if (const auto valid = check_listed(waiting.change, roles_); !valid) {
     return refuse_it(400, valid.error().message);
   }
   if (const auto valid = check_storable(waiting.change, registry_encoding_); !valid) {

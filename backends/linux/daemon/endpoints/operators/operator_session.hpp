@@ -11,9 +11,11 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <utility>
 
 #include "api/master/call.hpp"
 #include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/pages/listed_roles.hpp"
 #include "backends/linux/daemon/transport/session_router.hpp"
 #include "backends/linux/io/net/http_message.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
@@ -33,6 +35,7 @@ class OperatorSession final : public RemoteSession {
   void submit(api::MasterChange change, const Subject& client, Answer answer);
   // Changes that the registry cannot hold are refused.
   void set_registry_encoding(std::uint32_t encoding) { registry_encoding_ = encoding; }
+  void set_roles(ListedRoles roles) { roles_ = std::move(roles); }
   // For a change that is no message of the engine.
   void log_change(std::string_view call, const Subject& client, const std::string& id);
 
@@ -60,6 +63,7 @@ class OperatorSession final : public RemoteSession {
   NodeId node_;
   SessionId session_;
   std::uint32_t registry_encoding_ = kEncoding;
+  ListedRoles roles_;
   std::uint64_t calls_ = 0;
   std::map<std::uint64_t, Waiting> waiting_;  // By number of the call.
 };

@@ -21,16 +21,21 @@ DriverSession::DriverSession(Options options, const Messenger::Incoming& message
               .peer_ip = message.peer_ip,
               .local = message.local,
               .oldest = message.oldest},
-      link_(options_.messenger.link(message.to, message.from,
-                                    [this](const std::string& /*why*/) { broken(); })),
       form_{.master = message.to.str(),
             .agent = options_.agent_pid,
             .classic = message.name != api::v0::kCallName,
             .again = options_.again},
       asked_(std::get<Subscribe>(call.content).framework),
       heard_(call.framework.valid()) {
+  open_link();
   if (tap() != nullptr) tap()->opened(*this, true);
   subscribe(std::move(call));
+}
+
+void DriverSession::open_link() {
+  link_ = options_.messenger.link(origin_.to, origin_.from,
+                                  [this](const std::string& /*why*/) { broken(); });
+  linked_at_ = options_.gate.options().reactor.clock().now();
 }
 
 void DriverSession::send_error(const std::string& text) {
@@ -47,6 +52,7 @@ Result<api::SchedulerCall> DriverSession::admit(const SchedulerGate& gate, const
                   "' does not match authenticated principal '" + principal.value_or("") + "'");
   }
   auto objection = gate.check_origin(subscribe);
+  if (!objection) objection = gate.check_roles(subscribe);
   if (!objection && read->is_update) objection = gate.check_update(subscribe);
   if (objection) return refuse(objection->message);
   return read;
@@ -113,6 +119,11 @@ void DriverSession::subscribe_again(const DriverCall& call) {
     return;
   }
   if (!read->is_update) {
+    // This may be a new process after a silent end of the machine, which leaves a dead link open.
+    // Registrations that come at once are repetitions, whose answers must stay in order.
+    constexpr Duration kRepetitionsEnd = milliseconds(500);
+    if (call.force && options_.gate.options().reactor.clock().now() - linked_at_ > kRepetitionsEnd)
+      open_link();
     // The driver has dropped the offers that came while it was not registered.
     deliver(DeactivateFramework{});
     deactivated_ = false;

@@ -87,6 +87,7 @@ class DriverSession final : public SchedulerGate::Session,
   [[nodiscard]] bool parses_killing() const override { return false; }
 
   [[nodiscard]] Result<void> serve(const api::v0::DriverCall& call);
+  void open_link();
   void subscribe(api::SchedulerCall call);
   void subscribe_again(const api::v0::DriverCall& call);
   void answered(const Body& message);
@@ -97,6 +98,7 @@ class DriverSession final : public SchedulerGate::Session,
   Options options_;
   Messenger::Incoming origin_;
   std::unique_ptr<Messenger::Link> link_;
+  Time linked_at_;
   api::v0::DriverForm form_;
   FrameworkId asked_;
   std::optional<Awaited> awaited_;

@@ -236,6 +236,22 @@ class ZooKeeperCoordinator final : public Coordinator {
 
 }  // namespace
 
+Result<void> remove_zookeeper_path(const StoreUrl& url) {
+  const auto session = ZooKeeperSession::open({.url = url}, {});
+  TRY(session);
+  std::vector<std::string> paths{url.path};  // Each after its parent.
+  for (std::size_t i = 0; i < paths.size(); ++i) {
+    const auto names = (*session)->children(paths[i]);
+    TRY(names);
+    for (const std::string& name : *names) paths.push_back(paths[i] + "/" + name);
+  }
+  for (; !paths.empty(); paths.pop_back()) {
+    const auto removed = (*session)->apply({{ZooKeeperSession::Step::Kind::Remove, paths.back()}});
+    if (removed.kind == Coordinator::Outcome::Kind::Unknown) return refuse(removed.why);
+  }
+  return {};
+}
+
 std::shared_ptr<Coordinator> zookeeper_coordinator(const StoreAccess& access,
                                                    std::function<void()> changed) {
   return std::make_shared<ZooKeeperCoordinator>(access, std::move(changed));
