@@ -193,7 +193,8 @@ class Parameters(Docker):
         compared = {key for line in COMMON + SPECIAL + RECENT for key, _ in pairs_of(line)}
         self.assertEqual(working - compared, {"cpus", "mac-address"})  # Clients use other fields for these.
         for name in refused:
-            self.refused(f"parameter '{name}': not supported: ", container=self.having(f"{name}=x"))
+            why = "'name': the agent names the container" if name == "name" else f"parameter '{name}': not supported: "
+            self.refused(why, container=self.having(f"{name}=x"))
 
     def test_files_can_be_fetched(self) -> None:
         command = {"value": 'echo "$A|$B"; mkdir /a || echo denied', "environment": {"variables": [{"name": "A", "value": "own"}]},
