@@ -119,6 +119,12 @@ class Frameworks(unittest.TestCase):
         driver.registration()
         self.assertEqual([one["principal"] for one in served.page("/frameworks")["frameworks"]], ["alice", "bob"])
 
+    def test_only_the_roles_of_the_scenario_can_subscribe(self) -> None:
+        framework = started(self, Served(SMALL + "policy: {roles: [web]}")).framework(role="other")
+        framework.subscribe()
+        self.addCleanup(framework.disconnect)
+        self.assertIn("'other' is not among", framework.next("ERROR", "SUBSCRIBED")["error"]["message"])
+
     def test_the_pid_in_a_url_is_no_login(self) -> None:
         served = started(self, Served(ENDLESS, *FAST))
         framework = served.framework(login=("master", ""), principal="mine")

@@ -129,6 +129,13 @@ class Registration(SchedulerCase):
         self.assert_owns_the_task(driver)
         self.assertFalse(driver.has("FrameworkError"))
 
+    def test_force_from_the_same_pid_gets_a_new_link_as_the_old_one_may_be_dead(self) -> None:
+        driver = self.running()
+        old, = driver.incoming
+        driver.force = True
+        wait_until(lambda: self.register(driver) and old not in driver.incoming)  # Not for repetitions that come at once.
+        self.assert_owns_the_task(driver)
+
     def test_the_same_pid_without_force_loses_its_offers_and_is_reregistered(self) -> None:
         driver = self.registered()
         offer = driver.offer()

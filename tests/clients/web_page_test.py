@@ -260,6 +260,21 @@ class Page(BrowserCase):
         self.script(set_hidden, False)
         self.until(lambda: self.rows("Present tasks", "Task"), [["meanwhile"]])
 
+    def test_links_into_the_page_of_mesos_lead_to_the_same_things(self) -> None:
+        master = started(self, Daemon("local"))
+        launched(self, master, "linked", "sleep 600")
+        task, = master.page("/tasks")["tasks"]
+        agent, framework = task["slave_id"], task["framework_id"]
+        self.open(master)
+        for theirs, ours in ((f"agents/{agent}/frameworks/{framework}/executors/linked", f"tasks/{framework}/linked"),
+                             (f"slaves/{agent}/frameworks/{framework}", f"frameworks/{framework}"),
+                             (f"slaves/{agent}/browse?path=x", f"agents/{agent}")):
+            self.go(ours)
+            heading = wait_until(lambda: self.text("h1"))
+            self.go("roles")
+            self.go(theirs)
+            self.until(lambda: self.text("h1"), heading)
+
     def test_the_page_follows_a_new_leader(self) -> None:
         first = started(self, Daemon("master", "--standby"))
         wait_until(lambda: leads(first))

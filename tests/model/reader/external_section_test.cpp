@@ -52,6 +52,17 @@ TEST(ExternalSection, ARuleHasPatternsTimesAndShares) {
   EXPECT_FALSE(unused_external(parse("external:\n").value()));
 }
 
+TEST(ExternalSection, AnExecutorSendsOneThingForEachStateThatItCanHave) {
+  const auto made = parse(with_item("tasks", "{sends: [{state: finished, labels: {a: b}}]}"));
+  ASSERT_TRUE(made) << made.error().message;
+  const ExecutorSends expected{.state = TaskState::Finished, .labels = {{"a", "b"}}};
+  EXPECT_EQ(made->external.tasks.at(0).sends, std::vector{expected});
+  expect_error(with_item("tasks", "{sends: [{state: TASK_LOST}]}"), "5:");
+  expect_error(with_item("tasks", "{sends: [{state: TASK_FAILED}, {state: failed}]}"), "5:");
+  expect_error(with_item("tasks", "{sends: [{state: TASK_FAILED}]}") + "  real_executors: true\n",
+               "5:");
+}
+
 TEST(ExternalSection, OverridesAddItAndReachIntoIt) {
   const auto made = parse("", {"external.faults=[{kind: lose_call, after: accept, delay: 1s}]",
                                "external.faults[0].number=3"});
