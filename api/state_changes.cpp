@@ -1,10 +1,14 @@
 #include "api/state_changes.hpp"
 
+#include <google/protobuf/io/coded_stream.h>
+#include <google/protobuf/wire_format_lite.h>
+
 #include <cmath>
 #include <cstdint>
 #include <string>
 #include <utility>
 
+#include "api/earlier_changes.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
@@ -13,7 +17,8 @@ namespace {
 
 namespace wire = mesos::v1;
 
-constexpr int kField = 50'001;   // Messages of type TaskStatus.
+constexpr int kField = 50'001;  // Messages of type TaskStatus.
+constexpr int kEarlierField = 50'011;
 constexpr double kMicros = 1e6;  // In a second. A timestamp is not more exact.
 
 std::string write_change(const StateChange& change) {
@@ -38,29 +43,43 @@ std::optional<StateChange> read(std::string_view text) {
   return change;
 }
 
-}  // namespace
-
-Text with_changes(const Text& payload, const std::vector<StateChange>& changes) {
+Text with_field(int number, const Text& payload, const std::vector<StateChange>& changes) {
   wire::TaskInfo more;
   auto& fields = *wire::TaskInfo::GetReflection()->MutableUnknownFields(&more);
-  for (const StateChange& change : changes) fields.AddLengthDelimited(kField, write_change(change));
+  for (const StateChange& change : changes) fields.AddLengthDelimited(number, write_change(change));
   return Text(payload.str() + more.SerializePartialAsString());
 }
 
-std::vector<StateChange> changes_in(const Text& payload) {
-  wire::TaskInfo task;
-  static_cast<void>(task.ParsePartialFromString(payload.str()));
-  const auto& fields = wire::TaskInfo::GetReflection()->GetUnknownFields(task);
+// The other fields are not parsed, as a new leader asks this of each task.
+std::vector<StateChange> in_field(int number, const Text& payload) {
+  using Format = google::protobuf::internal::WireFormatLite;
+  google::protobuf::io::CodedInputStream input(
+      reinterpret_cast<const std::uint8_t*>(payload.view().data()),
+      static_cast<int>(payload.size()));
   std::vector<StateChange> changes;
-  for (int i = 0; i < fields.field_count(); ++i) {
-    const auto& field = fields.field(i);
-    if (field.number() != kField ||
-        field.type() != google::protobuf::UnknownField::TYPE_LENGTH_DELIMITED) {
-      continue;
-    }
-    if (auto change = read(field.length_delimited())) changes.push_back(*std::move(change));
+  std::string bytes;
+  while (const std::uint32_t tag = input.ReadTag()) {
+    const bool wanted = tag == Format::MakeTag(number, Format::WIRETYPE_LENGTH_DELIMITED);
+    if (!(wanted ? Format::ReadBytes(&input, &bytes) : Format::SkipField(&input, tag))) break;
+    if (auto change = wanted ? read(bytes) : std::nullopt) changes.push_back(*std::move(change));
   }
   return changes;
+}
+
+}  // namespace
+
+Text with_changes(const Text& payload, const std::vector<StateChange>& changes) {
+  return with_field(kField, payload, changes);
+}
+
+std::vector<StateChange> changes_in(const Text& payload) { return in_field(kField, payload); }
+
+Text with_earlier_changes(const Text& payload, const std::vector<StateChange>& changes) {
+  return with_field(kEarlierField, payload, changes);
+}
+
+std::vector<StateChange> earlier_changes_in(const Text& payload) {
+  return in_field(kEarlierField, payload);
 }
 
 }  // namespace meseta::api

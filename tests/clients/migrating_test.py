@@ -87,7 +87,7 @@ class Flags(ModuleCase):
             "credential": '{"principal": "ops", "secret": "secret"}', "default_container_info": '{"type": "MESOS"}',
             "docker_config": '{"auths": {}}', "docker_registry": "https://registry.example", "docker_socket": str(self.folder / "none"),
             "domain_socket_location": str(self.folder / "socket"), "ephemeral_ports_per_container": "1024", "eth0_name": "eth0",
-            "gc_delay": "1weeks", "gc_disk_headroom": "0.1", "recover": "reconnect",
+            "gc_delay": "1weeks", "gc_disk_headroom": "0.1", "recover": "reconnect", "roles": "eng,ops",
             "isolation": "posix/cpu,posix/mem,posix/disk,environment_secret,volume/secret",
             "resources": "cpus:2;mem:512;ports:[31000-31009]", "seccomp_profile_name": "default.json", "webui_dir": page}
 

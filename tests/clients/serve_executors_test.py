@@ -131,12 +131,9 @@ r.urlopen(r.Request("http://" + os.environ["MESOS_AGENT_ENDPOINT"] + "/slave(1)/
 
 
 class Checks(unittest.TestCase):
-    def test_its_tasks_are_judged_by_what_it_says_and_it_outlives_a_killed_framework(self) -> None:
-        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        faults = "faults: [{kind: kill_framework, after: UPDATE, number: 4}]"
-        (folder / "s.yaml").write_text(SCENARIO.replace("count: 1", "count: 4").replace("external: {", f"external: {{{faults}, ")
-                                       + "goals: [external.tasks.running == 4]\n")
-        executor = {"executor_id": {"value": "own"}, "command": {"value": f"echo $$ >> {folder}/pids; exec {sys.executable} {PROGRAM}"}}
+    def check(self, status: int, line: str, todo: str, *words: str) -> dict[str, Any]:
+        """The example of the manual, with an executor that the shell starts by this line."""
+        executor = {"executor_id": {"value": "own"}, "command": {"value": line}}
         code = f"""import sys
 sys.path.insert(0, {os.path.abspath("docs/examples/python")!r})
 import connection, workers, workers_repaired
@@ -145,16 +142,32 @@ def with_executor(self, kind, **fields):
     for operation in fields.get("operations", []):
         task, = operation["launch"]["task_infos"]
         del task["command"]
-        task.update(executor={executor!r}, data="c3RheQ==")
+        task.update(executor={executor!r}, data={base64.b64encode(todo.encode()).decode()!r})
     call(self, kind, **fields)
 connection.Connection.call = with_executor
 workers.main(workers_repaired.RepairedWorkers)"""
-        done = meseta("check", "s.yaml", "--seeds", "1", "--faults", "none", "--repeat", "0", "--settle", "3s", "--json", "--",
-                      sys.executable, "-c", code, "{master}", "{folder}", cwd=folder)
-        self.assertEqual(done.returncode, 0, done)
-        self.assertEqual([json.loads(done.stdout)[key] for key in ("tasks", "faults_struck")], [4, {"kill_framework": 1}])
-        pids = re.findall(r"\d+", (folder / "pids").read_text())
+        (self.folder / "s.yaml").write_text(SCENARIO.replace("count: 1", "count: 4"))
+        done = meseta("check", "s.yaml", "--seeds", "1", "--faults", "none", "--repeat", "0", "--settle", "3s", "--speed", "60", "--json",
+                      *words, "--", sys.executable, "-c", code, "{master}", "{folder}", cwd=self.folder)
+        self.assertEqual(done.returncode, status, done)
+        return dict(json.loads(done.stdout))
+
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_its_tasks_are_judged_by_what_it_says_and_it_outlives_a_killed_framework(self) -> None:
+        report = self.check(0, f"echo $$ >> {self.folder}/pids; exec {sys.executable} {PROGRAM}", "stay",
+                            "--set", "external.faults=[{kind: kill_framework, after: UPDATE, number: 4}]",
+                            "--set", "goals=[external.tasks.running == 4]")
+        self.assertEqual([report["tasks"], report["faults_struck"]], [4, {"kill_framework": 1}])
+        pids = re.findall(r"\d+", (self.folder / "pids").read_text())
         self.assertEqual([Path("/proc", pid).exists() for pid in pids], [False] * 4)
+
+    def test_a_goal_waits_while_tasks_keep_finishing(self) -> None:
+        self.check(0, f"exec {sys.executable} {PROGRAM}", "sleep 1", "--set", "goals=[external.tasks.finished >= 44]")
+
+    def test_one_that_never_subscribes_is_no_pass(self) -> None:
+        self.assertIn("whether its executor starts", self.check(2, "sleep 1000", "")["errors"][0]["what"])
 
 
 if __name__ == "__main__":

@@ -200,8 +200,11 @@ class Guards(AgentTest):
 
     def test_without_the_protocol_the_task_names_the_flag(self) -> None:
         self.start("--executor-registration-timeout=1s")
-        self.launch("t", executor=INFO)
-        self.assertIn("--v0-api", self.update("t", "TASK_FAILED")["message"])
+        for number in range(20):  # On a busy machine the container itself can be late.
+            self.launch(f"t{number}", executor={**INFO, "executor_id": {"value": f"e{number}"}})
+            if "did not start in time" not in (message := self.update(f"t{number}", "TASK_FAILED")["message"]):
+                break
+        self.assertIn("--v0-api", message)
 
     def test_commands_get_the_library_unless_they_name_one(self) -> None:
         library = os.path.realpath(__file__)

@@ -5,6 +5,7 @@ import json
 import os
 import signal
 import sys
+import time
 import unittest
 import uuid
 
@@ -132,8 +133,10 @@ class Registration(SchedulerCase):
     def test_force_from_the_same_pid_gets_a_new_link_as_the_old_one_may_be_dead(self) -> None:
         driver = self.running()
         old, = driver.incoming
+        time.sleep(0.6)  # An earlier one counts as a repetition.
         driver.force = True
-        wait_until(lambda: self.register(driver) and old not in driver.incoming)  # Not for repetitions that come at once.
+        self.register(driver)
+        wait_until(lambda: old not in driver.incoming)
         self.assert_owns_the_task(driver)
 
     def test_the_same_pid_without_force_loses_its_offers_and_is_reregistered(self) -> None:

@@ -96,6 +96,8 @@ class Agent(Server):
 
     def registered(self) -> Json:
         """Waits until it is active. Returns its id."""
+        # The master may not have noticed the end of its former process yet.
+        until(lambda: self.process.poll() is not None or self.request("/readyz").status == 200)
         return {"value": until(lambda: (shown := self.shown()) and shown["active"] and shown)["id"]}
 
     def cut_off(self) -> None:

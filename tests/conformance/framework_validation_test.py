@@ -5,7 +5,7 @@ import unittest
 from typing import Any
 
 from case import Case, Master
-from marks import differs, mesos
+from marks import mesos
 from messages import Json, capabilities, value
 from streams import END, Patience
 from verdicts import starts

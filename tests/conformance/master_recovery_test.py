@@ -56,12 +56,24 @@ class Frameworks(MasterCase):
         self.start(scheduler, scheduler.offer(), "t")
         self.await_acknowledgements(master, 1)
         (before,) = self.assert_shown(master, scheduler, True)["tasks"]
-        self.assertEqual(before["statuses"].pop(0)["state"], "TASK_STAGING")  # A new leader knows only the last update.
+        self.assertEqual(before["statuses"].pop(0)["state"], "TASK_STAGING")  # A new leader knows only the updates.
         master.restart()
         agent.registered()
         recovered = self.assert_shown(master, scheduler, False)["tasks"]
         scheduler.subscribe()
         self.assertEqual([recovered, self.assert_shown(master, scheduler, True)["tasks"]], [[before]] * 2)
+
+    def test_a_new_leader_shows_each_update_of_a_task_that_runs(self) -> None:
+        master, agent, scheduler = self.cluster(**LASTING)
+        scheduler.run()
+        self.await_acknowledgements(master, 2)
+        before = master.page("/tasks")["tasks"][0]["statuses"][1:]
+        master.restart()
+        agent.registered()
+        after = master.page("/tasks")["tasks"][0]["statuses"]
+        self.assertEqual(*([(one["state"], one["timestamp"]) for one in statuses] for statuses in (before, after)))
+        self.assertEqual([one["state"] for one in master.call("GET_TASKS")["tasks"][0]["statuses"]], ["TASK_STARTING", "TASK_RUNNING"])
+        self.assertEqual(after[0]["container_status"], before[1]["container_status"])
 
     @mesos("MasterTest.FailoverAgentReregisterFirst")
     def test_a_recovered_framework_has_its_time_of_registration_when_it_subscribes(self) -> None:

@@ -7,6 +7,7 @@ from case import Master
 from holdings import ANN, ANY, BOB, STRANGER, GuardedMaster, RoleCase, acl, acls
 from marks import Cause, Difference, differs, mesos
 from streams import Login, request
+from verdicts import starts
 
 WEIGHTS = {"a": 2, "b": 4}
 
@@ -62,6 +63,7 @@ class Weights(WeightsCase):
     def test_with_a_list_of_roles_only_these_get_weights(self) -> None:
         master = self.master("--roles", "a,b")
         self.assertEqual(put(master, {"c": 3}, None), 400)
+        self.assertFalse(starts("--weights", "c=3", "--roles", "a,b"))
         self.assert_weights(master, {})
         self.assertEqual(put(master, WEIGHTS, None), 200)
         self.assert_weights(master, WEIGHTS)

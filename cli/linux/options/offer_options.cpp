@@ -46,6 +46,10 @@ Result<RoleWeight> parse_weight(const std::string& name, std::string_view text) 
 Result<void> read_weights(const std::string& text, Options& to) {
   auto weights = parse_weights("--weights", text);
   TRY(weights);
+  for (const RoleWeight& one : *weights) {
+    if (const auto listed = to.roles.check(one.role); !listed)
+      return refuse("--weights: " + listed.error().message);
+  }
   to.policy.allocator.weights = *std::move(weights);
   return {};
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "api/earlier_changes.hpp"
 #include "api/page_fields.hpp"
 #include "engine/event/unreachable_status.hpp"
 
@@ -205,6 +206,12 @@ void MasterHistory::note_reported(const RegisterAgent& message) {
     if (reached != nullptr) {
       const StateChange& last = changes(task.framework, task.task->name).back();
       if (last.state != task.state || !last.known.empty() || !task.details) continue;
+    }
+    if (changes(task.framework, task.task->name).empty()) {
+      for (StateChange earlier : api::earlier_changes_in(task.task->payload)) {
+        if (task.details) earlier.known = task.details->known;  // Tools look for the container.
+        if (!is_terminal(earlier.state)) note_state({task.framework, task.task->name}, earlier);
+      }
     }
     note_state({task.framework, task.task->name},
                change_of(task.state, reached == nullptr ? task.since : *reached, task.details));

@@ -28,7 +28,12 @@ Past past_of(const Page& page, const ShownTask& task) {
     return past;
   }
   if (task.history != nullptr) {
-    past.states = *task.history;
+    // The engine of a new leader lacks the states that the task had before its election.
+    const std::vector<TaskState> own = task.history->list();
+    const auto first = std::ranges::find(past.changes, own.front(), &api::StateChange::state);
+    for (auto one = past.changes.begin(); first != past.changes.end() && one != first; ++one)
+      past.states.add(one->state);
+    for (const TaskState state : own) past.states.add(state);
     return past;
   }
   past.states = page.master_history.history(framework, name, task.state);

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "api/earlier_changes.hpp"
 #include "api/limitation.hpp"
 #include "api/payload_priorities.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
@@ -13,6 +14,21 @@
 #include "engine/event/registration_messages.hpp"
 
 namespace meseta {
+
+namespace {
+
+// The registration has the present state itself.
+void add_earlier_changes(std::span<const api::StateChange> all, RegisterAgent::Running& running) {
+  if (all.size() < 2 || all.back().state != running.state || is_terminal(running.state)) return;
+  std::vector<api::StateChange> earlier;
+  for (const api::StateChange& one : all.first(all.size() - 1))
+    earlier.push_back({one.state, one.at, {}, {}});
+  TaskInfo info = *running.task;
+  info.payload = api::with_earlier_changes(info.payload, earlier);
+  running.task = make_ref(std::move(info));
+}
+
+}  // namespace
 
 void AgentTransport::send(NodeId from, SessionId session, Body message) {
   if (message.is<Update>()) {
@@ -34,6 +50,7 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
       const Text& executor = info.executor ? info.executor->name : info.name;
       task.details =
           completed({from, {task.framework, info.name}}, task.state, task.details, executor.str());
+      add_earlier_changes(changes_.of(from, {task.framework, info.name}), task);
     }
     changes_.add_to(from, agent.completed);
     api::restore_priorities(agent);  // Of tasks that an earlier release has launched.

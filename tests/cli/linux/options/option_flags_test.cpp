@@ -78,6 +78,7 @@ const std::vector<Bounds> kBounds{
      {"1ms", "1hrs", "60mins", "0.5secs"},
      {"999us", "3601secs", "1", "-1s"}},
     {"allocation-policy", {"drf", "random"}, {"", "fifo"}},
+    {"roles", {"a", "a,b/c"}, {"a b", "a,.."}},
     {"weights",
      {"a=2", "a=0.001,a/b=1048.576"},
      {"a", "a=", "a=0", "a=1048.577", "a=1,a=2", "=1", "a=1,,b=1", "/=1"}},
