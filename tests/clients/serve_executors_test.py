@@ -24,6 +24,7 @@ cluster: [{{name: rack, count: 1, resources: "{RESOURCES}"}}]
 external: {{real_executors: true, real_addresses: true}}
 """
 PROGRAM = Path(__file__).with_name("executor.py").resolve()
+V0_PROGRAM = PROGRAM.with_name("v0_plain_executor.py")
 
 
 def own(name: str, todo: str = "stay", line: str = "", **more: Any) -> dict:
@@ -106,6 +107,9 @@ class Processes(unittest.TestCase):
 
     def test_it_ends_with_a_cluster_that_is_killed(self) -> None:
         _, process, sandbox = self.launched()
+        starter, = Path(f"/proc/{self.served.process.pid}/task/{self.served.process.pid}/children").read_text().split()
+        for pid in (*Path(f"/proc/{starter}/task/{starter}/children").read_text().split(), starter):
+            os.kill(int(pid), signal.SIGTERM)  # As by `pkill meseta`.
         self.doCleanups()
         self.assertFalse(process.exists() or sandbox.parent.exists())
         self.served = Served(SCENARIO)
@@ -118,13 +122,13 @@ class Processes(unittest.TestCase):
 
     def test_what_cannot_run_says_why(self) -> None:
         client = Client(self, self.served)
-        v0 = f"""{sys.executable} -c 'import os, urllib.request as r
-r.urlopen(r.Request("http://" + os.environ["MESOS_AGENT_ENDPOINT"] + "/slave(1)/mesos.internal.RegisterExecutorMessage", b"",
-                    {{"Libprocess-From": "executor(1)@127.0.0.1:1"}}))' 2>/dev/null; sleep 1000"""
-        for name, more, words in (("image", {"container": {"type": "DOCKER", "docker": {"image": "a"}}}, "has an image"),
-                                  ("v0", {"line": v0}, "v0 protocol")):
-            client.launch(own(name, executor_id={"value": name}, **more))
-            self.assertIn(words, client.end(name)["message"])
+        client.launch(own("image", executor_id={"value": "image"}, container={"type": "DOCKER", "docker": {"image": "a"}}))
+        self.assertIn("has an image", client.end("image")["message"])
+        client.launch(own("old", executor_id={"value": "old"}, command={"value": f"{sys.executable} {V0_PROGRAM}"}),
+                      own("slow", executor_id={"value": "slow"}, line=f"until test -e {self.served.folder.name}/go; do sleep 0.1; done"))
+        self.assertIn("v0 protocol", client.end("old")["message"])
+        Path(self.served.folder.name, "go").touch()
+        client.running("slow")
         client.launch(own("absent", command={"shell": False, "value": "./absent"}))
         self.assertEqual(client.end("absent")["state"], "TASK_FAILED")
         self.served.prints("cannot start ./absent: No such file")
