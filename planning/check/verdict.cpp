@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "backends/sim/faults/draw.hpp"
 #include "engine/base/probe.hpp"
 #include "model/components/volume_use.hpp"
 #include "model/results/measure.hpp"
@@ -43,6 +44,17 @@ std::string shortfall_lines(const Verdict& verdict) {
   return text.empty() ? "" : "time in which fewer instances ran than were wanted:\n" + text;
 }
 
+// Coverage asks only for what the scenario can have.
+bool can_reach(const Scenario& scenario, std::string_view probe) {
+  using enum FaultSpec::Kind;
+  if (probe.starts_with("volumes:")) return keeps_volumes(scenario);
+  if (probe == "launcher: a card fails") return concerns(scenario, FailCard);
+  if (probe == "launcher: an image fails") return concerns(scenario, FailImages);
+  if (probe == "framework: takes all free room") return concerns(scenario, TakeRoom);
+  return !probe.starts_with("services:") ||
+         std::ranges::any_of(scenario.frameworks, &FrameworkSpec::runs_services);
+}
+
 }  // namespace
 
 Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
@@ -50,14 +62,14 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
                   .seeds = campaign.seeds(),
                   .events = campaign.events(),
                   .simulated = campaign.simulated(),
-                  .kinds_total = request.kinds.size(),
                   .shortfalls = campaign.shortfalls()};
   for (const FaultSpec::Kind kind : request.kinds) {
+    if (!concerns(request.scenario, kind)) continue;
+    ++verdict.kinds_total;
     if (!campaign.kinds().contains(kind)) verdict.kinds_missing.emplace_back(fault_kind(kind).name);
   }
   for (const Probe& probe : probes()) {
-    if (std::string_view(probe.name).starts_with("volumes:") && !keeps_volumes(request.scenario))
-      continue;
+    if (!can_reach(request.scenario, probe.name)) continue;
     ++verdict.probes_total;
     if (!campaign.probes().contains(probe.name)) verdict.probes_missing.emplace_back(probe.name);
   }

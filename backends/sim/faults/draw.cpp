@@ -40,7 +40,7 @@ class Drawer {
 
   [[nodiscard]] auto victims(const FaultKind& kind) const {
     boost::container::static_vector<FaultKind::Victims, 3> found;
-    if (!concerns(kind.kind)) return found;
+    if (!concerns(scenario_, kind.kind)) return found;
     if (kind.hits(FaultKind::Masters)) found.push_back(FaultKind::Masters);
     if (kind.hits(FaultKind::Agents) && agents_ > 0) found.push_back(FaultKind::Agents);
     if (kind.hits(FaultKind::Frameworks) && frameworks_ > 0) found.push_back(FaultKind::Frameworks);
@@ -86,18 +86,6 @@ class Drawer {
   }
 
  private:
-  // These kinds are for services. Other scenarios keep the faults of each seed.
-  [[nodiscard]] bool concerns(FaultSpec::Kind kind) const {
-    using enum FaultSpec::Kind;
-    if (kind != FailCard && kind != FailImages && kind != TakeRoom) return true;
-    if (scenario_.frameworks.empty() || !scenario_.frameworks.back().runs_services()) return false;
-    const auto has_cards = [](const AgentClass& one) {
-      return agent_info(one).resources.gpus() > Quantity{};
-    };
-    return kind != FailCard ||
-           std::any_of(scenario_.cluster.begin(), scenario_.cluster.end(), has_cards);
-  }
-
   static std::uint64_t entity(const FaultKind& kind, std::uint64_t i) {
     return (i << 32U) | static_cast<std::uint64_t>(kind.kind);
   }
@@ -158,6 +146,17 @@ class Drawer {
 };
 
 }  // namespace
+
+bool concerns(const Scenario& scenario, FaultSpec::Kind kind) {
+  using enum FaultSpec::Kind;
+  if (kind != FailCard && kind != FailImages && kind != TakeRoom) return true;
+  if (scenario.frameworks.empty() || !scenario.frameworks.back().runs_services()) return false;
+  const auto has_cards = [](const AgentClass& one) {
+    return agent_info(one).resources.gpus() > Quantity{};
+  };
+  return kind != FailCard ||
+         std::any_of(scenario.cluster.begin(), scenario.cluster.end(), has_cards);
+}
 
 std::vector<FaultSpec> draw_faults(const Scenario& scenario,
                                    std::span<const FaultSpec::Kind> allowed, Duration from,

@@ -18,6 +18,9 @@
 
 namespace meseta {
 
+// Some kinds are drawn only for services, so that other scenarios keep the faults of each seed.
+[[nodiscard]] bool concerns(const Scenario& scenario, FaultSpec::Kind kind);
+
 // The faults, sorted by begin. All begin at `from` or later and have healed by `until`, which must
 // be at least 1 ms later. Empty if the scenario has nothing that these kinds can hit.
 std::vector<FaultSpec> draw_faults(const Scenario& scenario,
