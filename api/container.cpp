@@ -189,7 +189,34 @@ Container container_in(const mesos::v1::ContainerInfo& from) {
   return container;
 }
 
+bool is_confined(const mesos::v1::Labels& labels) {
+  return std::ranges::any_of(labels.labels(), [](const mesos::v1::Label& label) {
+    return label.key() == kConfinedLabel && label.value() == "true";
+  });
+}
+
+// A reader of protobuf merges a message with one that follows it.
+template <class Info>
+Text with_confined_label(const Text& payload) {
+  static const std::string kSuffix = [] {
+    Info info;
+    mesos::v1::Label& label = *info.mutable_labels()->add_labels();
+    label.set_key(kConfinedLabel);
+    label.set_value("true");
+    return info.SerializePartialAsString();
+  }();
+  return Text(payload.str() + kSuffix);
+}
+
 }  // namespace
+
+void confine(TaskInfo& task) {
+  task.payload = with_confined_label<mesos::v1::TaskInfo>(task.payload);
+}
+
+void confine(ExecutorInfo& executor) {
+  executor.payload = with_confined_label<mesos::v1::ExecutorInfo>(executor.payload);
+}
 
 Result<Container> parse_container(std::string_view json) {
   mesos::v1::ContainerInfo info;
@@ -217,8 +244,10 @@ WindowSize window_of(const mesos::v1::TTYInfo& terminal) {
 Container container_of(const TaskInfo& task, const Container& defaults) {
   if (!task.command) {
     mesos::v1::ExecutorInfo info;
-    if (!info.ParsePartialFromString(task.payload.str()) || !info.has_container()) return defaults;
-    return container_in(info.container());
+    if (!info.ParsePartialFromString(task.payload.str())) return defaults;
+    Container container = info.has_container() ? container_in(info.container()) : defaults;
+    container.confined = is_confined(info.labels());
+    return container;
   }
   mesos::v1::TaskInfo info;
   if (!info.ParsePartialFromString(task.payload.str())) return defaults;
@@ -233,6 +262,7 @@ Container container_of(const TaskInfo& task, const Container& defaults) {
     if (label.key() == kIgnoreImageUserLabel)
       container.ignores_image_user = label.value() == "true";
   }
+  container.confined = is_confined(info.labels());
   container.cpus_max = limit_on(info, "cpus");
   container.mem_max = limit_on(info, "mem");
   return container;

@@ -30,6 +30,10 @@ inline constexpr const char* kIgnoreImageUserLabel = "meseta.ignore_image_user";
 // With this one, the arguments of a task replace the whole command of its image, as in Docker.
 inline constexpr const char* kReplacesCommandLabel = "meseta.replaces_command";
 
+// With this one, the agent takes privileges from a task or a custom executor. A master with
+// accounts sets it, and no other label undoes it.
+inline constexpr const char* kConfinedLabel = "meseta.confined";
+
 struct Container {
   enum class Type : std::uint8_t { Any, Mesos, Docker };
   struct Volume {
@@ -109,7 +113,12 @@ struct Container {
   bool ignores_image_user = false;
   bool shares_networks = false;  // `networks` are those of its executor.
   std::string executor_hostname;
+  bool confined = false;
 };
+
+// These add kConfinedLabel.
+void confine(TaskInfo& task);
+void confine(ExecutorInfo& executor);
 
 // Reads a ContainerInfo in JSON. Errors name the field.
 [[nodiscard]] Result<Container> parse_container(std::string_view json);

@@ -1,11 +1,13 @@
 #include "cli/check/check.hpp"
 #include "cli/commands.hpp"
+#include "cli/linux/accounts/account_commands.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/convert/convert.hpp"
 #include "cli/linux/daemons/serve.hpp"
 #include "cli/linux/external/check_external.hpp"
 #include "cli/linux/external/fault.hpp"
 #include "cli/linux/external/serve_command.hpp"
+#include "cli/linux/machine/machine_set_up.hpp"
 #include "cli/linux/mesos/mesos_programs.hpp"
 #include "cli/linux/registry/registry_commands.hpp"
 #include "cli/linux/scenarios/calibrate.hpp"
@@ -22,6 +24,11 @@ int main(int argc, char** argv) {
   if (const auto status =
           cli::run_mesos_program(words, cli::master_command(), cli::agent_command())) {
     return *status;
+  }
+  for (const std::vector<cli::Command>& group :
+       {std::vector{cli::init_command(), cli::join_command(), cli::leave_command()},
+        cli::login_commands(), cli::account_commands(), cli::machine_commands()}) {
+    for (const cli::Command& command : group) cli::add_command(command);
   }
   for (const cli::Command& command :
        {cli::local_command(), cli::master_command(), cli::agent_command(), cli::execute_command(),

@@ -1,6 +1,6 @@
 # Runs during the installation (MesetaInstall.cmake): installs what makes the daemons services of a system.
 
-foreach(unit meseta-master.service meseta-agent.service meseta-up.service meseta-listings@.service)
+foreach(unit meseta-master.service meseta-agent.service meseta-etcd.service meseta-up.service meseta-listings@.service)
   configure_file("${source}/packaging/systemd/${unit}.in" "${scratch}/${unit}" @ONLY)
   file(INSTALL DESTINATION "${prefix}/lib/systemd/system" TYPE FILE FILES "${scratch}/${unit}")
 endforeach()

@@ -17,7 +17,8 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                EXCEPT ${not_built}
                # Classes of Asio have another layout without exceptions, and spdlog catches those of its sinks.
                EXCEPTIONS io/net/* io/reactor/* io/coordination/etcd/* daemon/log/event_log
-               COLD io/client/* io/coordination/* io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
+               COLD accounts/* !accounts/account_policy !accounts/task_limits !accounts/routes daemon/accounts/* !daemon/accounts/gate
+                    io/client/* io/coordination/* io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
                     io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect
                     io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/signal_name io/os/temporary_folder
@@ -37,7 +38,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     containers/secrets/* containers/volumes/* containers/hooks/lost_agent_hook containers/common/persistent_volume
                     containers/common/container_namespace containers/common/image_reference containers/common/kept_files
                     containers/common/leftover_processes containers/common/network_folder containers/common/network_members containers/common/registry_login
-                    containers/containerizers/checks containers/containerizers/docker/* containers/containerizers/fetch_command containers/containerizers/known_isolators
+                    containers/containerizers/checks containers/containerizers/confinement containers/containerizers/docker/* containers/containerizers/fetch_command containers/containerizers/known_isolators
                     containers/containerizers/module_containerizer containers/containerizers/port_watch containers/devices/*
                     containers/isolators/* !containers/isolators/cpu_cgroup !containers/isolators/memory_cgroup !containers/isolators/own_file_system
                     containers/launcher/* !containers/launcher/container_launcher !containers/launcher/task_*)

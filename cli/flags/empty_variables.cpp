@@ -33,7 +33,10 @@ constexpr std::array kDestructiveCommands{"down",
                                           "weights set",
                                           "acls set",
                                           "rate-limits set",
-                                          "whitelist set"};
+                                          "whitelist set",
+                                          "account remove",
+                                          "account revoke",
+                                          "machine remove"};
 
 bool is_set_but_empty(const char* variable) {
   const char* const value = std::getenv(variable);

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "cli/flags/flag_text.hpp"
+#include "cli/flags/login_source.hpp"
 #include "cli/flags/mesos_names.hpp"
 #include "cli/flags/yaml_setting.hpp"
 #include "engine/base/try.hpp"
@@ -177,6 +178,7 @@ Result<void> add_sources(const CommandLine& line, Flags& flags,
   auto added = add_variables(part, flags);
   if (const auto file = flags.get("config"); added && file)
     added = add_file(part, *file, flags, others);
+  if (added && is_client(line)) add_login(flags);
   if (added || !defers) return added;
   return flags.add({.name = kSourceError, .value = "TEXT"}, added.error().message, "");
 }

@@ -10,7 +10,7 @@
 // Errors begin with FILE:LINE:COLUMN, or with the variable.
 //
 // A client command takes only its connection from there: --master, --request-timeout,
-// --credential and the TLS flags.
+// --credential and the TLS flags. Without them it uses the login (login_source.hpp).
 #pragma once
 
 #include <string>

@@ -3,6 +3,7 @@
 #include <thread>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/login_source.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/container_table.hpp"
 #include "cli/linux/cluster/master_query.hpp"
@@ -74,7 +75,9 @@ Result<ContainerQuery> container_query(const Flags& flags) {
   }
   const auto timeout = request_timeout(flags);
   TRY(timeout);
-  auto client = HttpClient::of(address, *caller, {.answer = *timeout});
+  const auto with_ticket = [&](const MasterQuery& master) { return master.agent_at(address); };
+  auto client = login_in(flags).empty() ? HttpClient::of(address, *caller, {.answer = *timeout})
+                                        : MasterQuery::of(flags).and_then(with_ticket);
   if (!client) return refuse("--agent: " + client.error().message);
   return ContainerQuery{*std::move(client), "/" + process + "/containers"};
 }

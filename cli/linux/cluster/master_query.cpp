@@ -2,20 +2,26 @@
 
 #include <algorithm>
 #include <chrono>
+#include <mutex>
 #include <thread>
 #include <utility>
 
+#include "backends/linux/accounts/ticket.hpp"
+#include "backends/linux/daemon/accounts/gate.hpp"
 #include "backends/linux/io/coordination/master_finder.hpp"
+#include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/net/credentials.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
+#include "cli/flags/login_source.hpp"
 #include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "planning/run/stopwatch.hpp"
+#include "text/output_file.hpp"
 #include "text/screen.hpp"
 
 namespace meseta::cli {
@@ -31,11 +37,59 @@ std::string first_line_of(const std::string& text) {
   return without_controls(text.substr(0, text.find('\n')));
 }
 
+bool has_accounts(const HttpResponse& answer) {
+  return HttpRequest{.headers = answer.headers}.header("WWW-Authenticate") == accounts::kChallenge;
+}
+
 std::string refusal_in(const HttpResponse& answer) {
   std::string text = first_line_of(answer.body);
   if (text.empty()) text = "the master answers with status " + std::to_string(answer.status);
-  return answer.status == 401 ? text + "; check --credential" : text;
+  return answer.status == 401 && !has_accounts(answer) ? text + "; check --credential" : text;
 }
+
+// The address with which the user has logged in stays the first: it may be the only way there.
+void remember_masters(const std::string& login, const HttpResponse& answer) {
+  if (login.empty()) return;
+  const HttpRequest fields{.headers = answer.headers};
+  auto masters = parse_addresses(fields.header(accounts::kMastersHeader));
+  if (!masters) return;
+  if (const std::string own = login_text(login, "address"); !own.empty()) {
+    std::erase(*masters, own);
+    masters->insert(masters->begin(), own);
+  }
+  const std::string text = separated(*masters, ",");
+  if (text != login_text(login, "masters"))
+    static_cast<void>(write_file(login + "/masters", text + "\n"));
+}
+
+// It asks for a new ticket when the last one has had half of its time.
+class AgentTickets {
+ public:
+  AgentTickets(MasterQuery master, std::string agent)
+      : master_(std::move(master)), agent_(std::move(agent)) {}
+
+  [[nodiscard]] ErrorOr<std::string> header() {
+    const std::scoped_lock lock(mutex_);
+    if (!header_.empty() && age_.elapsed() < seconds(accounts::Ticket::kSeconds / 2))
+      return header_;
+    const auto page =
+        master_.call("/accounts/ticket", json_object({{"agent", json_quoted(agent_)}}));
+    if (!page) {
+      const bool is_unknown = master_.status() == 404 || master_.status() == 405;
+      return refuse_as(is_unknown ? ErrorKind::Unsupported : ErrorKind::Other,
+                       page.error().message);
+    }
+    age_ = {};
+    return header_ = text_in(*page, "authorization");
+  }
+
+ private:
+  std::mutex mutex_;
+  MasterQuery master_;
+  const std::string agent_;
+  std::string header_;
+  planning::Stopwatch age_;
+};
 
 HttpRequest operator_call(const std::string& type, const std::string& content = "") {
   std::vector<std::pair<std::string, std::string>> call{{"type", json_quoted(type)}};
@@ -96,8 +150,15 @@ Result<MasterQuery> MasterQuery::of(const Flags& flags, const std::string& addre
   if (!masters) return refuse(flags.placed(masters.error().message));
   const auto store = store_access(flags, masters->store);
   if (!store) return refuse(flags.placed(store.error().message));
-  return MasterQuery(std::make_shared<MasterFinder>(
+  MasterQuery query(std::make_shared<MasterFinder>(
       MasterFinder::Options{masters->addresses, *store, *caller, *timeout}));
+  query.login_ = login_in(flags);
+  return query;
+}
+
+MasterQuery MasterQuery::at(std::vector<std::string> addresses, Caller caller, Duration timeout) {
+  return MasterQuery(std::make_shared<MasterFinder>(MasterFinder::Options{
+      .addresses = std::move(addresses), .caller = std::move(caller), .timeout = timeout}));
 }
 
 MasterQuery MasterQuery::at(const std::string& address) {
@@ -105,7 +166,11 @@ MasterQuery MasterQuery::at(const std::string& address) {
       MasterFinder::Options{.addresses = {address}, .timeout = HttpClient::Timeouts().answer}));
 }
 
-MasterQuery MasterQuery::copy() const { return MasterQuery(finder_); }
+MasterQuery MasterQuery::copy() const {
+  MasterQuery other(finder_);
+  other.login_ = login_;
+  return other;
+}
 
 HttpClient MasterQuery::client() const { return finder_->leader_client(leader_); }
 
@@ -140,6 +205,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
         leader_ = *leader;
         status_ = static_cast<int>(answer->status);
         if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
+        remember_masters(login_, *answer);
         body_ = std::move(answer->body);
         return {};
       }
@@ -155,6 +221,9 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
     }
     if (!miss.electing) {
       if (finder_->options().addresses.empty()) return refuse("cannot find a master: " + error);
+      const auto& tls = finder_->options().caller.tls;
+      if (tls && !tls->options().server_name.empty())
+        return refuse("no answer from the master: " + error);
       return refuse("no answer from the master: " + error +
                     "; start one with `meseta local`, or set --master");
     }
@@ -176,6 +245,13 @@ Result<Json> MasterQuery::fetch(const HttpRequest& request) {
 
 Result<Json> MasterQuery::get(const std::string& path, const std::string& query) {
   return fetch({.method = "GET", .path = path, .query = query});
+}
+
+Result<Json> MasterQuery::call(const std::string& path, const std::string& json) {
+  return fetch({.method = "POST",
+                .path = path,
+                .headers = {{"Content-Type", "application/json"}},
+                .body = json});
 }
 
 Result<Json> MasterQuery::read(const std::string& type) { return fetch(operator_call(type)); }
@@ -226,7 +302,21 @@ Result<HttpClient> MasterQuery::agent_in(Json entry) {
   std::string address = pid.substr(pid.find('@') + 1);
   // An agent that listens on all addresses is found by its hostname.
   if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(entry, "hostname"));
-  return HttpClient::of(address, finder_->options().caller, {.answer = finder_->options().timeout});
+  return agent_at(address);
+}
+
+Result<HttpClient> MasterQuery::agent_at(const std::string& address) const {
+  Caller caller = finder_->options().caller;
+  if (caller.tls && !caller.authorization.empty()) {
+    const auto tickets = std::make_shared<AgentTickets>(copy(), address);
+    const auto first = tickets->header();
+    if (!failed_as(first, ErrorKind::Unsupported)) {
+      TRY(first);
+      caller = {.tls = caller.tls->without_server_name(),
+                .ticket = [tickets] { return tickets->header().value_or(""); }};
+    }
+  }
+  return HttpClient::of(address, caller, {.answer = finder_->options().timeout});
 }
 
 int print_page(const Flags& flags, const std::string& path, const std::string& query,

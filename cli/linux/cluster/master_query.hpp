@@ -44,6 +44,8 @@ class MasterQuery {
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags);
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags, const std::string& addresses);
   [[nodiscard]] static MasterQuery at(const std::string& address);
+  [[nodiscard]] static MasterQuery at(std::vector<std::string> addresses, Caller caller,
+                                      Duration timeout);
   // Another connection to the same masters, for another thread.
   [[nodiscard]] MasterQuery copy() const;
 
@@ -51,6 +53,8 @@ class MasterQuery {
   [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");
   // Makes a call of the operator API, such as GET_QUOTA.
   [[nodiscard]] Result<Json> read(const std::string& type);
+  // The same for a POST of JSON.
+  [[nodiscard]] Result<Json> call(const std::string& path, const std::string& json = "{}");
   // For any request that can be repeated, and is answered with JSON.
   [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
   // That of the latest request. 0: no leader has answered it.
@@ -75,6 +79,8 @@ class MasterQuery {
   [[nodiscard]] Result<HttpClient> agent(const std::string& id);
   // The same for an agent in the page /slaves.
   [[nodiscard]] Result<HttpClient> agent_in(Json entry);
+  // The same for IP:PORT. With accounts it has tickets in place of the credential.
+  [[nodiscard]] Result<HttpClient> agent_at(const std::string& address) const;
   // Where the agent of the latest such call has its own pages, as in `/slave(1)`.
   [[nodiscard]] const std::string& agent_path() const { return agent_path_; }
   // That of --credential, or empty.
@@ -89,6 +95,7 @@ class MasterQuery {
   [[nodiscard]] Result<void> send(const HttpRequest& request, Repeat repeat);
 
   std::shared_ptr<MasterFinder> finder_;
+  std::string login_;   // Its folder, if the flags have one.
   std::string leader_;  // It has answered the latest request. Empty: none has.
   std::string body_;
   int status_ = 0;

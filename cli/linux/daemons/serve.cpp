@@ -16,6 +16,7 @@
 #include "cli/linux/daemons/detected_resources.hpp"
 #include "cli/linux/daemons/log_folder.hpp"
 #include "cli/linux/daemons/module_failures.hpp"
+#include "cli/linux/options/machine_flags.hpp"
 #include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
@@ -114,7 +115,7 @@ const CommandLine& master_line() {
            .about =
                "Agents and frameworks connect to the same port. Ctrl-C stops the master. If it is "
                "started again with the same --work-dir, it continues where it stopped.",
-           .flags = {kConfig, kStandby, log_dir_flag()},
+           .flags = {kConfig, machine_dir_flag(), kStandby, log_dir_flag()},
            .configurable = true},
           "Modules"),
       master_kind().table, master_kind().options)));
@@ -130,7 +131,7 @@ const CommandLine& agent_line() {
                .about =
                    "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
                    "started again with the same --work-dir recovers them.",
-               .flags = {kConfig, kMaster, kRecover, log_dir_flag()},
+               .flags = {kConfig, machine_dir_flag(), kMaster, kRecover, log_dir_flag()},
                .configurable = true},
               "Modules"),
           agent_kind().table, agent_kind().options))));
@@ -222,6 +223,7 @@ int master(const Flags& flags) {
   auto options = options_of(flags, master_kind(), master_line());
   if (!options) return refused_flag(flags, options.error());
   options->standby = flags.has("standby");
+  leave_access_to_accounts(*options);
   if (const auto fits = check_store_choice(flags, *options); !fits)
     return refused_flag(flags, fits.error());
   return serve(flags, "master", *std::move(options));
@@ -247,12 +249,22 @@ int agent(const Flags& flags) {
   return serve(flags, "agent", *std::move(options));
 }
 
+template <accounts::Server Server, int (*Run)(const Flags&)>
+int on_machine(const Flags& given) {
+  const auto flags = with_machine_flags(given, Server);
+  return flags ? Run(*flags) : refused_flag(given, flags.error());
+}
+
 }  // namespace
 
 Command local_command() { return {Purpose::Start, &local_line(), local}; }
 
-Command master_command() { return {Purpose::Start, &master_line(), master}; }
+Command master_command() {
+  return {Purpose::Start, &master_line(), on_machine<accounts::Server::Master, master>};
+}
 
-Command agent_command() { return {Purpose::Start, &agent_line(), agent}; }
+Command agent_command() {
+  return {Purpose::Start, &agent_line(), on_machine<accounts::Server::Agent, agent>};
+}
 
 }  // namespace meseta::cli

@@ -6,8 +6,10 @@
 #include <sstream>
 #include <utility>
 
+#include "backends/linux/accounts/authority.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/json_flag.hpp"
+#include "cli/flags/login_source.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"
 
@@ -109,6 +111,11 @@ Result<void> read_sites(const Flags& flags, const std::string& flag,
       return refuse("--" + flag + ": too many; expected at most " + std::to_string(kSitesMax));
   }
   return {};
+}
+
+// An agent has a certificate of the same authority, and must not get the secret of another.
+bool asks_only_masters(const Flags& flags) {
+  return !login_in(flags).empty() || (flags.has("machine-dir") && flags.has("master"));
 }
 
 Result<void> read_admins(const Flags& flags, Security& security) {
@@ -244,11 +251,13 @@ Result<Caller> caller_of(const Flags& flags) {
   if (verify != "true" && verify != "false") {
     return invalid_value("--ssl-verify-server-cert", verify, "true or false");
   }
-  auto tls = Tls::load({.certificate = flags.get("ssl-cert-file").value_or(""),
-                        .key = flags.get("ssl-key-file").value_or(""),
-                        .authorities = flags.get("ssl-ca-file").value_or(""),
-                        .verify_server = verify == "true",
-                        .require_client = flags.has("ssl-require-client-cert")});
+  auto tls =
+      Tls::load({.certificate = flags.get("ssl-cert-file").value_or(""),
+                 .key = flags.get("ssl-key-file").value_or(""),
+                 .authorities = flags.get("ssl-ca-file").value_or(""),
+                 .verify_server = verify == "true",
+                 .require_client = flags.has("ssl-require-client-cert"),
+                 .server_name = asks_only_masters(flags) ? accounts::kMasterCertificateName : ""});
   if (!tls) return refuse("--ssl-enabled: " + tls.error().message);
   caller.tls = *std::move(tls);
   if (const auto validity = caller.tls->validity(); validity && !validity->fault().empty()) {
@@ -264,6 +273,7 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
     TRY(read_secrets(flags, name, Credentials::parse, security.credentials,
                      security.credentials_file));
   }
+  security.machine_folder = flags.get("machine-dir").value_or("");
   security.frameworks = flags.has("authenticate-frameworks");
   security.agents = flags.has("authenticate-agents");
   security.readers = flags.has("authenticate-http-readonly");

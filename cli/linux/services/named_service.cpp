@@ -35,8 +35,10 @@ std::string service_in_argument(const Flags& flags) {
 
 // --framework counts more than MESETA_NAMESPACE, as these commands are for all tasks.
 Result<std::string> namespace_of_task(const Flags& flags) {
-  if (!flags.has("framework"))
-    return namespace_in(flags).map([](const auto& one) { return one.name; });
+  if (!flags.has("framework")) {
+    return namespace_in(flags).map(
+        [&](const auto& one) { return one.name.empty() ? namespace_of_login(flags) : one.name; });
+  }
   if (flags.has("namespace")) return refuse("expected --namespace or --framework, not both");
   return "";
 }

@@ -4,6 +4,7 @@
 
 #include "cli/flags/empty_variables.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/login_source.hpp"
 #include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/services/found_namespace.hpp"
 #include "cli/linux/services/handover_mark.hpp"
@@ -27,6 +28,11 @@ bool names_masters(const Flags& flags) {
 }
 
 bool names_folder(const Flags& flags) { return flags.has("state-dir") || flags.has("framework"); }
+
+// With a login, commands mean its cluster, and no state folder.
+bool follows_login(const Flags& flags) {
+  return !login_in(flags).empty() && !names_folder(flags) && !is_folder_given(flags);
+}
 
 std::string shown_masters(const Flags& flags) {
   return parse_master_flag(flags.get("master").value_or("")).value_or(MasterFlag()).shown;
@@ -87,7 +93,8 @@ std::string missing_namespace_text(const Flags& flags) {
        views_of_cluster(flags, Detail::Brief).value_or(std::vector<ServicesView>())) {
     if (!view.space.empty()) names.push_back(view.space);
   }
-  return "--master needs --namespace here; " +
+  return (follows_login(flags) ? "this command needs" : "--master needs") +
+         std::string(" --namespace here; ") +
          (names.empty() ? "`meseta ps --master` lists them" : namespace_advice(names));
 }
 
@@ -132,7 +139,15 @@ Result<std::string> default_namespace(const Flags& flags) {
   const auto named = namespace_in(flags);
   TRY(named);
   if (!named->name.empty()) return named->name;
+  if (follows_login(flags)) {
+    const std::string space = namespace_of_login(flags);
+    return space.empty() ? "default" : space;
+  }
   return mark_in(flags).value_or(std::nullopt).value_or(HandoverMark()).space;
+}
+
+std::string namespace_of_login(const Flags& flags) {
+  return follows_login(flags) ? login_text(login_in(flags), "namespace") : "";
 }
 
 Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
@@ -143,8 +158,9 @@ Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
     return refuse("the file has `namespace: " + of_file + "`, but " + named->source + " is " +
                   named->name + "; remove one, or add --set namespace=" + named->name);
   }
-  const std::string space = of_file.empty() ? named->name : of_file;
-  const auto read = mark_in(flags);
+  std::string space = of_file.empty() ? named->name : of_file;
+  if (space.empty()) space = namespace_of_login(flags);
+  const auto read = follows_login(flags) ? std::nullopt : mark_in(flags);
   if (space.empty() || names_folder(flags)) TRY(read);
   const std::optional<HandoverMark> mark = read.value_or(std::nullopt);
   if (mark && (space.empty() || space == mark->space)) {
@@ -168,6 +184,8 @@ Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
 
 bool means_whole_cluster(const Flags& flags) {
   const auto named = namespace_in(flags);
+  if (named && named->name.empty() && follows_login(flags))
+    return namespace_of_login(flags).empty();
   return named && named->name.empty() && names_masters(flags) && !names_folder(flags);
 }
 

@@ -1,5 +1,7 @@
 #include "backends/linux/containers/common/config.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 
 #include "api/command.hpp"
@@ -45,6 +47,8 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
   }
   config.role = task.role.str();
   config.wants = api::container_of(task, otherwise);
+  if (config.wants.confined && geteuid() == 0)
+    config.wants.own_pid_namespace = config.wants.own_ipc_namespace = true;
   config.labels = api::labels_of_process(task);
   config.is_executor = !task.command;
   if (auto command = api::command_of(task)) {

@@ -14,6 +14,7 @@
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/common/network_members.hpp"
 #include "backends/linux/containers/common/secret_files.hpp"
+#include "backends/linux/containers/containerizers/confinement.hpp"
 #include "backends/linux/containers/containerizers/container_network.hpp"
 #include "backends/linux/containers/containerizers/known_isolators.hpp"
 #include "backends/linux/containers/containerizers/requests.hpp"
@@ -183,6 +184,7 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
     }
     if (each.on_request) TRY(keep_rights(each.name, container, plan));
   }
+  if (container.wants.confined) TRY(confine(plan));
   if (freezer_) static_cast<void>(cgroup_in(*freezer_, container.id, plan));
   return plan;
 }

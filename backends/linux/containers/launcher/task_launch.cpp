@@ -5,6 +5,7 @@
 
 #include "api/refill.hpp"
 #include "backends/linux/containers/common/framework_file.hpp"
+#include "backends/linux/containers/containerizers/confinement.hpp"
 #include "backends/linux/containers/launcher/ended_sandboxes.hpp"
 #include "backends/linux/containers/launcher/sandbox_files.hpp"
 #include "backends/linux/containers/secrets/container_secrets.hpp"
@@ -66,6 +67,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
     const std::string& parent = ready.container.parent;
     if (!parent.empty()) TRY(MemberPaths::of(ready.container).note_in(parent));
   }
+  TRY(hide_files(ready.container));
   if (tokens) {
     ready.variables.push_back("MESOS_EXECUTOR_AUTHENTICATION_TOKEN=" +
                               tokens->issue({place.framework, place.executor, ready.container.id}));

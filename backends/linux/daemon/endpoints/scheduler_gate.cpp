@@ -5,6 +5,8 @@
 #include "api/error_texts.hpp"
 #include "api/fields/older_agents.hpp"
 #include "api/status_executor.hpp"
+#include "backends/linux/accounts/account_policy.hpp"
+#include "backends/linux/accounts/task_limits.hpp"
 #include "backends/linux/containers/hooks/task_hooks.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
@@ -179,6 +181,8 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
     return refuse("request.services: only a namespace of the cluster declares services");
   if (auto* const accept = std::get_if<Accept>(&call.content)) {
     if (with.hook != nullptr) decorate_tasks(*with.hook, call.framework, info_, *accept);
+    if (with.accounts != nullptr)
+      accounts::limit_launches(*with.accounts->get(), *info_, accept->operations);
     if (with.agents.has_older()) {
       api::fields::refuse_for_older_agents([&with](AgentId id) { return with.agents.is_older(id); },
                                            accept->operations);

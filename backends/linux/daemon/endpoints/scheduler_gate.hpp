@@ -25,6 +25,9 @@
 namespace meseta {
 
 class SchedulerTap;
+namespace accounts {
+class AccountPolicy;
+}
 
 // Without a tap each call arrives. Unanswered: it arrives, but its HTTP answer is lost.
 enum class CallFate : std::uint8_t { Arrives, Lost, Unanswered };
@@ -45,6 +48,7 @@ class SchedulerGate {
     Hook* hook = nullptr;
     SchedulerTap* tap = nullptr;
     ListedRoles roles;
+    const accounts::AccountPolicy* accounts = nullptr;
   };
   struct Objection {
     std::string message;

@@ -187,7 +187,11 @@ std::optional<AnyPage> DaemonPages::files(std::string_view path, const HttpReque
     const bool logs = authorizer.permits(reader, Action::AccessMesosLogs, {});
     return [approver, logs, files = files_] { return sandbox_paths_page(files, *approver, logs); };
   }
-  return [page, approver, files = files_, request] { return (files.*page)(request, *approver); };
+  return [page, approver, files = files_, request] {
+    if (request.owners && !files.belongs_to(request.parameter("path"), *request.owners))
+      return refused(404, "Unknown file, or one of another team: " + request.parameter("path"));
+    return (files.*page)(request, *approver);
+  };
 }
 
 HttpResponse DaemonPages::flags() const {

@@ -20,6 +20,7 @@
 #include <system_error>
 
 #include "api/codec/ids.hpp"
+#include "api/framework_file.hpp"
 #include "backends/linux/containers/common/framework_file.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
 #include "backends/linux/containers/common/mounts.hpp"
@@ -333,6 +334,24 @@ std::vector<std::string> SandboxFiles::logs() const {
   if (has_master_) paths.emplace_back(kMasterLog);
   if (!works_.empty()) paths.emplace_back(kAgentLog);
   return paths;
+}
+
+bool SandboxFiles::belongs_to(const std::string& path,
+                              const std::vector<std::string>& owners) const {
+  bool found = false;
+  std::error_code error;
+  for (const std::string& work : works_) {
+    for (const Place& place : places_in(work, path)) {
+      for (const auto& agent : fs::directory_iterator(work + "/slaves", error)) {
+        const fs::path folder = agent.path() / "frameworks" / place.framework;
+        if (!fs::exists(folder, error)) continue;
+        const auto info = api::read_framework(read_file(folder / kFrameworkFile).value_or(""));
+        if (!info || std::ranges::count(owners, info->principal.view()) == 0) return false;
+        found = true;
+      }
+    }
+  }
+  return found;
 }
 
 HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& reader) const {

@@ -60,6 +60,10 @@ class SandboxFiles {
   [[nodiscard]] HttpResponse browse(const HttpRequest& request, const Approver& reader) const;
   [[nodiscard]] HttpResponse download(const HttpRequest& request, const Approver& reader) const;
 
+  // Whether the path is in a sandbox of a framework with one of these principals.
+  [[nodiscard]] bool belongs_to(const std::string& path,
+                                const std::vector<std::string>& owners) const;
+
   // What read() and browse() show. An error is the answer to the client.
   struct Range {
     std::int64_t offset = 0;   // Negative: the end of the file.

@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "backends/linux/containers/launcher/cgroup_delegation.hpp"
+#include "backends/linux/daemon/accounts/agent_gate.hpp"
+#include "backends/linux/daemon/accounts/master_gate.hpp"
 #include "backends/linux/daemon/libprocess/http_messenger.hpp"
 #include "backends/linux/daemon/log/request_log.hpp"
 #include "backends/linux/daemon/process/daemon_address.hpp"
@@ -111,14 +113,16 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
       daemon_calls_(reactor_, pages_, master_.authorizer(), {readers_, operator_login(options_)}),
       agent_api_({reactor_, log_, agents_.launcher(), agents_.executors(), master_.authorizer(),
                   daemon_calls_, pages_.info(), options_.security,
-                  decided_by_acls(options_) ? &master_.options().acls : nullptr}),
+                  decided_by_acls(options_) ? &master_.options().acls : nullptr,
+                  options_.master.empty()}),
       http_(
           reactor_,
           [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
             if (const auto message = MessageHead::of(request)) {
               return messenger_->handle(*message, request, exchange);
             }
-            serve(request, logged(log_, request, exchange));
+            const auto answer = logged(log_, request, exchange);
+            serve(request, gate_ == nullptr ? answer : gate_->watched(request, answer));
           },
           {.connections = connections_max(options_)},
           [this](HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
@@ -156,6 +160,7 @@ Result<void> Daemon::begin() {
   TRY(lock_folder());
   TRY(listen());
   TRY(add_master());
+  TRY(add_gate());
   TRY(add_agents());
   warn_of_task_acls(options_, log_);
   TRY(add_frameworks());
@@ -219,6 +224,8 @@ Result<void> Daemon::listen() {
                        [this](MetricWriter& out) {
                          security_watch_.write(out);
                          messenger_->write_metrics(out);
+                         if (local_master_ && gate_ != nullptr)
+                           local_master_->gate()->upkeep().write(out);
                        },
                    .subscribers_max = options_.subscribers_max,
                    .completed_executors_max = options_.completed_executors_max,
@@ -250,6 +257,24 @@ Result<void> Daemon::add_master() {
     sites_ = sites_of(options_, port(), info.master);
     pages_.set_info(std::move(info));
   });
+}
+
+Result<void> Daemon::add_gate() {
+  if (options_.security.machine_folder.empty()) return {};
+  if (local_master_) {
+    TRY(local_master_->add_accounts());
+    gate_ = local_master_->gate();
+    return {};
+  }
+  const accounts::MachineFolder folder(options_.security.machine_folder);
+  const auto record = folder.record();
+  TRY(record);
+  const auto authority = folder.read("ca.pem");
+  TRY(authority);
+  agent_gate_ = std::make_unique<accounts::AgentGate>(accounts::AgentGate::Options{
+      reactor_, log_, *remote_master_, folder, *record, *authority, options_.security.caller});
+  gate_ = agent_gate_.get();
+  return {};
 }
 
 Result<void> Daemon::add_agents() {
@@ -309,6 +334,13 @@ void Daemon::authenticate(HttpRequest& head,
     return admit(head, tl::unexpected(*refusal), decided);
   if (const auto message = MessageHead::of(head)) return decided(messenger_->admit(*message, head));
   head.from_known_page = sites_.knows_page(head);
+  if (gate_ != nullptr) {
+    const std::string_view path = route_of(head.path);
+    const auto refusal =
+        local_master_ ? local_master_->admit(path, head) : gate_->admit(path, head);
+    if (refusal) return admit(head, tl::unexpected(*refusal), decided);
+    return admit(head, head.principal, decided);
+  }
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
     // A probe of the daemon's health must not depend on the server that a module asks.

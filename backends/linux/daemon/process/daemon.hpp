@@ -33,6 +33,10 @@
 namespace meseta {
 
 class HttpMessenger;
+namespace accounts {
+class AgentGate;
+class Gate;
+}  // namespace accounts
 
 class Daemon {
  public:
@@ -63,6 +67,7 @@ class Daemon {
   [[nodiscard]] Result<void> lock_folder();
   [[nodiscard]] Result<void> listen();
   [[nodiscard]] Result<void> add_master();
+  [[nodiscard]] Result<void> add_gate();
   [[nodiscard]] Result<void> add_agents();
   [[nodiscard]] Result<void> add_frameworks();
   void announce_leader(Epoch epoch);
@@ -94,6 +99,8 @@ class Daemon {
   std::vector<NodeId> framework_nodes_;
   std::unique_ptr<RemoteMaster> remote_master_;
   std::unique_ptr<LocalMaster> local_master_;
+  std::unique_ptr<accounts::AgentGate> agent_gate_;
+  accounts::Gate* gate_ = nullptr;  // That, or the one of the master. Null without accounts.
   LocalAgents agents_;
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/payload_priorities.hpp"
+#include "backends/linux/daemon/accounts/master_gate.hpp"
 #include "backends/linux/daemon/election/master_candidate.hpp"
 #include "backends/linux/daemon/endpoints/v0/v0_schedulers.hpp"
 #include "backends/linux/daemon/usage/usage_recorder.hpp"
@@ -104,13 +105,45 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
 
 LocalMaster::~LocalMaster() = default;
 
+// After a failed write to ZooKeeper or etcd, only a new claim can write again.
+bool LocalMaster::goes_on(bool written) {
+  if (election_.holds() && (written || options_.store.url.servers.empty())) return true;
+  election_.resign();
+  return false;
+}
+
+Result<void> LocalMaster::add_accounts() {
+  const accounts::MachineFolder folder(options_.security.machine_folder);
+  const auto record = folder.record();
+  TRY(record);
+  const auto authority = folder.authority();
+  TRY(authority);
+  const auto caller = folder.caller("");
+  TRY(caller);
+  gate_ = std::make_unique<accounts::MasterGate>(accounts::MasterGate::Options{
+      .reactor = services_.reactor,
+      .log = services_.log,
+      .master = master_,
+      .agents = endpoints_.agents(),
+      .changes = endpoints_.changes(),
+      .policy = *options_.security.accounts,
+      .machine = {folder, *record, options_.store, options_.work},
+      .authority = *authority,
+      .tls = caller->tls,
+      .other_leader = [this] { return candidate_->other(); },
+      .wrote = [this](bool written) { static_cast<void>(goes_on(written)); }});
+  endpoints_.web().agent_files().use_tickets(
+      std::bind_front(&accounts::MasterGate::ticket, gate_.get()));
+  return {};
+}
+
+std::optional<HttpResponse> LocalMaster::admit(std::string_view path, HttpRequest& head) {
+  auto refusal = gate_->admit(path, head);
+  if (!refusal || master_.leading() || is_own_page(head.path)) return refusal;
+  return redirect_to_leader(head, candidate_->other(), candidate_->why_no_leader());
+}
+
 void LocalMaster::add_namespaces() {
-  // After a failed write to ZooKeeper or etcd, only a new claim can write again.
-  const auto goes_on = [this](bool written) {
-    if (election_.holds() && (written || options_.store.url.servers.empty())) return true;
-    election_.resign();
-    return false;
-  };
   namespaces_ = std::make_unique<MasterNamespaces>(
       MasterNamespaces::Options{.reactor = services_.reactor,
                                 .log = services_.log,
@@ -118,7 +151,7 @@ void LocalMaster::add_namespaces() {
                                 .endpoint = endpoints_.schedulers(),
                                 .drain_timeout = options_.services_drain_timeout,
                                 .record_writes = [this] { return services_.store.writes(node_); },
-                                .goes_on = goes_on});
+                                .goes_on = std::bind_front(&LocalMaster::goes_on, this)});
   services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, master_,
                                                      options_.security);
 }
@@ -181,6 +214,8 @@ Result<Election::Tenure> LocalMaster::lead() {
   TRY(content);
   const auto watched = candidate_->writes()->claimed(registry, lock);
   TRY(endpoints_.settings().recover(registry, content->entries));
+  if (gate_)
+    TRY(gate_->keeper().lead(content->entries, watched_put(registry, candidate_->writes())));
   const Time now = services_.reactor.clock().now();
   registry_read_ = now - begun;
   // A master of an earlier release can still take over, and would not know ids with a cluster.
@@ -214,6 +249,7 @@ void LocalMaster::step_down() {
                                 master_.leading() ? Time{} : services_.reactor.clock().now());
   services_.reactor.turn();
   namespaces_->end();
+  if (gate_) gate_->keeper().step_down();
   if (v0_) v0_->end();
   services_.store.leave(node_);
   claim_.reset();
@@ -237,6 +273,7 @@ bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
   if (path == "/peer") return endpoints_.agents().handle(request, exchange), true;
   if (ServicesEndpoint::serves(path)) return services_api_->handle(path, request, exchange), true;
+  if (gate_ && gate_->handle(path, request, exchange)) return true;
   if (path == "/masters") {
     const Login::Identity reader = readers_.authenticate(request);
     return exchange->answer(reader ? with_callback(candidate_->page(), ScriptCallback(request))

@@ -26,6 +26,9 @@ class MasterNamespaces;
 class ServicesEndpoint;
 class UsageRecorder;
 class V0Schedulers;
+namespace accounts {
+class MasterGate;
+}
 
 class LocalMaster {
  public:
@@ -39,6 +42,12 @@ class LocalMaster {
 
   // Takes part in the election. `elected` is called with each epoch in which this master leads.
   [[nodiscard]] Result<void> run(std::function<void(Epoch)> elected);
+
+  // For a master with the folder of a machine, before run().
+  [[nodiscard]] Result<void> add_accounts();
+  [[nodiscard]] accounts::MasterGate* gate() const { return gate_.get(); }  // Null without them.
+  // The refusal of the gate. A standby may not know a new login yet, and leaves it to the leader.
+  [[nodiscard]] std::optional<HttpResponse> admit(std::string_view path, HttpRequest& head);
 
   [[nodiscard]] const MasterEndpoints& endpoints() const { return endpoints_; }
   [[nodiscard]] ServicesEndpoint& services_api() const { return *services_api_; }
@@ -59,6 +68,7 @@ class LocalMaster {
 
   [[nodiscard]] std::function<void()> prepare(const Election::Mandate& mandate);
   [[nodiscard]] Result<Election::Tenure> lead();
+  [[nodiscard]] bool goes_on(bool written);
   void add_namespaces();
   void add_v0_schedulers();
   void step_down();
@@ -76,6 +86,7 @@ class LocalMaster {
   MasterEndpoints endpoints_;
   std::unique_ptr<MasterNamespaces> namespaces_;
   std::unique_ptr<ServicesEndpoint> services_api_;
+  std::unique_ptr<accounts::MasterGate> gate_;
   std::unique_ptr<V0Schedulers> v0_;           // Null if that protocol is off.
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
   std::shared_ptr<UsageRecorder> usage_;       // Null without a folder for it.

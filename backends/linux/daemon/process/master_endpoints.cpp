@@ -21,7 +21,7 @@ MasterEndpoints::MasterEndpoints(const Parts& parts, MasterSettings::Options set
     : gate_({parts.reactor, parts.router, parts.log, agents_, parts.master, parts.node,
              api_address(parts.pages.info()), parts.options.heartbeat_interval,
              parts.pages.info().agent_number, parts.options.hook.get(), parts.tap,
-             parts.options.roles}),
+             parts.options.roles, parts.options.security.accounts.get()}),
       schedulers_(gate_, {.realm = "mesos-master-scheduler",
                           .required = parts.options.security.frameworks}),
       changes_(parts.reactor, parts.router, parts.log, parts.master, parts.node),

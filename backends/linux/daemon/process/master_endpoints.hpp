@@ -48,6 +48,7 @@ class MasterEndpoints {
   [[nodiscard]] MasterSettings& settings() { return settings_; }
   [[nodiscard]] const MasterSettings& settings() const { return settings_; }
   [[nodiscard]] const OperatorEndpoint& operators() const { return operators_; }
+  [[nodiscard]] WebEndpoint& web() { return web_; }
   [[nodiscard]] AgentEndpoint& agents() { return agents_; }
 
  private:

@@ -15,20 +15,35 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
 
   [[nodiscard]] NodeId node() const { return node_; }
 
-  void connect(std::shared_ptr<FrameStream> stream, const Master& master, NodeId node,
-               Text principal, std::uint32_t encoding) {
-    const auto session = std::make_shared<PeerSession>(
-        reactor_, router_, log_, std::move(stream),
-        PeerSession::Remote{.role = PeerRole::Agent,
-                            .node = node_,
-                            .principal = std::move(principal),
-                            .encoding = encoding,
-                            .accepts_frame = [self = shared_from_this(), &master] {
-                              self->answered();
-                              return master.leading();
-                            }});
+  [[nodiscard]] std::shared_ptr<PeerSession> newest() const { return newest_.lock(); }
+
+  void connect(std::shared_ptr<FrameStream> stream, const AgentEndpoint& endpoint,
+               const std::string& principal, std::uint32_t encoding) {
+    PeerSession::Remote remote{.role = PeerRole::Agent,
+                               .node = node_,
+                               .principal = Text(principal),
+                               .encoding = encoding,
+                               .accepts_frame = [self = shared_from_this(), &endpoint] {
+                                 self->answered();
+                                 return endpoint.master_.leading();
+                               }};
+    if (endpoint.guard_.check) {
+      // Otherwise a session that is not the newest would outlast the machine's secret.
+      if (const auto earlier = newest()) earlier->cut();
+      remote.registered = std::bind_front(endpoint.guard_.registered, principal);
+      remote.may_register = [&endpoint, principal](const RegisterAgent& greeting) {
+        const Result<void> valid = endpoint.guard_.check(principal, greeting);
+        if (valid) return true;
+        endpoint.log_.write(LogLevel::Warning, "machine_refused",
+                            {{"principal", principal}, {"why", valid.error().message}});
+        return false;
+      };
+    }
+    const auto session = std::make_shared<PeerSession>(reactor_, router_, log_, std::move(stream),
+                                                       std::move(remote));
     router_.set_trouble(node_, {});  // It tells of it again.
-    session->begin(router_.accept(*session, node_, node));
+    session->begin(router_.accept(*session, node_, endpoint.node_));
+    if (!endpoint.notice_.empty()) session->notify(endpoint.notice_);
     newest_ = session;
   }
 
@@ -114,10 +129,24 @@ void AgentEndpoint::handle(const HttpRequest& request,
   std::shared_ptr<RemoteAgent>& agent = agents_[process];
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
   if (request.parameter("fields").empty()) older_.insert(agent->node());
-  exchange->upgrade([this, agent, principal = Text(identity->value_or("")),
+  exchange->upgrade([this, agent, principal = identity->value_or(""),
                      encoding = *encoding](std::shared_ptr<FrameStream> stream) {
-    agent->connect(std::move(stream), master_, node_, principal, encoding);
+    agent->connect(std::move(stream), *this, principal, encoding);
   });
+}
+
+void AgentEndpoint::announce(const std::string& notice) {
+  if (std::exchange(notice_, notice) == notice) return;
+  for (const auto& [process, agent] : agents_) {
+    if (const auto session = agent->newest()) session->notify(notice);
+  }
+}
+
+void AgentEndpoint::disconnect(const std::string& principal) {
+  for (const auto& [process, agent] : agents_) {
+    const auto session = agent->newest();
+    if (session && session->principal().view() == principal) session->cut();
+  }
 }
 
 bool AgentEndpoint::is_from_agent(const HttpRequest& request) const {

@@ -6,10 +6,12 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/daemon/transport/session_router.hpp"
@@ -34,6 +36,16 @@ class AgentEndpoint {
   // Whether the request is for /peer, by an agent that this master would accept as the leader.
   [[nodiscard]] bool is_from_agent(const HttpRequest& request) const;
 
+  // For a cluster with accounts. The first argument is the principal of the agent.
+  struct Guard {
+    std::function<Result<void>(const std::string&, const RegisterAgent&)> check;
+    std::function<void(const std::string&, AgentId)> registered;
+  };
+  void guard(Guard guard) { guard_ = std::move(guard); }
+  // To all agents, also to later ones.
+  void announce(const std::string& notice);
+  void disconnect(const std::string& principal);
+
   // Whether it is an agent of 0.1.0, which ignores fields that it cannot apply. The encoding does
   // not tell. Later ones add `fields=1` to their request, which older masters skip.
   [[nodiscard]] bool is_older(AgentId agent) const;
@@ -50,6 +62,8 @@ class AgentEndpoint {
   const Master& master_;
   NodeId node_;
   Login login_;
+  Guard guard_;
+  std::string notice_;
   std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;  // By the name of the process.
   std::set<NodeId> older_;
   std::size_t agents_max_ = kOthersMax;  // Above it, processes that are not agents are forgotten.

@@ -15,6 +15,7 @@ constexpr char kMessage = 'm';
 constexpr char kPing = 'p';
 constexpr char kAnswer = 'a';
 constexpr char kTrouble = 't';
+constexpr char kNotice = 'n';
 constexpr std::size_t kTroubleBytesMax = 200;
 
 constexpr std::uint32_t kPreviousRelease = 7;
@@ -74,10 +75,7 @@ Duration PeerSession::ping_interval() const {
 // this process may have hung itself.
 void PeerSession::expect_answers(Duration next) {
   if (!self_) return;
-  if (unanswered_++ == kUnansweredMax) {
-    stream_->close();
-    return end();
-  }
+  if (unanswered_++ == kUnansweredMax) return cut();
   ping();
   if (remote_.late) {
     reactor_.after(std::min(kAnswerPatience, ping_interval() / 2), [self = weak_from_this()] {
@@ -92,7 +90,16 @@ void PeerSession::expect_answers(Duration next) {
 
 void PeerSession::ping() { stream_->write({&kPing, 1}); }
 
+void PeerSession::notify(const std::string& notice) { stream_->write(kNotice + notice); }
+
+void PeerSession::cut() {
+  stream_->close();
+  end();
+}
+
 void PeerSession::send(const Body& message) {
+  if (remote_.registered && message.is<AgentRegistered>())
+    remote_.registered(message.as<AgentRegistered>().agent);
   // An agent repeats its registration, but a large one may still be on its way.
   if (message.is<RegisterAgent>() && stream_->unsent() > kRepeatedBytesMax) return;
   Bodies& bodies = reactor_.loop().dispatcher().bodies();
@@ -116,10 +123,8 @@ void PeerSession::closed() {
 void PeerSession::receive(std::string_view frame) {
   unanswered_ = 0;
   if (frame.empty()) return;
-  if (!remote_.accepts_frame()) {
-    stream_->close();
-    return end();
-  }
+  if (!remote_.accepts_frame()) return cut();
+  if (frame.front() == kNotice && remote_.noticed) remote_.noticed(frame.substr(1));
   if (frame.front() == kPing) stream_->write({&kAnswer, 1});
   if (frame.front() == kTrouble) {
     std::string trouble(frame.substr(1, kTroubleBytesMax));
@@ -132,11 +137,11 @@ void PeerSession::receive(std::string_view frame) {
   if (!message) {
     log_dropped("received a message of " + std::to_string(frame.size()) +
                 " bytes that is unknown or damaged");
-    stream_->close();
-    return end();
+    return cut();
   }
   if (message.is<RegisterAgent>()) {  // The principal is what was authenticated, not what it says.
     RegisterAgent greeting = message.as<RegisterAgent>();
+    if (remote_.may_register && !remote_.may_register(greeting)) return cut();
     greeting.principal = remote_.principal;
     greeting.earlier = remote_.encoding == kPreviousRelease;
     if (remote_.encoding < kPrioritiesEncoding) api::restore_priorities(greeting);

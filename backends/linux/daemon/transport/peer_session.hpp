@@ -2,12 +2,13 @@
 // FrameStream.
 //
 // The agent opens it, and ends it if the master does not answer its pings. A frame is a message, a
-// ping or its answer, or the agent's trouble. Other frames are skipped.
+// ping or its answer, the agent's trouble, or a notice. Other frames are skipped.
 //
 //     agent    dial ----------> master      /peer?process=NAME&version=N
 //              RegisterAgent ->             'm' and the message
 //                            <- ping        'p', answered by 'a'
 //              trouble ------->             't' and why it is degraded, or nothing
+//                            <- notice      'n' and what agents know of accounts
 //
 // Agents authenticate with that request, as every client does.
 #pragma once
@@ -46,6 +47,10 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     // Called when a master is late with the answer to a ping, and when the session is lost.
     std::function<void()> late = {};
     std::function<void()> lost = {};
+    std::function<void(std::string_view)> noticed = {};
+    // Of an agent. False: the session ends.
+    std::function<bool(const RegisterAgent&)> may_register = {};
+    std::function<void(AgentId)> registered = {};
   };
 
   PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
@@ -53,6 +58,9 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
 
   void begin(SessionId session);
   void ping();
+  void notify(const std::string& notice);
+  void cut();
+  [[nodiscard]] const Text& principal() const { return remote_.principal; }
 
   void send(const Body& message) override;
   void closed() override;

@@ -117,8 +117,9 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
                              .node = node_,
                              .encoding = encoding,
                              .accepts_frame = [this] { return end_search(), true; },
-                             .silence_max = silence_max_};
-  if (has_choice()) {
+                             .silence_max = silence_max_,
+                             .noticed = noticed_};
+  if (has_choice() || noticed_) {
     remote.late = [this] { search(); };
     remote.lost = [this, &link] {
       link.session.reset();

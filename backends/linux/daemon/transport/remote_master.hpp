@@ -47,6 +47,10 @@ class RemoteMaster final : public RemotePeer {
   using Listed = std::function<void(const std::vector<std::string>& addresses)>;
   [[nodiscard]] Result<void> follow(const StoreAccess& store, Listed changed);
 
+  // For masters that tell of each other: see accounts/notice.hpp.
+  void on_notice(std::function<void(std::string_view)> noticed) { noticed_ = std::move(noticed); }
+  void set_addresses(std::vector<std::string> addresses) { addresses_ = std::move(addresses); }
+
   [[nodiscard]] NodeId node() const { return node_; }
   void dial(NodeId from) override;
   void watch(NodeId, Duration, std::uint32_t) override {}  // Agents do not watch their master.
@@ -89,6 +93,7 @@ class RemoteMaster final : public RemotePeer {
   std::map<NodeId, Link> links_;
   std::shared_ptr<LeaderSearch> search_;
   std::unique_ptr<MasterWatch> store_;
+  std::function<void(std::string_view)> noticed_;
 };
 
 }  // namespace meseta

@@ -37,6 +37,8 @@ std::string file_query(const HttpRequest& request) {
 }
 
 HttpResponse agent_refusal(const HttpRequest& request, const HttpResponse& answer) {
+  if (answer.status == 401 && !request.login.empty())
+    return refused(403, answer.body.substr(0, std::min(answer.body.find('\n'), kReasonBytesMax)));
   if (answer.status == 401 && request.principal) {
     // With 401 a browser would forget the credential that the master accepts.
     return refused(403, "The agent does not accept the credential of '" + *request.principal +
@@ -130,7 +132,7 @@ void AgentFiles::relay(const std::string& address, const HttpRequest& request,
   async_get(reactor_,
             {.address = address,
              .target = request.path + "?" + request.query,
-             .caller = {.authorization = std::string(request.header("Authorization")), .tls = tls_},
+             .caller = {.authorization = ticket_(request, address), .tls = tls_},
              .body_bytes_max = download ? SandboxFiles::kDownloadMax : kListingBytesMax,
              .timeout = download ? kDownloadTimeout : kListingTimeout},
             [address, request, exchange, place = places](Result<HttpResponse> answer) {

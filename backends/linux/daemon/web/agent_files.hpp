@@ -10,9 +10,11 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "backends/linux/daemon/pages/daemon_pages.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
@@ -31,6 +33,10 @@ class AgentFiles {
   AgentFiles(Reactor& reactor, const Master& master, DaemonPages& pages,
              const std::shared_ptr<const Tls>& tls);
 
+  // With accounts an agent gets a ticket in place of the reader's credential.
+  using Ticket = std::function<std::string(const HttpRequest&, const std::string& agent)>;
+  void use_tickets(Ticket ticket) { ticket_ = std::move(ticket); }
+
   [[nodiscard]] static bool has_route(std::string_view path);
   void handle(const HttpRequest& request, const Subject& reader,
               const std::shared_ptr<HttpExchange>& exchange);
@@ -43,6 +49,9 @@ class AgentFiles {
   const Master& master_;
   DaemonPages& pages_;
   std::shared_ptr<const Tls> tls_;
+  Ticket ticket_ = [](const HttpRequest& request, const std::string&) {
+    return std::string(request.header("Authorization"));
+  };
   // Each request holds a copy of one of these, so their use counts are the numbers of requests.
   std::shared_ptr<int> reads_ = std::make_shared<int>();
   std::shared_ptr<int> downloads_ = std::make_shared<int>();

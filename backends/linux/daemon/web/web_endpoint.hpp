@@ -22,6 +22,8 @@ class WebEndpoint {
   [[nodiscard]] bool handle(const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
 
+  [[nodiscard]] AgentFiles& agent_files() { return agent_files_; }
+
  private:
   Login readers_;
   WebFiles files_;

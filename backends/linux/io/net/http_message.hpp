@@ -30,6 +30,10 @@ struct HttpRequest {
   // The two ends of its connection: IPv4, in the byte order of this computer. 0: it has none.
   std::uint32_t peer_ip = 0;
   std::uint32_t own_ip = 0;
+  // With accounts: which login of the principal it is.
+  std::string login = {};
+  // On an agent: the principals of the frameworks whose tasks the client may use. Null: all.
+  std::shared_ptr<const std::vector<std::string>> owners = nullptr;
 
   // The value of a header, or empty. The case of the name does not matter.
   [[nodiscard]] std::string_view header(std::string_view name) const;

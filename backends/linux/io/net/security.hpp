@@ -12,6 +12,10 @@
 
 namespace meseta {
 
+namespace accounts {
+class AccountPolicy;
+}
+
 struct Security {
   Credentials credentials;  // Principals and secrets of all clients.
   // Which clients must authenticate:
@@ -37,8 +41,13 @@ struct Security {
   std::shared_ptr<Reloadable<Credentials>> credentials_file;
   // A client is the principal that it names. For simulated clusters alone: no flag sets it.
   bool any_secret = false;
+  // That of `meseta init` or `join`. With it, accounts take the place of all credentials.
+  std::string machine_folder;
+  std::shared_ptr<accounts::AccountPolicy> accounts;  // Of a master with that folder.
 
-  [[nodiscard]] bool can_authenticate() const { return !credentials.empty() || authenticator; }
+  [[nodiscard]] bool can_authenticate() const {
+    return !credentials.empty() || authenticator || !machine_folder.empty();
+  }
 };
 
 }  // namespace meseta

@@ -137,7 +137,9 @@ void Socket::connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready 
 
 void Socket::verify_host() {
   SSL* const native = tls_stream_->native_handle();
-  if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(native), host_.c_str()) != 1) {
+  if (const std::string& name = tls_->options().server_name; !name.empty()) {
+    SSL_set1_host(native, name.c_str());
+  } else if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(native), host_.c_str()) != 1) {
     SSL_set1_host(native, host_.c_str());
     SSL_set_tlsext_host_name(native, host_.c_str());  // The server may have a certificate per host.
   }

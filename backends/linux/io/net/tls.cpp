@@ -131,6 +131,12 @@ std::shared_ptr<const Tls> Tls::without_certificate() const {
       {.authorities = options_.authorities, .verify_server = options_.verify_server}, loaded_));
 }
 
+std::shared_ptr<const Tls> Tls::without_server_name() const {
+  Options options = options_;
+  options.server_name.clear();
+  return std::shared_ptr<const Tls>(new Tls(std::move(options), loaded_));
+}
+
 const std::vector<std::string>& Tls::files() const { return loaded_->files(); }
 
 Result<void> Tls::reload() const { return loaded_->reload(); }

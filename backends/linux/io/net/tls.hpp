@@ -25,11 +25,12 @@ namespace meseta {
 class Tls {
  public:
   struct Options {
-    std::string certificate;      // A file, with the chain if there is one. Clients need none.
-    std::string key;              // The file of its key. It must not be accessible by others.
-    std::string authorities;      // A file of certificate authorities; empty: the system's.
-    bool verify_server = true;    // Whether to verify the certificates of servers.
-    bool require_client = false;  // Whether clients must show a certificate.
+    std::string certificate;       // A file, with the chain if there is one. Clients need none.
+    std::string key;               // The file of its key. It must not be accessible by others.
+    std::string authorities;       // A file of certificate authorities; empty: the system's.
+    bool verify_server = true;     // Whether to verify the certificates of servers.
+    bool require_client = false;   // Whether clients must show a certificate.
+    std::string server_name = {};  // That servers must have, in place of the host that was called.
   };
 
   // When the certificate and all of its chain are valid, in Unix seconds.
@@ -44,6 +45,9 @@ class Tls {
   [[nodiscard]] static Result<std::shared_ptr<const Tls>> load(const Options& options);
   // For a client that shows no certificate. It has the same authorities, also after a reload.
   [[nodiscard]] std::shared_ptr<const Tls> without_certificate() const;
+
+  // The same, but for servers that have the host in their certificate.
+  [[nodiscard]] std::shared_ptr<const Tls> without_server_name() const;
 
   // Reads the files again, for later connections of all that share this object. After an error
   // nothing has changed. A valid certificate is replaced only by a valid one.

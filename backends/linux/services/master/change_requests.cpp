@@ -127,8 +127,8 @@ void ChangeRequests::change(const Job& job) {
   const NamespaceCopy& copy = job->copy;
   const ServicesCaller& caller = job->caller;
   const bool is_up = request.change.kind == services::Change::Kind::Up;
-  const std::string& owner = copy.exists ? copy.principal : caller.principal;
-  const std::string& user = copy.exists ? copy.user : request.user;
+  const std::string owner = copy.exists ? copy.principal : caller.new_owner(job->space);
+  const std::string user = copy.exists ? copy.user : caller.new_user(request.user);
   const NamespaceAccess access = caller.access(job->space, owner, user);
   if (!is_up && !access.may_see()) return finish(job, unknown_namespace(job->space));
   if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));

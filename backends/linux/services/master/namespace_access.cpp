@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "backends/linux/accounts/task_limits.hpp"
 #include "engine/base/try.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/instance_launch.hpp"
@@ -53,6 +54,7 @@ bool NamespaceAccess::is_granted(Action action) const {
 }
 
 bool NamespaceAccess::may_change() const {
+  if (parties_.rights) return is_granted(Action::ChangeNamespaces);
   if (!parties_.owner.empty()) {
     return parties_.caller == parties_.owner || is_granted(Action::ChangeNamespaces);
   }
@@ -69,6 +71,7 @@ Result<void> NamespaceAccess::need(Action action, const std::string& object,
                             {.value = unless_empty(object)})) {
       continue;
     }
+    if (parties_.rights) return refuse(service + ": the account " + *who + " may not " + deed);
     return refuse(service + ": the ACL " + std::string(name_of(action)) + " does not let " +
                   (who == &parties_.caller ? "the caller " : "the namespace's owner ") +
                   (who->empty() ? "without a principal" : "'" + *who + "'") + " " + deed);
@@ -91,6 +94,10 @@ Result<void> NamespaceAccess::check_task(const std::string& service,
     return need(Action::RunTasks, user, service, "run tasks as '" + user + "'");
   };
   TRY(need_role(service, task.role));
+  if (parties_.rights) {
+    const auto granted = accounts::check_service(*parties_.rights, task, parties_.user);
+    if (!granted) return refuse(service + ": " + granted.error().message);
+  }
   TRY(run_as(task.user, task.image));
   for (const services::Companion* const one : services::companions_of(task)) {
     TRY(run_as(one->user.empty() ? task.user : one->user,
@@ -144,7 +151,7 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   // Nothing tells which rights it would take to run what the state does not have.
   const auto is_instance = [](const auto& one) { return one.name.find('.') != std::string::npos; };
   if (change.kind == services::Change::Kind::Down && !parties_.owner.empty() &&
-      parties_.caller != parties_.owner &&
+      parties_.caller != parties_.owner && !parties_.rights &&
       (subjects.empty() || std::any_of(subjects.begin(), subjects.end(), is_instance))) {
     return refuse("only the namespace's owner '" + parties_.owner + "' may stop unknown instances");
   }

@@ -5,9 +5,11 @@
 // before it is made, for both.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 
+#include "backends/linux/accounts/rights.hpp"
 #include "engine/authorizer/authorizer.hpp"
 #include "services/change.hpp"
 #include "services/state.hpp"
@@ -21,6 +23,7 @@ class NamespaceAccess {
     std::string owner;   // A principal. Empty: the namespace is open to all.
     std::string user;    // Of tasks that name none.
     std::string caller;  // A principal, or empty.
+    std::optional<accounts::Rights> rights = {};  // Of the caller, in a cluster with accounts.
   };
 
   NamespaceAccess(const Authorizer& authorizer, Parties parties)

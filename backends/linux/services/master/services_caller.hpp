@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "backends/linux/accounts/accounts.hpp"
 #include "backends/linux/services/master/namespace_access.hpp"
 #include "backends/linux/services/master/namespace_answers.hpp"
 
@@ -15,16 +16,28 @@ struct ServicesCaller {
   bool must_log_in = false;  // For changes.
   // The master can authenticate nobody, so any framework can claim any principal.
   bool unverified = false;
+  std::optional<accounts::Rights> rights = {};  // In a cluster with accounts.
+
+  // The owner and the user of a namespace that it creates. `own_user`: on its own machine.
+  [[nodiscard]] std::string new_owner(const std::string& space) const {
+    return rights ? accounts::namespace_principal(space) : principal;
+  }
+  [[nodiscard]] std::string new_user(const std::string& own_user) const {
+    if (!rights || rights->role != accounts::Role::Team) return own_user;
+    return rights->users.empty() ? "nobody" : rights->users.front();
+  }
 
   [[nodiscard]] NamespaceAccess access(const std::string& space, const std::string& owner,
                                        const std::string& user = "") const {
-    return {*authorizer, {space, owner, user, unverified ? owner : principal}};
+    return {*authorizer, {space, owner, user, unverified ? owner : principal, rights}};
   }
 
   // Nothing if it may change this namespace.
   [[nodiscard]] std::optional<HttpResponse> refusal(const std::string& space,
                                                     const std::string& owner) const {
     if (access(space, owner).may_change()) return std::nullopt;
+    if (rights)
+      return refused(403, "the account " + principal + " may not deploy in '" + space + "'");
     return refused(403, "the namespace '" + space + "' " +
                             (owner.empty() ? "has no owner" : "belongs to another principal") +
                             ", and no ACL of change_namespaces admits the caller");

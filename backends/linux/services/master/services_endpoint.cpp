@@ -1,5 +1,6 @@
 #include "backends/linux/services/master/services_endpoint.hpp"
 
+#include "backends/linux/accounts/account_policy.hpp"
 #include "backends/linux/io/net/login.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/services/master/change_requests.hpp"
@@ -58,6 +59,14 @@ std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const H
   return refused(400, "a POST has no parameters; expected them in its body");
 }
 
+std::optional<accounts::Rights> rights_of_caller(const Security& security,
+                                                 const HttpRequest& request) {
+  if (!security.accounts) return std::nullopt;
+  const auto all = security.accounts->get();
+  const accounts::Account* const account = all->find(request.principal.value_or(""));
+  return account == nullptr ? accounts::Rights() : account->rights;
+}
+
 }  // namespace
 
 ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, const Master& master,
@@ -96,7 +105,8 @@ void ServicesEndpoint::handle(std::string_view path, const HttpRequest& request,
   const ServicesCaller caller{.authorizer = &master_.authorizer(),
                               .principal = request.principal.value_or(""),
                               .must_log_in = security_.writers || security_.frameworks,
-                              .unverified = !security_.can_authenticate()};
+                              .unverified = !security_.can_authenticate(),
+                              .rights = rights_of_caller(security_, request)};
   if (request.method == "GET")
     return requests_->reads.add({caller, space, last, exchange}, request);
   if (last == "listings") return requests_->listings.renew(caller, space, request.body, exchange);

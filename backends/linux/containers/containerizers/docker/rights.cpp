@@ -130,7 +130,10 @@ Result<void> set_rights(const ContainerConfig& container, const DockerOptions& o
   const RightsByParameters asked(container.wants.docker);
   TRY(check_rights(container.wants, asked, options));
   if (asked.privileged) body.host.set("Privileged", "true");
-  bool no_new_privileges = options.no_new_privileges;
+  bool no_new_privileges = options.no_new_privileges || container.wants.confined;
+  if (container.wants.confined) {  // See confinement.hpp.
+    for (const char* const name : {"CAP_MKNOD", "CAP_NET_RAW"}) body.host.add_text("CapDrop", name);
+  }
   if (const auto& owner = container.owner; owner && owner->uid != 0 && !asked.user) {
     body.top.set_text("User", std::to_string(owner->uid) + ":" + std::to_string(owner->gid));
     for (const unsigned group : owner->groups)

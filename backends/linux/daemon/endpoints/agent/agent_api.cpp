@@ -39,7 +39,7 @@ const AgentApi::Member* AgentApi::agent_of(const HttpRequest& request) const {
 }
 
 bool AgentApi::only_for_agents(const HttpRequest& head) const {
-  return options_.master_acls == nullptr || head.path.starts_with("/slave(") ||
+  return !options_.has_master || head.path.starts_with("/slave(") ||
          (!agents_.empty() && sends_records(head));
 }
 
@@ -76,6 +76,8 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   }
   if (!call->container.empty())
     return container_calls_.handle(*call, agent->first, request, exchange);
+  if (request.owners)
+    return exchange->answer(refused(403, "Not authorized: a team can only use its own containers"));
   const auto encodings = call_encodings(request);
   if (!encodings) return exchange->answer(encodings.error());
   if (options_.daemon_calls.handle(request, *encodings, exchange)) return;

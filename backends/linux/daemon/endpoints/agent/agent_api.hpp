@@ -28,7 +28,8 @@ class AgentApi {
     DaemonCalls& daemon_calls;
     const DaemonInfo& info;
     const Security& security;
-    const Acls* master_acls;  // Null if the process has no master.
+    const Acls* master_acls;  // See ContainerAccess.
+    bool has_master = false;
   };
   explicit AgentApi(const Options& options);
 

@@ -1,5 +1,6 @@
 #include "backends/linux/daemon/endpoints/agent/container_calls.hpp"
 
+#include "api/container.hpp"
 #include "backends/linux/daemon/endpoints/agent/input_feed.hpp"
 #include "backends/linux/io/net/media_types.hpp"
 
@@ -55,6 +56,7 @@ void ContainerCalls::handle(const api::AgentCall& call, NodeId agent, const Http
   }
   const auto format = answer_format(call, request);
   if (!format) return exchange->answer(format.error());
+  if (auto denied = denial_for_team(request.owners, call)) return exchange->answer(*denied);
   const Found found = call.launch ? launch(*caller, call, agent) : find(*caller, call);
   if (!found) {
     const bool removed = call.type == ContainerCallType::Remove && found.error().status == 404;
@@ -87,8 +89,30 @@ void ContainerCalls::attach_input(const HttpRequest& head, const Exchange& excha
   if (!caller) return exchange->answer(caller.error());
   const auto encoding = encoding_of(head, "Message-Content-Type");
   if (!encoding) return exchange->answer(encoding.error());
-  const auto find_it = [this, caller](const api::AgentCall& call) { return find(*caller, call); };
+  const auto find_it = [this, caller, owners = head.owners](const api::AgentCall& call) -> Found {
+    if (auto denied = denial_for_team(owners, call)) return tl::unexpected(*std::move(denied));
+    return find(*caller, call);
+  };
   std::make_shared<InputFeed>(exchange, *encoding, find_it)->go_on();
+}
+
+std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners,
+                                                            const api::AgentCall& call) {
+  if (!owners) return std::nullopt;
+  api::ContainerPath path = call.container;
+  if (call.launch) path.pop_back();
+  const Container container = path.empty() ? nullptr : containers_.find(path);
+  if (!container && !path.empty()) return std::nullopt;  // The caller is told that it is unknown.
+  if (!container || !container->run.owner ||
+      std::ranges::count(*owners, container->run.owner->principal.view()) == 0) {
+    return refused(403, "Not authorized: the container belongs to another team");
+  }
+  const api::Container wants = api::container_of(*container->run.task);
+  if (!wants.confined) return refused(403, "Not authorized: only an admin can enter this task");
+  const bool changes_user =
+      call.launch && !call.launch->user.empty() && call.launch->user.view() != container->user;
+  if (!wants.image.empty() || !(changes_user || container->other_user)) return std::nullopt;
+  return refused(403, "Not authorized: without an image, only an admin can choose the user");
 }
 
 ContainerCalls::Found ContainerCalls::find(const Subject& caller, const api::AgentCall& call) {

@@ -30,6 +30,11 @@ class ContainerCalls {
   using Container = NamedContainers::Container;
   using Found = tl::expected<Container, HttpResponse>;
 
+  using Owners = decltype(HttpRequest::owners);
+
+  // A team may use only confined containers of its own frameworks.
+  [[nodiscard]] std::optional<HttpResponse> denial_for_team(const Owners& owners,
+                                                            const api::AgentCall& call);
   // Both authorize the call.
   [[nodiscard]] Found find(const Subject& caller, const api::AgentCall& call);
   [[nodiscard]] Found launch(const Subject& caller, api::AgentCall call, NodeId agent);

@@ -1,0 +1,85 @@
+#include "backends/linux/accounts/account_policy.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+bool may_view(Action action, std::string_view object) {
+  return action == Action::ViewRoles || action == Action::GetQuotas ||
+         action == Action::ViewFrameworks || action == Action::ViewTasks ||
+         action == Action::GetMaintenanceSchedules || action == Action::GetMaintenanceStatuses ||
+         (action == Action::GetEndpoints && object == "/metrics/snapshot");
+}
+
+bool is_on_role(Action action) {
+  return action == Action::RegisterFrameworks || action == Action::ReserveResources ||
+         action == Action::CreateVolumes || action == Action::ResizeVolumes;
+}
+
+bool team_permits(const Account& team, Action action, std::string_view object) {
+  if (action == Action::RunTasks || may_view(action, object)) return true;
+  if (is_on_role(action)) return team.rights.has_role(object);
+  if (object_kind(action) == ObjectKind::Namespace) return has_name(team.rights.namespaces, object);
+  return object_kind(action) == ObjectKind::Principal && has_name(owners_of(team), object);
+}
+
+}  // namespace
+
+Names owners_of(const Account& account) {
+  Names owners{account.principal};
+  for (const std::string& space : account.rights.namespaces)
+    owners.push_back(namespace_principal(space));
+  return owners;
+}
+
+bool permits(const Accounts& accounts, const AccessRequest& request) {
+  const auto action = action_named(request.action);
+  if (!request.principal || !action) return false;
+  const std::string_view principal = *request.principal;
+  const std::string_view object = request.object.value_or("");
+  if (principal == kAuthorityPrincipal) return true;
+  if (principal.starts_with(kNamespacePrefix)) {
+    return action == Action::RunTasks || is_on_role(*action) ||
+           (object_kind(*action) == ObjectKind::Principal && object == principal);
+  }
+  const Account* const account = accounts.find(principal);
+  if (account == nullptr) return false;
+  switch (account->rights.role) {
+    case Role::Admin:
+      return true;
+    case Role::Viewer:
+    case Role::Metrics:
+      return action == Action::ViewNamespaces || may_view(*action, object);
+    case Role::Team:
+      return team_permits(*account, *action, object);
+    case Role::Agent:
+    case Role::Master:  // An agent can have reserved resources.
+      return action == Action::RegisterAgents || action == Action::ReserveResources;
+  }
+  return false;
+}
+
+void leave_to_policy(Acls& acls) {
+  const Entity any{.type = Entity::Type::Any};
+  for (const Action action : {Action::ViewNamespaces, Action::ChangeNamespaces,
+                              Action::TeardownFrameworks, Action::DestroyVolumes}) {
+    acls.list.push_back({action, any, any});
+  }
+}
+
+Result<bool> AccountPolicy::permits(const AccessRequest& request) const {
+  if (!accounts::permits(*get(), request)) return false;
+  return also_ ? also_->permits(request) : true;
+}
+
+std::shared_ptr<const Accounts> AccountPolicy::get() const {
+  const std::scoped_lock lock(mutex_);
+  return accounts_;
+}
+
+void AccountPolicy::set(std::shared_ptr<const Accounts> accounts) {
+  const std::scoped_lock lock(mutex_);
+  accounts_.swap(accounts);
+}
+
+}  // namespace meseta::accounts

@@ -1,0 +1,189 @@
+#include "backends/linux/accounts/authority.hpp"
+
+#include <openssl/err.h>
+#include <openssl/pem.h>
+#include <openssl/x509v3.h>
+
+#include <memory>
+
+#include "backends/linux/accounts/accounts.hpp"
+#include "engine/base/check.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+constexpr std::int64_t kAuthoritySeconds = std::int64_t{20} * 365 * 86'400;
+constexpr std::int64_t kBackdatedSeconds = 3'600;  // For clocks that differ.
+constexpr int kSerialBits = 127;
+
+template <auto Free>
+struct Freed {
+  void operator()(auto* object) const { Free(object); }
+};
+using KeyHandle = std::unique_ptr<EVP_PKEY, Freed<EVP_PKEY_free>>;
+using CertificateHandle = std::unique_ptr<X509, Freed<X509_free>>;
+using BioHandle = std::unique_ptr<BIO, Freed<BIO_free>>;
+using DigestHandle = std::unique_ptr<EVP_MD_CTX, Freed<EVP_MD_CTX_free>>;
+
+const unsigned char* as_bytes(std::string_view text) {
+  return reinterpret_cast<const unsigned char*>(text.data());
+}
+
+template <class Handle, class Read>
+Handle from_pem(const std::string& text, Read read) {
+  const BioHandle in(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+  // OpenSSL would ask the terminal for a password.
+  Handle object(read(
+      in.get(), nullptr, [](char*, int, int, void*) { return 0; }, nullptr));
+  ERR_clear_error();  // Else the next operation of TLS in this thread would fail.
+  return object;
+}
+
+template <class Write>
+std::string to_pem(Write write) {
+  const BioHandle out(BIO_new(BIO_s_mem()));
+  CHECK(write(out.get()) == 1);
+  std::string text(BIO_ctrl_pending(out.get()), '\0');
+  BIO_read(out.get(), text.data(), static_cast<int>(text.size()));
+  return text;
+}
+
+CertificateHandle read_certificate(const std::string& text) {
+  return from_pem<CertificateHandle>(text, PEM_read_bio_X509);
+}
+
+KeyHandle read_private_key(const std::string& text) {
+  return from_pem<KeyHandle>(text, PEM_read_bio_PrivateKey);
+}
+
+// It has no CommonName, which the gateway of etcd refuses once that has passwords.
+CertificateHandle unsigned_certificate(EVP_PKEY* key, const std::string& unit, std::int64_t now,
+                                       std::int64_t span) {
+  CertificateHandle made(X509_new());
+  X509_set_version(made.get(), X509_VERSION_3);
+  const std::unique_ptr<BIGNUM, Freed<BN_free>> serial(BN_new());
+  CHECK(BN_rand(serial.get(), kSerialBits, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1);
+  BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(made.get()));
+  ASN1_TIME_set(X509_getm_notBefore(made.get()), now - kBackdatedSeconds);
+  ASN1_TIME_set(X509_getm_notAfter(made.get()), now + span);
+  X509_NAME* const name = X509_get_subject_name(made.get());
+  X509_NAME_add_entry_by_txt(name, "O", MBSTRING_ASC, as_bytes("Meseta"), -1, -1, 0);
+  X509_NAME_add_entry_by_txt(name, "OU", MBSTRING_ASC, as_bytes(unit), -1, -1, 0);
+  X509_set_pubkey(made.get(), key);
+  return made;
+}
+
+using Extensions = std::initializer_list<std::pair<int, std::string>>;
+
+Result<std::string> signed_certificate(X509* made, X509* issuer, EVP_PKEY* key,
+                                       Extensions extensions) {
+  X509_set_issuer_name(made, X509_get_subject_name(issuer));
+  X509V3_CTX context{};
+  X509V3_set_ctx(&context, issuer, made, nullptr, nullptr, 0);
+  for (const auto& [id, value] : extensions) {
+    const std::unique_ptr<X509_EXTENSION, Freed<X509_EXTENSION_free>> extension(
+        X509V3_EXT_conf_nid(nullptr, &context, id, value.c_str()));
+    ERR_clear_error();
+    if (!extension) return refuse("a certificate cannot have '" + value + "'");
+    X509_add_ext(made, extension.get(), -1);
+  }
+  CHECK(X509_sign(made, key, EVP_sha256()) > 0);
+  return to_pem([&](BIO* out) { return PEM_write_bio_X509(out, made); });
+}
+
+}  // namespace
+
+std::string new_private_key() {
+  const KeyHandle key(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"));
+  CHECK(key != nullptr);
+  return to_pem([&](BIO* out) {
+    return PEM_write_bio_PrivateKey(out, key.get(), nullptr, nullptr, 0, nullptr, nullptr);
+  });
+}
+
+Result<std::string> public_key_of(const std::string& private_key) {
+  const KeyHandle key = read_private_key(private_key);
+  if (!key) return refuse("expected a private key in PEM");
+  return to_pem([&](BIO* out) { return PEM_write_bio_PUBKEY(out, key.get()); });
+}
+
+Authority Authority::make(const std::string& purpose, std::int64_t now) {
+  Authority made{.key = new_private_key()};
+  const KeyHandle key = read_private_key(made.key);
+  // Clients that trust several clusters find an authority by its name.
+  const std::string unit = purpose + " " + id_of(hash_of(*public_key_of(made.key)));
+  const CertificateHandle own = unsigned_certificate(key.get(), unit, now, kAuthoritySeconds);
+  made.certificate = *signed_certificate(own.get(), own.get(), key.get(),
+                                         {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
+                                          {NID_key_usage, "critical,keyCertSign,digitalSignature"},
+                                          {NID_subject_key_identifier, "hash"}});
+  return made;
+}
+
+Result<std::string> Authority::issue(const std::string& public_key, const CertifiedNames& names,
+                                     std::int64_t now) const {
+  const CertificateHandle issuer = read_certificate(certificate);
+  const KeyHandle own = read_private_key(key);
+  if (!issuer || !own) return refuse("the certificate or the key of the authority is damaged");
+  const auto its = from_pem<KeyHandle>(public_key, PEM_read_bio_PUBKEY);
+  if (!its) return refuse("public_key: expected a public key in PEM");
+  Names all;
+  for (const std::string& ip : names.ips) all.push_back("IP:" + ip);
+  for (const std::string& host : names.hosts) all.push_back("DNS:" + host);
+  const CertificateHandle made =
+      unsigned_certificate(its.get(), names.ips.front(), now, kCertificateSeconds);
+  return signed_certificate(made.get(), issuer.get(), own.get(),
+                            {{NID_basic_constraints, "critical,CA:FALSE"},
+                             {NID_key_usage, "critical,digitalSignature"},
+                             {NID_ext_key_usage, "serverAuth,clientAuth"},
+                             {NID_authority_key_identifier, "keyid"},
+                             {NID_subject_alt_name, separated(all, ",")}});
+}
+
+Result<std::string> Authority::sign(std::string_view text) const {
+  const KeyHandle own = read_private_key(key);
+  if (!own) return refuse("the key of the authority is damaged");
+  const DigestHandle digest(EVP_MD_CTX_new());
+  auto size = static_cast<std::size_t>(EVP_PKEY_get_size(own.get()));
+  std::string signature(size, '\0');
+  CHECK(EVP_DigestSignInit(digest.get(), nullptr, EVP_sha256(), nullptr, own.get()) == 1);
+  CHECK(EVP_DigestSign(digest.get(), reinterpret_cast<unsigned char*>(signature.data()), &size,
+                       as_bytes(text), text.size()) == 1);
+  signature.resize(size);
+  return signature;
+}
+
+Result<std::string> first_certificate(const std::string& text) {
+  const CertificateHandle read = read_certificate(text);
+  if (!read) return refuse("expected a certificate in PEM");
+  return to_pem([&](BIO* out) { return PEM_write_bio_X509(out, read.get()); });
+}
+
+Result<std::string> fingerprint_of(const std::string& certificate) {
+  const CertificateHandle read = read_certificate(certificate);
+  if (!read) return refuse("expected a certificate in PEM");
+  return hash_of(to_pem([&](BIO* out) { return i2d_X509_bio(out, read.get()); }));
+}
+
+bool is_signed(const std::string& certificate, std::string_view text, std::string_view signature) {
+  const CertificateHandle signer = read_certificate(certificate);
+  const DigestHandle digest(EVP_MD_CTX_new());
+  const bool valid = signer &&
+                     EVP_DigestVerifyInit(digest.get(), nullptr, EVP_sha256(), nullptr,
+                                          X509_get0_pubkey(signer.get())) == 1 &&
+                     EVP_DigestVerify(digest.get(), as_bytes(signature), signature.size(),
+                                      as_bytes(text), text.size()) == 1;
+  ERR_clear_error();
+  return valid;
+}
+
+bool needs_renewal(const std::string& certificate, std::int64_t now) {
+  const CertificateHandle read = read_certificate(certificate);
+  return !read || ASN1_TIME_cmp_time_t(X509_get0_notBefore(read.get()), now) > 0 ||
+         ASN1_TIME_cmp_time_t(X509_get0_notAfter(read.get()), now + kCertificateSeconds / 3 * 2) <
+             0;
+}
+
+}  // namespace meseta::accounts

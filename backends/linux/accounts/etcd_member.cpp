@@ -1,0 +1,109 @@
+#include "backends/linux/accounts/etcd_member.hpp"
+
+#include <cstdlib>
+
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+// Without a majority a change of the members never ends.
+constexpr Duration kEtcdCallTimeout = seconds(10);
+
+std::string member_id_json(const EtcdMember::Entry& member) {
+  return json_object({{"ID", json_quoted(member.id)}});
+}
+
+}  // namespace
+
+Result<EtcdMember> EtcdMember::of(const MachineFolder& folder, const MachineRecord& record) {
+  const auto tls = Tls::load({.certificate = folder.file("master/store.pem"),
+                              .key = folder.file("master/store.key"),
+                              .authorities = folder.file("master/store-ca.pem")});
+  TRY(tls);
+  auto client = HttpClient::of(record.etcd_address(), {.tls = *tls}, {.answer = kEtcdCallTimeout});
+  TRY(client);
+  return EtcdMember(*std::move(client));
+}
+
+ErrorOr<Json> EtcdMember::call(const std::string& name, const std::string& body,
+                               simdjson::dom::parser& parser) const {
+  const auto answer = client_.ask({.method = "POST", .path = "/v3/" + name, .body = body});
+  if (!answer) return refuse_as(ErrorKind::Unavailable, "etcd at " + answer.error().message);
+  Json page;
+  if (parser.parse(answer->body).get(page) != simdjson::SUCCESS) {
+    return refuse_as(ErrorKind::Unavailable,
+                     "etcd answers with the status " + std::to_string(answer->status));
+  }
+  if (answer->status == 200) return page;
+  return refuse_as(ErrorKind::Unavailable, text_in(page, "message"));
+}
+
+ErrorOr<void> EtcdMember::order(const std::string& name, const std::string& body) const {
+  simdjson::dom::parser parser;
+  TRY(call(name, body, parser));
+  return {};
+}
+
+ErrorOr<EtcdMember::Status> EtcdMember::status() const {
+  simdjson::dom::parser parser;
+  const auto page = call("maintenance/status", "{}", parser);
+  TRY(page);
+  return Status{
+      .bytes = std::atoll(text_in(*page, "dbSize").c_str()),
+      .used_bytes = std::atoll(text_in(*page, "dbSizeInUse").c_str()),
+      .revision = text_in(*page, "/header/revision"),
+      .has_leader = !text_in(*page, "leader").empty(),
+      .is_full = separated(texts_in(*page, "errors"), " ").find("NOSPACE") != std::string::npos};
+}
+
+ErrorOr<std::vector<EtcdMember::Entry>> EtcdMember::members() const {
+  simdjson::dom::parser parser;
+  const auto page = call("cluster/member/list", "{}", parser);
+  TRY(page);
+  std::vector<Entry> found;
+  for (const Json member : list_in(*page, "members")) {
+    found.push_back({text_in(member, "ID"), text_in(member, "name"),
+                     separated(texts_in(member, "peerURLs"), ","), is_set(member, "isLearner")});
+  }
+  return found;
+}
+
+ErrorOr<void> EtcdMember::add_learner(const std::string& peer_url) const {
+  return order("cluster/member/add",
+               json_object({{"peerURLs", json_array({std::string_view(json_quoted(peer_url))})},
+                            {"isLearner", "true"}}));
+}
+
+ErrorOr<void> EtcdMember::promote(const Entry& member) const {
+  return order("cluster/member/promote", member_id_json(member));
+}
+
+ErrorOr<void> EtcdMember::remove(const Entry& member) const {
+  return order("cluster/member/remove", member_id_json(member));
+}
+
+ErrorOr<void> EtcdMember::shrink(const Status& status) const {
+  if (status.is_full) {  // It fails if another master has done that already.
+    static_cast<void>(
+        order("kv/compaction",
+              json_object({{"revision", json_quoted(status.revision)}, {"physical", "true"}})));
+  }
+  TRY(order("maintenance/defragment", "{}"));
+  if (!status.is_full) return {};
+  simdjson::dom::parser parser;
+  const auto page = call("maintenance/alarm", R"({"action": "GET"})", parser);
+  TRY(page);
+  for (const Json alarm : list_in(*page, "alarms")) {
+    if (text_in(alarm, "alarm") != "NOSPACE") continue;
+    TRY(order("maintenance/alarm",
+              json_object({{"action", R"("DEACTIVATE")"},
+                           {"alarm", R"("NOSPACE")"},
+                           {"memberID", json_quoted(text_in(alarm, "memberID"))}})));
+  }
+  return {};
+}
+
+}  // namespace meseta::accounts

@@ -1,0 +1,198 @@
+#include "backends/linux/accounts/task_limits.hpp"
+
+#include <algorithm>
+#include <variant>
+
+#include "api/command.hpp"
+#include "api/container.hpp"
+#include "backends/linux/containers/common/persistent_volume.hpp"
+#include "engine/base/try.hpp"
+#include "engine/master/authorization.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "services/instance_launch.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+tl::unexpected<Refusal> not_granted(const std::string& what, const std::string& flag) {
+  return refuse(what + " needs a grant of an admin: " + flag + " of `meseta account add`");
+}
+
+Result<void> check_user(const Rights& rights, const std::string& image, const std::string& user) {
+  if (!image.empty() || has_name(rights.users, user)) return {};
+  if (!rights.users.empty()) {
+    return refuse("without an image the account runs tasks only as " +
+                  separated(rights.users, " or ") + ", not as " + quote_input(user) +
+                  "; name that user, or an image");
+  }
+  return not_granted("a command without an image runs on the machine, which", "--users");
+}
+
+// The fetcher runs on the machine, and other schemes read its files or start its programs.
+Result<void> check_uri(const std::string& uri) {
+  for (const char* const scheme : {"http://", "https://", "ftp://", "ftps://"}) {
+    if (uri.starts_with(scheme)) return {};
+  }
+  return not_granted("uris: another place than a server of HTTP or FTP", "--privileged");
+}
+
+Result<void> check_mounted_path(const Rights& rights, const std::string& path) {
+  if (has_name(rights.host_paths, path.substr(0, path.find_last_not_of('/') + 1))) return {};
+  return not_granted("volumes: the path " + quote_input(path) + " of the machine", "--host-paths");
+}
+
+Result<void> check_network(const Rights& rights, const std::string& name) {
+  const bool is_standard = name.empty() || name == "host" || name == "bridge" || name == "none";
+  if (is_standard || has_name(rights.networks, name)) return {};
+  return not_granted("the network " + quote_input(name), "--networks");
+}
+
+Result<void> check_volume(const Rights& rights, const api::Container::Volume& volume,
+                          const Names& linkless, bool in_docker) {
+  using From = api::Container::Volume::From;
+  if (volume.from == From::Secret) return {};
+  if (volume.from == From::Host && volume.propagation != api::Container::Volume::Propagation::Both)
+    return check_mounted_path(rights, volume.path);
+  if (volume.from != From::Sandbox && volume.from != From::Parent)
+    return not_granted("volumes: a named or propagating volume", "--privileged");
+  // The engine follows links as root, and an archive or another task can have made one.
+  if (!in_docker || has_name(linkless, volume.path)) return {};
+  return not_granted("volumes: with Docker, a part of the sandbox that is no persistent volume",
+                     "--privileged");
+}
+
+Result<void> check_container(const Rights& rights, const api::Container& wants,
+                             const Names& persistent) {
+  const std::pair<bool, const char*> privileges[]{
+      {wants.docker.privileged, "docker.privileged"},
+      {!wants.docker.parameters.empty(), "docker.parameters"},
+      {wants.capabilities || wants.bounding, "linux_info: a set of capabilities"},
+      {wants.share_pid_namespace, "linux_info.share_pid_namespace"},
+      {wants.share_ipc_namespace, "linux_info.ipc_mode"},
+      {wants.seccomp_unconfined || !wants.seccomp.empty(), "linux_info.seccomp"},
+      {!wants.limits.empty(), "rlimit_info"}};
+  for (const auto& [asked, field] : privileges) {
+    if (asked) return not_granted("container." + std::string(field), "--privileged");
+  }
+  TRY(check_network(rights, wants.docker.network));
+  for (const auto& network : wants.networks) {
+    // Of CNI, also `bridge` is a network that an operator has named.
+    if (network.name != "host" && !has_name(rights.networks, network.name))
+      return not_granted("the network " + quote_input(network.name), "--networks");
+  }
+  for (const auto& volume : wants.volumes)
+    TRY(check_volume(rights, volume, persistent, wants.type == api::Container::Type::Docker));
+  return {};
+}
+
+// What the agent starts for the task: the task itself, or its custom executor.
+TaskInfo process_of(const TaskInfo& task, const Ref<ExecutorInfo>& executor) {
+  TaskInfo process = task;
+  process.executor = executor;
+  process.command = !executor || !executor->custom;
+  if (!process.command) {
+    process.payload = executor->payload;
+    process.user = executor->user;
+  }
+  return process;
+}
+
+Result<void> check_process(const Rights& rights, const FrameworkInfo& framework,
+                           const TaskInfo& process) {
+  const api::Container wants = api::container_of(process);
+  TRY(check_user(rights, wants.image, master::user_of(framework, process).str()));
+  Names persistent;
+  if (!wants.volumes.empty()) {
+    for (const auto& volume : persistent_volumes_of_container(process))
+      persistent.push_back(volume.target);
+  }
+  TRY(check_container(rights, wants, persistent));
+  for (const auto& file : api::command_of(process).value_or(api::Command()).files)
+    TRY(check_uri(file.uri));
+  return {};
+}
+
+class LaunchLimiter {
+ public:
+  LaunchLimiter(const Account* account, const FrameworkInfo& framework)
+      : account_(account), framework_(framework) {}
+
+  void limit(Ref<TaskInfo>& sent, const Ref<ExecutorInfo>& executor) const {
+    if (!sent->resources) return;  // It could not be read, and the master refuses it.
+    const TaskInfo process = process_of(*sent, executor);
+    TaskInfo task = *sent;
+    if (const auto allowed = check(process); !allowed) {
+      task.resources = nullptr;
+      task.payload = Text(allowed.error().message);
+    } else if (is_root_of_machine(process)) {
+      return;
+    } else if (process.command) {
+      api::confine(task);
+    } else if (task.executor) {
+      task.executor = confined(task.executor);
+    }
+    sent = make_ref(std::move(task));
+  }
+
+  [[nodiscard]] static Ref<ExecutorInfo> confined(const Ref<ExecutorInfo>& executor) {
+    if (!executor || !executor->custom) return executor;
+    ExecutorInfo marked = *executor;
+    api::confine(marked);
+    return make_ref(std::move(marked));
+  }
+
+ private:
+  [[nodiscard]] bool is_namespace() const {
+    return framework_.principal.view().starts_with(kNamespacePrefix);
+  }
+
+  [[nodiscard]] Result<void> check(const TaskInfo& process) const {
+    if (is_namespace()) return {};
+    if (account_ == nullptr) return refuse("the principal of the framework has no account");
+    return check_process(account_->rights, framework_, process);
+  }
+
+  [[nodiscard]] bool is_root_of_machine(const TaskInfo& process) const {
+    return master::user_of(framework_, process).view() == "root" &&
+           api::container_of(process).image.empty();
+  }
+
+  const Account* account_;
+  const FrameworkInfo& framework_;
+};
+
+bool is_unlimited(const Rights& rights) { return rights.role == Role::Admin || rights.privileged; }
+
+}  // namespace
+
+Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
+                           const std::string& user) {
+  if (is_unlimited(rights)) return {};
+  const std::string& own_user = task.user.empty() ? user : task.user;
+  TRY(check_user(rights, task.image, own_user));
+  for (const services::Companion* const one : services::companions_of(task)) {
+    TRY(check_user(rights, one->image.empty() ? task.image : one->image,
+                   one->user.empty() ? own_user : one->user));
+  }
+  for (const services::Volume& volume : task.volumes) TRY(check_mounted_path(rights, volume.host));
+  for (const std::string& uri : task.uris) TRY(check_uri(uri));
+  return check_network(rights, task.network);
+}
+
+void limit_launches(const Accounts& accounts, const FrameworkInfo& framework,
+                    std::vector<Operation>& operations) {
+  const Account* const account = accounts.find(framework.principal.view());
+  if (account != nullptr && is_unlimited(account->rights)) return;
+  const LaunchLimiter limiter(account, framework);
+  for (Operation& operation : operations) {
+    if (auto* const launch = std::get_if<Operation::Launch>(&operation.content)) {
+      for (Ref<TaskInfo>& task : launch->tasks) limiter.limit(task, Ref(task->executor));
+    } else if (auto* const group = std::get_if<Operation::LaunchGroup>(&operation.content)) {
+      for (Ref<TaskInfo>& task : group->tasks) limiter.limit(task, group->executor);
+      group->executor = LaunchLimiter::confined(group->executor);
+    }
+  }
+}
+
+}  // namespace meseta::accounts

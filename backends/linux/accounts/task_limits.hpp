@@ -1,0 +1,29 @@
+// Task limits are what keeps the tasks of a team from the machine, and so from other teams.
+//
+//   1. The master refuses what the team was not granted: a service when it is deployed, and a task
+//      of a framework when it is launched. Each error names the flag that would grant it.
+//   2. It marks the task as confined, and the agent then takes privileges from it
+//      (containerizers/confinement.hpp).
+//
+// All tasks of namespaces are confined, except those that run as root without an image. Otherwise
+// the image of a removed account would get more rights at its next start.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "backends/linux/accounts/accounts.hpp"
+#include "engine/event/operation.hpp"
+#include "services/stack.hpp"
+
+namespace meseta::accounts {
+
+// `user`: that of the namespace.
+[[nodiscard]] Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
+                                         const std::string& user);
+
+// A task that is refused becomes an invalid one, whose payload says why.
+void limit_launches(const Accounts& accounts, const FrameworkInfo& framework,
+                    std::vector<Operation>& operations);
+
+}  // namespace meseta::accounts

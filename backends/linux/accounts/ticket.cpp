@@ -1,0 +1,66 @@
+#include "backends/linux/accounts/ticket.hpp"
+
+#include "backends/linux/accounts/accounts.hpp"
+#include "backends/linux/accounts/token.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+// It is signed too, so that no signature of a certificate can pass for that of a ticket.
+constexpr std::string_view kTicketPrefix = "ticket1.";
+
+}  // namespace
+
+Result<std::string> ticket_header(const Ticket& ticket, const Authority& authority) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object(JsonWriter::Shape::Flat);
+  json.key("principal").text(ticket.principal);
+  json.key("login").text(ticket.login);
+  json.key("role").text(name_of(ticket.role));
+  write_names("owners", ticket.owners, json);
+  json.key("server").text(ticket.server);
+  json.key("ends").fixed(ticket.ends, 0);
+  json.close();
+  const std::string content = std::string(kTicketPrefix) + to_word(text);
+  const auto signature = authority.sign(content);
+  TRY(signature);
+  return "Bearer " + content + "." + to_word(*signature);
+}
+
+Result<std::string> authority_header(const Authority& authority, std::int64_t now) {
+  return ticket_header({.principal = std::string(kAuthorityPrincipal),
+                        .role = Role::Admin,
+                        .server = Ticket::kForMasters,
+                        .ends = now + Ticket::kSeconds},
+                       authority);
+}
+
+Result<Ticket> TicketReader::read(std::string_view bearer, std::int64_t now) const {
+  const std::size_t dot = bearer.find('.', kTicketPrefix.size());
+  if (!bearer.starts_with(kTicketPrefix) || dot == std::string_view::npos ||
+      !is_signed(authority, bearer.substr(0, dot),
+                 from_word(bearer.substr(dot + 1)).value_or(""))) {
+    return refuse("The ticket is not of this cluster");
+  }
+  const std::string text =
+      from_word(bearer.substr(kTicketPrefix.size(), dot - kTicketPrefix.size())).value_or("");
+  simdjson::dom::parser parser;
+  Json page;
+  const bool parsed = parser.parse(text).get(page) == simdjson::SUCCESS;
+  const auto role = parsed ? role_named(text_in(page, "role")) : std::nullopt;
+  if (!role) return refuse("The ticket is of a later release");
+  Ticket ticket{
+      text_in(page, "principal"), text_in(page, "login"),  *role,
+      texts_in(page, "owners"),   text_in(page, "server"), integer_in(page, "ends").value_or(0)};
+  if (ticket.server != server) return refuse("The ticket is for " + ticket.server);
+  if (ticket.ends <= now) {
+    return refuse("The ticket has ended " + std::to_string(now - ticket.ends) +
+                  " s ago; if it is new, the clocks of this machine and the leader differ");
+  }
+  return ticket;
+}
+
+}  // namespace meseta::accounts

@@ -1,0 +1,148 @@
+#include "backends/linux/containers/containerizers/confinement.hpp"
+
+#include <sched.h>
+#include <sys/capability.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <mutex>
+#include <sstream>
+
+#include "backends/linux/containers/isolators/seccomp.hpp"
+#include "backends/linux/io/os/access_list.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Only programs of the machine's own architecture run.
+constexpr const char* kConfinedCalls =
+    // Files.
+    "read write readv writev pread64 pwrite64 preadv pwritev preadv2 pwritev2 open openat openat2 "
+    "creat close close_range lseek dup dup2 dup3 fcntl flock ioctl fsync fdatasync sync syncfs "
+    "sync_file_range fallocate fadvise64 readahead truncate ftruncate sendfile splice tee "
+    "vmsplice copy_file_range pipe pipe2 stat lstat fstat newfstatat statx statfs fstatfs access "
+    "faccessat faccessat2 getdents getdents64 getcwd chdir fchdir chroot mkdir mkdirat rmdir "
+    "rename renameat renameat2 link linkat symlink symlinkat readlink readlinkat unlink unlinkat "
+    "mknod mknodat chmod fchmod fchmodat chown fchown lchown fchownat umask utime utimes "
+    "futimesat utimensat getxattr lgetxattr fgetxattr setxattr lsetxattr fsetxattr listxattr "
+    "llistxattr flistxattr removexattr lremovexattr fremovexattr inotify_init inotify_init1 "
+    "inotify_add_watch inotify_rm_watch io_setup io_destroy io_submit io_cancel io_getevents "
+    "io_pgetevents "
+    // Memory, and what processes share.
+    "brk mmap munmap mremap mprotect madvise mincore msync mlock mlock2 munlock mlockall "
+    "munlockall membarrier memfd_create pkey_alloc pkey_free pkey_mprotect shmget shmat shmdt "
+    "shmctl semget semop semtimedop semctl msgget msgsnd msgrcv msgctl mq_open mq_unlink "
+    "mq_timedsend mq_timedreceive mq_notify mq_getsetattr "
+    // Processes and threads.
+    "fork vfork execve execveat exit exit_group wait4 waitid getpid getppid gettid getpgid "
+    "getpgrp setpgid getsid setsid prctl arch_prctl seccomp landlock_create_ruleset "
+    "landlock_add_rule landlock_restrict_self capget capset set_tid_address set_robust_list "
+    "get_robust_list set_thread_area get_thread_area rseq futex futex_waitv restart_syscall "
+    "pidfd_open ptrace getrlimit setrlimit prlimit64 getrusage getpriority setpriority ioprio_get "
+    "ioprio_set getcpu sched_yield sched_getaffinity sched_setaffinity sched_getattr "
+    "sched_setattr sched_getparam sched_setparam sched_getscheduler sched_setscheduler "
+    "sched_get_priority_max sched_get_priority_min sched_rr_get_interval "
+    // Users.
+    "getuid geteuid getgid getegid getresuid getresgid getgroups setuid setgid setreuid setregid "
+    "setresuid setresgid setgroups setfsuid setfsgid "
+    // Signals.
+    "kill tkill tgkill pidfd_send_signal pause alarm sigaltstack signalfd signalfd4 rt_sigreturn "
+    "rt_sigaction rt_sigprocmask rt_sigpending rt_sigsuspend rt_sigtimedwait rt_sigqueueinfo "
+    "rt_tgsigqueueinfo "
+    // Time, and facts about the machine.
+    "time times gettimeofday adjtimex clock_gettime clock_getres clock_nanosleep nanosleep "
+    "getitimer setitimer timer_create timer_delete timer_gettime timer_settime timer_getoverrun "
+    "timerfd_create timerfd_gettime timerfd_settime uname sysinfo getrandom "
+    // Waiting, and sockets.
+    "select pselect6 poll ppoll epoll_create epoll_create1 epoll_ctl epoll_wait epoll_pwait "
+    "epoll_pwait2 eventfd eventfd2 socketpair bind listen accept accept4 connect shutdown "
+    "getsockname getpeername getsockopt setsockopt sendto sendmsg sendmmsg recvfrom recvmsg "
+    "recvmmsg ";
+
+constexpr unsigned kNewNamespaces = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER |
+                                    CLONE_NEWPID | CLONE_NEWNET | CLONE_NEWCGROUP;
+
+std::string allowed_if(const std::string& call, const std::string& comparison, unsigned value) {
+  return R"({"action": "SCMP_ACT_ALLOW", "names": [")" + call +
+         R"("], "args": [{"op": "SCMP_CMP_)" + comparison + R"(", "value": )" +
+         std::to_string(value) + "}]}";
+}
+
+// Other calls seem to be missing. So a C library falls back on older ones, as from clone3 on clone,
+// whose flags a filter can see.
+std::string confined_profile() {
+  std::vector<std::string> names;
+  std::istringstream list(kConfinedCalls);
+  for (std::string name; list >> name;) names.push_back(json_quoted(name));
+  std::vector<std::string> rules{
+      R"({"action": "SCMP_ACT_ALLOW", "names": )" + json_array(names) + "}",
+      allowed_if("clone", "MASKED_EQ", kNewNamespaces), allowed_if("personality", "EQ", 0)};
+  for (const unsigned family : {AF_UNIX, AF_INET, AF_INET6, AF_NETLINK})
+    rules.push_back(allowed_if("socket", "EQ", family));
+  return R"({"defaultAction": "SCMP_ACT_ERRNO", "defaultErrnoRet": )" + std::to_string(ENOSYS) +
+         R"(, "syscalls": )" + json_array(rules) + "}";
+}
+
+std::uint64_t confined_capabilities() {
+  std::uint64_t set = 0;
+  for (const int one :
+       {CAP_AUDIT_WRITE, CAP_CHOWN, CAP_DAC_OVERRIDE, CAP_FOWNER, CAP_FSETID, CAP_KILL,
+        CAP_NET_BIND_SERVICE, CAP_SETFCAP, CAP_SETGID, CAP_SETPCAP, CAP_SETUID, CAP_SYS_CHROOT}) {
+    set |= std::uint64_t{1} << one;
+  }
+  return set;
+}
+
+// The sticky bit tells open_passage() to leave it so.
+Result<void> close_folder(const std::filesystem::path& folder) {
+  struct stat about {};
+  if (stat(folder.c_str(), &about) == 0 &&
+      ((about.st_mode & S_ISVTX) != 0 || chmod(folder.c_str(), S_ISVTX | S_IRWXU) == 0)) {
+    return {};
+  }
+  return refuse("cannot close " + folder.string() + " to other users: " + strerror(errno));
+}
+
+}  // namespace
+
+Result<void> confine(ContainerPlan& plan) {
+  static const Result<std::string> kFilter = compile_seccomp_profile(confined_profile(), 0);
+  TRY(kFilter);
+  if (plan.seccomp.empty()) plan.seccomp = *kFilter;
+  plan.no_new_privileges = true;
+  if (geteuid() != 0) return {};  // Then the task has no capabilities anyway.
+  plan.bounding = plan.bounding.value_or(~std::uint64_t{0}) & confined_capabilities();
+  if (plan.capabilities) *plan.capabilities &= *plan.bounding;
+  return {};
+}
+
+Result<void> hide_files(const ContainerConfig& container) {
+  if (geteuid() != 0) return {};
+  const bool hides = container.wants.confined && !container.owner;
+  // The sandbox of a group is the agent's, and only for the users of its tasks.
+  if (hides && container.parent.empty())
+    TRY(close_folder(std::filesystem::path(container.sandbox).parent_path()));
+  static std::mutex changing;
+  for (const PlannedVolume& volume : container.places) {
+    if (volume.whole_disk) continue;
+    const std::scoped_lock lock(changing);
+    const auto above = std::filesystem::path(volume.folder).parent_path();
+    struct stat about {};
+    if (hides) {
+      TRY(close_folder(above));
+    } else if (container.owner && !container.wants.confined && stat(above.c_str(), &about) == 0 &&
+               (about.st_mode & S_ISVTX) != 0) {
+      allow_traversal(above, container.owner->uid);
+    }
+  }
+  return {};
+}
+
+}  // namespace meseta

@@ -1,0 +1,23 @@
+// Confinement is what a task with the label `meseta.confined` gets, whatever the agent's isolators
+// are: no more than Docker gives by default.
+//
+//     capabilities     Docker's, without MKNOD and NET_RAW, and no new privileges
+//     system calls     those that Docker allows with these capabilities
+//     files            no other user of the machine reaches its sandbox and its volumes
+//
+// A device file in a volume would outlast the container, and raw sockets would show the traffic of
+// other teams in the machine's network. config_of() adds namespaces of processes and of memory.
+#pragma once
+
+#include "backends/linux/containers/common/config.hpp"
+
+namespace meseta {
+
+// For the containerizers that run a plan, after all isolators.
+[[nodiscard]] Result<void> confine(ContainerPlan& plan);
+
+// Root in an image can make a set-uid program in its folders, and open these to all. So this closes
+// the folders above them. Call it for each container, as others may need to pass there.
+[[nodiscard]] Result<void> hide_files(const ContainerConfig& container);
+
+}  // namespace meseta

@@ -1,0 +1,200 @@
+#include "backends/linux/daemon/accounts/account_calls.hpp"
+
+#include "backends/linux/accounts/account_entries.hpp"
+#include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/accounts/token.hpp"
+#include "backends/linux/io/net/address.hpp"
+#include "engine/base/try.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+constexpr std::int64_t kTokenSeconds = 86'400;
+constexpr std::int64_t kTokenSecondsMax = 366 * kTokenSeconds;
+constexpr std::int64_t kTokenUsesMax = 1'000'000;
+
+std::string time_text(std::int64_t unix_seconds) { return utc_text(unix_seconds * 1'000'000'000); }
+
+void answer_with_self(const CallParts& parts, const Call& call, const std::string& principal) {
+  const Account* const account = parts.keeper.accounts().find(principal);
+  if (account == nullptr) return call->fail({{"The caller has no account"}, ErrorKind::NotFound});
+  call->answer([&](JsonWriter& json) {
+    json.key("name").text(principal);
+    write_rights(account->rights, json);
+    write_names("masters", notice_of(parts.keeper.accounts()).masters, json);
+  });
+}
+
+void write_account(const Account& account, JsonWriter& json) {
+  json.open_object();
+  json.key("name").text(account.principal);
+  write_rights(account.rights, json);
+  json.key("logins").open_array();
+  for (const Login& login : account.logins) {
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("id").text(id_of(login.hash));
+    json.key("from").text(login.from);
+    json.key("since").text(time_text(login.since));
+    json.key("token").text(login.token);
+    json.close();
+  }
+  json.close();
+  json.close();
+}
+
+Result<Invitation> asked_invitation(const CallParts& parts, const Call& call) {
+  const Role role = role_named(call->text("role")).value_or(Role::Viewer);
+  const std::int64_t span = integer_in(call->body, "seconds").value_or(kTokenSeconds);
+  const std::int64_t uses =
+      integer_in(call->body, "uses").value_or(role == Role::Agent ? kTokenUsesMax : 1);
+  if (span < 1 || span > kTokenSecondsMax) return refuse("seconds: expected 1 to 366 days");
+  if (uses < 1 || uses > kTokenUsesMax) return refuse("uses: expected 1 to 1000000");
+  if (role == Role::Master && uses > 1) return refuse("a token for a master works only once");
+  if (role == Role::Master && parts.record.store == StoreKind::Folder &&
+      !parts.keeper.accounts().masters().empty()) {
+    return refuse("this cluster keeps its registry in SQLite, and so has only one master");
+  }
+  return Invitation{.role = role,
+                    .account = call->text("account"),
+                    .ends = unix_now() + span,
+                    .uses = static_cast<std::uint32_t>(uses)};
+}
+
+}  // namespace
+
+void list_accounts(const CallParts& parts, const Call& call) {
+  const Accounts& accounts = parts.keeper.accounts();
+  call->answer([&](JsonWriter& json) {
+    json.key("accounts").open_array();
+    for (const auto& [principal, account] : accounts.all) {
+      if (!is_machine(account->rights.role)) write_account(*account, json);
+    }
+    json.close();
+    json.key("tokens").open_array();
+    for (const Invitation& one : accounts.invitations) {
+      if (one.uses == 0 || one.ends <= unix_now()) continue;
+      json.open_object(JsonWriter::Shape::Flat);
+      json.key("id").text(id_of(one.hash));
+      json.key("role").text(name_of(one.role));
+      json.key("account").text(one.account);
+      json.key("ends").text(time_text(one.ends));
+      json.key("uses").number(one.uses);
+      json.close();
+    }
+    json.close();
+  });
+}
+
+void copy_accounts(const CallParts& parts, const Call& call) {
+  const Accounts& accounts = parts.keeper.accounts();
+  const bool is_known = call->request.parameter("revision") == std::to_string(accounts.revision);
+  call->exchange->answer(is_known ? HttpResponse{.status = 204}
+                                  : json_response(accounts_copy(accounts)));
+}
+
+void set_account(const CallParts& parts, const Call& call) {
+  const auto rights = rights_in(call->body);
+  if (!rights) return call->fail({rights.error(), ErrorKind::Invalid});
+  const std::string name = call->text("name");
+  change_then(
+      parts.keeper, call, [=](Accounts& accounts) { return accounts.set(name, *rights); },
+      [=] {
+        call->log(parts.log, name + ": " + described(*rights));
+        answer_with_self(parts, call, name);
+      });
+}
+
+void remove_account(const CallParts& parts, const Call& call) {
+  const std::string name = call->text("name");
+  if (name.starts_with(kMachinePrefix))
+    return call->fail({{"for a machine, use `meseta machine remove`"}, ErrorKind::Invalid});
+  change_then(
+      parts.keeper, call, [=](Accounts& accounts) { return accounts.remove(name); },
+      [=] { call->log(parts.log, name), call->answer(); });
+}
+
+void make_token(const CallParts& parts, const Call& call) {
+  auto invitation = asked_invitation(parts, call);
+  if (!invitation) return call->fail({invitation.error(), ErrorKind::Invalid});
+  Token token{.masters = notice_of(parts.keeper.accounts()).masters,
+              .fingerprint = fingerprint_of(parts.authority.certificate).value_or(""),
+              .secret = new_token_secret()};
+  if (token.masters.empty()) token.masters = {parts.record.place.master_address()};
+  if (invitation->account.empty())
+    token.kind = invitation->role == Role::Master ? Token::Kind::Master : Token::Kind::Agent;
+  invitation->hash = hash_of(token.secret);
+  change_then(
+      parts.keeper, call,
+      [=](Accounts& accounts) { return accounts.invite(*invitation, unix_now()); },
+      [=] {
+        const std::string& account = invitation->account;
+        call->log(parts.log, id_of(invitation->hash) + " for " +
+                                 (account.empty() ? call->text("role") : account));
+        call->answer([&](JsonWriter& json) {
+          json.key("token").text(to_text(token));
+          json.key("id").text(id_of(invitation->hash));
+          json.key("ends").text(time_text(invitation->ends));
+          json.key("uses").number(invitation->uses);
+        });
+      });
+}
+
+void revoke(const CallParts& parts, const Call& call) {
+  const std::string id = call->text("id");
+  change_then(
+      parts.keeper, call, [=](Accounts& accounts) { return accounts.revoke(id); },
+      [=] { call->log(parts.log, id), call->answer(); });
+}
+
+void log_in(const CallParts& parts, const Call& call) {
+  const Accounts::Redemption asked{call->text("token"), call->text("secret"), call->text("from"),
+                                   unix_now()};
+  const auto principal = std::make_shared<std::string>();
+  change_then(
+      parts.keeper, call,
+      [=](Accounts& accounts) {
+        return accounts.log_in(asked).map([&](const std::string& name) { *principal = name; });
+      },
+      [=] {
+        call->log(parts.log, *principal + ":" + id_of(hash_of(asked.secret)));
+        answer_with_self(parts, call, *principal);
+      });
+}
+
+void show_self(const CallParts& parts, const Call& call) {
+  answer_with_self(parts, call, call->caller());
+}
+
+void log_out(const CallParts& parts, const Call& call) {
+  change_then(
+      parts.keeper, call,
+      [=](Accounts& accounts) { return accounts.end_login(call->request.login); },
+      [=] { call->log(parts.log, call->request.login), call->answer(); });
+}
+
+Result<std::string> ticket_for(const CallParts& parts, const HttpRequest& request,
+                               const std::string& agent) {
+  const Account* const account = parts.keeper.accounts().find(request.principal.value_or(""));
+  if (account == nullptr) return refuse("The caller has no account");
+  if (!is_address(agent)) return refuse("agent: expected IP:PORT");
+  return ticket_header({.principal = account->principal,
+                        .login = request.login,
+                        .role = account->rights.role,
+                        .owners = owners_of(*account),
+                        .server = agent,
+                        .ends = unix_now() + Ticket::kSeconds},
+                       parts.authority);
+}
+
+void make_ticket(const CallParts& parts, const Call& call) {
+  const auto header = ticket_for(parts, call->request, call->text("agent"));
+  if (!header) return call->fail({header.error(), ErrorKind::Invalid});
+  call->answer([&](JsonWriter& json) {
+    json.key("authorization").text(*header);
+    json.key("seconds").fixed(Ticket::kSeconds, 0);
+  });
+}
+
+}  // namespace meseta::accounts

@@ -1,0 +1,48 @@
+// AgentGate is the gate of an agent. It takes tickets, and the secrets of the role `metrics`.
+//
+// It also keeps what the leader tells it (accounts/notice.hpp), and renews the agent's certificate.
+// An agent proves itself by its secret, so that also works after the certificate has expired.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "backends/linux/accounts/machine_folder.hpp"
+#include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/accounts/ticket.hpp"
+#include "backends/linux/daemon/accounts/gate.hpp"
+#include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/transport/remote_master.hpp"
+
+namespace meseta::accounts {
+
+class AgentGate final : public Gate {
+ public:
+  struct Options {
+    Reactor& reactor;
+    EventLog& log;
+    RemoteMaster& master;
+    MachineFolder folder;
+    MachineRecord record;
+    std::string authority;  // Its certificate.
+    Caller caller;
+  };
+
+  // It must outlive the run of the reactor, and the references must outlive it.
+  explicit AgentGate(Options options);
+
+  [[nodiscard]] std::optional<HttpResponse> admit(std::string_view path,
+                                                  HttpRequest& head) override;
+
+ private:
+  void take_notice(const std::string& text);
+  void renew();
+
+  Options options_;
+  TicketReader tickets_;
+  std::string notice_text_;
+  Notice notice_;
+  std::string failure_;  // Of the latest renewal, so that it is logged once.
+};
+
+}  // namespace meseta::accounts

@@ -1,0 +1,274 @@
+#include "backends/linux/daemon/accounts/machine_calls.hpp"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+#include "backends/linux/accounts/account_entries.hpp"
+#include "backends/linux/accounts/etcd_member.hpp"
+#include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/io/net/async_request.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+using Members = std::vector<EtcdMember::Entry>;
+
+// A join that takes longer has failed, and its learner gives way to that of the next.
+constexpr std::int64_t kJoinSeconds = 90;
+constexpr Duration kReachTimeout = seconds(5);
+// etcd refuses changes for 5 s after a member has connected.
+constexpr int kRemovalTries = 32;
+constexpr std::chrono::milliseconds kRemovalPause(250);
+
+using MemberWork = std::function<ErrorOr<void>(const EtcdMember&, Members&)>;
+
+// `work` gets the present members. Without an etcd of its own the cluster has none.
+void with_members(const CallParts& parts, MemberWork work,
+                  std::function<void(const ErrorOr<void>&, const Members&)> done) {
+  if (!parts.record.has_etcd()) return done({}, {});
+  const auto outcome = std::make_shared<std::pair<ErrorOr<void>, Members>>();
+  const auto run = [outcome, work = std::move(work), folder = parts.folder,
+                    record = parts.record]() -> ErrorOr<void> {
+    const auto etcd = EtcdMember::of(folder, record);
+    TRY(etcd);
+    auto members = etcd->members();
+    TRY(members);
+    outcome->second = *std::move(members);
+    return work(*etcd, outcome->second);
+  };
+  parts.reactor.run_in_background(
+      Reactor::BackgroundQueue::General, [outcome, run] { outcome->first = run(); },
+      [outcome, done = std::move(done)] { done(outcome->first, outcome->second); });
+}
+
+const EtcdMember::Entry* member_at(const Members& members, const std::string& peer_url) {
+  const auto found = std::ranges::find(members, peer_url, &EtcdMember::Entry::peer_url);
+  return found == members.end() ? nullptr : &*found;
+}
+
+Result<std::string> agent_certificate(const CallParts& parts, const Call& call,
+                                      const Machine& machine) {
+  return parts.authority.issue(call->text("public_key"), {.ips = {machine.ip, "127.0.0.1"}},
+                               unix_now());
+}
+
+// With a certificate for the address of another machine, one could pose as that.
+Result<void> check_claimed_ip(const Accounts& accounts, const HttpRequest& request,
+                              const std::string& ip) {
+  if (request.local || ntohl(inet_addr(ip.c_str())) == request.peer_ip) return {};
+  if (ip.starts_with("127.")) return refuse("--ip: the masters cannot reach " + ip);
+  for (const auto& [principal, other] : accounts.all) {
+    if (other->machine.ip == ip)
+      return refuse("--ip: " + ip + " is the address of the machine " + other->machine_name());
+  }
+  return {};
+}
+
+void answer_join(const CallParts& parts, const Call& call, const Account& account) {
+  const auto certificate = agent_certificate(parts, call, account.machine);
+  if (!certificate) return call->fail(certificate.error());
+  std::map<std::string, std::string> files;
+  for (const std::string name : kSharedMasterFiles) {
+    if (account.rights.role != Role::Master || !parts.folder.has("master/" + name)) continue;
+    const auto text = parts.folder.read("master/" + name);
+    if (!text) return call->fail(text.error());
+    files[name] = *text;
+  }
+  call->answer([&](JsonWriter& json) {
+    json.key("role").text(name_of(account.rights.role));
+    json.key("certificate").text(*certificate);
+    json.key("store").text(name_of(parts.record.store));
+    write_names("masters", notice_of(parts.keeper.accounts()).masters, json);
+    json.key("files").open_object();
+    for (const auto& [name, text] : files) json.key(name).text(text);
+    json.close();
+  });
+}
+
+// Null after an answer.
+const Account* calling_machine(const CallParts& parts, const Call& call) {
+  const Account* const account = parts.keeper.accounts().find(call->caller());
+  if (account != nullptr && is_machine(account->rights.role)) return account;
+  call->fail({{"This route is only for machines"}, ErrorKind::Invalid});
+  return nullptr;
+}
+
+MemberWork removal_of(const std::string& name, const std::string& peer_url) {
+  return [=](const EtcdMember& etcd, Members& members) -> ErrorOr<void> {
+    const auto found = std::ranges::find_if(
+        members, [&](const auto& one) { return one.peer_url == peer_url || one.name == name; });
+    if (found == members.end() && peer_url.empty())
+      return refuse_as(ErrorKind::NotFound, "unknown machine " + quote_input(name));
+    if (found == members.end()) return {};
+    ErrorOr<void> removed = etcd.remove(*found);
+    for (int tries = 1; !removed && removed.error().message.ends_with("unhealthy cluster") &&
+                        tries < kRemovalTries;
+         ++tries) {
+      std::this_thread::sleep_for(kRemovalPause);
+      removed = etcd.remove(*found);
+    }
+    if (removed) return {};
+    return refuse("etcd keeps the member " + name + ": " + removed.error().message +
+                  "; if another master is down, start or remove that one first");
+  };
+}
+
+// The leader needs its own member to store the change, so that one goes last.
+void forget_machine(const CallParts& parts, const Call& call, const Account& account) {
+  change_then(
+      parts.keeper, call, [=](Accounts& accounts) { return accounts.remove(account.principal); },
+      [=] {
+        call->log(parts.log, account.principal);
+        if (account.machine_name() != parts.record.name) return call->answer();
+        with_members(parts, removal_of(parts.record.name, account.machine.peer_url()),
+                     [call](const ErrorOr<void>& done, const Members&) {
+                       done ? call->answer() : call->fail(done.error());
+                     });
+      });
+}
+
+}  // namespace
+
+void list_machines(const CallParts& parts, const Call& call) {
+  const auto answer = [parts, call](const ErrorOr<void>& listed, const Members& members) {
+    call->answer([&](JsonWriter& json) {
+      json.key("store").text(name_of(parts.record.store));
+      json.key("machines").open_array();
+      for (const auto& [principal, account] : parts.keeper.accounts().all) {
+        if (!is_machine(account->rights.role)) continue;
+        json.open_object(JsonWriter::Shape::Flat);
+        json.key("name").text(account->machine_name());
+        json.key("role").text(name_of(account->rights.role));
+        write_machine(account->machine, json);
+        if (account->rights.role == Role::Master && parts.record.has_etcd()) {
+          const auto* const member = member_at(members, account->machine.peer_url());
+          const char* const known = member != nullptr && member->is_learner ? "learner" : "voter";
+          json.key("etcd").text(!listed ? "unknown" : member == nullptr ? "none" : known);
+        }
+        json.close();
+      }
+      json.close();
+    });
+  };
+  with_members(
+      parts, [](const EtcdMember&, Members&) { return ErrorOr<void>(); }, answer);
+}
+
+void join_machine(const CallParts& parts, const Call& call) {
+  auto machine = machine_in(call->body);
+  if (!machine) return call->fail({machine.error(), ErrorKind::Invalid});
+  machine->agent_id.clear();
+  const Accounts::Redemption asked{call->text("token"), call->text("secret"), "", unix_now()};
+  const auto joined = std::make_shared<Account>();
+  const auto edit = [=](Accounts& accounts) -> ErrorOr<void> {
+    const Accounts before = accounts;
+    const auto principal = accounts.join(asked, call->text("name"), *machine);
+    TRY(principal);
+    *joined = *accounts.find(*principal);
+    if (before.find(*principal) != nullptr) return {};
+    auto valid = check_claimed_ip(before, call->request, machine->ip).and_then([&] {
+      return agent_certificate(parts, call, *machine);
+    });
+    if (!valid) return refuse_as(ErrorKind::Invalid, valid.error().message);
+    return {};
+  };
+  change_then(parts.keeper, call, edit, [=] {
+    call->log(parts.log, joined->principal + " as " + described(joined->rights));
+    answer_join(parts, call, *joined);
+  });
+}
+
+void renew_certificate(const CallParts& parts, const Call& call) {
+  const Account* const account = calling_machine(parts, call);
+  if (account == nullptr) return;
+  const auto certificate = agent_certificate(parts, call, account->machine);
+  if (!certificate) return call->fail({certificate.error(), ErrorKind::Invalid});
+  call->answer([&](JsonWriter& json) { json.key("certificate").text(*certificate); });
+}
+
+void reach_machine(const CallParts& parts, const Call& call) {
+  const Account* const account = calling_machine(parts, call);
+  if (account == nullptr) return;
+  const auto tls = Tls::load({.authorities = parts.folder.file("ca.pem")});
+  if (!tls) return call->fail(tls.error());
+  const std::string address = account->machine.at(call->text("part") == "master" ? 0 : 1);
+  async_get(parts.reactor,
+            {.address = address,
+             .target = "/health",
+             .caller = {.tls = *tls},
+             .body_bytes_max = 1'024,
+             .timeout = kReachTimeout},
+            [call, address](const ErrorOr<HttpResponse>& answer) {
+              if (answer) return call->answer();
+              call->fail({{"the leader cannot reach this machine at " + address + ": " +
+                           answer.error().message + "; open that port, or name another --ip"},
+                          ErrorKind::Invalid});
+            });
+}
+
+void add_member(const CallParts& parts, const Call& call) {
+  const Account* const account = calling_machine(parts, call);
+  if (account == nullptr) return;
+  const std::string own = account->machine.peer_url();
+  Names joining;
+  for (const Account* const master : parts.keeper.accounts().masters()) {
+    if (master->logins.front().since + kJoinSeconds > unix_now())
+      joining.push_back(master->machine.peer_url());
+  }
+  const auto step = [own, joining](const EtcdMember& etcd, Members& members) -> ErrorOr<void> {
+    if (const auto* const member = member_at(members, own)) {
+      if (!member->is_learner || member->name.empty()) return {};
+      TRY(etcd.promote(*member));
+    } else {
+      for (const EtcdMember::Entry& other : members) {  // etcd has at most one learner.
+        if (!other.is_learner) continue;
+        if (has_name(joining, other.peer_url))
+          return refuse_as(ErrorKind::Unavailable, other.peer_url + " is joining at the moment");
+        TRY(etcd.remove(other));
+      }
+      TRY(etcd.add_learner(own));
+    }
+    return etcd.members().map([&](Members now) { members = std::move(now); });
+  };
+  with_members(parts, step, [call, own](const ErrorOr<void>& done, const Members& members) {
+    call->answer([&](JsonWriter& json) {
+      const auto* const member = member_at(members, own);
+      json.key("etcd").text(member == nullptr ? "none" : member->is_learner ? "learner" : "voter");
+      if (!done) json.key("obstacle").text(done.error().message);
+      json.key("members").open_object();
+      for (const EtcdMember::Entry& one : members) json.key(one.peer_url).text(one.name);
+      json.close();
+    });
+  });
+}
+
+void remove_machine(const CallParts& parts, const Call& call, const std::string& name,
+                    const MarkGone& mark_gone) {
+  const Accounts& accounts = parts.keeper.accounts();
+  const Account* const known = accounts.find(machine_principal(name));
+  if (known == nullptr) {  // Its member can be left.
+    if (!parts.record.has_etcd() || name.empty())
+      return call->fail({{"unknown machine " + quote_input(name)}, ErrorKind::NotFound});
+    return with_members(parts, removal_of(name, ""), [call](const auto& done, const Members&) {
+      done ? call->answer() : call->fail(done.error());
+    });
+  }
+  const bool is_master = known->rights.role == Role::Master;
+  if (is_master && accounts.masters().size() == 1)
+    return call->fail({{name + " is the last master"}, ErrorKind::Invalid});
+  const auto go_on = [parts, call, mark_gone, account = *known](const ErrorOr<void>& done,
+                                                                const Members&) {
+    if (!done) return call->fail(done.error());
+    mark_gone(account.machine.agent_id, [=] { forget_machine(parts, call, account); });
+  };
+  if (!is_master || name == parts.record.name) return go_on({}, {});
+  with_members(parts, removal_of(name, known->machine.peer_url()), go_on);
+}
+
+}  // namespace meseta::accounts

@@ -1,0 +1,176 @@
+#include "backends/linux/daemon/accounts/master_gate.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "api/codec/ids.hpp"
+#include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/daemon/accounts/account_calls.hpp"
+#include "backends/linux/daemon/accounts/machine_calls.hpp"
+#include "backends/linux/io/net/credentials.hpp"
+#include "backends/linux/io/net/media_types.hpp"
+#include "backends/linux/io/net/request_origin.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+void show_authority(const CallParts& parts, const Call& call) {
+  call->answer([&](JsonWriter& json) {
+    json.key("certificate").text(parts.authority.certificate);
+    json.key("time").fixed(unix_now(), 0);
+    json.key("store").text(name_of(parts.record.store));
+  });
+}
+
+struct CallRoute {
+  std::string_view path;
+  const char* method;
+  void (*serve)(const CallParts&, const Call&);  // Null: it removes a machine.
+};
+
+constexpr auto kCallRoutes = std::to_array<CallRoute>({
+    {"/authority", "GET", show_authority},
+    {"/accounts", "GET", list_accounts},
+    {"/accounts/copy", "GET", copy_accounts},
+    {"/accounts/set", "POST", set_account},
+    {"/accounts/remove", "POST", remove_account},
+    {"/accounts/token", "POST", make_token},
+    {"/accounts/revoke", "POST", revoke},
+    {"/accounts/login", "POST", log_in},
+    {"/accounts/self", "GET", show_self},
+    {"/accounts/logout", "POST", log_out},
+    {"/accounts/ticket", "POST", make_ticket},
+    {"/machines", "GET", list_machines},
+    {"/machines/join", "POST", join_machine},
+    {"/machines/renew", "POST", renew_certificate},
+    {"/machines/reach", "POST", reach_machine},
+    {"/machines/member", "POST", add_member},
+    {"/machines/leave", "POST", nullptr},
+    {"/machines/remove", "POST", nullptr},
+});
+
+// Only these can change what the policy has answered.
+bool has_other_rights(const Accounts& before, const Accounts& after) {
+  return std::ranges::any_of(before.all, [&](const auto& entry) {
+    const Account* const now = after.find(entry.first);
+    return !is_machine(entry.second->rights.role) &&
+           (now == nullptr || now->rights != entry.second->rights);
+  });
+}
+
+}  // namespace
+
+MasterGate::MasterGate(Options options)
+    : options_(std::move(options)),
+      keeper_({options_.reactor, options_.log, options_.machine.folder, options_.authority,
+               options_.tls, options_.policy, options_.other_leader, options_.wrote,
+               [this](const Accounts& before) { changed(before); }}),
+      upkeep_(options_.reactor, options_.log, options_.machine),
+      parts_{options_.reactor,        options_.log,      keeper_, options_.machine.folder,
+             options_.machine.record, options_.authority},
+      tickets_{options_.authority.certificate, Ticket::kForMasters} {
+  options_.agents.guard({.check = std::bind_front(&MasterGate::check_agent, this),
+                         .registered = [this](const std::string& principal, AgentId agent) {
+                           const Account* const known = keeper_.accounts().find(principal);
+                           if (known == nullptr || known->machine.agent_id == to_string(agent))
+                             return;
+                           keeper_.change(
+                               [=](Accounts& all) {
+                                 return all.set_agent(principal, to_string(agent)), ErrorOr<void>();
+                               },
+                               [](const ErrorOr<void>&) {});
+                         }});
+  changed(keeper_.accounts());
+}
+
+std::optional<HttpResponse> MasterGate::admit(std::string_view path, HttpRequest& head) {
+  std::optional<Role> role;
+  std::string why = "Authentication is required: run `meseta login TOKEN`";
+  if (const auto given = basic_credential(head.credentials("Basic"))) {
+    const Accounts& accounts = keeper_.accounts();
+    why = "The secret is wrong, or was revoked";
+    if (const Login* const login = accounts.login_of(given->principal, given->secret)) {
+      role = accounts.find(given->principal)->rights.role;
+      head.principal = given->principal;
+      head.login = Accounts::login_key(given->principal, *login);
+    }
+  } else if (const std::string_view bearer = head.credentials("Bearer"); !bearer.empty()) {
+    if (const auto ticket = tickets_.read(bearer, unix_now())) {
+      role = ticket->role;
+      head.principal = ticket->principal;
+    } else {
+      why = ticket.error().message;
+    }
+  }
+  const bool asks_who_leads = path == "/peer" && !head.parameter("probe").empty();
+  return asks_who_leads ? std::nullopt : refusal(Server::Master, path, role, why);
+}
+
+bool MasterGate::handle(std::string_view path, const HttpRequest& request,
+                        const std::shared_ptr<HttpExchange>& exchange) {
+  const auto* const route = std::ranges::find(kCallRoutes, path, &CallRoute::path);
+  if (route == kCallRoutes.end()) return false;
+  if (request.method != route->method)
+    return exchange->answer(wrong_method(request, route->method)), true;
+  const auto call = std::make_shared<AccountCall>(AccountCall{request, exchange});
+  if (request.method == "POST") {
+    if (is_from_other_site(request)) return exchange->answer(other_site_refusal()), true;
+    if (call->parser.parse(request.body).get(call->body) != simdjson::SUCCESS ||
+        !call->body.is_object()) {
+      return exchange->answer(refused(400, "Expected a JSON object as the body")), true;
+    }
+  }
+  if (route->serve != nullptr) return route->serve(parts_, call), true;
+  const std::string caller = call->caller();
+  const std::string own =
+      caller.starts_with(kMachinePrefix) ? caller.substr(kMachinePrefix.size()) : "";
+  remove_machine(parts_, call, path == "/machines/leave" ? own : call->text("name"),
+                 std::bind_front(&MasterGate::mark_gone, this));
+  return true;
+}
+
+std::string MasterGate::ticket(const HttpRequest& request, const std::string& agent) const {
+  return ticket_for(parts_, request, agent).value_or("");
+}
+
+// Constraints go by the hostname, and tickets by the address.
+Result<void> MasterGate::check_agent(const std::string& principal,
+                                     const RegisterAgent& greeting) const {
+  const Account* const account = keeper_.accounts().find(principal);
+  if (account == nullptr || !is_machine(account->rights.role) || !account->machine.has_agent)
+    return refuse("it has not joined as an agent");
+  if (!greeting.info || greeting.info->hostname.view() != account->machine_name() ||
+      greeting.info->ip.str() + ":" + greeting.info->port.str() !=
+          account->machine.agent_address()) {
+    return refuse("it has joined with the hostname " + account->machine_name() +
+                  " and the address " + account->machine.agent_address());
+  }
+  return keeper_.accounts().check_agent(principal,
+                                        greeting.agent.valid() ? to_string(greeting.agent) : "");
+}
+
+void MasterGate::changed(const Accounts& before) {
+  const Accounts& now = keeper_.accounts();
+  const Notice notice = notice_of(now);
+  set_masters(separated(notice.masters, ","));
+  options_.agents.announce(to_text(notice));
+  cut_streams([&](const std::string& login) { return !now.has_login(login); });
+  for (const auto& [principal, account] : before.all) {
+    if (is_machine(account->rights.role) && now.find(principal) == nullptr)
+      options_.agents.disconnect(principal);
+  }
+  if (!has_other_rights(before, now)) return;
+  static_cast<void>(options_.master.set_acls(options_.master.options().acls));
+  options_.reactor.turn();
+}
+
+void MasterGate::mark_gone(const std::string& agent, std::function<void()> done) {
+  if (agent.empty() || !options_.master.leading()) return done();
+  options_.changes.submit({.message = MarkAgentGone{.agent = api::agent_id(agent)}, .id = agent},
+                          {.principal = Text(kAuthorityPrincipal)},
+                          [done = std::move(done)](const HttpResponse&) { done(); });
+}
+
+}  // namespace meseta::accounts

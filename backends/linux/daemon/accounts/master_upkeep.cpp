@@ -1,0 +1,141 @@
+#include "backends/linux/daemon/accounts/master_upkeep.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "backends/linux/accounts/etcd_member.hpp"
+#include "backends/linux/daemon/election/leader_lock.hpp"
+#include "backends/linux/io/store/backup_file.hpp"
+#include "backends/linux/io/store/folder_registry.hpp"
+#include "backends/linux/io/store/remote_registry.hpp"
+#include "engine/base/try.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta::accounts {
+
+namespace {
+
+constexpr Duration kFirstUpkeep = seconds(5);
+constexpr std::int64_t kUpkeepSeconds = 60;
+// A smaller database is not worth the pause.
+constexpr std::int64_t kShrunkBytesMin = 64 << 20;
+constexpr std::string_view kBackupSuffix = ".backup";
+
+}  // namespace
+
+// It runs in the background.
+struct MasterUpkeep::Round {
+  const Options options;
+  const std::int64_t now = unix_now();
+  bool renewed = false;
+  std::int64_t backup_at = 0;
+  std::int64_t store_bytes = 0;
+  bool shrunk = false;
+  Names failures = {};
+
+  void run() {
+    const auto note = [&](const std::string& what, const Result<void>& done) {
+      if (!done) failures.push_back(what + ": " + done.error().message);
+    };
+    note("certificates",
+         options.folder.renew_master(options.record, now).map([&](bool any) { renewed = any; }));
+    if (options.record.has_etcd()) note("etcd", shrink_store());
+    note("backup", back_up());
+  }
+
+  Result<void> shrink_store() {
+    const auto etcd = EtcdMember::of(options.folder, options.record);
+    TRY(etcd);
+    const auto status = etcd->status();
+    TRY(status);
+    store_bytes = status->bytes;
+    const bool wasteful = status->bytes > std::max(2 * status->used_bytes, kShrunkBytesMin);
+    if (!status->is_full && (!wasteful || !has_turn(*etcd))) return {};
+    TRY(etcd->shrink(*status));
+    shrunk = true;
+    return {};
+  }
+
+  // A member pauses while it shrinks, so they take turns, with a free minute between two.
+  [[nodiscard]] bool has_turn(const EtcdMember& etcd) const {
+    const auto members = etcd.members();
+    if (!members || members->empty()) return false;
+    const auto slot = static_cast<std::size_t>(now / kUpkeepSeconds) % (2 * members->size());
+    return slot % 2 == 0 && (*members)[slot / 2].name == options.record.name;
+  }
+
+  [[nodiscard]] Result<RegistryContent> registry() const {
+    if (options.store.url.servers.empty()) {
+      const std::uint32_t lock = latest_leader_lock(options.work);
+      return FolderRegistry({.folder = options.work,
+                             .replaced = lock,
+                             .next_lock = leader_lock_path(options.work, lock + 1),
+                             .log = {.alone = true}})
+          .read();
+    }
+    const auto store = Coordinator::of(options.store);
+    TRY(store);
+    return RemoteRegistry(*store, {.place = options.store.url.shown()}).read();
+  }
+
+  Result<void> back_up() {
+    const std::string folder = options.folder.file("master/backups/");
+    std::error_code error;
+    std::filesystem::create_directory(folder, error);
+    std::vector<std::int64_t> times;
+    for (const auto& file : std::filesystem::directory_iterator(folder, error)) {
+      const auto made = parse_utc(file.path().stem());
+      if (made && file.path().extension() == kBackupSuffix) times.push_back(*made / 1'000'000'000);
+    }
+    std::erase_if(times, [&](std::int64_t made) { return made > now; });
+    std::ranges::sort(times);
+    backup_at = times.empty() ? 0 : times.back();
+    if (now < backup_at + kBackupSeconds) return {};
+    const auto content = registry();
+    TRY(content);
+    if (content->entries.empty()) return refuse("the registry is empty");
+    const auto path = [&](std::int64_t made) {
+      return folder + utc_text(made * 1'000'000'000) + std::string(kBackupSuffix);
+    };
+    TRY(write_backup(path(now), *content));
+    backup_at = now;
+    for (std::size_t i = 0; i + kBackupsMax <= times.size(); ++i)
+      std::filesystem::remove(path(times[i]), error);
+    return {};
+  }
+};
+
+MasterUpkeep::MasterUpkeep(Reactor& reactor, EventLog& log, Options options)
+    : reactor_(reactor), log_(log), options_(std::move(options)) {
+  reactor_.after(kFirstUpkeep, [this] { look(); });
+}
+
+void MasterUpkeep::look() {
+  const auto round = std::make_shared<Round>(Round{options_});
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::DiskUsage, [round] { round->run(); },
+      [this, round] {
+        if (round->renewed) log_.write(LogLevel::Info, "certificate_renewed", {});
+        if (round->shrunk) log_.write(LogLevel::Info, "store_defragmented", {});
+        for (const std::string& why : round->failures) {
+          if (!has_name(failures_, why))
+            log_.write(LogLevel::Error, "upkeep_failed", {{"why", why}});
+        }
+        failures_ = round->failures;
+        backup_at_ = round->backup_at;
+        store_bytes_ = round->store_bytes;
+        reactor_.after(seconds(kUpkeepSeconds), [this] { look(); });
+      });
+}
+
+void MasterUpkeep::write(MetricWriter& out) const {
+  out.add({"machine/backup_secs", "backup_timestamp_seconds",
+           "Unix time of the latest backup of the registry on this machine, or 0."},
+          {}, static_cast<std::uint64_t>(backup_at_));
+  if (!options_.record.has_etcd()) return;
+  out.add({"machine/etcd_bytes", "etcd_bytes", "Size of the database of this machine's etcd."}, {},
+          static_cast<std::uint64_t>(store_bytes_));
+}
+
+}  // namespace meseta::accounts

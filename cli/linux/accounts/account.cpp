@@ -1,0 +1,143 @@
+// `meseta account`: lists, adds and removes accounts, and hands out and revokes their secrets.
+#include "backends/linux/accounts/rights.hpp"
+#include "cli/linux/accounts/account_commands.hpp"
+#include "cli/linux/accounts/token_request.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Result<std::string> show_accounts(MasterQuery& master, const Flags& flags) {
+  const auto page = account_answer(master, master.get("/accounts"));
+  TRY(page);
+  if (flags.has("json")) return shown_json(master.body());
+  TableRows all{{"ACCOUNT", "RIGHTS"}};
+  TableRows secrets{{"ID", "KIND", "FOR", "DETAIL"}};
+  for (const Json account : list_in(*page, "accounts")) {
+    const std::string name = text_in(account, "name");
+    all.push_back({name, accounts::rights_in(account).map(accounts::described).value_or("?")});
+    for (const Json login : list_in(account, "logins")) {
+      secrets.push_back({text_in(login, "id"), "login", name,
+                         "from " + text_in(login, "from") + " since " + text_in(login, "since")});
+    }
+  }
+  for (const Json token : list_in(*page, "tokens")) {
+    const std::string name = text_in(token, "account");
+    secrets.push_back({text_in(token, "id"), "token",
+                       name.empty() ? "new " + text_in(token, "role") + "s" : name,
+                       "until " + text_in(token, "ends")});
+  }
+  return shown_table(all, 2) + "\n" + shown_table(secrets, 4);
+}
+
+Result<accounts::Rights> asked_rights(const Flags& flags) {
+  using accounts::Rights;
+  using accounts::Role;
+  Rights rights{.role = Role::Team, .privileged = flags.has("privileged")};
+  for (const Role role : {Role::Admin, Role::Viewer, Role::Metrics}) {
+    const std::string name(name_of(role));
+    if (!flags.has(name)) continue;
+    if (rights.role != Role::Team) return refuse("--" + name + " goes with no other right");
+    rights.role = role;
+  }
+  for (const auto& [flag, names] : {std::pair{"deploy", &Rights::namespaces},
+                                    {"roles", &Rights::roles},
+                                    {"users", &Rights::users},
+                                    {"host-paths", &Rights::host_paths},
+                                    {"networks", &Rights::networks}}) {
+    if (!flags.has(flag)) continue;
+    auto listed = listed_names(*flags.get(flag));
+    if (!listed) return refuse("--" + std::string(flag) + ": " + listed.error().message);
+    rights.*names = *std::move(listed);
+  }
+  TRY(validate(rights));
+  return rights;
+}
+
+Result<std::string> add_account(MasterQuery& master, const Flags& flags) {
+  const auto rights = asked_rights(flags);
+  TRY(rights);
+  const auto request = TokenRequest::of("account", flags.argument(), flags);
+  TRY(request);
+  std::string body;
+  JsonWriter json(body);
+  json.open_object();
+  json.key("name").text(flags.argument());
+  write_rights(*rights, json);
+  json.close();
+  TRY(account_answer(master, master.call("/accounts/set", body)));
+  return request->show(master);
+}
+
+Result<std::string> make_account_token(MasterQuery& master, const Flags& flags) {
+  const auto request = TokenRequest::of("account", flags.argument(), flags);
+  TRY(request);
+  return request->show(master);
+}
+
+Result<std::string> remove_account(MasterQuery& master, const Flags& flags) {
+  TRY(account_answer(master, master.call("/accounts/remove",
+                                         json_object({{"name", json_quoted(flags.argument())}}))));
+  return report_line("Removed the account " + flags.argument() + "; its tasks run on");
+}
+
+Result<std::string> revoke_secret(MasterQuery& master, const Flags& flags) {
+  TRY(account_answer(master, master.call("/accounts/revoke",
+                                         json_object({{"id", json_quoted(flags.argument())}}))));
+  return report_line("Revoked " + flags.argument());
+}
+
+std::vector<Flag> rights_flags() {
+  const auto names = [](std::string name, std::string value, const std::string& help) {
+    return Flag{.name = std::move(name),
+                .value = std::move(value),
+                .help = help + " At most 100, separated by commas.",
+                .standard = "none"};
+  };
+  std::vector<Flag> flags{
+      names("deploy", "NAMESPACES", "Change the services there, read their logs, and enter them."),
+      names("roles", "ROLES", "Run frameworks in these roles, and in those below."),
+      names("users", "USERS", "Run commands without an image, as these users of the machines."),
+      names("host-paths", "PATHS", "Mount exactly these paths of the machines."),
+      names("networks", "NAMES", "Use these networks of Docker or CNI."),
+      {.name = "privileged",
+       .help = "Let its tasks ask for anything, and so become root on the agents."},
+      {.name = "admin", .help = "Allow everything."},
+      {.name = "viewer", .help = "Read states, but no logs or files."},
+      {.name = "metrics", .help = "Read only the metrics of masters and agents."}};
+  for (Flag& flag : token_flags("1")) flags.push_back(std::move(flag));
+  return flags;
+}
+
+}  // namespace
+
+std::vector<Command> account_commands() {
+  return {command_of<show_accounts>({.command = "account",
+                                     .summary = "List accounts, their logins, and valid tokens.",
+                                     .flags = {json_flag()}}),
+          command_of<add_account>(
+              {.command = "account add",
+               .argument = "NAME",
+               .summary = "Add an account, and print a token for `meseta login`.",
+               .about = "An account that exists gets these rights in place of its own, and keeps "
+                        "its logins. Example: meseta account add ci --deploy shop",
+               .flags = rights_flags()}),
+          command_of<make_account_token>({.command = "account token",
+                                          .argument = "NAME",
+                                          .summary = "Print another token for an account.",
+                                          .flags = token_flags("1")}),
+          command_of<revoke_secret>(
+              {.command = "account revoke",
+               .argument = "ID",
+               .summary = "Revoke a login, or a token with the logins that it has made.",
+               .about = "Their connections end. `meseta account` lists the ids. Machines that have "
+                        "joined with a token stay."}),
+          command_of<remove_account>({.command = "account remove",
+                                      .argument = "NAME",
+                                      .summary = "Remove an account with its logins and tokens."})};
+}
+
+}  // namespace meseta::cli

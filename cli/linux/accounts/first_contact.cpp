@@ -1,0 +1,80 @@
+#include "cli/linux/accounts/first_contact.hpp"
+
+#include <array>
+#include <cstdio>
+
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/http_client.hpp"
+#include "engine/base/try.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kContactTimeout = seconds(5);
+
+Result<FirstContact> contact_master(const std::string& address, const std::string& fingerprint) {
+  const auto tls = Tls::load({.verify_server = false});
+  TRY(tls);
+  const auto client = HttpClient::of(address, {.tls = *tls}, {.answer = kContactTimeout});
+  TRY(client);
+  const auto answer = client->ask({.method = "GET", .path = "/authority"});
+  TRY(answer);
+  simdjson::dom::parser parser;
+  Json page;
+  if (answer->status != 200 || parser.parse(answer->body).get(page) != simdjson::SUCCESS)
+    return refuse(address + ": it is no master of `meseta init`");
+  // Another certificate behind the first would be trusted too.
+  const auto authority = accounts::first_certificate(text_in(page, "certificate"));
+  if (!authority || accounts::fingerprint_of(*authority).value_or("") != fingerprint)
+    return refuse(address + ": it belongs to another cluster than the token");
+  const auto store = accounts::store_named(text_in(page, "store"));
+  const std::int64_t time = integer_in(page, "time").value_or(0);
+  if (!store || time <= 0) return refuse(address + ": it is of a later release");
+  return FirstContact{address, *authority, *store, accounts::unix_now() - time};
+}
+
+}  // namespace
+
+Result<void> FirstContact::check_clock(std::int64_t seconds_max) const {
+  if (std::abs(clock_lead) <= seconds_max) return {};
+  return refuse("the clock of this machine is " +
+                readable_age(static_cast<double>(std::abs(clock_lead))) +
+                (clock_lead > 0 ? " ahead of" : " behind") + " that of the master " + master +
+                "; set both by NTP");
+}
+
+Flag token_master_flag() {
+  return {.name = "master",
+          .value = "HOST:PORT",
+          .help = "Address of a master, if those in the token cannot be reached from here.",
+          .standard = "those in the token"};
+}
+
+Result<accounts::Token> token_in(const Flags& flags) {
+  std::string text = flags.argument();
+  if (text == "-") {
+    std::array<char, 1'024> input{};
+    text.assign(input.data(), std::fread(input.data(), 1, input.size(), stdin));
+  }
+  auto token = accounts::parse_token(text);
+  TRY(token);
+  if (const auto given = flags.get("master")) {
+    if (!is_address(*given)) return invalid_value("--master", *given, "HOST:PORT");
+    token->masters = {*given};
+  }
+  return token;
+}
+
+Result<FirstContact> contact_cluster(const accounts::Token& token) {
+  std::vector<std::string> errors;
+  for (const std::string& address : token.masters) {
+    auto contact = contact_master(address, token.fingerprint);
+    if (contact) return contact;
+    errors.push_back(contact.error().message);
+  }
+  return refuse("cannot reach a master of the token: " + separated(errors, "; "));
+}
+
+}  // namespace meseta::cli

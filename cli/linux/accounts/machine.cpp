@@ -1,0 +1,68 @@
+// `meseta machine`: lists the machines that have joined, lets more in, and removes one.
+#include "cli/linux/accounts/account_commands.hpp"
+#include "cli/linux/accounts/token_request.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Result<std::string> show_machines(MasterQuery& master, const Flags& flags) {
+  const auto page = account_answer(master, master.get("/machines"));
+  TRY(page);
+  if (flags.has("json")) return shown_json(master.body());
+  TableRows rows;
+  int voters = 0;
+  for (const Json machine : list_in(*page, "machines")) {
+    const bool is_master = text_in(machine, "role") == "master";
+    const std::string member = text_in(machine, "etcd");
+    if (member == "voter") ++voters;
+    rows.push_back({text_in(machine, "name"),
+                    text_in(machine, "ip") + ":" + std::to_string(*integer_in(machine, "port")),
+                    !is_master                     ? "agent"
+                    : is_set(machine, "has_agent") ? "master, agent"
+                                                   : "master",
+                    member.empty() ? "-" : member});
+  }
+  if (voters == 2) complain("warning: two masters stop when either one does; add a third");
+  return sorted_table({"MACHINE", "ADDRESS", "RUNS", "ETCD"}, rows, 4);
+}
+
+Result<std::string> make_machine_token(MasterQuery& master, const Flags& flags) {
+  const std::string role = flags.argument().empty() ? "agent" : flags.argument();
+  if (role != "agent" && role != "master") return invalid_value("KIND", role, "agent or master");
+  const auto request = TokenRequest::of("role", role, flags);
+  TRY(request);
+  return request->show(master);
+}
+
+Result<std::string> remove_machine(MasterQuery& master, const Flags& flags) {
+  TRY(account_answer(master, master.call("/machines/remove",
+                                         json_object({{"name", json_quoted(flags.argument())}}))));
+  return report_line("Removed the machine " + flags.argument());
+}
+
+}  // namespace
+
+std::vector<Command> machine_commands() {
+  return {
+      command_of<show_machines>({.command = "machine",
+                                 .summary = "List the machines that have joined.",
+                                 .flags = {json_flag()}}),
+      command_of<make_machine_token>({.command = "machine token",
+                                      .argument = "KIND",
+                                      .argument_optional = true,
+                                      .summary = "Print a token for `meseta join`.",
+                                      .about = "KIND is agent, which is the default, or master.",
+                                      .flags = token_flags("any number of agents, or one master")}),
+      command_of<remove_machine>(
+          {.command = "machine remove",
+           .argument = "NAME",
+           .summary = "Remove a machine that is dead or must be locked out.",
+           .about = "Its secret is revoked, its agent is marked gone, and its etcd is no member "
+                    "any more. On a machine that works, use `meseta leave`."})};
+}
+
+}  // namespace meseta::cli

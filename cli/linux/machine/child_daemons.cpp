@@ -1,0 +1,123 @@
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <filesystem>
+#include <map>
+#include <thread>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/machine/machine_daemons.hpp"
+#include "cli/linux/machine/programs.hpp"
+#include "engine/base/try.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::uintmax_t kChildLogBytesMax = 64U << 20U;
+constexpr timespec kRestartPause{.tv_sec = 2, .tv_nsec = 0};
+constexpr std::chrono::milliseconds kEndPoll(10);
+constexpr int kEndPollsMax = 500;
+
+class ChildDaemons final : public MachineDaemons {
+ public:
+  explicit ChildDaemons(accounts::MachineFolder folder) : folder_(std::move(folder)) {}
+
+  Result<void> start(Part part) override {
+    if (children_.contains(part) && check(part)) return {};
+    const auto pid = start_program(command_of_part(part, folder_), log_of(part));
+    TRY(pid);
+    children_[part] = {.pid = *pid};
+    return {};
+  }
+
+  Result<void> check(Part part) override {
+    const auto found = children_.find(part);
+    if (found == children_.end() || !found->second.has_ended()) return {};
+    return refuse("the " + part_name(part) + " has ended: " +
+                  last_line_of(folder_.read(part_name(part) + ".log").value_or("")));
+  }
+
+  [[nodiscard]] std::string log_of(Part part) const override {
+    return folder_.file(part_name(part) + ".log");
+  }
+
+  // A master needs its etcd to let another one lead at once.
+  void stop() override {
+    for (auto child = children_.rbegin(); child != children_.rend(); ++child) {
+      Child& one = child->second;
+      for (int polls = 0; !one.has_ended(); ++polls) {
+        if (polls == 0 || polls == kEndPollsMax) kill(one.pid, polls == 0 ? SIGTERM : SIGKILL);
+        std::this_thread::sleep_for(kEndPoll);
+      }
+    }
+    children_.clear();
+  }
+
+  void supervise() override {
+    sigset_t signals;
+    sigemptyset(&signals);
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&signals, signal);
+    sigprocmask(SIG_BLOCK, &signals, nullptr);
+    while (!children_.empty() && sigtimedwait(&signals, nullptr, &kRestartPause) < 0) {
+      for (const Part part : kParts) look_after(part);
+    }
+    stop();
+  }
+
+ private:
+  struct Child {
+    int pid = 0;  // 0: it has ended.
+    int status = 0;
+
+    bool has_ended() {
+      if (pid != 0 && waitpid(pid, &status, WNOHANG) != 0) pid = 0;
+      return pid == 0;
+    }
+  };
+
+  // One that ends with 0 was stopped or removed on purpose.
+  void look_after(Part part) {
+    const std::string log = log_of(part);
+    std::error_code error;
+    if (std::filesystem::file_size(log, error) > kChildLogBytesMax && !error) {
+      std::filesystem::copy_file(log, log + ".1", std::filesystem::copy_options::overwrite_existing,
+                                 error);
+      std::filesystem::resize_file(log, 0, error);
+    }
+    const Result<void> runs = check(part);
+    if (runs) return;
+    complain(without_controls(runs.error().message));
+    if (children_[part].status == 0) {
+      children_.erase(part);
+    } else if (const auto started = start(part); !started) {
+      complain(started.error().message);
+    }
+  }
+
+  const accounts::MachineFolder folder_;
+  std::map<Part, Child> children_;
+};
+
+}  // namespace
+
+std::string part_name(Part part) {
+  return part == Part::Etcd ? "etcd" : part == Part::Master ? "master" : "agent";
+}
+
+std::vector<std::string> command_of_part(Part part, const accounts::MachineFolder& folder) {
+  if (part == Part::Etcd)
+    return {installed_program("etcd"), "--config-file", folder.file("master/etcd.yaml")};
+  const std::string name = part_name(part);
+  return {own_program(), name, "--config", folder.file(name + "/" + name + ".yaml")};
+}
+
+std::unique_ptr<MachineDaemons> child_daemons(const accounts::MachineFolder& folder) {
+  return std::make_unique<ChildDaemons>(folder);
+}
+
+}  // namespace meseta::cli

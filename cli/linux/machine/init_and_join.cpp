@@ -1,0 +1,230 @@
+// `meseta init` and `meseta join`. A first run that fails takes back what it has done.
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <csignal>
+
+#include "backends/linux/io/os/file_lock.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/machine/machine_files.hpp"
+#include "cli/linux/machine/machine_plan.hpp"
+#include "cli/linux/machine/machine_set_up.hpp"
+#include "cli/linux/machine/machine_start.hpp"
+#include "cli/linux/machine/welcome.hpp"
+#include "cli/linux/options/store_flags.hpp"
+#include "engine/base/try.hpp"
+#include "text/output_file.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+class MachineSetUp {
+ public:
+  MachineSetUp(const Flags& flags, accounts::MachineFolder folder, bool is_init)
+      : flags_(flags), folder_(std::move(folder)), is_init_(is_init) {}
+
+  [[nodiscard]] Result<void> run() {
+    TRY(read_token());
+    TRY(folder_.has("machine.json") ? take_record() : plan());
+    if (record_.has_units) TRY(check_units(folder_));
+    TRY(make_folder(folder_.path()));
+    const auto lock = try_lock(folder_.file("lock"));
+    TRY(lock);
+    daemons_ = record_.has_units ? unit_daemons(folder_) : child_daemons(folder_);
+    const bool runs_elsewhere = *lock == nullptr;
+    if (runs_elsewhere && (!record_.complete || flags_.has("recover")))
+      return refuse("another `meseta init` or `join` runs in " + folder_.path() +
+                    "; stop it first");
+    if (!runs_elsewhere && !record_.has_units) {
+      TRY(check_free_ports(record_));
+      TRY(write_file(folder_.file("pid"), std::to_string(getpid()) + "\n"));
+    }
+    const auto text = record_.complete ? go_on(runs_elsewhere) : complete();
+    if (text) static_cast<void>(print_out(*text, Met));
+    if (text && !runs_elsewhere) daemons_->supervise();
+    if (!record_.has_units) daemons_->stop();
+    TRY(text);
+    return {};
+  }
+
+ private:
+  [[nodiscard]] MachineStart steps() { return {flags_, folder_, record_, *daemons_}; }
+
+  [[nodiscard]] Result<void> read_token() {
+    if (flags_.argument().empty()) return {};
+    const auto token = token_in(flags_);
+    TRY(token);
+    if (token->kind == accounts::Token::Kind::Login)
+      return refuse("this token is for an account; use it with `meseta login`");
+    token_ = *token;
+    return {};
+  }
+
+  [[nodiscard]] Result<void> plan() {
+    if (flags_.has("recover")) return refuse("--recover: " + folder_.path() + " has no master");
+    if (!is_init_ && !token_) return refuse("missing TOKEN; `meseta machine token` prints one");
+    if (folder_.has("master") || folder_.has("ca.pem"))
+      return refuse("--dir: " + folder_.path() + " has other files; choose an empty folder");
+    if (!flags_.has("store")) TRY(store_access(flags_, {}));
+    if (token_) {
+      auto contact = contact_cluster(*token_);
+      TRY(contact);
+      invited_ = Invited{*token_, *std::move(contact)};
+    }
+    auto planned = plan_machine(flags_, invited_);
+    TRY(planned);
+    record_ = *std::move(planned);
+    return check_free_ports(record_);
+  }
+
+  [[nodiscard]] Result<void> take_record() {
+    auto stored = folder_.record();
+    TRY(stored);
+    record_ = *std::move(stored);
+    const auto own = folder_.read("ca.pem").and_then(accounts::fingerprint_of);
+    const bool is_other = token_ && (own ? *own != token_->fingerprint : record_.is_first);
+    const bool misfits =
+        record_.complete ? is_init_ && !record_.is_master : is_init_ != record_.is_first;
+    if (is_other || misfits) {
+      return refuse(folder_.path() + " is a machine of " + (is_other ? "another" : "a") +
+                    " cluster already; run `meseta leave` first");
+    }
+    if (token_ && token_->kind == accounts::Token::Kind::Master && !record_.is_master)
+      return refuse("this machine has joined as an agent; run `meseta leave` first");
+    if (flags_.has("recover") && (!record_.has_etcd() || !record_.complete))
+      return refuse("--recover is for a master with an etcd of its own");
+    if (!record_.has_units && !flags_.has("foreground") && !is_locked(folder_.file("lock")))
+      return refuse(folder_.path() + " was set up with --foreground; add that");
+    TRY(check_same_machine(flags_, folder_, record_));
+    if (own || record_.is_first) return {};
+    if (!token_) return refuse("missing TOKEN, as the join was interrupted");
+    return contact_cluster(*token_).map([&](const FirstContact& contact) {
+      invited_ = {*token_, contact};
+    });
+  }
+
+  [[nodiscard]] Result<std::string> first_start() {
+    TRY(folder_.save(record_));
+    TRY(make_machine_folders(folder_, record_));
+    if (invited_) TRY(folder_.write("ca.pem", invited_->contact.authority, true));
+    TRY(is_init_ ? steps().found_cluster() : steps().join_cluster(token_ ? token_->secret : ""));
+    std::string text = machine_report(folder_, record_);
+    if (is_init_) {
+      const auto login = log_admin_in(folder_, record_);
+      TRY(login);
+      const auto next = next_commands(folder_, record_);
+      TRY(next);
+      text += *login + *next;
+    }
+    record_.complete = true;
+    TRY(folder_.save(record_));
+    return text;
+  }
+
+  [[nodiscard]] Result<std::string> complete() {
+    const bool had_work = folder_.has("agent/work");
+    auto text = first_start();
+    if (text) return text;
+    // Only those that have joined have a certificate. A voter must leave before it stops.
+    if (!is_init_ && folder_.has("agent/agent.pem")) {
+      auto master = masters_as_machine(folder_, record_);
+      if (master && !master->call("/machines/leave") && master->status() != 401) {
+        return refuse(text.error().message +
+                      "; the machine has joined in part: run this again, or `meseta leave`");
+      }
+    }
+    daemons_->stop();
+    if (!had_work) remove_tree(folder_.file("agent/work"));
+    remove_machine_files(folder_, false);
+    return text;
+  }
+
+  [[nodiscard]] Result<std::string> go_on(bool runs_elsewhere) {
+    std::string text;
+    if (flags_.has("recover")) {
+      const auto others = steps().recover();
+      TRY(others);
+      text = "This is now the only master. Removed: " +
+             (others->empty() ? "none" : separated(*others, ", ")) +
+             ". Before such a machine starts Meseta again, run `meseta leave --force` there.\n";
+    } else if (!runs_elsewhere) {
+      TRY(steps().start_again());
+    }
+    const auto login = steps().await_work().and_then(
+        [&] { return is_init_ ? log_admin_in(folder_, record_) : Result<std::string>(); });
+    if (login) return text + machine_report(folder_, record_) + *login;
+    if (record_.has_units || runs_elsewhere) return login;
+    // It may wait for other machines, which need it as well.
+    complain(without_controls("warning: " + login.error().message));
+    return text;
+  }
+
+  const Flags& flags_;
+  const accounts::MachineFolder folder_;
+  const bool is_init_;
+  std::optional<accounts::Token> token_;
+  std::optional<Invited> invited_;
+  accounts::MachineRecord record_;
+  std::unique_ptr<MachineDaemons> daemons_;
+};
+
+template <bool IsInit>
+int set_up_machine(const Flags& flags) {
+  umask(022);
+  std::signal(SIGPIPE, SIG_IGN);
+  const auto done = machine_folder_in(flags).and_then([&](const accounts::MachineFolder& folder) {
+    return MachineSetUp(flags, folder, IsInit).run();
+  });
+  return done ? Met : bad_input(without_controls(done.error().message));
+}
+
+CommandLine init_line() {
+  CommandLine line = with_store_flags(
+      {.command = "init",
+       .summary = "Make this machine the first of a secure cluster.",
+       .about = "It makes the authority, certificates and secrets, starts a master and an agent, "
+                "logs you in as admin, and prints the commands for other machines. With etcd "
+                "installed, more masters can join. Running it again changes nothing, but logs you "
+                "in again if your login is lost.",
+       .flags = machine_plan_flags()});
+  std::erase_if(line.flags, [](const Flag& flag) { return flag.name == "store-tls"; });
+  line.flags.push_back({.name = "store",
+                        .value = "URL",
+                        .help = "ZooKeeper or etcd that exists, as for `meseta master`.",
+                        .standard = "an etcd on each master if that is installed, else SQLite"});
+  line.flags.push_back({.name = "recover",
+                        .help = "After most masters are lost for good: go on with this one alone, "
+                                "and remove the machines of all others."});
+  return line;
+}
+
+CommandLine join_line() {
+  CommandLine line{.command = "join",
+                   .argument = "TOKEN",
+                   .argument_optional = true,
+                   .summary = "Add this machine to a cluster, as an agent or as a master.",
+                   .about =
+                       "The token says which. `meseta init` and `meseta machine token` print "
+                       "one; `-` reads it from the standard input. A machine that has joined "
+                       "needs none to start again.",
+                   .flags = machine_plan_flags()};
+  line.flags.push_back(token_master_flag());
+  return line;
+}
+
+}  // namespace
+
+Command init_command() {
+  static const CommandLine kLine = init_line();
+  return {Purpose::Start, &kLine, set_up_machine<true>};
+}
+
+Command join_command() {
+  static const CommandLine kLine = join_line();
+  return {Purpose::Start, &kLine, set_up_machine<false>};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,122 @@
+// `meseta leave`: takes this machine out of its cluster.
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <thread>
+
+#include "backends/linux/accounts/account_entries.hpp"
+#include "backends/linux/io/os/file_lock.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/accounts/logins.hpp"
+#include "cli/linux/machine/machine_files.hpp"
+#include "cli/linux/machine/machine_plan.hpp"
+#include "cli/linux/machine/machine_set_up.hpp"
+#include "cli/linux/machine/machine_start.hpp"
+#include "cli/linux/machine/programs.hpp"
+#include "engine/base/try.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::chrono::milliseconds kStopPoll(20);
+constexpr int kStopPollsMax = 1'500;
+
+// Returns whether the cluster ends with this machine.
+Result<bool> tell_cluster(const accounts::MachineFolder& folder,
+                          const accounts::MachineRecord& record) {
+  const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
+  const accounts::Account* const own =
+      known ? known->find(accounts::machine_principal(record.name)) : nullptr;
+  if (own != nullptr && known->masters().size() == 1) {
+    const auto others = std::ranges::count_if(known->all, [&](const auto& entry) {
+      return entry.second->rights.role == accounts::Role::Agent;
+    });
+    if (others == 0) return true;
+    return refuse("this is the last master, and other machines need it");
+  }
+  if (!folder.has("credential.json") || !folder.has("ca.pem")) return false;
+  auto master = masters_as_machine(folder, record);
+  TRY(master);
+  const auto left = master->call("/machines/leave");
+  if (left || master->status() == 401) return false;  // The latter: it was removed before.
+  return refuse(left.error().message);
+}
+
+Result<void> stop_foreground(const accounts::MachineFolder& folder) {
+  const int pid = std::atoi(folder.read("pid").value_or("").c_str());
+  for (int polls = 0; is_locked(folder.file("lock")); ++polls) {
+    if (pid <= 1 || polls == kStopPollsMax || (polls == 0 && kill(pid, SIGTERM) != 0))
+      return refuse("`meseta init` or `join` still runs in " + folder.path() + "; stop it first");
+    std::this_thread::sleep_for(kStopPoll);
+  }
+  return {};
+}
+
+void forget_logins_of(const accounts::MachineFolder& folder) {
+  const auto authority = folder.read("ca.pem");
+  for (const std::string& login : stored_logins()) {
+    if (authority && accounts::MachineFolder(login).read("ca.pem").value_or("") == *authority)
+      forget_login(login);
+  }
+}
+
+Result<std::string> leave_cluster(const Flags& flags) {
+  const auto folder = machine_folder_in(flags);
+  TRY(folder);
+  if (!folder->has("machine.json"))
+    return refuse(folder->path() + " is no machine of a cluster; name the right one with --dir");
+  const auto record = folder->record();
+  TRY(record);
+  const auto ends = tell_cluster(*folder, *record);
+  if (!ends && !flags.has("force"))
+    return refuse(ends.error().message + "; --force leaves all the same");
+  if (record->has_units) unit_daemons(*folder)->stop();
+  TRY(stop_foreground(*folder));
+  if (folder->has("agent/work") && folder->has("agent/agent.yaml") &&
+      folder->has("agent/agent.pem")) {
+    std::vector<std::string> words = command_of_part(Part::Agent, *folder);
+    words.emplace_back("--recover=cleanup");
+    if (const auto ended = run_program({words}); !ended)
+      return refuse("cannot end the tasks: " + ended.error().message);
+  }
+  const bool deletes = flags.has("delete-data");
+  if (deletes && folder->has("agent/work") && remove_tree(folder->file("agent/work")) != 0)
+    return refuse("cannot remove all of " + folder->file("agent/work"));
+  if (ends.value_or(false)) forget_logins_of(*folder);
+  // A master that has left in order must not keep the keys of a cluster that goes on.
+  const std::string registry = remove_machine_files(*folder, ends.value_or(true) && !deletes);
+  std::string text =
+      record->name + (ends.value_or(false) ? " has left, and the cluster has ended.\n"
+                                           : " has left the cluster.\n");
+  if (!ends) text += "If the cluster goes on, run `meseta machine remove " + record->name + "`.\n";
+  if (folder->has("agent/work"))
+    text += "Volumes and sandboxes stay in " + folder->file("agent/work") + ".\n";
+  if (!registry.empty())
+    text += "The registry, its backups and the keys stay in " + registry + ".\n";
+  return text;
+}
+
+}  // namespace
+
+Command leave_command() {
+  static const CommandLine kLine{
+      .command = "leave",
+      .summary = "Take this machine out of its cluster, and end its tasks.",
+      .about =
+          "It undoes `meseta init` or `meseta join`, but keeps the volumes. To move services "
+          "away first, use `meseta drain`.",
+      .flags = {machine_folder_flag(),
+                {.name = "delete-data",
+                 .help = "Also delete volumes and sandboxes, and the registry of a last master."},
+                {.name = "force",
+                 .help = "Leave even if no master answers, or if this is the last one."}}};
+  return {Purpose::Start, &kLine, [](const Flags& flags) {
+            const auto text = leave_cluster(flags);
+            return text ? print_out(*text, Met) : bad_input(without_controls(text.error().message));
+          }};
+}
+
+}  // namespace meseta::cli

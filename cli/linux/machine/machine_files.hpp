@@ -1,0 +1,41 @@
+// Machine files are the keys and settings in the folder of a machine (accounts/machine_folder.hpp).
+//
+// A file that exists stays as it is, unless a function says otherwise. So each step can be
+// repeated, and an operator can edit master.yaml and agent.yaml.
+#pragma once
+
+#include <string>
+
+#include "backends/linux/accounts/machine_folder.hpp"
+#include "cli/flags/flags.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] Result<void> make_machine_folders(const accounts::MachineFolder& folder,
+                                                const accounts::MachineRecord& record);
+// Of the first master: the authorities, the key for secrets, and what --store names.
+[[nodiscard]] Result<void> make_cluster_keys(const Flags& flags,
+                                             const accounts::MachineFolder& folder,
+                                             const accounts::MachineRecord& record);
+[[nodiscard]] Result<void> write_daemon_settings(const Flags& flags,
+                                                 const accounts::MachineFolder& folder,
+                                                 const accounts::MachineRecord& record);
+// Refuses flags that differ from the files.
+[[nodiscard]] Result<void> check_same_files(const Flags& flags,
+                                            const accounts::MachineFolder& folder);
+
+struct EtcdStart {
+  std::string members;     // NAME=URL,...; empty: only this one.
+  bool is_new = false;     // Else a member that has lost its data does not found another cluster.
+  bool is_forced = false;  // It forgets all other members.
+};
+// The text of etcd.yaml.
+[[nodiscard]] std::string etcd_settings(const accounts::MachineFolder& folder,
+                                        const accounts::MachineRecord& record,
+                                        const EtcdStart& start);
+
+// Removes all but the agent's work, which has the volumes. With `keeps_master` the master's folder
+// only gets another name, which is returned.
+std::string remove_machine_files(const accounts::MachineFolder& folder, bool keeps_master);
+
+}  // namespace meseta::cli

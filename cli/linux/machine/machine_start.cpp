@@ -1,0 +1,271 @@
+#include "cli/linux/machine/machine_start.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+#include "backends/linux/accounts/account_entries.hpp"
+#include "backends/linux/accounts/etcd_member.hpp"
+#include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/accounts/ticket.hpp"
+#include "backends/linux/daemon/accounts/machine_calls.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "cli/linux/accounts/logins.hpp"
+#include "cli/linux/accounts/token_request.hpp"
+#include "cli/linux/machine/machine_files.hpp"
+#include "cli/linux/machine/machine_plan.hpp"
+#include "cli/linux/machine/programs.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "text/output_file.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kStepTimeout = seconds(60);
+constexpr std::chrono::milliseconds kStepPause(50);
+
+// A master also knows of the others by its copy of the accounts.
+accounts::Names known_masters(const accounts::MachineFolder& folder,
+                              const accounts::MachineRecord& record) {
+  const auto copy = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
+  const accounts::Names masters = copy ? notice_of(*copy).masters : accounts::Names();
+  return masters.empty() ? folder.masters(record) : masters;
+}
+
+Result<void> check_page(const accounts::MachineFolder& folder, const std::string& address,
+                        const std::string& path) {
+  const auto tls = Tls::load({.authorities = folder.file("ca.pem")});
+  TRY(tls);
+  const auto client = HttpClient::of(address, {.tls = *tls}, {.answer = seconds(2)});
+  TRY(client);
+  const auto answer = client->ask({.method = "GET", .path = path});
+  TRY(answer);
+  if (answer->status == 200) return {};
+  return refuse(answer->body.substr(0, answer->body.find('\n')));
+}
+
+}  // namespace
+
+Result<MasterQuery> masters_as_authority(const accounts::MachineFolder& folder,
+                                         const accounts::MachineRecord& record) {
+  const auto authority = folder.authority();
+  TRY(authority);
+  auto caller = folder.caller("");
+  TRY(caller);
+  caller->ticket = [signer = *authority] {
+    return accounts::authority_header(signer, accounts::unix_now()).value_or("");
+  };
+  return MasterQuery::at(known_masters(folder, record), *std::move(caller), seconds(30));
+}
+
+Result<MasterQuery> masters_as_machine(const accounts::MachineFolder& folder,
+                                       const accounts::MachineRecord& record) {
+  return folder.machine_caller().map([&](const Caller& caller) {
+    return MasterQuery::at(known_masters(folder, record), caller, seconds(30));
+  });
+}
+
+Result<void> MachineStart::await(Part part, const std::function<Result<void>()>& works) const {
+  for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kStepPause)) {
+    const Result<void> state = works();
+    if (state) return {};
+    TRY(daemons.check(part));
+    if (watch.elapsed() < kStepTimeout) continue;
+    return refuse("the " + part_name(part) + " does not work after 60 s: " + state.error().message +
+                  (record.complete || record.has_units ? "; see " + daemons.log_of(part) : ""));
+  }
+}
+
+Result<void> MachineStart::await_page(Part part, const std::string& path) const {
+  const std::string ip = listening_ip(record) == "0.0.0.0" ? "127.0.0.1" : record.place.ip;
+  const int port = record.place.port + (part == Part::Agent ? 1 : 0);
+  return await(part, [&] { return check_page(folder, ip + ":" + std::to_string(port), path); });
+}
+
+Result<void> MachineStart::await_etcd() const {
+  return await(Part::Etcd, [&]() -> Result<void> {
+    const auto etcd = accounts::EtcdMember::of(folder, record);
+    TRY(etcd);
+    const auto status = etcd->status();
+    TRY(status);
+    if (status->has_leader) return {};
+    return refuse("most of its members do not run; start them, or see --recover of `meseta init`");
+  });
+}
+
+Result<void> MachineStart::enroll(const std::string& token_secret) const {
+  if (!folder.has("credential.json")) {
+    TRY(folder.write("credential.json",
+                     credential_text(accounts::machine_principal(record.name), new_secret())));
+  }
+  simdjson::dom::parser parser;
+  Json credential;
+  if (parser.parse(folder.read("credential.json").value_or("")).get(credential) !=
+      simdjson::SUCCESS)
+    return refuse(folder.file("credential.json") + ": it is damaged");
+  const auto key = folder.public_key("agent/agent");
+  TRY(key);
+  std::string body;
+  JsonWriter json(body);
+  json.open_object();
+  json.key("token").text(token_secret);
+  json.key("secret").text(text_in(credential, "secret"));
+  json.key("name").text(record.name);
+  json.key("public_key").text(*key);
+  write_machine(record.place, json);
+  json.close();
+  auto master = masters_as_machine(folder, record);
+  TRY(master);
+  const auto joined = master->call("/machines/join", body);
+  TRY(joined);
+  if ((text_in(*joined, "role") == "master") != record.is_master)
+    return refuse("the token is for another kind of machine");
+  for (const std::string name : accounts::kSharedMasterFiles) {
+    const std::string text = text_in(object_in(*joined, "files"), name);
+    if (!text.empty() && !folder.has("master/" + name)) TRY(folder.write("master/" + name, text));
+  }
+  record.masters = texts_in(*joined, "masters");
+  return folder.write("agent/agent.pem", text_in(*joined, "certificate"));
+}
+
+Result<void> MachineStart::become_voter() const {
+  auto master = masters_as_machine(folder, record);
+  TRY(master);
+  std::string obstacle;
+  for (const planning::Stopwatch watch; watch.elapsed() < kStepTimeout;
+       std::this_thread::sleep_for(2 * kStepPause)) {
+    const auto step = master->call("/machines/member");
+    TRY(step);
+    const std::string state = text_in(*step, "etcd");
+    if (state == "voter") return {};
+    obstacle = text_in(*step, "obstacle");
+    if (state != "learner") continue;
+    if (obstacle.empty()) {
+      obstacle = "it has not reached the other members, or they cannot reach " +
+                 record.place.peer_url() + "; open the port of each master + 3";
+    }
+    if (folder.has("master/etcd.yaml")) {
+      TRY(daemons.check(Part::Etcd));
+      continue;
+    }
+    accounts::Names members;
+    for (const auto& [url, name] : members_in(*step, "members"))
+      members.push_back((url == record.place.peer_url() ? record.name : value_text(name)) + "=" +
+                        url);
+    TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {separated(members, ",")})));
+    TRY(daemons.start(Part::Etcd));
+  }
+  return refuse("etcd is no member after 60 s: " + obstacle +
+                (obstacle.ends_with("unhealthy cluster")
+                     ? "; first start each master that is down, or run `meseta machine remove`"
+                     : ""));
+}
+
+Result<void> MachineStart::finish() const {
+  TRY(folder.save(record));
+  if (record.place.has_agent) TRY(daemons.start(Part::Agent));
+  TRY(await_work());
+  auto master = masters_as_machine(folder, record);
+  TRY(master);
+  if (record.is_master) TRY(master->call("/machines/reach", R"({"part": "master"})"));
+  if (record.place.has_agent) TRY(master->call("/machines/reach", R"({"part": "agent"})"));
+  return {};
+}
+
+Result<void> MachineStart::found_cluster() const {
+  TRY(make_cluster_keys(flags, folder, record));
+  TRY(folder.renew_master(record, accounts::unix_now()));
+  TRY(write_daemon_settings(flags, folder, record));
+  if (record.has_etcd()) {
+    TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {.is_new = true})));
+    TRY(daemons.start(Part::Etcd));
+    TRY(await_etcd());
+    TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {})));
+  }
+  TRY(daemons.start(Part::Master));
+  TRY(await_page(Part::Master, "/leaderz"));
+  auto master = masters_as_authority(folder, record);
+  TRY(master);
+  const auto machines = master->get("/machines");
+  TRY(machines);
+  std::string secret;
+  if (list_in(*machines, "machines").empty()) {
+    const auto token = TokenRequest{"role", "master"}.send(*master).and_then(accounts::parse_token);
+    TRY(token);
+    secret = token->secret;
+  } else if (!folder.has("credential.json")) {
+    return refuse("--store: another cluster has its registry there; choose another path");
+  }
+  TRY(enroll(secret));
+  return finish();
+}
+
+Result<void> MachineStart::join_cluster(const std::string& token_secret) const {
+  // It may be a voter already, without which the cluster has no leader.
+  if (folder.has("master/etcd.yaml")) TRY(daemons.start(Part::Etcd));
+  TRY(write_daemon_settings(flags, folder, record));
+  TRY(enroll(token_secret));
+  if (record.is_master) {
+    TRY(folder.renew_master(record, accounts::unix_now()));
+    if (record.has_etcd()) TRY(become_voter());
+    TRY(daemons.start(Part::Master));
+  }
+  return finish();
+}
+
+Result<void> MachineStart::start_again() const {
+  if (record.is_master) {
+    TRY(folder.renew_master(record, accounts::unix_now()));
+    if (record.has_etcd()) TRY(daemons.start(Part::Etcd));
+    TRY(daemons.start(Part::Master));
+  }
+  return record.place.has_agent ? daemons.start(Part::Agent) : Result<void>();
+}
+
+Result<void> MachineStart::await_work() const {
+  if (record.has_etcd()) TRY(await_etcd());
+  if (record.is_master) TRY(await_page(Part::Master, "/readyz"));
+  return record.place.has_agent ? await_page(Part::Agent, "/readyz") : Result<void>();
+}
+
+Result<accounts::Names> MachineStart::recover() const {
+  for (const std::string& address : known_masters(folder, record)) {
+    if (check_page(folder, address, "/leaderz"))
+      return refuse("--recover: " + address + " leads, so there is nothing to recover");
+  }
+  daemons.stop();
+  TRY(folder.renew_master(record, accounts::unix_now()));
+  {
+    // The flag is in a file of its own, as each later start with it would drop the members again.
+    const accounts::MachineFolder forced(folder.file("master/recovery"));
+    TRY(make_folder(forced.file("master")));
+    TRY(forced.write("master/etcd.yaml", etcd_settings(folder, record, {.is_forced = true})));
+    const auto alone = child_daemons(forced);
+    const auto led = alone->start(Part::Etcd).and_then([&] {
+      return MachineStart{flags, folder, record, *alone}.await_etcd();
+    });
+    alone->stop();
+    remove_tree(forced.path());
+    TRY(led);
+  }
+  TRY(start_again());
+  TRY(await_page(Part::Master, "/leaderz"));
+  auto master = masters_as_authority(folder, record);
+  TRY(master);
+  const auto page = master->get("/machines");
+  TRY(page);
+  accounts::Names others;
+  for (const Json machine : list_in(*page, "machines")) {
+    if (text_in(machine, "role") == "master" && text_in(machine, "name") != record.name)
+      others.push_back(text_in(machine, "name"));
+  }
+  for (const std::string& name : others)
+    TRY(master->call("/machines/remove", json_object({{"name", json_quoted(name)}})));
+  return others;
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,32 @@
+// Programs are the processes that `meseta init`, `join` and `leave` start.
+//
+// They get no variable that sets a flag, and end when this process does.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] std::string own_program();
+// Its path. Empty: it is not installed.
+[[nodiscard]] std::string installed_program(const std::string& name);
+
+// In a session of its own, so that Ctrl-C does not reach it. Returns the process id.
+[[nodiscard]] Result<int> start_program(const std::vector<std::string>& words,
+                                        const std::string& log_file);
+
+struct ProgramRun {
+  std::vector<std::string> words;
+  std::string input = {};  // At most a few KB.
+  std::string user = {};   // Empty: the own one.
+};
+// Returns its output. Unless the status is 0, an error has the last line of that.
+[[nodiscard]] Result<std::string> run_program(const ProgramRun& run);
+
+[[nodiscard]] std::string last_line_of(std::string text);
+
+}  // namespace meseta::cli

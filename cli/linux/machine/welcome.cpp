@@ -1,0 +1,99 @@
+#include "cli/linux/machine/welcome.hpp"
+
+#include <unistd.h>
+
+#include <cstdlib>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/accounts/logins.hpp"
+#include "cli/linux/accounts/token_request.hpp"
+#include "cli/linux/machine/machine_start.hpp"
+#include "cli/linux/machine/programs.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+bool has_working_admin(const accounts::MachineFolder& folder) {
+  for (const std::string& login : stored_logins()) {
+    if (accounts::MachineFolder(login).read("ca.pem").value_or("") !=
+        folder.read("ca.pem").value_or(""))
+      continue;
+    auto master = masters_of_login(login);
+    if (master && master->get("/accounts")) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+Result<std::string> log_admin_in(const accounts::MachineFolder& folder,
+                                 const accounts::MachineRecord& record) {
+  if (has_working_admin(folder)) return "";
+  auto master = masters_as_authority(folder, record);
+  TRY(master);
+  TRY(master->call("/accounts/set", R"({"name": "admin", "role": "admin"})"));
+  const TokenRequest request{"account", "admin"};
+  const auto token = request.send(*master).and_then(accounts::parse_token);
+  TRY(token);
+  const auto login = log_in({*token});
+  if (!login) {
+    return "You are not logged in (" + login.error().message + "). To become admin, run:\n" +
+           "    meseta login " + to_text(*token) + "\n";
+  }
+  std::string text = "You are logged in as " + login_name(*login) + ".\n";
+  const char* const caller = std::getenv("SUDO_USER");
+  if (geteuid() != 0 || caller == nullptr || std::string_view(caller) == "root") return text;
+  const auto also = request.send(*master).and_then([&](const std::string& word) {
+    return run_program({.words = {own_program(), "login", "-"}, .input = word, .user = caller});
+  });
+  if (!also)
+    complain("warning: " + std::string(caller) + " is not logged in: " + also.error().message);
+  return text;
+}
+
+std::string machine_report(const accounts::MachineFolder& folder,
+                           const accounts::MachineRecord& record) {
+  accounts::Names parts;
+  if (record.is_master) parts.push_back("a master at https://" + record.place.master_address());
+  if (record.place.has_agent) {
+    const std::string settings = folder.read("agent/agent.yaml").value_or("");
+    parts.emplace_back(settings.find("docker,") == std::string::npos ? "an agent without Docker"
+                                                                     : "an agent with Docker");
+  }
+  std::string text = record.name + " runs " + separated(parts, " and ") + ".\n";
+  if (record.is_master && record.store == accounts::StoreKind::Folder) {
+    text +=
+        "etcd was not installed, so the registry is in SQLite, and no other master can join. "
+        "Tasks run on while this one is down.\n";
+  }
+  if (record.has_etcd() && record.masters.size() == 2 && !record.complete)
+    text += "Two masters stop when either one does. Add a third.\n";
+  if (record.place.has_agent && geteuid() != 0)
+    text += "Without root, a task without an image runs as you, and can read the keys.\n";
+  return text;
+}
+
+Result<std::string> next_commands(const accounts::MachineFolder& folder,
+                                  const accounts::MachineRecord& record) {
+  auto master = masters_as_authority(folder, record);
+  TRY(master);
+  std::string text;
+  const auto add_line = [&](const std::string& role) {
+    return TokenRequest{"role", role}.send(*master).map(
+        [&](const std::string& token) { text += "    meseta join " + token + "\n"; });
+  };
+  text += "\nTo add agents, run this on each within a day:\n";
+  TRY(add_line("agent"));
+  if (record.store != accounts::StoreKind::Folder) {
+    text += "For three masters, run one of these on each of two machines instead:\n";
+    TRY(add_line("master"));
+    TRY(add_line("master"));
+  }
+  return text +
+         "To let a person or a CI job deploy:\n    meseta account add NAME --deploy NAMESPACE\n" +
+         "Keep a copy of " + folder.file("master/secrets.key") + ": backups need it.\n";
+}
+
+}  // namespace meseta::cli
