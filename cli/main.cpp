@@ -4,6 +4,7 @@
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/convert/convert.hpp"
 #include "cli/linux/daemons/serve.hpp"
+#include "cli/linux/doctor/doctor.hpp"
 #include "cli/linux/external/check_external.hpp"
 #include "cli/linux/external/fault.hpp"
 #include "cli/linux/external/serve_command.hpp"
@@ -26,7 +27,8 @@ int main(int argc, char** argv) {
     return *status;
   }
   for (const std::vector<cli::Command>& group :
-       {std::vector{cli::init_command(), cli::join_command(), cli::leave_command()},
+       {std::vector{cli::init_command(), cli::join_command(), cli::leave_command(),
+                    cli::doctor_command()},
         cli::login_commands(), cli::account_commands(), cli::machine_commands()}) {
     for (const cli::Command& command : group) cli::add_command(command);
   }

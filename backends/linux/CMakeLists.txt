@@ -21,7 +21,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     io/client/* io/coordination/* io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
                     io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect
                     io/net/request_pipeline io/net/socket_file io/net/tls
-                    io/os/access_list io/os/machine io/os/network_namespace io/os/signal_name io/os/temporary_folder
+                    io/os/access_list io/os/machine io/os/network_namespace io/os/programs io/os/signal_name io/os/temporary_folder
                     services/* !services/folder/services_scheduler !services/folder/state_folder
                     daemon/election/* daemon/scenario/* daemon/web/* daemon/why/* daemon/usage/usage_folder daemon/usage/usage_writer
                     daemon/process/* !daemon/process/daemon !daemon/process/local_master !daemon/process/agent_transport

@@ -41,6 +41,53 @@ groups:
           summary: "{{ $labels.instance }} cannot use ZooKeeper or etcd"
           description: "It cannot lead. Look for store_unavailable in its log."
 
+      - alert: MesetaStoreFilling
+        expr: meseta_master_store_bytes / meseta_master_store_quota_bytes > 0.7
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The etcd of {{ $labels.instance }} has used {{ $value | humanizePercentage }} of its quota"
+          description: "At the quota no master can lead. Compact and defragment it, or raise --quota-backend-bytes."
+
+      - alert: MesetaStoreNotCompacted
+        expr: meseta_master_store_uncompacted_revisions > 10000 and meseta_master_uptime_seconds > 3 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The etcd of {{ $labels.instance }} has never been compacted"
+          description: "It will fill up. Start it with --auto-compaction-retention 1h."
+
+      - alert: MesetaBackupOld
+        expr: time() - meseta_backup_timestamp_seconds > 3 * 3600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has made no backup for three hours"
+          description: "Look for upkeep_failed in its log."
+
+      - alert: MesetaSecretsKeysDiffer
+        expr: max(meseta_master_secrets_key_id) - min(meseta_master_secrets_key_id) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The masters have different keys for secrets"
+          description: "A failover can lock namespaces. Give all masters the same --secrets-key."
+
+      - alert: MesetaClockOff
+        expr: abs(meseta_clock_timestamp_seconds - timestamp(meseta_clock_timestamp_seconds)) > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from that of Prometheus by {{ $value | humanizeDuration }}"
+          description: "Let both machines follow NTP."
+
+      - alert: MesetaVersionsDiffer
+        expr: count(count by (version) (meseta_version_info)) > 1
+        for: 50m
+        labels: {severity: info}
+        annotations:
+          summary: "Masters and agents have different versions"
+          description: "Finish the upgrade. `meseta doctor` lists them."
+
       # In its last 14 days, or in the last quarter of a shorter life.
       - alert: MesetaCertificateExpiresSoon
         expr: 0 < meseta_certificate_end_timestamp_seconds - time() < clamp_max((meseta_certificate_end_timestamp_seconds - meseta_certificate_start_timestamp_seconds) / 4, 14 * 86400)

@@ -32,6 +32,12 @@ TROUBLE = {
     "LeaderChangesOften": {"meseta_master_elected": "1 0 " * 30 + "1"},
     "LeaderUnknown": {"meseta_master_leader_known": "0+0x60"},
     "StoreUnavailable": {"meseta_master_store_available": "0+0x60"},
+    "StoreFilling": {"meseta_master_store_bytes": "71+0x60", "meseta_master_store_quota_bytes": "100+0x60"},
+    "StoreNotCompacted": {"meseta_master_store_uncompacted_revisions": "20000+9x60", "meseta_master_uptime_seconds": "9000+60x60"},
+    "BackupOld": {"meseta_backup_timestamp_seconds": "-9000+0x60"},
+    "SecretsKeysDiffer": {"meseta_master_secrets_key_id": "7+0x60", 'meseta_master_secrets_key_id{instance="b"}': "0+0x60"},
+    "ClockOff": {"meseta_clock_timestamp_seconds": "40+60x60", 'meseta_clock_timestamp_seconds{instance="right"}': "0+60x60"},
+    "VersionsDiffer": {'meseta_version_info{version="a"}': "1+0x60", 'meseta_version_info{version="b"}': "1+0x60"},
     "CertificateExpiresSoon": {START: "-8000000+0x60", END: "1000000+0x60",
                                START + '{instance="short-lived"}': "0+0x60", END + '{instance="short-lived"}': "86400+0x60",
                                START + '{instance="long-lived"}': "-30000000+0x60", END + '{instance="long-lived"}': "1300000+0x60"},
@@ -104,9 +110,9 @@ class Monitoring(unittest.TestCase):
         panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
         targets = [target for panel in panels for target in panel["targets"]]
         queries = [target["expr"].replace("$__rate_interval", "5m") for target in targets]
-        # Without its condition each rule has a result. This cluster has no certificates.
+        # Without its condition each rule has a result. This cluster has no certificates, no etcd and no backups.
         queries += [re.sub(r"^absent| (==|>) [\d.]+$", "", rule["query"]) for rule in prometheus.rules()
-                    if not SECURITY_METRIC.search(rule["query"])]
+                    if not SECURITY_METRIC.search(rule["query"]) and not re.search("store_(bytes|uncompacted)|backup", rule["query"])]
         for query in queries:
             with self.subTest(query):  # traffic_test.py has containers with networks.
                 wait_until(lambda query=query: prometheus.query(query) or "container_network_bytes_total" in query, 10)

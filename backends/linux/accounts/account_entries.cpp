@@ -113,6 +113,10 @@ Result<Machine> machine_in(Json object) {
                  text_in(object, "agent_id")};
 }
 
+bool is_account_entry(std::string_view name) {
+  return name == "accounts" || name.starts_with("accounts/");
+}
+
 Result<Accounts> accounts_in(const RegistryEntries& entries) {
   Accounts accounts;
   simdjson::dom::parser parser;

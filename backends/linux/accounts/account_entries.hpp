@@ -12,6 +12,7 @@
 
 namespace meseta::accounts {
 
+[[nodiscard]] bool is_account_entry(std::string_view name);
 // Without such entries there are no accounts, and the revision is 0.
 [[nodiscard]] Result<Accounts> accounts_in(const RegistryEntries& entries);
 // Empty if only the revision differs.

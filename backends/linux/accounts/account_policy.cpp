@@ -34,11 +34,12 @@ Names owners_of(const Account& account) {
 
 bool permits(const Accounts& accounts, const AccessRequest& request) {
   const auto action = action_named(request.action);
-  if (!request.principal || !action) return false;
-  const std::string_view principal = *request.principal;
+  if (!action) return false;
+  const std::string_view principal = request.principal.value_or("");
   const std::string_view object = request.object.value_or("");
   if (principal == kAuthorityPrincipal) return true;
-  if (principal.starts_with(kNamespacePrefix)) {
+  // Each client has a principal. A namespace from before the accounts can have none.
+  if (principal.empty() || principal.starts_with(kNamespacePrefix)) {
     return action == Action::RunTasks || is_on_role(*action) ||
            (object_kind(*action) == ObjectKind::Principal && object == principal);
   }

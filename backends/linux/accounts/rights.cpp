@@ -133,4 +133,28 @@ Result<Rights> rights_in(Json object) {
   return rights;
 }
 
+Result<Rights> team_rights_in(Json object) {
+  Rights rights{.role = Role::Team, .by_flag = true};
+  if (!object.is_object()) return refuse("expected an object such as {\"namespaces\": [\"shop\"]}");
+  for (const auto& [key, value] : members_in(object, "")) {
+    if (key == "privileged") {
+      if (value.get(rights.privileged) != simdjson::SUCCESS)
+        return refuse(key + ": expected true or false");
+      continue;
+    }
+    const auto* const list = std::ranges::find(kGrantedLists, key, &GrantedList::key);
+    if (list == kGrantedLists.end()) {
+      return refuse(quote_input(key) +
+                    ": expected namespaces, roles, users, host_paths, networks or privileged");
+    }
+    const auto is_text = [](Json one) { return one.is_string(); };
+    if (!value.is_array() || !std::ranges::all_of(list_in(value, ""), is_text))
+      return refuse(key + ": expected a list of texts");
+    rights.*list->names = texts_in(value, "");
+    const auto valid = check_granted(*list, rights.*list->names);
+    if (!valid) return refuse(key + ": " + valid.error().message);
+  }
+  return rights;
+}
+
 }  // namespace meseta::accounts

@@ -42,6 +42,7 @@ struct Rights {
   Names host_paths;
   Names networks;
   bool privileged = false;
+  bool by_flag = false;  // They are those of --teams, not of an account.
 
   // Also the roles below, and the role that has the name of one of its namespaces.
   [[nodiscard]] bool has_role(std::string_view name) const;
@@ -59,6 +60,8 @@ struct Rights {
 // As keys of an open object.
 void write_rights(const Rights& rights, JsonWriter& json);
 [[nodiscard]] Result<Rights> rights_in(Json object);
+// Those of one principal in --teams. Errors begin with the key.
+[[nodiscard]] Result<Rights> team_rights_in(Json object);
 void write_names(std::string_view key, const Names& names, JsonWriter& json);
 
 }  // namespace meseta::accounts

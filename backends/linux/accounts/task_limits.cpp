@@ -15,8 +15,12 @@ namespace meseta::accounts {
 
 namespace {
 
-tl::unexpected<Refusal> not_granted(const std::string& what, const std::string& flag) {
-  return refuse(what + " needs a grant of an admin: " + flag + " of `meseta account add`");
+tl::unexpected<Refusal> not_granted(const Rights& rights, const std::string& what,
+                                    const std::string& flag) {
+  std::string key = flag.substr(2);
+  std::ranges::replace(key, '-', '_');
+  return refuse(what + " needs a grant of an admin: " +
+                (rights.by_flag ? key + " in --teams" : flag + " of `meseta account add`"));
 }
 
 Result<void> check_user(const Rights& rights, const std::string& image, const std::string& user) {
@@ -26,26 +30,27 @@ Result<void> check_user(const Rights& rights, const std::string& image, const st
                   separated(rights.users, " or ") + ", not as " + quote_input(user) +
                   "; name that user, or an image");
   }
-  return not_granted("a command without an image runs on the machine, which", "--users");
+  return not_granted(rights, "a command without an image runs on the machine, which", "--users");
 }
 
 // The fetcher runs on the machine, and other schemes read its files or start its programs.
-Result<void> check_uri(const std::string& uri) {
+Result<void> check_uri(const Rights& rights, const std::string& uri) {
   for (const char* const scheme : {"http://", "https://", "ftp://", "ftps://"}) {
     if (uri.starts_with(scheme)) return {};
   }
-  return not_granted("uris: another place than a server of HTTP or FTP", "--privileged");
+  return not_granted(rights, "uris: another place than a server of HTTP or FTP", "--privileged");
 }
 
 Result<void> check_mounted_path(const Rights& rights, const std::string& path) {
   if (has_name(rights.host_paths, path.substr(0, path.find_last_not_of('/') + 1))) return {};
-  return not_granted("volumes: the path " + quote_input(path) + " of the machine", "--host-paths");
+  return not_granted(rights, "volumes: the path " + quote_input(path) + " of the machine",
+                     "--host-paths");
 }
 
 Result<void> check_network(const Rights& rights, const std::string& name) {
   const bool is_standard = name.empty() || name == "host" || name == "bridge" || name == "none";
   if (is_standard || has_name(rights.networks, name)) return {};
-  return not_granted("the network " + quote_input(name), "--networks");
+  return not_granted(rights, "the network " + quote_input(name), "--networks");
 }
 
 Result<void> check_volume(const Rights& rights, const api::Container::Volume& volume,
@@ -55,10 +60,11 @@ Result<void> check_volume(const Rights& rights, const api::Container::Volume& vo
   if (volume.from == From::Host && volume.propagation != api::Container::Volume::Propagation::Both)
     return check_mounted_path(rights, volume.path);
   if (volume.from != From::Sandbox && volume.from != From::Parent)
-    return not_granted("volumes: a named or propagating volume", "--privileged");
+    return not_granted(rights, "volumes: a named or propagating volume", "--privileged");
   // The engine follows links as root, and an archive or another task can have made one.
   if (!in_docker || has_name(linkless, volume.path)) return {};
-  return not_granted("volumes: with Docker, a part of the sandbox that is no persistent volume",
+  return not_granted(rights,
+                     "volumes: with Docker, a part of the sandbox that is no persistent volume",
                      "--privileged");
 }
 
@@ -73,13 +79,13 @@ Result<void> check_container(const Rights& rights, const api::Container& wants,
       {wants.seccomp_unconfined || !wants.seccomp.empty(), "linux_info.seccomp"},
       {!wants.limits.empty(), "rlimit_info"}};
   for (const auto& [asked, field] : privileges) {
-    if (asked) return not_granted("container." + std::string(field), "--privileged");
+    if (asked) return not_granted(rights, "container." + std::string(field), "--privileged");
   }
   TRY(check_network(rights, wants.docker.network));
   for (const auto& network : wants.networks) {
     // Of CNI, also `bridge` is a network that an operator has named.
     if (network.name != "host" && !has_name(rights.networks, network.name))
-      return not_granted("the network " + quote_input(network.name), "--networks");
+      return not_granted(rights, "the network " + quote_input(network.name), "--networks");
   }
   for (const auto& volume : wants.volumes)
     TRY(check_volume(rights, volume, persistent, wants.type == api::Container::Type::Docker));
@@ -109,14 +115,14 @@ Result<void> check_process(const Rights& rights, const FrameworkInfo& framework,
   }
   TRY(check_container(rights, wants, persistent));
   for (const auto& file : api::command_of(process).value_or(api::Command()).files)
-    TRY(check_uri(file.uri));
+    TRY(check_uri(rights, file.uri));
   return {};
 }
 
 class LaunchLimiter {
  public:
-  LaunchLimiter(const Account* account, const FrameworkInfo& framework)
-      : account_(account), framework_(framework) {}
+  LaunchLimiter(const Account* account, const FrameworkInfo& framework, bool is_namespace)
+      : account_(account), framework_(framework), is_namespace_(is_namespace) {}
 
   void limit(Ref<TaskInfo>& sent, const Ref<ExecutorInfo>& executor) const {
     if (!sent->resources) return;  // It could not be read, and the master refuses it.
@@ -143,12 +149,8 @@ class LaunchLimiter {
   }
 
  private:
-  [[nodiscard]] bool is_namespace() const {
-    return framework_.principal.view().starts_with(kNamespacePrefix);
-  }
-
   [[nodiscard]] Result<void> check(const TaskInfo& process) const {
-    if (is_namespace()) return {};
+    if (is_namespace_) return {};
     if (account_ == nullptr) return refuse("the principal of the framework has no account");
     return check_process(account_->rights, framework_, process);
   }
@@ -160,6 +162,7 @@ class LaunchLimiter {
 
   const Account* account_;
   const FrameworkInfo& framework_;
+  const bool is_namespace_;
 };
 
 bool is_unlimited(const Rights& rights) { return rights.role == Role::Admin || rights.privileged; }
@@ -176,15 +179,14 @@ Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
                    one->user.empty() ? own_user : one->user));
   }
   for (const services::Volume& volume : task.volumes) TRY(check_mounted_path(rights, volume.host));
-  for (const std::string& uri : task.uris) TRY(check_uri(uri));
+  for (const std::string& uri : task.uris) TRY(check_uri(rights, uri));
   return check_network(rights, task.network);
 }
 
-void limit_launches(const Accounts& accounts, const FrameworkInfo& framework,
+void limit_launches(const Account* account, const FrameworkInfo& framework, bool is_namespace,
                     std::vector<Operation>& operations) {
-  const Account* const account = accounts.find(framework.principal.view());
-  if (account != nullptr && is_unlimited(account->rights)) return;
-  const LaunchLimiter limiter(account, framework);
+  if (!is_namespace && account != nullptr && is_unlimited(account->rights)) return;
+  const LaunchLimiter limiter(account, framework, is_namespace);
   for (Operation& operation : operations) {
     if (auto* const launch = std::get_if<Operation::Launch>(&operation.content)) {
       for (Ref<TaskInfo>& task : launch->tasks) limiter.limit(task, Ref(task->executor));

@@ -22,8 +22,9 @@ namespace meseta::accounts {
 [[nodiscard]] Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
                                          const std::string& user);
 
-// A task that is refused becomes an invalid one, whose payload says why.
-void limit_launches(const Accounts& accounts, const FrameworkInfo& framework,
+// A task that is refused becomes an invalid one, whose payload says why. `account` is that of the
+// framework's principal, or null.
+void limit_launches(const Account* account, const FrameworkInfo& framework, bool is_namespace,
                     std::vector<Operation>& operations);
 
 }  // namespace meseta::accounts

@@ -39,6 +39,7 @@ Result<HttpResponse> TaskOutput::ask(const std::string& framework, const std::st
 Result<TaskOutput::Part> TaskOutput::read(File file, const std::string& range) const {
   const auto part = ask((file == File::Stdout ? "stdout&" : "stderr&") + range);
   TRY(part);
+  denied_ = part->status == 401 || part->status == 403;
   if (part->status != 200) return refuse(part->body.substr(0, part->body.find('\n')));
   const auto answer = parse_json(part->body);
   const JsonValue* const data = answer ? answer->find("data") : nullptr;

@@ -34,6 +34,8 @@ class TaskOutput {
   void follow(const std::atomic<bool>& ended);
   // The same until the framework has no container on the agent, or `patience` is over.
   void follow_executor(const std::string& agent_path, Duration patience);
+  // The agent has refused the caller at the latest read.
+  [[nodiscard]] bool denied() const { return denied_; }
 
  private:
   struct Part {
@@ -52,6 +54,7 @@ class TaskOutput {
   std::string executor_;
   std::string member_;
   std::array<std::size_t, 2> printed_{};  // The offset in each file up to which it was copied.
+  mutable bool denied_ = false;
 };
 
 }  // namespace meseta::cli

@@ -21,6 +21,7 @@
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "cli/linux/options/store_flags.hpp"
+#include "cli/linux/options/team_flags.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "modules/loader/modules.hpp"
@@ -115,7 +116,7 @@ const CommandLine& master_line() {
            .about =
                "Agents and frameworks connect to the same port. Ctrl-C stops the master. If it is "
                "started again with the same --work-dir, it continues where it stopped.",
-           .flags = {kConfig, machine_dir_flag(), kStandby, log_dir_flag()},
+           .flags = {kConfig, machine_dir_flag(), teams_flag(), kStandby, log_dir_flag()},
            .configurable = true},
           "Modules"),
       master_kind().table, master_kind().options)));
@@ -131,7 +132,8 @@ const CommandLine& agent_line() {
                .about =
                    "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
                    "started again with the same --work-dir recovers them.",
-               .flags = {kConfig, machine_dir_flag(), kMaster, kRecover, log_dir_flag()},
+               .flags = {kConfig, machine_dir_flag(), teams_flag(), kMaster, kRecover,
+                         log_dir_flag()},
                .configurable = true},
               "Modules"),
           agent_kind().table, agent_kind().options))));
@@ -224,6 +226,8 @@ int master(const Flags& flags) {
   if (!options) return refused_flag(flags, options.error());
   options->standby = flags.has("standby");
   leave_access_to_accounts(*options);
+  if (const auto added = add_teams(flags, accounts::Server::Master, *options); !added)
+    return refused_flag(flags, added.error());
   if (const auto fits = check_store_choice(flags, *options); !fits)
     return refused_flag(flags, fits.error());
   return serve(flags, "master", *std::move(options));
@@ -238,6 +242,8 @@ int clean_up(const Daemon::Options& options) {
 int agent(const Flags& flags) {
   auto options = options_of(flags, agent_kind(), agent_line());
   if (!options) return refused_flag(flags, options.error());
+  if (const auto added = add_teams(flags, accounts::Server::Agent, *options); !added)
+    return refused_flag(flags, added.error());
   const std::string recover = flags.get("recover").value_or("reconnect");
   if (recover == "cleanup") return clean_up(*options);
   if (recover != "reconnect") {

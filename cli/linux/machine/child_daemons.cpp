@@ -8,9 +8,9 @@
 #include <map>
 #include <thread>
 
+#include "backends/linux/io/os/programs.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/machine/machine_daemons.hpp"
-#include "cli/linux/machine/programs.hpp"
 #include "engine/base/try.hpp"
 #include "text/screen.hpp"
 

@@ -7,6 +7,7 @@
 #include "backends/linux/io/os/file_lock.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/machine/first_registry.hpp"
 #include "cli/linux/machine/machine_files.hpp"
 #include "cli/linux/machine/machine_plan.hpp"
 #include "cli/linux/machine/machine_set_up.hpp"
@@ -77,6 +78,7 @@ class MachineSetUp {
     auto planned = plan_machine(flags_, invited_);
     TRY(planned);
     record_ = *std::move(planned);
+    TRY(check_first_registry(flags_));
     return check_free_ports(record_);
   }
 
@@ -94,6 +96,8 @@ class MachineSetUp {
     }
     if (token_ && token_->kind == accounts::Token::Kind::Master && !record_.is_master)
       return refuse("this machine has joined as an agent; run `meseta leave` first");
+    if (flags_.has("from") && record_.complete && !folder_.has("master/first.backup"))
+      return refuse("--from is for a new cluster; this one takes `meseta registry restore`");
     if (flags_.has("recover") && (!record_.has_etcd() || !record_.complete))
       return refuse("--recover is for a master with an etcd of its own");
     if (!record_.has_units && !flags_.has("foreground") && !is_locked(folder_.file("lock")))
@@ -126,8 +130,12 @@ class MachineSetUp {
 
   [[nodiscard]] Result<std::string> complete() {
     const bool had_work = folder_.has("agent/work");
+    const std::string settings = "\n" + folder_.read("agent/agent.yaml").value_or("");
     auto text = first_start();
     if (text) return text;
+    // To leave would end the tasks that the agent has brought along.
+    if (settings.find("\nwork_dir:") != std::string::npos)
+      return refuse(text.error().message + "; the tasks in its work_dir run on: run this again");
     // Only those that have joined have a certificate. A voter must leave before it stops.
     if (!is_init_ && folder_.has("agent/agent.pem")) {
       auto master = masters_as_machine(folder_, record_);
@@ -195,6 +203,14 @@ CommandLine init_line() {
                         .value = "URL",
                         .help = "ZooKeeper or etcd that exists, as for `meseta master`.",
                         .standard = "an etcd on each master if that is installed, else SQLite"});
+  line.flags.push_back({.name = "from",
+                        .value = "BACKUP",
+                        .help = "Begin with the registry in this backup, without its accounts.",
+                        .standard = "an empty one"});
+  line.flags.push_back({.name = "secrets-key",
+                        .value = "FILE",
+                        .help = "Key for the secrets of services, such as that of the backup.",
+                        .standard = "a new one"});
   line.flags.push_back({.name = "recover",
                         .help = "After most masters are lost for good: go on with this one alone, "
                                 "and remove the machines of all others."});

@@ -123,8 +123,12 @@ Result<void> make_cluster_keys(const Flags& flags, const MachineFolder& folder,
   TRY(make_authority(folder, "cluster", "ca.pem", "master/ca.key"));
   if (record.has_etcd())
     TRY(make_authority(folder, "store", "master/store-ca.pem", "master/store-ca.key"));
-  return write_once(folder, "master/secrets.key",
-                    accounts::new_token_secret() + accounts::new_token_secret() + "\n");
+  const auto given = flags.get("secrets-key");
+  const Result<std::string> key =
+      given ? DiskFiles().read(*given)
+            : accounts::new_token_secret() + accounts::new_token_secret() + "\n";
+  TRY(key);
+  return write_once(folder, "master/secrets.key", *key);
 }
 
 Result<void> write_daemon_settings(const Flags& flags, const MachineFolder& folder,
@@ -143,6 +147,12 @@ Result<void> check_same_files(const Flags& flags, const MachineFolder& folder) {
       continue;
     }
     return refuse("--" + name + ": the agent has others; edit " + folder.file("agent/agent.yaml"));
+  }
+  if (const auto key = folder.read("master/secrets.key");
+      key && flags.has("secrets-key") &&
+      DiskFiles().read(flags.get("secrets-key").value_or("")).value_or("") != *key) {
+    return refuse("--secrets-key: the master has another; see " +
+                  folder.file("master/secrets.key"));
   }
   const auto kept = folder.read("master/given-store.url");
   if (!kept || !flags.has("store") || given_store_url(flags).value_or("") == *kept) return {};

@@ -14,8 +14,8 @@
 #include "backends/linux/io/coordination/coordinator.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/machine.hpp"
+#include "backends/linux/io/os/programs.hpp"
 #include "cli/linux/machine/machine_files.hpp"
-#include "cli/linux/machine/programs.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {

@@ -10,12 +10,13 @@
 #include "backends/linux/accounts/ticket.hpp"
 #include "backends/linux/daemon/accounts/machine_calls.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/programs.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "cli/linux/accounts/logins.hpp"
 #include "cli/linux/accounts/token_request.hpp"
+#include "cli/linux/machine/first_registry.hpp"
 #include "cli/linux/machine/machine_files.hpp"
 #include "cli/linux/machine/machine_plan.hpp"
-#include "cli/linux/machine/programs.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -186,6 +187,7 @@ Result<void> MachineStart::found_cluster() const {
     TRY(await_etcd());
     TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {})));
   }
+  TRY(restore_first_registry(flags, folder, record));
   TRY(daemons.start(Part::Master));
   TRY(await_page(Part::Master, "/leaderz"));
   auto master = masters_as_authority(folder, record);

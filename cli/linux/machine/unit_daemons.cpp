@@ -6,8 +6,8 @@
 #include <cstring>
 #include <filesystem>
 
+#include "backends/linux/io/os/programs.hpp"
 #include "cli/linux/machine/machine_daemons.hpp"
-#include "cli/linux/machine/programs.hpp"
 #include "engine/base/try.hpp"
 #include "text/output_file.hpp"
 

@@ -4,11 +4,11 @@
 
 #include <cstdlib>
 
+#include "backends/linux/io/os/programs.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/accounts/logins.hpp"
 #include "cli/linux/accounts/token_request.hpp"
 #include "cli/linux/machine/machine_start.hpp"
-#include "cli/linux/machine/programs.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {

@@ -1,10 +1,14 @@
 #include "cli/linux/mesos/mesos_programs.hpp"
 
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
 #include <cstdlib>
 #include <utility>
 
+#include "backends/linux/io/coordination/store_url.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
 #include "cli/flags/flag_text.hpp"
@@ -78,6 +82,18 @@ Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Fla
   return flags.add(*line.find("insecure"), "true", "");
 }
 
+// A file in which the output is saved needs the password. A terminal or a log must not get it.
+std::string without_password(const std::string& name, const std::string& value) {
+  const auto url = parse_store_url(value);
+  struct stat output {};
+  if (!url || url->password.empty() ||
+      (fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode)))
+    return value;
+  complain("warning: the login in --" + name +
+           " is left out; redirect the output to a file for it");
+  return url->shown();
+}
+
 std::string config_text(const CommandLine& line, const Flags& flags) {
   std::string text;
   for (const Flag& flag : line.flags) {
@@ -85,7 +101,7 @@ std::string config_text(const CommandLine& line, const Flags& flags) {
     if (!value || flag.name == "config") continue;
     const bool is_bool = *value == "true" || *value == "false";
     text += boost::replace_all_copy(flag.name, "-", "_") + ": " +
-            (is_bool ? *value : json_quoted(*value)) + "\n";
+            (is_bool ? *value : json_quoted(without_password(flag.name, *value))) + "\n";
   }
   return text;
 }

@@ -1,32 +1,11 @@
 #include "cli/linux/options/machine_flags.hpp"
 
-#include <map>
-
 #include "backends/linux/accounts/account_policy.hpp"
-#include "backends/linux/accounts/machine_folder.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
 namespace {
-
-using FlagValues = std::map<std::string, std::string>;
-
-FlagValues store_values(const accounts::MachineFolder& folder,
-                        const accounts::MachineRecord& record) {
-  if (record.store == accounts::StoreKind::Folder) return {};
-  if (record.has_etcd()) {
-    return {{"store", "etcd://" + record.etcd_address() + "/meseta"},
-            {"store-ca-file", folder.file("master/store-ca.pem")},
-            {"store-cert-file", folder.file("master/store.pem")},
-            {"store-key-file", folder.file("master/store.key")}};
-  }
-  FlagValues values{{"store", "file://" + folder.file("master/given-store.url")}};
-  for (const std::string name : {"store-ca-file", "store-cert-file", "store-key-file"}) {
-    if (folder.has("master/given-" + name)) values[name] = folder.file("master/given-" + name);
-  }
-  return values;
-}
 
 FlagValues master_values(const accounts::MachineFolder& folder,
                          const accounts::MachineRecord& record) {
@@ -54,6 +33,22 @@ FlagValues agent_values(const accounts::MachineFolder& folder,
 }
 
 }  // namespace
+
+FlagValues store_values(const accounts::MachineFolder& folder,
+                        const accounts::MachineRecord& record) {
+  if (record.store == accounts::StoreKind::Folder) return {};
+  if (record.has_etcd()) {
+    return {{"store", "etcd://" + record.etcd_address() + "/meseta"},
+            {"store-ca-file", folder.file("master/store-ca.pem")},
+            {"store-cert-file", folder.file("master/store.pem")},
+            {"store-key-file", folder.file("master/store.key")}};
+  }
+  FlagValues values{{"store", "file://" + folder.file("master/given-store.url")}};
+  for (const std::string name : {"store-ca-file", "store-cert-file", "store-key-file"}) {
+    if (folder.has("master/given-" + name)) values[name] = folder.file("master/given-" + name);
+  }
+  return values;
+}
 
 Flag machine_dir_flag() {
   return {.name = "machine-dir",
@@ -85,8 +80,9 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
                  {"ssl-ca-file", folder.file("ca.pem")},
                  {"authenticate-http-readonly", "true"},
                  {"authenticate-http-readwrite", "true"}});
-  for (const char* const name : {"credentials", "http-credentials", "http-authenticators",
-                                 "standby", "ssl-verify-server-cert", "ssl-require-client-cert"}) {
+  for (const char* const name :
+       {"credentials", "http-credentials", "http-authenticators", "standby", "teams",
+        "ssl-verify-server-cert", "ssl-require-client-cert"}) {
     values[name] = "";
   }
   for (const auto& [name, value] : values) {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "backends/linux/accounts/account_entries.hpp"
 #include "backends/linux/daemon/endpoints/operators/settings_json.hpp"
 #include "backends/linux/io/store/backup_file.hpp"
 #include "backends/linux/io/store/held_framework.hpp"
@@ -116,6 +117,22 @@ std::string what_waits(const std::set<std::string>& spaces, const HeldMaintenanc
   return text;
 }
 
+std::string accounts_of_backup(const RegistryEntries& entries) {
+  std::vector<std::string> people;
+  std::size_t machines = 0;
+  const auto stored = accounts::accounts_in(entries).value_or(accounts::Accounts());
+  for (const auto& [principal, account] : stored.all) {
+    if (is_machine(account->rights.role)) ++machines;
+    if (!is_machine(account->rights.role)) people.push_back(principal);
+  }
+  if (stored.all.empty()) return "";
+  return "\nAccounts and machines stay as they are if the next leader still has its accounts.json. "
+         "Otherwise all secrets of the backup work again: those of " +
+         counted(machines, "machine") + ", and of " + without_controls(separated(people, ", ")) +
+         ". Then revoke again what was revoked since, and run `meseta leave --force` and `meseta "
+         "join` on the machines that have joined since.";
+}
+
 Result<std::string> restore_registry(const Flags& flags) {
   if (looks_like_url(flags.argument())) {
     return refuse("FILE must be a path; expected `meseta registry restore FILE PLACE`");
@@ -132,7 +149,8 @@ Result<std::string> restore_registry(const Flags& flags) {
                                               "jobs since the backup are not made up.";
   hold_folder_frameworks(content->records);
   TRY(fill_target(places->front(), *content, flags));
-  return "Restored " + registry_summary(*content) + " to " + places->front().name() + rest;
+  return "Restored " + registry_summary(*content) + " to " + places->front().name() + rest +
+         accounts_of_backup(content->entries);
 }
 
 Result<std::string> copy_registry(const Flags& flags) {

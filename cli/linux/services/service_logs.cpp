@@ -33,8 +33,9 @@ class PrefixedOutput {
     const bool is_quiet = ++quiet_rounds_ > kQuietRoundsMax;
     done = !logs.follow || (task.ended && is_quiet);
     print(done || task.ended || is_quiet);
+    denial = !fetched && output_ && output_->denied() ? fetched.error().message : "";
     // A task has no output before it has started, and none if its launch has failed.
-    if (!fetched && done && !task.failed)
+    if (!fetched && done && !task.failed && denial.empty())
       complain(without_controls(task.id + ": " + fetched.error().message));
   }
 
@@ -49,6 +50,7 @@ class PrefixedOutput {
 
   ServiceTask task;
   bool done = false;
+  std::string denial;  // Of the agent, at the latest read.
 
  private:
   Result<void> fetch(MasterQuery& master, const ServiceLogs& logs, bool is_first) {
@@ -136,6 +138,10 @@ Result<bool> print_service_logs(MasterQuery& master, const ServiceLogs& logs) {
       if (!output.done && !output.is_forgotten()) kept[id] = std::move(output);
     }
     if (std::fflush(stdout) != 0) return refuse("cannot write the output");
+    for (const auto& [id, output] : kept) {
+      if (is_first && !output.denial.empty())
+        return refuse(without_controls(id + ": " + output.denial));
+    }
     if (!logs.follow) return true;
     outputs = std::move(kept);
     std::this_thread::sleep_for(kServiceLogsPause);

@@ -5,9 +5,8 @@
 #include <utility>
 
 #include "backends/linux/accounts/etcd_member.hpp"
-#include "backends/linux/daemon/election/leader_lock.hpp"
+#include "backends/linux/io/os/programs.hpp"
 #include "backends/linux/io/store/backup_file.hpp"
-#include "backends/linux/io/store/folder_registry.hpp"
 #include "backends/linux/io/store/remote_registry.hpp"
 #include "engine/base/try.hpp"
 #include "text/utc_time.hpp"
@@ -30,7 +29,6 @@ struct MasterUpkeep::Round {
   const std::int64_t now = unix_now();
   bool renewed = false;
   std::int64_t backup_at = 0;
-  std::int64_t store_bytes = 0;
   bool shrunk = false;
   Names failures = {};
 
@@ -49,7 +47,6 @@ struct MasterUpkeep::Round {
     TRY(etcd);
     const auto status = etcd->status();
     TRY(status);
-    store_bytes = status->bytes;
     const bool wasteful = status->bytes > std::max(2 * status->used_bytes, kShrunkBytesMin);
     if (!status->is_full && (!wasteful || !has_turn(*etcd))) return {};
     TRY(etcd->shrink(*status));
@@ -65,18 +62,18 @@ struct MasterUpkeep::Round {
     return slot % 2 == 0 && (*members)[slot / 2].name == options.record.name;
   }
 
-  [[nodiscard]] Result<RegistryContent> registry() const {
+  [[nodiscard]] Result<void> save_registry(const std::string& file) const {
+    // A process that closes a file of its own database loses the locks that SQLite has on it.
     if (options.store.url.servers.empty()) {
-      const std::uint32_t lock = latest_leader_lock(options.work);
-      return FolderRegistry({.folder = options.work,
-                             .replaced = lock,
-                             .next_lock = leader_lock_path(options.work, lock + 1),
-                             .log = {.alone = true}})
-          .read();
+      TRY(run_program({{"/proc/self/exe", "registry", "backup", options.work, file}}));
+      return {};
     }
     const auto store = Coordinator::of(options.store);
     TRY(store);
-    return RemoteRegistry(*store, {.place = options.store.url.shown()}).read();
+    const auto content = RemoteRegistry(*store, {.place = options.store.url.shown()}).read();
+    TRY(content);
+    if (content->entries.empty()) return refuse("the registry is empty");
+    return write_backup(file, *content);
   }
 
   Result<void> back_up() {
@@ -92,13 +89,10 @@ struct MasterUpkeep::Round {
     std::ranges::sort(times);
     backup_at = times.empty() ? 0 : times.back();
     if (now < backup_at + kBackupSeconds) return {};
-    const auto content = registry();
-    TRY(content);
-    if (content->entries.empty()) return refuse("the registry is empty");
     const auto path = [&](std::int64_t made) {
       return folder + utc_text(made * 1'000'000'000) + std::string(kBackupSuffix);
     };
-    TRY(write_backup(path(now), *content));
+    TRY(save_registry(path(now)));
     backup_at = now;
     for (std::size_t i = 0; i + kBackupsMax <= times.size(); ++i)
       std::filesystem::remove(path(times[i]), error);
@@ -124,7 +118,6 @@ void MasterUpkeep::look() {
         }
         failures_ = round->failures;
         backup_at_ = round->backup_at;
-        store_bytes_ = round->store_bytes;
         reactor_.after(seconds(kUpkeepSeconds), [this] { look(); });
       });
 }
@@ -133,9 +126,6 @@ void MasterUpkeep::write(MetricWriter& out) const {
   out.add({"machine/backup_secs", "backup_timestamp_seconds",
            "Unix time of the latest backup of the registry on this machine, or 0."},
           {}, static_cast<std::uint64_t>(backup_at_));
-  if (!options_.record.has_etcd()) return;
-  out.add({"machine/etcd_bytes", "etcd_bytes", "Size of the database of this machine's etcd."}, {},
-          static_cast<std::uint64_t>(store_bytes_));
 }
 
 }  // namespace meseta::accounts

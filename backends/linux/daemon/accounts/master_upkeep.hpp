@@ -39,7 +39,6 @@ class MasterUpkeep {
   EventLog& log_;
   const Options options_;
   std::int64_t backup_at_ = 0;
-  std::int64_t store_bytes_ = 0;
   Names failures_;  // Of the latest round, so that each is logged once.
 };
 

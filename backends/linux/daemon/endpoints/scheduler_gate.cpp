@@ -7,6 +7,7 @@
 #include "api/status_executor.hpp"
 #include "backends/linux/accounts/account_policy.hpp"
 #include "backends/linux/accounts/task_limits.hpp"
+#include "backends/linux/accounts/teams.hpp"
 #include "backends/linux/containers/hooks/task_hooks.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
@@ -169,6 +170,24 @@ void SchedulerGate::Session::set_info(Ref<FrameworkInfo> info, api::EventFormat 
   subscriber_.format = format;
 }
 
+namespace {
+
+void limit_for_teams(const SchedulerGate::Options& with, const Ref<FrameworkInfo>& info,
+                     Accept& accept) {
+  const std::string_view principal = info->principal.view();
+  const bool is_space = is_namespace(info);
+  if (with.accounts != nullptr) {
+    const auto all = with.accounts->get();
+    return accounts::limit_launches(all->find(principal), *info, is_space, accept.operations);
+  }
+  if (with.teams == nullptr) return;
+  const accounts::Account* const team =
+      accounts::team_of(*with.teams, principal, is_space ? info->name.view() : "");
+  if (team != nullptr) accounts::limit_launches(team, *info, is_space, accept.operations);
+}
+
+}  // namespace
+
 Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
   const Options& with = gate_.options_;
   if (auto* const request = std::get_if<RequestOffers>(&call.content)) {
@@ -181,8 +200,7 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
     return refuse("request.services: only a namespace of the cluster declares services");
   if (auto* const accept = std::get_if<Accept>(&call.content)) {
     if (with.hook != nullptr) decorate_tasks(*with.hook, call.framework, info_, *accept);
-    if (with.accounts != nullptr)
-      accounts::limit_launches(*with.accounts->get(), *info_, accept->operations);
+    limit_for_teams(with, info_, *accept);
     if (with.agents.has_older()) {
       api::fields::refuse_for_older_agents([&with](AgentId id) { return with.agents.is_older(id); },
                                            accept->operations);

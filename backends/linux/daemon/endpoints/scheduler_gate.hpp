@@ -27,7 +27,8 @@ namespace meseta {
 class SchedulerTap;
 namespace accounts {
 class AccountPolicy;
-}
+struct Accounts;
+}  // namespace accounts
 
 // Without a tap each call arrives. Unanswered: it arrives, but its HTTP answer is lost.
 enum class CallFate : std::uint8_t { Arrives, Lost, Unanswered };
@@ -49,6 +50,7 @@ class SchedulerGate {
     SchedulerTap* tap = nullptr;
     ListedRoles roles;
     const accounts::AccountPolicy* accounts = nullptr;
+    const accounts::Accounts* teams = nullptr;
   };
   struct Objection {
     std::string message;

@@ -94,6 +94,10 @@ void EngineObserver::log_event(const Event& event) {
                         {{"agent", to_string(event.as<AgentRegistered>().agent)}});
     case kind_of<AgentRefused>:
       return log_refusal(event.as<AgentRefused>());
+    case kind_of<ShutdownAgent>:
+      if (master_.leading()) return;
+      return log_.write(LogLevel::Warning, "agent_shut_down",
+                        {{"why", event.as<ShutdownAgent>().reason.str()}});
     case kind_of<RegisterAgent>:
       return log_denied_reservations(log_, master_, event);
     case kind_of<OperationUpdate>: {

@@ -94,6 +94,18 @@ void warn_of_task_acls(const DaemonOptions& options, EventLog& log) {
               "of frameworks, put it in the --acls of the masters"}});
 }
 
+void warn_of_teams(const DaemonOptions& options, EventLog& log) {
+  const Security& security = options.security;
+  if (!options.master.empty() || !security.can_authenticate() || security.teams ||
+      security.accounts || security.any_secret) {
+    return;
+  }
+  log.write(LogLevel::Warning, "teams_not_apart",
+            {{"why",
+              "each principal that may start a task can reach the machines and the secrets of "
+              "others; limit them with --teams, or trust all of them with --teams {}"}});
+}
+
 }  // namespace
 
 Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
@@ -163,6 +175,7 @@ Result<void> Daemon::begin() {
   TRY(add_gate());
   TRY(add_agents());
   warn_of_task_acls(options_, log_);
+  warn_of_teams(options_, log_);
   TRY(add_frameworks());
   if (local_master_) return local_master_->run([this](Epoch epoch) { announce_leader(epoch); });
   announce_leader(RemoteMaster::kEpoch);
@@ -224,8 +237,7 @@ Result<void> Daemon::listen() {
                        [this](MetricWriter& out) {
                          security_watch_.write(out);
                          messenger_->write_metrics(out);
-                         if (local_master_ && gate_ != nullptr)
-                           local_master_->gate()->upkeep().write(out);
+                         if (local_master_) local_master_->write_upkeep(out);
                        },
                    .subscribers_max = options_.subscribers_max,
                    .completed_executors_max = options_.completed_executors_max,
@@ -358,12 +370,22 @@ void Daemon::admit(HttpRequest& head, const Authenticator::Identity& identity,
   HttpServer::Admission admission{.refusal = {}};
   if (identity) {
     head.principal = *identity;
-    admission = this->admission(head);
+    admission.refusal = refusal_for_team(head);
+    if (!admission.refusal) admission = this->admission(head);
   } else {
     admission.refusal = identity.error();
   }
   if (admission.refusal) log_refusal(log_, head, *admission.refusal);
   decided(admission);
+}
+
+std::optional<HttpResponse> Daemon::refusal_for_team(HttpRequest& head) const {
+  const auto& teams = options_.security.teams;
+  if (!teams || !head.principal || teams->find(*head.principal) == nullptr) return std::nullopt;
+  if (!local_master_) head.owners = std::make_shared<const accounts::Names>(1, *head.principal);
+  const auto server = local_master_ ? accounts::Server::Master : accounts::Server::Agent;
+  if (admits(server, route_of(head.path), accounts::Role::Team)) return std::nullopt;
+  return refused(403, "Not authorized: a principal of --teams may not use this route");
 }
 
 HttpServer::Admission Daemon::admission(const HttpRequest& head) {

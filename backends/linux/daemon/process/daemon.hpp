@@ -75,6 +75,8 @@ class Daemon {
   void admit(HttpRequest& head, const Authenticator::Identity& identity,
              const std::function<void(HttpServer::Admission)>& decided);
   // Whether to read the body of a request.
+  // On an agent it also limits the request to the tasks of that team.
+  [[nodiscard]] std::optional<HttpResponse> refusal_for_team(HttpRequest& head) const;
   [[nodiscard]] HttpServer::Admission admission(const HttpRequest& head);
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
   void show(std::string_view path, const HttpRequest& request,

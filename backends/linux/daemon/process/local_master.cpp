@@ -7,6 +7,7 @@
 #include "backends/linux/daemon/accounts/master_gate.hpp"
 #include "backends/linux/daemon/election/master_candidate.hpp"
 #include "backends/linux/daemon/endpoints/v0/v0_schedulers.hpp"
+#include "backends/linux/daemon/process/readiness_watch.hpp"
 #include "backends/linux/daemon/usage/usage_recorder.hpp"
 #include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/io/store/cluster_identity.hpp"
@@ -177,8 +178,15 @@ MasterStatus LocalMaster::status() const {
           .v0_authentications = v0_ ? v0_->authentications() : 0};
 }
 
+void LocalMaster::write_upkeep(MetricWriter& out) const {
+  if (readiness_) readiness_->write(out);
+  if (gate_) gate_->upkeep().write(out);
+}
+
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   elected_ = std::move(elected);
+  readiness_ = std::make_unique<ReadinessWatch>(services_.reactor, services_.log, options_.store,
+                                                secrets_key_of(options_));
   if (!options_.secrets_key.empty()) {
     const auto key = secrets_key_of(options_).provide();
     if (!key) return refuse("--secrets-key: " + key.error().message);

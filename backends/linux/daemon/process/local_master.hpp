@@ -23,6 +23,8 @@ namespace meseta {
 
 class MasterCandidate;
 class MasterNamespaces;
+class MetricWriter;
+class ReadinessWatch;
 class ServicesEndpoint;
 class UsageRecorder;
 class V0Schedulers;
@@ -39,6 +41,7 @@ class LocalMaster {
 
   [[nodiscard]] NodeId node() const { return node_; }
   [[nodiscard]] MasterStatus status() const;
+  void write_upkeep(MetricWriter& out) const;
 
   // Takes part in the election. `elected` is called with each epoch in which this master leads.
   [[nodiscard]] Result<void> run(std::function<void(Epoch)> elected);
@@ -87,6 +90,7 @@ class LocalMaster {
   std::unique_ptr<MasterNamespaces> namespaces_;
   std::unique_ptr<ServicesEndpoint> services_api_;
   std::unique_ptr<accounts::MasterGate> gate_;
+  std::unique_ptr<ReadinessWatch> readiness_;
   std::unique_ptr<V0Schedulers> v0_;           // Null if that protocol is off.
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
   std::shared_ptr<UsageRecorder> usage_;       // Null without a folder for it.

@@ -42,7 +42,8 @@ struct StoreAccess {
 
 class Coordinator {
  public:
-  static constexpr std::size_t kPartBytesMax = 512U << 10U;
+  // Some sites lower the jute.maxbuffer of ZooKeeper to 256 KB.
+  static constexpr std::size_t kPartBytesMax = 192U << 10U;
   static constexpr std::size_t kRemovalsMax = 100;  // Of one commit.
 
   struct Head {

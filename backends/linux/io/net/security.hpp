@@ -14,7 +14,8 @@ namespace meseta {
 
 namespace accounts {
 class AccountPolicy;
-}
+struct Accounts;
+}  // namespace accounts
 
 struct Security {
   Credentials credentials;  // Principals and secrets of all clients.
@@ -44,6 +45,7 @@ struct Security {
   // That of `meseta init` or `join`. With it, accounts take the place of all credentials.
   std::string machine_folder;
   std::shared_ptr<accounts::AccountPolicy> accounts;  // Of a master with that folder.
+  std::shared_ptr<const accounts::Accounts> teams;    // Those of --teams, or null.
 
   [[nodiscard]] bool can_authenticate() const {
     return !credentials.empty() || authenticator || !machine_folder.empty();

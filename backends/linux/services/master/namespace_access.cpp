@@ -54,7 +54,9 @@ bool NamespaceAccess::is_granted(Action action) const {
 }
 
 bool NamespaceAccess::may_change() const {
-  if (parties_.rights) return is_granted(Action::ChangeNamespaces);
+  if (has_account()) return is_granted(Action::ChangeNamespaces);
+  if (parties_.rights && !accounts::has_name(parties_.rights->namespaces, parties_.space))
+    return false;
   if (!parties_.owner.empty()) {
     return parties_.caller == parties_.owner || is_granted(Action::ChangeNamespaces);
   }
@@ -71,6 +73,8 @@ Result<void> NamespaceAccess::need(Action action, const std::string& object,
                             {.value = unless_empty(object)})) {
       continue;
     }
+    if (parties_.rights && parties_.rights->by_flag)
+      return refuse(service + ": --teams or an ACL does not let '" + *who + "' " + deed);
     if (parties_.rights) return refuse(service + ": the account " + *who + " may not " + deed);
     return refuse(service + ": the ACL " + std::string(name_of(action)) + " does not let " +
                   (who == &parties_.caller ? "the caller " : "the namespace's owner ") +
@@ -151,7 +155,7 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   // Nothing tells which rights it would take to run what the state does not have.
   const auto is_instance = [](const auto& one) { return one.name.find('.') != std::string::npos; };
   if (change.kind == services::Change::Kind::Down && !parties_.owner.empty() &&
-      parties_.caller != parties_.owner && !parties_.rights &&
+      parties_.caller != parties_.owner && !has_account() &&
       (subjects.empty() || std::any_of(subjects.begin(), subjects.end(), is_instance))) {
     return refuse("only the namespace's owner '" + parties_.owner + "' may stop unknown instances");
   }

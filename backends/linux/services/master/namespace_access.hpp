@@ -23,7 +23,7 @@ class NamespaceAccess {
     std::string owner;   // A principal. Empty: the namespace is open to all.
     std::string user;    // Of tasks that name none.
     std::string caller;  // A principal, or empty.
-    std::optional<accounts::Rights> rights = {};  // Of the caller, in a cluster with accounts.
+    std::optional<accounts::Rights> rights = {};  // Of the caller, by its account or by --teams.
   };
 
   NamespaceAccess(const Authorizer& authorizer, Parties parties)
@@ -38,6 +38,7 @@ class NamespaceAccess {
   [[nodiscard]] Result<void> check_running(const services::Service& service) const;
 
  private:
+  [[nodiscard]] bool has_account() const { return parties_.rights && !parties_.rights->by_flag; }
   [[nodiscard]] bool is_granted(Action action) const;
   [[nodiscard]] Result<void> need(Action action, const std::string& object,
                                   const std::string& service, const std::string& deed) const;

@@ -54,6 +54,12 @@ std::optional<ShownNamespace> shown_to(const ReadRequests::Reader& reader,
 void ReadRequests::add(Reader reader, const HttpRequest& request) {
   const auto wait = wait_of_query(request);
   if (!wait) return reader.exchange->answer(refused(400, wait.error().message));
+  // Its rights go by names, so this tells it nothing about which namespaces exist.
+  if (reader.caller.rights && !reader.space.empty() &&
+      !reader.caller.access(reader.space, reader.caller.principal).may_see()) {
+    return reader.exchange->answer(refused(
+        403, reader.caller.principal + " may not use the namespace '" + reader.space + "'"));
+  }
   reader.instances = request.parameter("instances") != "false";
   reader.revision = request.parameter("revision");
   reader.until = reactor_.clock().now() + *wait;

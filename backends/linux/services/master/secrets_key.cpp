@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <cerrno>
 #include <cstring>
@@ -103,6 +104,13 @@ Result<void> SecretsKey::read() {
            cipher_output(keys_.emplace_back(SHA256_DIGEST_LENGTH, '\0')));
   }
   return {};
+}
+
+std::uint32_t SecretsKey::id() const {
+  if (keys_.empty()) return 0;
+  std::array<unsigned char, SHA256_DIGEST_LENGTH> hash{};
+  SHA256(cipher_input(keys_.front()), keys_.front().size(), hash.data());
+  return 1U + (hash[0] * 256U) + hash[1];
 }
 
 Result<void> SecretsKey::provide() {

@@ -4,6 +4,7 @@
 // replaced. A file that is no text is one key.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -30,6 +31,10 @@ class SecretsKey {
   // Both read the file, unless that has succeeded before. Only provide() creates it.
   [[nodiscard]] Result<void> read();
   [[nodiscard]] Result<void> provide();
+
+  // From 1 to 65,536: enough to tell that two masters seal with different keys, and too little to
+  // test a guess. 0 before the file was read.
+  [[nodiscard]] std::uint32_t id() const;
 
   // The file must have been read. It opens only with the same `name`.
   [[nodiscard]] std::string seal(std::string_view name, std::string_view text) const;

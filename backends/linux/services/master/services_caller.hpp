@@ -16,11 +16,11 @@ struct ServicesCaller {
   bool must_log_in = false;  // For changes.
   // The master can authenticate nobody, so any framework can claim any principal.
   bool unverified = false;
-  std::optional<accounts::Rights> rights = {};  // In a cluster with accounts.
+  std::optional<accounts::Rights> rights = {};  // By its account or by --teams.
 
   // The owner and the user of a namespace that it creates. `own_user`: on its own machine.
   [[nodiscard]] std::string new_owner(const std::string& space) const {
-    return rights ? accounts::namespace_principal(space) : principal;
+    return rights && !rights->by_flag ? accounts::namespace_principal(space) : principal;
   }
   [[nodiscard]] std::string new_user(const std::string& own_user) const {
     if (!rights || rights->role != accounts::Role::Team) return own_user;
@@ -37,7 +37,8 @@ struct ServicesCaller {
                                                     const std::string& owner) const {
     if (access(space, owner).may_change()) return std::nullopt;
     if (rights)
-      return refused(403, "the account " + principal + " may not deploy in '" + space + "'");
+      return refused(403, (rights->by_flag ? "the team " : "the account ") + principal +
+                              " may not deploy in '" + space + "'");
     return refused(403, "the namespace '" + space + "' " +
                             (owner.empty() ? "has no owner" : "belongs to another principal") +
                             ", and no ACL of change_namespaces admits the caller");

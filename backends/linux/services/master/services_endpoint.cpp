@@ -61,10 +61,11 @@ std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const H
 
 std::optional<accounts::Rights> rights_of_caller(const Security& security,
                                                  const HttpRequest& request) {
-  if (!security.accounts) return std::nullopt;
-  const auto all = security.accounts->get();
-  const accounts::Account* const account = all->find(request.principal.value_or(""));
-  return account == nullptr ? accounts::Rights() : account->rights;
+  const auto all = security.accounts ? security.accounts->get() : security.teams;
+  const accounts::Account* const account =
+      all ? all->find(request.principal.value_or("")) : nullptr;
+  if (account != nullptr) return account->rights;
+  return security.accounts ? std::optional(accounts::Rights()) : std::nullopt;
 }
 
 }  // namespace

@@ -75,6 +75,11 @@ EtcdAnswer etcd_answer(unsigned status, std::string body) {
   body.resize(std::min(body.size(), kEtcdErrorBytesMax));
   EtcdFailure failure{.message = message_of_etcd(body)};
   if (failure.message.empty()) failure.message = meaning_of_status(status);
+  // The gateway is a client of its own server, with the certificate of that server.
+  if (status == 503 && failure.message.find("connection") != std::string::npos) {
+    failure.message +=
+        "; with --client-cert-auth, the --cert-file of etcd needs the usage clientAuth as well";
+  }
   for (const KnownEtcdError& known : kKnownEtcdErrors) {
     // With 503, the text can be about the gateway's own connection.
     if (status == 503 || body.find(known.text) == std::string::npos) continue;

@@ -31,7 +31,10 @@ std::string servers_from(StoreUrl url, std::size_t first) {
   auto& servers = url.servers;
   std::rotate(servers.begin(), servers.begin() + static_cast<std::ptrdiff_t>(first), servers.end());
   if (servers.size() % 2 == 0) servers.push_back(servers.front());
-  return url.server_list();
+  // The client takes the port after the last colon, and knows no brackets around IPv6.
+  std::string list = url.server_list();
+  std::erase_if(list, [](char c) { return c == '[' || c == ']'; });
+  return list;
 }
 
 std::string zookeeper_error(int code) {

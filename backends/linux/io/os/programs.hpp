@@ -1,4 +1,4 @@
-// Programs are the processes that `meseta init`, `join` and `leave` start.
+// Programs are the processes that set up and look after a machine: daemons, and tools.
 //
 // They get no variable that sets a flag, and end when this process does.
 #pragma once
@@ -9,7 +9,7 @@
 
 #include "engine/base/result.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 [[nodiscard]] std::string own_program();
 // Its path. Empty: it is not installed.
@@ -29,4 +29,4 @@ struct ProgramRun {
 
 [[nodiscard]] std::string last_line_of(std::string text);
 
-}  // namespace meseta::cli
+}  // namespace meseta

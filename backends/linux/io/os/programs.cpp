@@ -1,4 +1,4 @@
-#include "cli/linux/machine/programs.hpp"
+#include "backends/linux/io/os/programs.hpp"
 
 #include <fcntl.h>
 #include <grp.h>
@@ -18,7 +18,7 @@
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
-namespace meseta::cli {
+namespace meseta {
 
 namespace {
 
@@ -104,4 +104,4 @@ std::string last_line_of(std::string text) {
   return text.substr(text.rfind('\n') + 1);
 }
 
-}  // namespace meseta::cli
+}  // namespace meseta

@@ -1,0 +1,196 @@
+#include "cli/linux/doctor/diagnosis.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/linux/io/coordination/etcd_room.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// The alerts in packaging/monitoring have the same limits.
+constexpr double kClockOffsetSecondsMax = 30;
+constexpr double kBackupAgeSecondsMax = 3 * 3'600;
+constexpr double kCertificateNoticeSecondsMax = 14 * 86'400;
+constexpr double kUncompactedRevisionsMax = 10'000;
+// The first backup is made a few seconds after the start.
+constexpr double kFirstBackupSecondsMax = 300;
+
+class Examination {
+ public:
+  explicit Examination(const ClusterReadings& cluster) : cluster_(cluster) {
+    for (const DaemonReadings& one : cluster.daemons) {
+      if (one.silence.empty() && one.is_master && (leader_ == nullptr || one.leads)) leader_ = &one;
+    }
+  }
+
+  Diagnosis run() && {
+    check_masters();
+    for (const DaemonReadings& one : cluster_.daemons) {
+      if (!check_state(one)) continue;
+      check_version(one);
+      check_clock(one);
+      check_certificate(one, "tls");
+      check_certificate(one, "store_tls");
+      if (!one.is_master) continue;
+      check_key(one);
+      check_store(one);
+      check_backup(one);
+    }
+    for (const auto& [service, what] : cluster_.avoiding)
+      add("suspect", service, what, "Repair that agent. The service tries it again by itself.");
+    for (const auto& [space, what] : cluster_.problems)
+      add("namespace", "namespace " + space, what, "See `meseta ps -n " + space + "`.");
+    return std::move(diagnosis_);
+  }
+
+ private:
+  void add(std::string kind, std::string subject, std::string what, std::string repair) {
+    diagnosis_.findings.push_back(
+        {std::move(kind), std::move(subject), std::move(what), std::move(repair)});
+  }
+
+  void skip(const std::string& what) {
+    if (std::ranges::count(diagnosis_.unchecked, what) == 0) diagnosis_.unchecked.push_back(what);
+  }
+
+  void check_masters() {
+    if (!cluster_.why_no_leader.empty()) {
+      add("leader", "cluster", "no master leads: " + cluster_.why_no_leader,
+          "Start the masters that are down, and their store. If most are lost for good, see "
+          "--recover of `meseta init`.");
+      skip("agents and services, which only a leader knows");
+    }
+    for (const std::string& name : cluster_.down_members) {
+      add("member", "machine " + name, "its etcd has no vote",
+          "Run `meseta join` there again, or `meseta machine remove " + name + "`.");
+    }
+  }
+
+  // False if it has not answered.
+  bool check_state(const DaemonReadings& one) {
+    if (!one.state.empty()) {
+      add(one.is_master ? "master" : "agent", one.name, one.state,
+          "Its log has the cause. If it is lost for good, remove it.");
+    } else if (!one.silence.empty()) {
+      add("silent", one.name, "it does not answer: " + one.silence,
+          "Check that it runs, and that this computer may reach it.");
+    }
+    return one.silence.empty();
+  }
+
+  void check_version(const DaemonReadings& one) {
+    if (leader_ == nullptr || one.version == leader_->version) return;
+    const auto shown = [](const std::string& text) { return text.empty() ? "unknown" : text; };
+    add("version", one.name,
+        "its version is " + shown(one.version) + ", and that of " + leader_->name + " is " +
+            shown(leader_->version),
+        "Finish the upgrade, masters first.");
+  }
+
+  // The least that its clock can be ahead of this computer's, and the most. It has whole seconds.
+  static std::optional<std::pair<double, double>> offset_of(const DaemonReadings& one) {
+    const auto time = one.metric("system/time_secs");
+    if (!time) return std::nullopt;
+    return std::pair(*time - one.answered_at, *time + 1 - one.asked_at);
+  }
+
+  void check_clock(const DaemonReadings& one) {
+    const auto own = offset_of(one);
+    const auto leaders = leader_ == nullptr ? std::nullopt : offset_of(*leader_);
+    if (!own || !leaders) return skip("the clocks of daemons of earlier releases");
+    const double ahead = own->first - leaders->second;
+    const double behind = leaders->first - own->second;
+    if (std::max(ahead, behind) <= kClockOffsetSecondsMax) return;
+    add("clock", one.name,
+        "its clock is " + readable_age(std::max(ahead, behind)) +
+            (ahead > 0 ? " ahead of " : " behind ") + "that of " + leader_->name,
+        "Let both machines follow NTP, as `timedatectl set-ntp true` does.");
+  }
+
+  void check_certificate(const DaemonReadings& one, const std::string& files) {
+    const std::string prefix = "security/" + files + "/";
+    const std::string name = files == "tls" ? "its certificate" : "its certificate for the store";
+    if (one.metric(prefix + "reload_failed") == 1) {
+      add("certificate", one.name, "it cannot use the new files of " + name,
+          "Look for reload_failed in its log, before it restarts.");
+    }
+    const auto start = one.metric(prefix + "certificate_start_secs");
+    const auto end = one.metric(prefix + "certificate_end_secs");
+    if (!start || !end) return;
+    const double left = *end - one.answered_at;
+    if (left >= std::min(kCertificateNoticeSecondsMax, (*end - *start) / 4)) return;
+    add("certificate", one.name,
+        name + (left > 0 ? " expires in " + readable_age(left) : " has expired"),
+        "Replace its files. If the machine has joined, look for upkeep_failed in its log.");
+  }
+
+  void check_key(const DaemonReadings& one) {
+    const std::string key = "master/secrets_key_id";
+    const auto own = one.metric(key);
+    const auto leaders = leader_->metric(key);
+    if (!own || !leaders) return skip("the key of a master that has just started, or is older");
+    if (*own == *leaders) return;
+    const DaemonReadings& lacking = *leaders == 0 ? *leader_ : one;
+    const DaemonReadings& other = *leaders == 0 ? one : *leader_;
+    add("secrets_key", lacking.name,
+        (*own * *leaders == 0 ? "it lacks the key for secrets of "
+                              : "it has another key for secrets than ") +
+            other.name + ", so namespaces with secrets are locked while it leads",
+        "Give all masters the same file as --secrets-key.");
+  }
+
+  void check_store(const DaemonReadings& one) {
+    if (one.metric("master/store_available") == 0) {
+      return add("store", one.name, "it cannot use ZooKeeper or etcd",
+                 "Look for store_unavailable in its log.");
+    }
+    const auto bytes = one.metric("master/store_bytes");
+    const auto quota = one.metric("master/store_quota_bytes");
+    if (!bytes || !quota) {
+      return skip("room on the disk of the registry; ZooKeeper also needs autopurge.purgeInterval");
+    }
+    // Masters that have joined have an etcd each, which is compacted. Others share theirs.
+    const bool has_own = one.metric("machine/backup_secs").has_value();
+    if (*bytes > *quota * EtcdRoom::kShareMax && (has_own || &one == leader_)) {
+      add("store_room", one.name,
+          "etcd has used " + readable_bytes(*bytes) + " of " + readable_bytes(*quota) +
+              ", at which no master can lead",
+          "Run `etcdctl compact` and `etcdctl defrag`, or raise --quota-backend-bytes of etcd.");
+    }
+    if (&one == leader_ && one.metric("master/uptime_secs") > kBackupAgeSecondsMax &&
+        one.metric("master/store_uncompacted_revisions") > kUncompactedRevisionsMax) {
+      add("store_compaction", one.name, "etcd has never been compacted, so it will fill up",
+          "Start etcd with --auto-compaction-retention 1h.");
+    }
+  }
+
+  void check_backup(const DaemonReadings& one) {
+    const auto made = one.metric("machine/backup_secs");
+    if (!made) return skip("backups, as these masters make none by themselves");
+    const double age = one.metric("system/time_secs").value_or(one.answered_at) - *made;
+    if (age <= kBackupAgeSecondsMax) return;
+    if (one.metric("master/uptime_secs") < kFirstBackupSecondsMax)
+      return skip("the backups of a master that has just started");
+    add("backup", one.name,
+        *made == 0 ? "it has made no backup" : "its latest backup is " + readable_age(age) + " old",
+        "Look for upkeep_failed in its log.");
+  }
+
+  const ClusterReadings& cluster_;
+  const DaemonReadings* leader_ = nullptr;  // Without one, any master that answers.
+  Diagnosis diagnosis_;
+};
+
+}  // namespace
+
+std::optional<double> DaemonReadings::metric(const std::string& key) const {
+  const auto found = metrics.find(key);
+  return found == metrics.end() ? std::nullopt : std::optional(found->second);
+}
+
+Diagnosis diagnose(const ClusterReadings& cluster) { return Examination(cluster).run(); }
+
+}  // namespace meseta::cli

@@ -1,0 +1,225 @@
+#include "cli/linux/doctor/doctor.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <thread>
+
+#include "backends/linux/io/coordination/master_finder.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/doctor/diagnosis.hpp"
+#include "engine/base/try.hpp"
+#include "services/suspicion.hpp"
+#include "text/json_writer.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::size_t kDoctorThreads = 32;
+constexpr Duration kDoctorPatience = seconds(5);
+
+double seconds_now() {
+  return std::chrono::duration<double>(std::chrono::system_clock::now().time_since_epoch()).count();
+}
+
+Result<Json> page_at(const HttpClient& daemon, const std::string& path,
+                     simdjson::dom::parser& parser) {
+  const auto answer = daemon.ask({.method = "GET", .path = path});
+  TRY(answer);
+  if (answer->status != 200) return refuse(answer->body.substr(0, answer->body.find('\n')));
+  Json page;
+  if (parser.parse(answer->body).get(page) != simdjson::SUCCESS)
+    return refuse(path + " is no JSON");
+  return page;
+}
+
+class ClusterSurvey {
+ public:
+  explicit ClusterSurvey(MasterQuery& master) : master_(master) {}
+
+  Result<ClusterReadings> take() && {
+    TRY(list_masters());
+    if (cluster_.why_no_leader.empty()) {
+      list_machines();
+      TRY(list_agents());
+      TRY(read_services());
+    }
+    std::atomic<std::size_t> next = 0;
+    std::vector<std::jthread> threads(std::min(kDoctorThreads, addresses_.size()));
+    for (std::jthread& thread : threads) {
+      thread = std::jthread([&] {
+        for (std::size_t i = next++; i < addresses_.size(); i = next++) {
+          DaemonReadings& daemon = cluster_.daemons[i];
+          if (!daemon.silence.empty()) continue;
+          if (const auto read = ask(addresses_[i], daemon); !read)
+            daemon.silence = read.error().message;
+        }
+      });
+    }
+    threads.clear();
+    return std::move(cluster_);
+  }
+
+ private:
+  void add(const std::string& address, DaemonReadings daemon) {
+    addresses_.push_back(address);
+    cluster_.daemons.push_back(std::move(daemon));
+  }
+
+  Result<void> list_masters() {
+    const auto page = master_.get("/masters");
+    TRY(page);
+    cluster_.why_no_leader = text_in(*page, "why_no_leader");
+    for (const Json one : list_in(*page, "masters")) {
+      const std::string address = text_in(one, "address");
+      std::string state = text_in(one, "obstacle");
+      if (state.empty() && !is_set(one, "can_write")) state = "it cannot write the registry";
+      add(address, {.name = "master " + address,
+                    .is_master = true,
+                    .leads = text_in(one, "role") == "leader",
+                    .state = state});
+    }
+    return {};
+  }
+
+  // Only a cluster with accounts knows of masters that do not run.
+  void list_machines() {
+    const auto page = master_.get("/machines");
+    if (!page) return;
+    for (const Json one : list_in(*page, "machines")) {
+      if (text_in(one, "role") != "master") continue;
+      const std::string member = text_in(one, "etcd");
+      if (member == "learner" || member == "none")
+        cluster_.down_members.push_back(text_in(one, "name"));
+      const std::string address =
+          text_in(one, "ip") + ":" + std::to_string(integer_in(one, "port").value_or(0));
+      if (std::ranges::count(addresses_, address) > 0) continue;
+      add(address, {.name = "master " + address,
+                    .is_master = true,
+                    .state = "the master of " + text_in(one, "name") + " is not in the election"});
+    }
+  }
+
+  Result<void> list_agents() {
+    const auto page = master_.get("/slaves");
+    TRY(page);
+    for (const Json one : list_in(*page, "slaves")) {
+      const std::string pid = text_in(one, "pid");  // `slave(1)@IP:PORT`
+      std::string address = pid.substr(pid.find('@') + 1);
+      if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(one, "hostname"));
+      DaemonReadings agent{.name = "agent " + text_in(one, "hostname")};
+      if (json_at(one, "degraded")) agent.state = "it starts no tasks: " + text_in(one, "degraded");
+      if (!is_set(one, "connected")) agent.silence = agent.state = "it is disconnected";
+      add(address, std::move(agent));
+    }
+    for (const auto& [list, state] : {std::pair{"unreachable_slaves", "it is unreachable"},
+                                      {"recovered_slaves", "it has not found the new leader"}}) {
+      for (const Json one : list_in(*page, list)) {
+        const std::string name = text_in(one, json_at(one, "hostname") ? "hostname" : "id");
+        add("", {.name = "agent " + name, .state = state, .silence = state});
+      }
+    }
+    return {};
+  }
+
+  Result<void> read_services() {
+    const auto page = master_.get("/services");
+    if (!page && master_.status() == 404) return {};  // An earlier release has no namespaces.
+    TRY(page);
+    for (const Json space : list_in(*page, "namespaces")) {
+      const std::string name = text_in(space, "namespace");
+      const std::string problems = separated(texts_in(space, "problems"), "; ");
+      if (!problems.empty()) cluster_.problems[name] = problems;
+      for (const Json service : list_in(space, "services")) {
+        const std::string suspicion = services::suspicion_in(text_in(service, "detail"));
+        if (!suspicion.empty())
+          cluster_.avoiding["service " + name + "/" + text_in(service, "name")] = suspicion;
+      }
+    }
+    return {};
+  }
+
+  [[nodiscard]] Result<void> ask(const std::string& address, DaemonReadings& daemon) const {
+    Caller caller = master_.finder()->options().caller;
+    if (!daemon.is_master)
+      TRY(master_.agent_at(address).map([&](const HttpClient& agent) { caller = agent.caller(); }));
+    const auto client = HttpClient::of(address, caller, {.answer = kDoctorPatience});
+    TRY(client);
+    simdjson::dom::parser parser;
+    const auto version = page_at(*client, "/version", parser);
+    TRY(version);
+    daemon.version = text_in(*version, "meseta_version");
+    daemon.asked_at = seconds_now();
+    const auto metrics = page_at(*client, "/metrics/snapshot", parser);
+    daemon.answered_at = seconds_now();
+    TRY(metrics);
+    for (const auto& [key, value] : members_in(*metrics, "")) {
+      if (daemon.is_master || key.starts_with("security/") || key.starts_with("system/"))
+        daemon.metrics[key] = number_in(value, "");
+    }
+    return {};
+  }
+
+  MasterQuery& master_;
+  ClusterReadings cluster_;
+  std::vector<std::string> addresses_;  // Of each daemon.
+};
+
+std::string diagnosis_json(const Diagnosis& diagnosis) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object();
+  json.key("findings").open_array();
+  for (const Finding& finding : diagnosis.findings) {
+    json.open_object();
+    json.key("kind").text(finding.kind);
+    json.key("subject").text(finding.subject);
+    json.key("what").text(finding.what);
+    json.key("repair").text(finding.repair);
+    json.close();
+  }
+  json.close();
+  json.key("not_checked").open_array();
+  for (const std::string& what : diagnosis.unchecked) json.text(what);
+  json.close();
+  json.close();
+  return shown_json(text + "\n");
+}
+
+std::string diagnosis_text(const Diagnosis& diagnosis, const ClusterReadings& cluster) {
+  std::string text;
+  for (const Finding& finding : diagnosis.findings)
+    text += report_line(finding.subject + ": " + finding.what) + report_line("  " + finding.repair);
+  const auto masters = static_cast<std::uint64_t>(
+      std::ranges::count(cluster.daemons, true, &DaemonReadings::is_master));
+  const std::size_t count = diagnosis.findings.size();
+  text += report_line((count == 0 ? "No finding" : counted(count, "finding")) + " in " +
+                      counted(masters, "master") + " and " +
+                      counted(cluster.daemons.size() - masters, "agent") + ".");
+  for (const std::string& what : diagnosis.unchecked) text += report_line("Not checked: " + what);
+  return text;
+}
+
+Result<int> doctor(MasterQuery& master, const Flags& flags) {
+  const auto cluster = ClusterSurvey(master).take();
+  TRY(cluster);
+  const Diagnosis diagnosis = diagnose(*cluster);
+  return print_out(
+      flags.has("json") ? diagnosis_json(diagnosis) : diagnosis_text(diagnosis, *cluster),
+      diagnosis.findings.empty() ? Met : Missed);
+}
+
+}  // namespace
+
+Command doctor_command() {
+  return command_with_status<doctor>(
+      {.command = "doctor",
+       .summary = "Say what is wrong with the cluster, or will be, and how to repair it.",
+       .about = "It asks each master and agent about the store, keys, certificates, clocks, "
+                "versions and backups. The exit status is 1 if it has a finding.",
+       .flags = {json_flag()}});
+}
+
+}  // namespace meseta::cli
