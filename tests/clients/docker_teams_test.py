@@ -1,8 +1,12 @@
 """Two teams on one agent, with Docker and without: what their images can do, and what they cannot reach."""
 
+import functools
 import json
 import subprocess
+import tarfile
+import threading
 import unittest
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 
 from docker_case import start_engine
 from docker_engine import NO_BRIDGE, Engine
@@ -70,6 +74,32 @@ class Teams(unittest.TestCase):
                                  capture_output=True, text=True, check=False)
             self.assertIn("Permission denied", ran.stderr, program)
 
+    def test_a_user_of_an_image_shares_no_file_with_the_same_user_of_the_machine(self) -> None:
+        with tarfile.open(self.shop.home / "files.tar", "w") as archive:
+            archive.addfile(tarfile.TarInfo("fetched"))
+        server = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(SimpleHTTPRequestHandler, directory=str(self.shop.home))))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        common = {"image": "box", "user": "nobody", "uris": [f"http://127.0.0.1:{server.server_port}/files.tar"], "data": {"path": "/data", "size": "1MB"},
+                  "command": "cd $MESOS_SANDBOX; cat fetched && echo > private && echo > /data/private && exec sleep 600",
+                  "health": {"command": "test -e /data/private", "interval": "200ms"}}
+        self.up(self.shop, service("in-docker", containerizer="docker", **common), service("in-mesos", containerizer="mesos", **common),
+                service("in-group", sidecars=[{"name": "side", "command": "exec sleep 600"}], **common))
+        files = {file.resolve() for file in self.admin.folder.glob("agent/work/**/private")}
+        self.assertEqual(len(files), 6)
+        for file in files:
+            ran = subprocess.run(["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "cat", file], capture_output=True, check=False)
+            self.assertIn(b"Permission denied", ran.stderr, file)
+        with tarfile.open(self.shop.home / "files.tar", "w") as archive:
+            device = tarfile.TarInfo("device")
+            device.type, device.devmajor, device.devminor = tarfile.CHRTYPE, 1, 3
+            archive.addfile(device)
+        for name in ("docker", "mesos"):
+            task = {"command": {"value": "true", "uris": [{"value": common["uris"][0]}]},
+                    "container": {"type": name.upper(), **({"docker": {"image": "box"}} if name == "docker" else
+                                                           {"mesos": {"image": {"type": "DOCKER", "docker": {"name": "box"}}}})}}
+            self.assertIn("device", self.blog.refusal("execute", "--role", "blog", "--task", json.dumps(task)))
+
     def test_another_team_reaches_neither_logs_nor_files_nor_containers(self) -> None:
         self.up(self.shop, service("vault", image="box"))
         task, = (one for one in json.loads(self.admin.run("tasks", "--json"))["tasks"] if one["name"] == "vault")
@@ -99,6 +129,8 @@ class Teams(unittest.TestCase):
                 service("plain", data={"path": "d", "size": "1MB"}, command='id -un > "$DATA_DIR/user"; cat d/user; exec sleep 600'))
         self.assertIn("granted", self.blog.run("logs", "mounts"))
         self.assertIn("www-data", self.blog.run("logs", "plain"))
+        self.up(self.blog, service("mixed", command='echo > "$MESOS_SANDBOX/ok"; exec sleep 600', before=[{"name": "s", "image": "box", "command": "true"}],
+                                   health={"command": 'test -e "$MESOS_SANDBOX/ok"', "interval": "200ms"}))
         self.assertIn("only an admin can choose the user", self.blog.refusal("exec", "plain", "--user", "root", "--", "id"))
         self.admin.run("up", self.admin.file({"services": [service("roots", user="root")]}), "-n", "blog")
         self.assertIn("only an admin can enter", self.blog.refusal("exec", "roots", "--", "id"))

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import jvm
-from cluster import Daemon, free_port, started
+from cluster import Daemon, free_port, meseta, started
 from sizes import sized
 from store_case import leader_of
 from store_servers import ZooKeeper
@@ -164,6 +164,18 @@ class Spark(unittest.TestCase):
         self.await_executors(2)
         self.finish(master)
         self.expect(lambda: [task["state"] for task in master.page("/tasks")["tasks"]] == ["TASK_FINISHED"] * 3)
+
+    @full_size
+    def test_under_check_it_does_not_reconcile_after_a_failover(self) -> None:
+        (self.folder / "idle.py").write_text("import time, pyspark\nwith pyspark.SparkContext(appName='idle'):\n    time.sleep(3600)\n")
+        (self.folder / "spark.yaml").write_text(json.dumps({
+            "duration": "5m", "cluster": [{"name": "rack", "count": 4, "resources": "cpus:1;mem:4096"}], "policy": {"masters": 3},
+            "external": {"real_addresses": True}, "goals": ["external.tasks.running == 2"]}))
+        settings = [f"--conf=spark.{one}" for one in (*SETTINGS, "cores.max=2", "mesos.driver.failoverTimeout=600")]
+        ran = meseta("check", "spark.yaml", "--seeds", "1..3", "--repeat", "0", "--", jvm.SPARK_HOME / "bin/spark-submit", "--master",
+                     "mesos://{master}", *settings, self.folder / "idle.py", cwd=self.folder,
+                     **jvm.environment(SPARK_HOME=str(jvm.SPARK_HOME), **VARIABLES))
+        self.assertIn("does-not-reconcile", ran.stdout, ran.stderr)
 
 
 if __name__ == "__main__":

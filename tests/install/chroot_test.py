@@ -63,7 +63,7 @@ class CleanDebian(unittest.TestCase):
         # The booted system has no network, so it gets what the packages depend on now. The simulation shows that Debian has all of it.
         cls.system.make(f"""apt-get satisfy --simulate {shlex.join(needs + needs_of(packages["meseta-dev"]))}
                             apt-get satisfy {shlex.join(needs)}
-                            apt-get install sudo logrotate
+                            apt-get install sudo logrotate etcd-server
                             apt-get clean
                             rm /var/lib/apt/lists/*_Packages*  # Each later call of apt would read them again.
                             useradd --create-home newcomer
@@ -179,6 +179,23 @@ class CleanDebian(unittest.TestCase):
         # The new agent controls the task, and its framework learns how it ends.
         self.system.shell("meseta kill sleeper")
         self.system.wait_for(f"test ! -e /proc/{pid} && grep TASK_KILLED /srv/sleeper.log")
+
+    def test_init_makes_units_that_keep_tasks_through_restarts_and_leave_removes_them(self) -> None:
+        units = "meseta-etcd meseta-master meseta-agent"
+        as_user = "runuser -u newcomer -- env HOME=/home/newcomer"
+        self.system.shell(f"dpkg --install {PACKAGES}/meseta_*.deb")
+        self.assertIn("You are logged in as admin", self.system.shell(f"{as_user} sudo meseta init --ip 127.0.0.1"))
+        self.assertEqual(self.system.shell(f"systemctl is-enabled {units}").split(), ["enabled"] * 3)
+        self.assertEqual({self.status_of(name, "Uid") for name in ("etcd", "master")}, {self.system.shell("id -u meseta")})
+        self.system.shell(f"""echo 'services: [{{name: s, command: "echo $$; exec sleep 3600", update: {{healthy_for: 10ms}}}}]' > /srv/s.yaml
+                              {as_user} meseta up /srv/s.yaml""")
+        logs = self.system.shell(f"{as_user} meseta logs s")
+        self.system.shell(f"systemctl restart {units}; {as_user} sudo meseta init")
+        self.system.wait_for(f"ls /var/lib/meseta/machine/master/backups/*.backup && {as_user} meseta doctor")
+        self.assertEqual(self.system.shell(f"{as_user} meseta logs s"), logs)
+        self.system.shell(f"{as_user} sudo meseta leave --delete-data")
+        self.system.wait_for("! grep -E '^(meseta|sleep)' /proc/[0-9]*/comm")
+        self.assertEqual(self.system.shell("find /etc/systemd /var/lib/meseta /home -name '*meseta*.service*' -o -name '*.pem'"), "")
 
     def test_a_removal_ends_all_processes_and_a_purge_leaves_only_the_state(self) -> None:
         self.start(f"{PACKAGES}/*.deb")

@@ -130,12 +130,14 @@ class MachineSetUp {
 
   [[nodiscard]] Result<std::string> complete() {
     const bool had_work = folder_.has("agent/work");
-    const std::string settings = "\n" + folder_.read("agent/agent.yaml").value_or("");
     auto text = first_start();
     if (text) return text;
     // To leave would end the tasks that the agent has brought along.
-    if (settings.find("\nwork_dir:") != std::string::npos)
+    if (has_own_work_folder(folder_))
       return refuse(text.error().message + "; the tasks in its work_dir run on: run this again");
+    // Without its keys nobody could use the registry there, and no other cluster the path.
+    if (is_init_ && record_.store == accounts::StoreKind::Given && folder_.has("master/work"))
+      return refuse(text.error().message + "; the store has its registry now: run this again");
     // Only those that have joined have a certificate. A voter must leave before it stops.
     if (!is_init_ && folder_.has("agent/agent.pem")) {
       auto master = masters_as_machine(folder_, record_);

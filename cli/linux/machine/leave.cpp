@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "backends/linux/accounts/account_entries.hpp"
+#include "backends/linux/accounts/etcd_member.hpp"
 #include "backends/linux/io/os/file_lock.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/programs.hpp"
@@ -24,6 +25,23 @@ namespace {
 constexpr std::chrono::milliseconds kStopPoll(20);
 constexpr int kStopPollsMax = 1'500;
 
+// A leader removes its account before its member, which etcd may keep. The others need its vote.
+Result<void> remove_own_member(const accounts::MachineFolder& folder,
+                               const accounts::MachineRecord& record) {
+  const auto etcd = accounts::EtcdMember::of(folder, record);
+  TRY(etcd);
+  const auto members = etcd->members();
+  if (!members) return {};  // One that was removed has ended.
+  for (const accounts::EtcdMember::Entry& member : *members) {
+    if (member.peer_url != record.place.peer_url()) continue;
+    if (const auto removed = etcd->remove(member); !removed) {
+      return refuse("etcd keeps this member: " + removed.error().message +
+                    "; if another master is down, start or remove that one first");
+    }
+  }
+  return {};
+}
+
 // Returns whether the cluster ends with this machine.
 Result<bool> tell_cluster(const accounts::MachineFolder& folder,
                           const accounts::MachineRecord& record) {
@@ -41,8 +59,10 @@ Result<bool> tell_cluster(const accounts::MachineFolder& folder,
   auto master = masters_as_machine(folder, record);
   TRY(master);
   const auto left = master->call("/machines/leave");
-  if (left || master->status() == 401) return false;  // The latter: it was removed before.
-  return refuse(left.error().message);
+  if (left) return false;
+  if (master->status() != 401) return refuse(left.error().message);
+  if (record.has_etcd()) TRY(remove_own_member(folder, record));  // It was removed before.
+  return false;
 }
 
 Result<void> stop_foreground(const accounts::MachineFolder& folder) {
@@ -73,9 +93,15 @@ Result<std::string> leave_cluster(const Flags& flags) {
   const auto ends = tell_cluster(*folder, *record);
   if (!ends && !flags.has("force"))
     return refuse(ends.error().message + "; --force leaves all the same");
+  // `sudo meseta init` has logged that user in, too.
+  if (const char* const user = std::getenv("SUDO_USER"); user != nullptr && ends.value_or(false)) {
+    static_cast<void>(run_program(
+        {.words = {own_program(), "logout", "admin@" + record->place.ip}, .user = user}));
+  }
   if (record->has_units) unit_daemons(*folder)->stop();
   TRY(stop_foreground(*folder));
-  if (folder->has("agent/work") && folder->has("agent/agent.yaml") &&
+  const bool works_elsewhere = has_own_work_folder(*folder);
+  if ((works_elsewhere || folder->has("agent/work")) && folder->has("agent/agent.yaml") &&
       folder->has("agent/agent.pem")) {
     std::vector<std::string> words = command_of_part(Part::Agent, *folder);
     words.emplace_back("--recover=cleanup");
@@ -94,6 +120,7 @@ Result<std::string> leave_cluster(const Flags& flags) {
   if (!ends) text += "If the cluster goes on, run `meseta machine remove " + record->name + "`.\n";
   if (folder->has("agent/work"))
     text += "Volumes and sandboxes stay in " + folder->file("agent/work") + ".\n";
+  if (works_elsewhere) text += "Volumes and sandboxes stay in the work_dir that you had named.\n";
   if (!registry.empty())
     text += "The registry, its backups and the keys stay in " + registry + ".\n";
   return text;

@@ -139,6 +139,12 @@ Result<void> write_daemon_settings(const Flags& flags, const MachineFolder& fold
   return folder.write("agent/agent.yaml", agent_settings(flags, folder, record));
 }
 
+bool has_own_work_folder(const MachineFolder& folder) {
+  const std::string settings = folder.read("agent/agent.yaml").value_or("");
+  return settings.find("work_dir") != std::string::npos ||
+         settings.find("work-dir") != std::string::npos;
+}
+
 Result<void> check_same_files(const Flags& flags, const MachineFolder& folder) {
   const auto settings = folder.read("agent/agent.yaml");
   for (const std::string name : {"attributes", "resources"}) {

@@ -20,6 +20,8 @@ namespace meseta::cli {
 [[nodiscard]] Result<void> write_daemon_settings(const Flags& flags,
                                                  const accounts::MachineFolder& folder,
                                                  const accounts::MachineRecord& record);
+// Whether agent.yaml names one, as that of an agent does that has run before it joined.
+[[nodiscard]] bool has_own_work_folder(const accounts::MachineFolder& folder);
 // Refuses flags that differ from the files.
 [[nodiscard]] Result<void> check_same_files(const Flags& flags,
                                             const accounts::MachineFolder& folder);

@@ -234,11 +234,7 @@ Result<void> MachineStart::await_work() const {
   return record.place.has_agent ? await_page(Part::Agent, "/readyz") : Result<void>();
 }
 
-Result<accounts::Names> MachineStart::recover() const {
-  for (const std::string& address : known_masters(folder, record)) {
-    if (check_page(folder, address, "/leaderz"))
-      return refuse("--recover: " + address + " leads, so there is nothing to recover");
-  }
+Result<void> MachineStart::go_on_alone() const {
   daemons.stop();
   TRY(folder.renew_master(record, accounts::unix_now()));
   {
@@ -254,7 +250,21 @@ Result<accounts::Names> MachineStart::recover() const {
     remove_tree(forced.path());
     TRY(led);
   }
-  TRY(start_again());
+  return start_again();
+}
+
+Result<accounts::Names> MachineStart::recover() const {
+  const auto etcd = accounts::EtcdMember::of(folder, record);
+  TRY(etcd);
+  const auto members = etcd->members();
+  // With one member an earlier run was interrupted, and only the removals are left.
+  if (!members || members->size() > 1) {
+    for (const std::string& address : known_masters(folder, record)) {
+      if (check_page(folder, address, "/leaderz"))
+        return refuse("--recover: " + address + " leads, so there is nothing to recover");
+    }
+    TRY(go_on_alone());
+  }
   TRY(await_page(Part::Master, "/leaderz"));
   auto master = masters_as_authority(folder, record);
   TRY(master);

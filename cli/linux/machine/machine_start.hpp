@@ -42,6 +42,7 @@ struct MachineStart {
   [[nodiscard]] Result<void> await_etcd() const;
   [[nodiscard]] Result<void> enroll(const std::string& token_secret) const;
   [[nodiscard]] Result<void> become_voter() const;
+  [[nodiscard]] Result<void> go_on_alone() const;
   [[nodiscard]] Result<void> finish() const;
 };
 

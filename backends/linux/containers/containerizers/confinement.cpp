@@ -12,6 +12,7 @@
 #include <mutex>
 #include <sstream>
 
+#include "backends/linux/containers/common/sandbox.hpp"
 #include "backends/linux/containers/isolators/seccomp.hpp"
 #include "backends/linux/io/os/access_list.hpp"
 #include "engine/base/try.hpp"
@@ -100,14 +101,37 @@ std::uint64_t confined_capabilities() {
   return set;
 }
 
+std::mutex& closing_mutex() {
+  static std::mutex mutex;
+  return mutex;
+}
+
 // The sticky bit tells open_passage() to leave it so.
-Result<void> close_folder(const std::filesystem::path& folder) {
+bool is_closed(const std::filesystem::path& folder) {
   struct stat about {};
-  if (stat(folder.c_str(), &about) == 0 &&
-      ((about.st_mode & S_ISVTX) != 0 || chmod(folder.c_str(), S_ISVTX | S_IRWXU) == 0)) {
-    return {};
-  }
+  return stat(folder.c_str(), &about) == 0 && (about.st_mode & S_ISVTX) != 0;
+}
+
+Result<void> close_folder(const std::filesystem::path& folder) {
+  if (is_closed(folder) || chmod(folder.c_str(), S_ISVTX | S_IRWXU) == 0) return {};
   return refuse("cannot close " + folder.string() + " to other users: " + strerror(errno));
+}
+
+// A user of an image can have the number of one of the machine. Only a task without an image
+// reaches its sandbox by the machine's path.
+Result<void> hide_sandbox(const ContainerConfig& container) {
+  const bool passes = container.owner && container.wants.image.empty();
+  const auto above = std::filesystem::path(container.sandbox).parent_path();
+  const std::scoped_lock lock(closing_mutex());
+  if (container.parent.empty()) return passes ? Result<void>() : close_folder(above);
+  // The sandbox of a group is the agent's. That of an executor was dealt with at its start.
+  const auto group = above.parent_path();
+  struct stat about {};
+  if (above.filename() != kMemberSandboxes || stat(group.c_str(), &about) != 0 || about.st_uid != 0)
+    return {};
+  TRY(close_folder(group.parent_path()));
+  if (passes) allow_traversal(group.parent_path(), container.owner->uid);
+  return {};
 }
 
 }  // namespace
@@ -123,25 +147,21 @@ Result<void> confine(ContainerPlan& plan) {
   return {};
 }
 
+Result<void> hide_volume(const PlannedVolume& volume, const api::Container& wants,
+                         const std::optional<Owner>& owner) {
+  if (geteuid() != 0 || volume.whole_disk) return {};
+  const std::scoped_lock lock(closing_mutex());
+  const auto above = std::filesystem::path(volume.folder).parent_path();
+  if (wants.confined && (!owner || !wants.image.empty())) return close_folder(above);
+  if (owner && !wants.confined && is_closed(above)) allow_traversal(above, owner->uid);
+  return {};
+}
+
 Result<void> hide_files(const ContainerConfig& container) {
   if (geteuid() != 0) return {};
-  const bool hides = container.wants.confined && !container.owner;
-  // The sandbox of a group is the agent's, and only for the users of its tasks.
-  if (hides && container.parent.empty())
-    TRY(close_folder(std::filesystem::path(container.sandbox).parent_path()));
-  static std::mutex changing;
-  for (const PlannedVolume& volume : container.places) {
-    if (volume.whole_disk) continue;
-    const std::scoped_lock lock(changing);
-    const auto above = std::filesystem::path(volume.folder).parent_path();
-    struct stat about {};
-    if (hides) {
-      TRY(close_folder(above));
-    } else if (container.owner && !container.wants.confined && stat(above.c_str(), &about) == 0 &&
-               (about.st_mode & S_ISVTX) != 0) {
-      allow_traversal(above, container.owner->uid);
-    }
-  }
+  if (container.wants.confined) TRY(hide_sandbox(container));
+  for (const PlannedVolume& volume : container.places)
+    TRY(hide_volume(volume, container.wants, container.owner));
   return {};
 }
 

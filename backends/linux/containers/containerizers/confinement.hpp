@@ -19,5 +19,8 @@ namespace meseta {
 // Root in an image can make a set-uid program in its folders, and open these to all. So this closes
 // the folders above them. Call it for each container, as others may need to pass there.
 [[nodiscard]] Result<void> hide_files(const ContainerConfig& container);
+// The same for one volume, also if it comes later.
+[[nodiscard]] Result<void> hide_volume(const PlannedVolume& volume, const api::Container& wants,
+                                       const std::optional<Owner>& owner);
 
 }  // namespace meseta

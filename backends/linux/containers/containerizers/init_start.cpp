@@ -110,6 +110,7 @@ Result<void> InitStart::write_plan() {
   const InitFolder folder(launch.folder.path());
   TRY(folder.reserve_status());
   const std::string programs = init.substr(0, init.rfind('/') + 1);
+  if (launch.container.wants.confined) plan.no_new_privileges = true;  // Also for Docker's fetcher.
   plan.fetch =
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
   plan.program = launch.command.program;

@@ -1,5 +1,6 @@
 #include "backends/linux/containers/init/fetcher.hpp"
 
+#include <linux/capability.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -34,6 +35,11 @@ void Fetcher::exec(const ContainerPlan& plan, const Ids& user) const {
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
+  // An archive can have the device file of a disk.
+  if (plan.no_new_privileges && geteuid() == 0 && prctl(PR_CAPBSET_READ, CAP_MKNOD) == 1 &&
+      prctl(PR_CAPBSET_DROP, CAP_MKNOD) != 0) {
+    ErrorPipe(report_.get()).fail(std::string("cannot drop CAP_MKNOD: ") + strerror(errno));
+  }
   std::vector<std::string> words = plan.fetch;
   const auto add = [&](const char* flag, auto number) {
     words.insert(words.end(), {flag, std::to_string(number)});

@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "backends/linux/containers/common/mounts.hpp"
+#include "backends/linux/containers/containerizers/confinement.hpp"
 #include "backends/linux/containers/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/init/mount_calls.hpp"
@@ -64,7 +65,8 @@ Result<void> ExecutorVolumes::add_those_of(const TaskInfo& task) {
     TRY(place);
     if (std::count(plan_.volumes.begin(), plan_.volumes.end(), *place) > 0) continue;
     TRY(check_passing_place(*place, wants));
-    TRY(add(*std::move(place)));
+    TRY(add(*place));
+    if (wants.confined && !wants.image.empty()) TRY(hide_volume(*place, wants, std::nullopt));
   }
   return {};
 }

@@ -14,6 +14,7 @@ namespace meseta::accounts {
 namespace {
 
 constexpr const char* kAccountsCopy = "master/accounts.json";
+constexpr const char* kNewerCopy = "master/accounts.newer.json";
 constexpr Duration kFollowInterval = seconds(1);
 constexpr Duration kCopyTimeout = seconds(10);
 constexpr std::size_t kCopyBytesMax = 128U << 20U;
@@ -125,7 +126,15 @@ void AccountKeeper::follow() {
       [this, again](const ErrorOr<HttpResponse>& answer) {
         again();
         if (!answer || answer->status != 200 || put_) return;
-        if (auto copy = read_accounts_copy(answer->body)) publish(*std::move(copy));
+        auto copy = read_accounts_copy(answer->body);
+        if (!copy) return;
+        // The leader has missed changes, and the registry was restored to a time before them.
+        if (copy->revision < accounts_->revision && !entry_changes(*copy, *accounts_).empty()) {
+          const auto kept = options_.folder.write(kNewerCopy, accounts_copy(*accounts_));
+          options_.log.write(LogLevel::Error, "accounts_went_back",
+                             {{"file", kept ? options_.folder.file(kNewerCopy) : ""}});
+        }
+        publish(*std::move(copy));
       });
 }
 

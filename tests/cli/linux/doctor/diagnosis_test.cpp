@@ -8,7 +8,7 @@ namespace {
 constexpr double kNoon = 2e9;
 constexpr double kDay = 86'400;
 
-class Diagnosing : public testing::Test {
+class Diagnosing : public ::testing::Test {
  protected:
   Diagnosing() {
     for (const char* const name : {"standby", "leader", "agent"}) {
