@@ -37,7 +37,8 @@ if(TARGET tiny_daemon)
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.serve COMMAND "${python}" bench/serve.py --agents 20 --tasks 200 --rounds 1 --seeds 0 --load $<TARGET_FILE:tiny_daemon>
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(bench.serve bench.services bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2
+  add_test(NAME bench.set_up COMMAND "${python}" bench/set_up.py --tasks 0 --rounds 1 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(bench.serve bench.services bench.set_up bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2
                        ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
 endif()
 

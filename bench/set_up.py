@@ -6,6 +6,7 @@ docs/reference/performance.md has the method.
 
 import argparse
 import contextlib
+import http.client
 import json
 import os
 import shutil
@@ -36,7 +37,18 @@ def set_up_seconds() -> dict[str, float]:
         first.run("up", first.file(readme))
         ready = time.monotonic()
         second.start("join", token)
-        return {"init": started - begun, "init and README's service": ready - begun, "join of an agent": time.monotonic() - ready}
+        joined = time.monotonic()
+    return {"init": started - begun, "init and README's service": ready - begun, "join of an agent": joined - ready}
+
+
+class Load(Framework):
+    """All its calls share one connection."""
+
+    calls: http.client.HTTPConnection | None = None
+
+    def call(self, type: str, **fields: object) -> None:
+        self.calls = self.calls or self.connect()
+        self.post(self.calls, {"type": type, "framework_id": self.info["id"], **fields}, Mesos_Stream_Id=self.stream_id).read()
 
 
 def tasks_per_second(framework: Framework, count: int) -> float:
@@ -47,7 +59,8 @@ def tasks_per_second(framework: Framework, count: int) -> float:
             room = int(sum(one["scalar"]["value"] for one in offer["resources"] if one["name"] == "cpus"))
             names = [str(number) for number in range(launched, min(launched + room, count))]
             launched += len(names)
-            tasks = [{"name": name, "task_id": {"value": name}, "agent_id": offer["agent_id"], "command": {"value": "/bin/true", "shell": False},
+            tasks = [{"name": name, "task_id": {"value": name}, "agent_id": offer["agent_id"],
+                      "command": {"value": "/bin/true", "shell": False},
                       "resources": [scalar("cpus", 1), scalar("mem", 32)]} for name in names]
             framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 0 if launched < count else 600},
                                              "operations": [{"type": "LAUNCH", "launch": {"task_infos": tasks}}] if tasks else []})
@@ -68,22 +81,26 @@ def rates(count: int) -> dict[str, float]:
         host.init("--resources", RESOURCES)
 
         def rate(person: Person, port: int = host.port, login: tuple[str, str] | None = None) -> float:
-            return tasks_per_second(Framework("127.0.0.1", port, login or person.credential(), person.tls(), role="load", user="nobody"), count)
+            return tasks_per_second(Load("127.0.0.1", port, login or person.credential(), person.tls(), role="load", user="nobody"),
+                                    count)
 
         def daemon(kind: str, *flags: str) -> Daemon:
-            made = Daemon(kind, "--ssl-enabled", "--ssl-ca-file", f"{host.folder}/ca.pem", "--ssl-cert-file", f"{host.folder}/{kind}/{kind}.pem",
+            made = Daemon(kind, "--ssl-enabled", "--ssl-ca-file", f"{host.folder}/ca.pem", "--ssl-cert-file",
+                          f"{host.folder}/{kind}/{kind}.pem",
                           "--ssl-key-file", f"{host.folder}/{kind}/{kind}.key", "--hostname", "127.0.0.1", *flags)
             stack.callback(made.close)
             return made
 
-        master = daemon("master", "--credentials", json.dumps({"credentials": [CREDENTIAL]}), "--authenticate-frameworks", "--authenticate-agents")
+        master = daemon("master", "--credentials", json.dumps({"credentials": [CREDENTIAL]}), "--authenticate-frameworks",
+                        "--authenticate-agents")
         isolation = [f"--isolation={json.loads(line.split(' ')[1])}" for line in (host.folder / "agent/agent.yaml").read_text().splitlines()
                      if line.startswith("isolation:")]
         daemon("agent", "--master", f"127.0.0.1:{master.port}", "--credential", json.dumps(CREDENTIAL), "--resources", RESOURCES,
                "--registration-backoff-factor", "1ms", *isolation)
         team = host.person(stack.callback, "load", "--roles", "load", "--users", "nobody")
-        return {"credentials in files": rate(host, master.port, ("load", "sesame")), "an admin's account": rate(host),
-                "a team's account": rate(team)}
+        found = {"credentials in files": rate(host, master.port, ("load", "sesame")), "an admin's account": rate(host),
+                 "a team's account": rate(team)}
+    return found
 
 
 def main() -> None:

@@ -30,12 +30,14 @@ COMMANDS = {
     **dict.fromkeys(("machine", "containers --once --agent {agent}"), "viewer"),
     **dict.fromkeys(("account", "account add x --admin", "account token admin", "account revoke 00000000", "account remove admin",
                      "machine token", "machine remove first", "quota set shop --limit cpus:1", "quota remove quoted", "weights set shop=2",
-                     "reserve first --role ops --resources cpus:0.1", "unreserve first --role kept --resources disk:1", "drain first", "deactivate first",
+                     "reserve first --role ops --resources cpus:0.1", "unreserve first --role kept --resources disk:1", "drain first",
+                     "deactivate first",
                      "reactivate first", "volumes create new --role kept --size 1MB --agent first", "volumes resize old --size 2MB",
                      "volumes destroy old --yes", "maintenance schedule first --start 2040-01-01T00:00:00Z", "maintenance cancel spare",
                      "maintenance down spare", "maintenance up spare", "acls", "acls set {{}}", "rate-limits", "rate-limits set {{}}",
                      "whitelist", "whitelist set first", "execute --role ops --command true"), ""),
-    **dict.fromkeys(("logs web -n shop", "exec web -n shop -- true", "up {file} -n shop", "scale web=2 -n shop", "kill web.1 --framework shop",
+    **dict.fromkeys(("logs web -n shop", "exec web -n shop -- true", "up {file} -n shop", "scale web=2 -n shop",
+                     "kill web.1 --framework shop",
                      "restart web -n shop", "up {file} -n shop --set services.web.environment.A=b", "rollback web -n shop",
                      "down db -n shop", "data delete db -n shop --yes", "teardown shop"), "team"),
 }
@@ -58,7 +60,8 @@ class Roles(unittest.TestCase):
     def setUpClass(cls) -> None:
         cls.admin = Host(cls.addClassCleanup, "first")
         cls.admin.init()
-        rights = {"viewer": ["--viewer"], "metrics": ["--metrics"], "other": ["--deploy", "blog"], "team": ["--deploy", "shop", "--users", "nobody"]}
+        rights = {"viewer": ["--viewer"], "metrics": ["--metrics"], "other": ["--deploy", "blog"],
+                  "team": ["--deploy", "shop", "--users", "nobody"]}
         cls.people = {name: cls.admin.person(cls.addClassCleanup, name, *flags) for name, flags in rights.items()}
 
     def test_each_route_in_the_sources_has_a_row(self) -> None:
@@ -70,18 +73,21 @@ class Roles(unittest.TestCase):
         machine = json.loads((self.admin.folder / "credential.json").read_text(encoding="utf-8"))
         secrets = {"anyone": "", "master": basic(machine["principal"], machine["secret"]),
                    **{role: basic(*self.people[role].credential()) for role in ("viewer", "metrics", "team")}}
-        tickets = {role: json.loads(self.people[role].ask(self.admin.master, "/accounts/ticket", {"agent": self.admin.agent})[1])["authorization"]
+        tickets = {role: json.loads(self.people[role].ask(self.admin.master, "/accounts/ticket",
+                                                          {"agent": self.admin.agent})[1])["authorization"]
                    for role in ("viewer", "team")}
         for heading, address, headers in (("Masters", self.admin.master, secrets), ("Agents", self.admin.agent, secrets | tickets)):
             for path, allowed in routes_in(heading).items():
                 answers = {role: self.admin.ask(address, path.replace("*", "x"), authorization=header) for role, header in headers.items()}
-                passed = {role for role, (status, text) in answers.items() if (status != 401 or path == "/api/v1/executor") and GATE not in text}
+                passed = {role for role, (status, text) in answers.items() if (status != 401 or path == "/api/v1/executor")
+                          and GATE not in text}
                 self.assertEqual(passed, set(headers) if allowed == {"anyone"} else allowed & set(headers), f"{heading} {path}")
 
     def test_an_agent_takes_no_secret_of_a_person_and_a_master_no_ticket_of_an_agent(self) -> None:
         self.assertEqual(self.admin.ask(self.admin.agent, "/state")[0], 401)
         ticket = json.loads(self.admin.ask(self.admin.master, "/accounts/ticket", {"agent": self.admin.agent})[1])["authorization"]
-        self.assertEqual([self.admin.ask(to, "/state", authorization=ticket)[0] for to in (self.admin.agent, self.admin.master)], [200, 401])
+        self.assertEqual([self.admin.ask(to, "/state", authorization=ticket)[0] for to in (self.admin.agent, self.admin.master)],
+                         [200, 401])
         self.assertEqual(self.admin.ask(self.admin.master, "/accounts/ticket", {"agent": "masters"})[0], 400)
 
     def test_each_command_has_a_row(self) -> None:
@@ -127,8 +133,12 @@ class Revocation(unittest.TestCase):
         self.addCleanup(session.kill)
         assert session.stdout
         self.assertEqual(session.stdout.readline(), "in\n")
+        readers = [self.enterContext(ann.popen(*words)) for words in (["events"], ["logs", "web", "-f"])]
+        for reader in readers:
+            self.addCleanup(reader.kill)
+            self.assertTrue(reader.stdout and reader.stdout.readline())
         self.admin.run("account", "revoke", json.loads(self.admin.run("account", "--json"))["accounts"][1]["logins"][0]["id"])
-        self.assertNotEqual(session.wait(60), 0)
+        self.assertEqual([one.wait(30) != 0 for one in (session, *readers)], [True] * 3)
         wait_until(lambda: [one["connected"] for one in json.loads(self.admin.run("frameworks", "--json"))["frameworks"]] == [True])
         framework.disconnect()
         with self.assertRaisesRegex(Refused, "401"):

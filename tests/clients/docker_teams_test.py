@@ -17,11 +17,13 @@ from joined import NO_REGISTRY, Host, Person, service
 DOCKER_CAPABILITIES = 0xa80425fb
 # What root in an image tries, and what it then prints.
 PROBE = """id -u; cat $MESOS_SANDBOX/note; echo $PASSWORD; busybox grep -E 'CapEff|NoNewPrivs|Seccomp:' /proc/self/status
-for try in 'mount -t tmpfs none /tmp' 'mknod /data/disk b 8 0' 'unshare -U true' 'hostname other' 'dmesg' 'mount -o remount,rw /proc/sys'; do
+for try in 'mount -t tmpfs none /bin' 'mknod /data/disk b 8 0' 'unshare -U true' 'hostname other' dmesg 'mount -o remount,rw /proc/sys'; do
   busybox $try > /dev/null 2>&1 && echo "can $try"
 done
 echo /proc/[0-9]* | busybox wc -w
-for folder in /data $MESOS_SANDBOX; do busybox cp /bin/busybox $folder/id && busybox chmod 4755 $folder/id && busybox chmod 777 $folder; done
+for folder in /data $MESOS_SANDBOX; do
+  busybox cp /bin/busybox $folder/id && busybox chmod 4755 $folder/id && busybox chmod 777 $folder
+done
 echo done; exec sleep 600"""
 
 
@@ -77,10 +79,12 @@ class Teams(unittest.TestCase):
     def test_a_user_of_an_image_shares_no_file_with_the_same_user_of_the_machine(self) -> None:
         with tarfile.open(self.shop.home / "files.tar", "w") as archive:
             archive.addfile(tarfile.TarInfo("fetched"))
-        server = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(SimpleHTTPRequestHandler, directory=str(self.shop.home))))
+        server = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0),
+                                                       functools.partial(SimpleHTTPRequestHandler, directory=str(self.shop.home))))
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.addCleanup(server.shutdown)
-        common = {"image": "box", "user": "nobody", "uris": [f"http://127.0.0.1:{server.server_port}/files.tar"], "data": {"path": "/data", "size": "1MB"},
+        common = {"image": "box", "user": "nobody", "uris": [f"http://127.0.0.1:{server.server_port}/files.tar"],
+                  "data": {"path": "/data", "size": "1MB"},
                   "command": "cd $MESOS_SANDBOX; cat fetched && echo > private && echo > /data/private && exec sleep 600",
                   "health": {"command": "test -e /data/private", "interval": "200ms"}}
         self.up(self.shop, service("in-docker", containerizer="docker", **common), service("in-mesos", containerizer="mesos", **common),
@@ -88,7 +92,8 @@ class Teams(unittest.TestCase):
         files = {file.resolve() for file in self.admin.folder.glob("agent/work/**/private")}
         self.assertEqual(len(files), 6)
         for file in files:
-            ran = subprocess.run(["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "cat", file], capture_output=True, check=False)
+            ran = subprocess.run(["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "cat", file], capture_output=True,
+                                 check=False)
             self.assertIn(b"Permission denied", ran.stderr, file)
         with tarfile.open(self.shop.home / "files.tar", "w") as archive:
             device = tarfile.TarInfo("device")
@@ -124,12 +129,14 @@ class Teams(unittest.TestCase):
                                   (self.shop, "--networks", {"image": "box", "network": "private"}),
                                   (self.shop, "may not use the role 'blog'", {"image": "box", "role": "blog"})):
             self.assertIn(why, person.refusal("up", person.file({"services": [service("x", **more)]}), "--pull", "missing"), more)
-        self.assertIn("may not use the namespace 'payroll'", self.shop.refusal("up", self.shop.file({"services": [service()]}), "-n", "payroll"))
+        self.assertIn("may not use the namespace 'payroll'",
+                      self.shop.refusal("up", self.shop.file({"services": [service()]}), "-n", "payroll"))
         self.up(self.blog, service("mounts", image="box", volumes=[f"{granted}:/x:ro"], command="cat /x/note; exec sleep 600"),
                 service("plain", data={"path": "d", "size": "1MB"}, command='id -un > "$DATA_DIR/user"; cat d/user; exec sleep 600'))
         self.assertIn("granted", self.blog.run("logs", "mounts"))
         self.assertIn("www-data", self.blog.run("logs", "plain"))
-        self.up(self.blog, service("mixed", command='echo > "$MESOS_SANDBOX/ok"; exec sleep 600', before=[{"name": "s", "image": "box", "command": "true"}],
+        self.up(self.blog, service("mixed", command='echo > "$MESOS_SANDBOX/ok"; exec sleep 600',
+                                   before=[{"name": "s", "image": "box", "command": "true"}],
                                    health={"command": 'test -e "$MESOS_SANDBOX/ok"', "interval": "200ms"}))
         self.assertIn("only an admin can choose the user", self.blog.refusal("exec", "plain", "--user", "root", "--", "id"))
         self.admin.run("up", self.admin.file({"services": [service("roots", user="root")]}), "-n", "blog")
@@ -138,23 +145,28 @@ class Teams(unittest.TestCase):
     def test_steps_and_sidecars_share_the_data_of_a_confined_instance(self) -> None:
         self.up(self.shop, service("group", image="box", data={"path": "/data", "size": "1MB"}, command="cat /data/note; exec sleep 600",
                                    before=[{"name": "step", "command": "busybox grep NoNewPrivs /proc/self/status > /data/note"}],
-                                   sidecars=[{"name": "side", "command": "exec sleep 600"}], health={"command": "true", "interval": "200ms"}))
+                                   sidecars=[{"name": "side", "command": "exec sleep 600"}],
+                                   health={"command": "true", "interval": "200ms"}))
         self.assertIn("NoNewPrivs:\t1", self.shop.run("logs", "group"))
 
     def test_the_tasks_of_a_framework_have_the_same_limits(self) -> None:
         def task(user: str = "root", docker: dict[str, object] | None = None, **container: object) -> tuple[str, ...]:
             described = {"command": {"user": user, "value": "busybox grep NoNewPrivs /proc/self/status"},
-                         **({"container": {"type": "DOCKER", "docker": {"image": "box", **docker}, **container}} if docker is not None else {})}
+                         **({"container": {"type": "DOCKER", "docker": {"image": "box", **docker}, **container}} if docker is not None
+                            else {})}
             return "execute", "--role", "blog", "--task", json.dumps(described)
 
         self.assertIn("NoNewPrivs:\t1", self.blog.run(*task(docker={})))
         self.assertIn("NoNewPrivs:\t1", self.blog.run(*task("www-data")))
         self.assertIn("NoNewPrivs:\t0", self.admin.run(*task(docker={})))
-        for why, arguments in (("only as www-data", task()), ("docker.parameters", task(docker={"parameters": [{"key": "user", "value": "0"}]})),
+        for why, arguments in (("only as www-data", task()),
+                               ("docker.parameters", task(docker={"parameters": [{"key": "user", "value": "0"}]})),
                                ("docker.privileged", task(docker={"privileged": True})),
                                ("share_pid_namespace", task(docker={}, linux_info={"share_pid_namespace": True})),
-                               ("--host-paths", task(docker={}, volumes=[{"host_path": "/dev/kmsg", "container_path": "/x", "mode": "RO"}])),
-                               ("part of the sandbox", task(docker={}, volumes=[{"host_path": "link", "container_path": "/x", "mode": "RO"}]))):
+                               ("--host-paths",
+                                task(docker={}, volumes=[{"host_path": "/dev/kmsg", "container_path": "/x", "mode": "RO"}])),
+                               ("part of the sandbox",
+                                task(docker={}, volumes=[{"host_path": "link", "container_path": "/x", "mode": "RO"}]))):
             self.assertIn(why, self.blog.refusal(*arguments))
         executor = {"executor": {"executor_id": {"value": "e"}, "command": {"value": "true", "user": "root"}}}
         self.assertIn("only as www-data", self.blog.refusal("execute", "--role", "blog", "--task", json.dumps(executor)))

@@ -32,7 +32,8 @@ class Doctor(unittest.TestCase):
         key.chmod(0o600)
         url = store.new_url()
         leader = started(self, Daemon("master", "--store", url, "--secrets-key", str(key), "--hostname", "127.0.0.1"))
-        agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{leader.port}", "--hostname", "node-1", "--registration-backoff-factor", "10ms"))
+        agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{leader.port}", "--hostname", "node-1",
+                                     "--registration-backoff-factor", "10ms"))
         wait_until(lambda: meseta("agents", "--master", f"127.0.0.1:{leader.port}").stdout.count("active"))
         standby = started(self, Daemon("master", "--store", url, "--hostname", "127.0.0.1"))
         agent.stop(signal.SIGKILL)

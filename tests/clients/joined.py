@@ -22,7 +22,7 @@ from two_computers import Network
 from waiting import attempts
 
 Ran = subprocess.CompletedProcess[str]
-Cleanups = Callable[..., None]
+Cleanups = Callable[..., object]
 TOKEN = r"meseta1_[\w-]+"
 NO_REGISTRY = "127.0.0.1:1"
 

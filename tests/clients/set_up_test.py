@@ -73,7 +73,8 @@ class SetUp(JoinedCase):
         token, = first.init()
         other.init()
         expired = first.run("machine", "token", "--expires", "1s")
-        for cause, arguments in {"incomplete or mistyped": [token[:-5]], "another cluster than the token": [token, "--master", other.master],
+        for cause, arguments in {"incomplete or mistyped": [token[:-5]],
+                                 "another cluster than the token": [token, "--master", other.master],
                                  "127.0.0.1:1: ": [token, "--master", "127.0.0.1:1"], "cpus:many": [token, "--resources", "cpus:many"],
                                  "with `meseta login`": [first.run("account", "token", "admin")]}.items():
             with self.subTest(cause):
@@ -124,7 +125,8 @@ class SetUp(JoinedCase):
         first, second = self.host("first"), self.host("second")
         token, = first.init("--no-agent")
         second.start("join", token)
-        first.run("up", first.file({"services": [service(command='echo $$ > "$DATA_DIR/pid"; exec sleep 600', data={"path": "d", "size": "1MB"})]}))
+        first.run("up", first.file({"services": [service(command='echo $$ > "$DATA_DIR/pid"; exec sleep 600',
+                                                         data={"path": "d", "size": "1MB"})]}))
         kept = wait_until(lambda: next((file for file in second.folder.glob("agent/work/**/volumes/**/pid") if file.read_text()), None))
         self.assertIn("other machines need it", first.refusal("leave", "--dir", first.folder))
         self.assertIn("Volumes and sandboxes stay", second.run("leave", "--dir", second.folder))
@@ -147,9 +149,11 @@ class SetUp(JoinedCase):
         for host, name in ((second, "agent/agent.pem"), (first, "master/master.pem")):
             host.stop()
             key = (host.folder / name).with_suffix(".key")
-            request = subprocess.check_output(["openssl", "x509", "-x509toreq", "-in", host.folder / name, "-key", key, "-copy_extensions", "copy"])
+            request = subprocess.check_output(["openssl", "x509", "-x509toreq", "-in", host.folder / name, "-key", key, "-copy_extensions",
+                                               "copy"])
             (host.folder / name).write_bytes(subprocess.check_output(
-                ["openssl", "x509", "-req", "-days", "0", "-copy_extensions", "copy", "-CA", first.folder / "ca.pem", "-CAkey", first.folder / "master/ca.key"],
+                ["openssl", "x509", "-req", "-days", "0", "-copy_extensions", "copy", "-CA", first.folder / "ca.pem", "-CAkey",
+                 first.folder / "master/ca.key"],
                 input=request, stderr=subprocess.DEVNULL))
         expired = (second.folder / "agent/agent.pem").read_text(encoding="utf-8")
         second.begin("join")
@@ -186,12 +190,14 @@ class SetUp(JoinedCase):
     def test_no_other_user_can_read_a_secret(self) -> None:
         first = self.host("first")
         first.init()
-        secrets = [first.credential()[1], json.loads((first.folder / "credential.json").read_text(encoding="utf-8"))["secret"], "PRIVATE KEY"]
+        secrets = [first.credential()[1], json.loads((first.folder / "credential.json").read_text(encoding="utf-8"))["secret"],
+                   "PRIVATE KEY"]
         found = subprocess.run(["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "grep", "-rls",
                                 *itertools.chain(*(("-e", one) for one in [*secrets, "BEGIN CERTIFICATE"])), first.home],
                                capture_output=True, text=True, check=False)
         self.assertEqual(found.stdout.split(), [str(first.folder / "ca.pem")])
-        shown = first.log("master") + first.log("agent") + first.ask(first.master, "/flags")[1] + first.ask(first.master, "/accounts/copy")[1]
+        shown = first.log("master") + first.log("agent") + first.ask(first.master, "/flags")[1] + first.ask(first.master,
+                                                                                                            "/accounts/copy")[1]
         self.assertEqual([one for one in secrets if one in shown], [])
 
     def test_of_several_logins_one_is_in_use_and_a_secret_goes_only_to_its_cluster(self) -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from docs_test import pattern
 from images import Image, layer, shell
-from joined import TOKEN, Host, JoinedCase, Person
+from joined import TOKEN, Host, JoinedCase, Person, service
 from routed_machines import Machine, become_router
 from store_servers import Etcd
 from two_computers import need
@@ -67,7 +67,8 @@ class OwnEtcd(JoinedCase):
             host.agent_settings(images_dir=str(host.home), docker_registry="127.0.0.1:1")
         hosts["laptop"].file(text.split("```yaml\n")[1].split("```")[0])
         tokens: list[str] = []
-        steps = re.findall(r"^    ([\w-]+)\$ (?:sudo )?meseta (.*)\n((?:    (?![\w-]+\$ ).*\n|\n(?=    (?![\w-]+\$ )))*)", text, re.MULTILINE)
+        steps = re.findall(r"^    ([\w-]+)\$ (?:sudo )?meseta (.*)\n((?:    (?![\w-]+\$ ).*\n|\n(?=    (?![\w-]+\$ )))*)", text,
+                           re.MULTILINE)
         self.assertGreaterEqual(len(steps), 9)
         for name, command, expected in steps:
             words = shlex.split(command)
@@ -75,7 +76,8 @@ class OwnEtcd(JoinedCase):
                 words[-1] = tokens.pop([one[:10] for one in tokens].index(words[-1][:10]))
             printed = hosts[name].start(*words) if words[0] in ("init", "join") else hosts[name].run(*words)
             tokens += re.findall(TOKEN, printed)
-            wanted = re.sub(r"10\.0\.0\.\d(:5050)?|/var/lib/meseta/machine|with Docker| {2,}", "...", re.sub("(?m)^    ", "", expected).strip())
+            wanted = re.sub(r"10\.0\.0\.\d(:505[01])?|/var/lib/meseta/machine|with Docker| {2,}", "...",
+                            re.sub("(?m)^    ", "", expected).strip())
             self.assertRegex(printed.strip(), re.compile(f"^{pattern(wanted)}$", re.DOTALL), command)
         return hosts
 
@@ -131,6 +133,19 @@ class OwnEtcd(JoinedCase):
         wait_until(lambda: scraper.ask(second.master, "/metrics")[0] == 200)
         second.run("leave", "--dir", second.folder)
         self.assertEqual((self.members(first), second.folder.exists()), ({"first": "voter"}, False))
+
+    def test_an_agent_gets_another_address_and_its_tasks_run_on(self) -> None:
+        first, second = self.host("first", network=Machine()), self.host("second", network=Machine())
+        second.start("join", first.init("--no-agent")[0])
+        first.run("up", first.file({"services": [service()]}))
+        second.stop()
+        assert second.network
+        moved = second.ip + "2"
+        second.network.run(f"ip address flush dev wire; ip address add {moved}/24 dev wire; ip route add default via {second.ip[:-1]}1")
+        second.start("join", "--ip", moved)
+        self.assertEqual(first.run("logs", "web"), "web.1 | hello from web")
+        first.run("restart", "web")
+        self.assertIn(f'"address": "{moved}"', first.run("ps", "--json"))
 
     def test_a_store_that_exists_is_used_and_not_taken_from_another_cluster(self) -> None:
         store = Etcd()

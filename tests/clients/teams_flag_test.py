@@ -37,7 +37,8 @@ class ByHand(JoinedCase):
     def agent_of(self, person: Person, name: str, **more: object) -> Daemon:
         agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{self.master.port}", "--hostname", name, "--teams", TEAMS, *HTTP,
                                      "--credential", person.variables["MESETA_CREDENTIAL"], "--http-credentials", CREDENTIALS,
-                                     "--authenticate-http-executors", "--registration-backoff-factor", "10ms", "--log-level", "warning", **more))
+                                     "--authenticate-http-executors", "--registration-backoff-factor", "10ms", "--log-level", "warning",
+                                     **more))
         pathlib.Path(agent.folder.name).chmod(0o755)
         return agent
 
@@ -46,7 +47,8 @@ class ByHand(JoinedCase):
         self.assertEqual(self.ann.run("exec", "web", "-n", "shop", "--", "id", "-un"), "nobody")
         self.assertIn("another team", self.bob.refusal("logs", "web.1", "--framework", "shop"))
         self.assertIn("another team", self.bob.refusal("exec", "web.1", "--framework", "shop", "--", "true"))
-        for why, space, more in (("host_paths in --teams", "blog", {"image": "box", "volumes": ["/:/x"]}), ("only as www-data", "blog", {"user": "nobody"}),
+        for why, space, more in (("host_paths in --teams", "blog", {"image": "box", "volumes": ["/:/x"]}),
+                                 ("only as www-data", "blog", {"user": "nobody"}),
                                  ("the role 'shop'", "blog", {"role": "shop"}), ("payroll", "payroll", {}), ("shop", "shop", {})):
             file = self.bob.file({"services": [service(**{"user": "www-data", **more})]})
             self.assertIn(why, self.bob.refusal("up", file, "-n", space, "--pull", "missing"))
@@ -71,8 +73,10 @@ class ByHand(JoinedCase):
         node.agent_settings(work_dir=self.agent.folder.name)
         node.flags[-1] = str(self.agent.port - 1)
         node.start("join", token)
-        wait_until(lambda: len(re.findall(r"ready +1 +1/1\s*$", first.run("ps", "-n", "shop") + "\n" + first.run("ps", "-n", "tools"), re.MULTILINE)) == 2)
-        self.assertEqual([(one["id"], one["state"]) for one in sorted(json.loads(first.run("tasks", "--json"))["tasks"], key=lambda one: one["id"])],
+        wait_until(lambda: len(re.findall(r"ready +1 +1/1\s*$", first.run("ps", "-n", "shop") + "\n" + first.run("ps", "-n", "tools"),
+                                          re.MULTILINE)) == 2)
+        self.assertEqual([(one["id"], one["state"])
+                          for one in sorted(json.loads(first.run("tasks", "--json"))["tasks"], key=lambda one: one["id"])],
                          [("tool.1", "TASK_RUNNING"), ("web.1", "TASK_RUNNING")])
         ann.run("restart", "web")
         self.assertRegex(ann.run("logs", "web"), r"web\.\d\d+ \| sesame")
@@ -80,7 +84,8 @@ class ByHand(JoinedCase):
 
 class Flag(unittest.TestCase):
     def test_what_would_keep_nobody_apart_is_refused(self) -> None:
-        for teams, why in ((TEAMS, "add --authenticate-http-readonly"), ("[]", "expected JSON"), ('{"a": {"user": []}}', "'user': expected namespaces"),
+        for teams, why in ((TEAMS, "add --authenticate-http-readonly"), ("[]", "expected JSON"),
+                           ('{"a": {"user": []}}', "'user': expected namespaces"),
                            ('{"a": {"users": "x"}}', "users: expected a list"), ('{"a": {"host_paths": ["x"]}}', "host_paths: 'x'"),
                            ('{"a": {}, "a": {}}', "twice")):
             self.assertIn(why, meseta("master", "--teams", teams, "--work-dir", "/dev/null/x").stderr)

@@ -182,12 +182,12 @@ class CleanDebian(unittest.TestCase):
 
     def test_init_makes_units_that_keep_tasks_through_restarts_and_leave_removes_them(self) -> None:
         units = "meseta-etcd meseta-master meseta-agent"
-        as_user = "runuser -u newcomer -- env HOME=/home/newcomer"
+        as_user = "runuser -u newcomer --"
         self.system.shell(f"dpkg --install {PACKAGES}/meseta_*.deb")
         self.assertIn("You are logged in as admin", self.system.shell(f"{as_user} sudo meseta init --ip 127.0.0.1"))
         self.assertEqual(self.system.shell(f"systemctl is-enabled {units}").split(), ["enabled"] * 3)
         self.assertEqual({self.status_of(name, "Uid") for name in ("etcd", "master")}, {self.system.shell("id -u meseta")})
-        self.system.shell(f"""echo 'services: [{{name: s, command: "echo $$; exec sleep 3600", update: {{healthy_for: 10ms}}}}]' > /srv/s.yaml
+        self.system.shell(f"""echo 'services: [{{name: s, command: "echo $$; exec sleep 1d", update: {{healthy_for: 10ms}}}}]' > /srv/s.yaml
                               {as_user} meseta up /srv/s.yaml""")
         logs = self.system.shell(f"{as_user} meseta logs s")
         self.system.shell(f"systemctl restart {units}; {as_user} sudo meseta init")
@@ -195,7 +195,7 @@ class CleanDebian(unittest.TestCase):
         self.assertEqual(self.system.shell(f"{as_user} meseta logs s"), logs)
         self.system.shell(f"{as_user} sudo meseta leave --delete-data")
         self.system.wait_for("! grep -E '^(meseta|sleep)' /proc/[0-9]*/comm")
-        self.assertEqual(self.system.shell("find /etc/systemd /var/lib/meseta /home -name '*meseta*.service*' -o -name '*.pem'"), "")
+        self.assertEqual(self.system.shell("find /etc/systemd /var/lib/meseta ~newcomer -name '*meseta*.service*' -o -name '*.pem'"), "")
 
     def test_a_removal_ends_all_processes_and_a_purge_leaves_only_the_state(self) -> None:
         self.start(f"{PACKAGES}/*.deb")

@@ -280,6 +280,19 @@ ErrorOr<std::string> Accounts::join(const Redemption& asked, const std::string& 
   return principal;
 }
 
+ErrorOr<void> Accounts::move(const std::string& principal, const std::string& ip) {
+  const Account* const known = find(principal);
+  if (known == nullptr || known->rights.role != Role::Agent)
+    return invalid("only an agent can change its address");
+  Account moved = *known;
+  moved.machine.ip = ip;
+  Accounts others = *this;
+  others.all.erase(principal);
+  TRY(others.check_place(Role::Agent, moved.machine_name(), moved.machine));
+  put(std::move(moved));
+  return {};
+}
+
 Result<void> Accounts::check_agent(const std::string& principal, const std::string& id) const {
   const Account* const own = find(principal);
   if (id.empty() || (own != nullptr && own->machine.agent_id == id)) return {};

@@ -115,6 +115,8 @@ struct Accounts {
   [[nodiscard]] ErrorOr<void> set(const std::string& name, const Rights& rights);
   // With its logins and tokens.
   [[nodiscard]] ErrorOr<void> remove(const std::string& principal);
+  // Gives the machine of an agent another address.
+  [[nodiscard]] ErrorOr<void> move(const std::string& principal, const std::string& ip);
   // Of a login or a token.
   [[nodiscard]] ErrorOr<void> revoke(const std::string& id);
   [[nodiscard]] ErrorOr<void> end_login(const std::string& key);

@@ -19,12 +19,14 @@ Result<std::string> show_machines(MasterQuery& master, const Flags& flags) {
     const bool is_master = text_in(machine, "role") == "master";
     const std::string member = text_in(machine, "etcd");
     if (member == "voter") ++voters;
-    rows.push_back({text_in(machine, "name"),
-                    text_in(machine, "ip") + ":" + std::to_string(*integer_in(machine, "port")),
-                    !is_master                     ? "agent"
-                    : is_set(machine, "has_agent") ? "master, agent"
-                                                   : "master",
-                    member.empty() ? "-" : member});
+    rows.push_back(
+        {text_in(machine, "name"),
+         text_in(machine, "ip") + ":" +
+             std::to_string(integer_in(machine, "port").value_or(0) + (is_master ? 0 : 1)),
+         !is_master                     ? "agent"
+         : is_set(machine, "has_agent") ? "master, agent"
+                                        : "master",
+         member.empty() ? "-" : member});
   }
   if (voters == 2) complain("warning: two masters stop when either one does; add a third");
   return sorted_table({"MACHINE", "ADDRESS", "RUNS", "ETCD"}, rows, 4);

@@ -62,7 +62,7 @@ Result<std::unique_ptr<RecordStream>> resubscribe(MasterQuery& master) {
   for (const planning::Stopwatch watch;;) {
     std::this_thread::sleep_for(kResubscribePause);
     auto stream = master.subscribe();
-    if (stream || watch.elapsed() > kResubscribeMax) return stream;
+    if (stream || master.status() == 401 || watch.elapsed() > kResubscribeMax) return stream;
   }
 }
 

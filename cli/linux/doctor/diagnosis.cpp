@@ -150,7 +150,8 @@ class Examination {
     const auto bytes = one.metric("master/store_bytes");
     const auto quota = one.metric("master/store_quota_bytes");
     if (!bytes || !quota) {
-      return skip("room on the disk of the registry; ZooKeeper also needs autopurge.purgeInterval");
+      return skip(
+          "room for the registry, which only an etcd tells; a ZooKeeper must purge its logs");
     }
     // Masters that have joined have an etcd each, which is compacted. Others share theirs.
     const bool has_own = one.metric("machine/backup_secs").has_value();

@@ -36,7 +36,7 @@ class MachineSetUp {
     TRY(lock);
     daemons_ = record_.has_units ? unit_daemons(folder_) : child_daemons(folder_);
     const bool runs_elsewhere = *lock == nullptr;
-    if (runs_elsewhere && (!record_.complete || flags_.has("recover")))
+    if (runs_elsewhere && (!record_.complete || flags_.has("recover") || moves()))
       return refuse("another `meseta init` or `join` runs in " + folder_.path() +
                     "; stop it first");
     if (!runs_elsewhere && !record_.has_units) {
@@ -53,6 +53,10 @@ class MachineSetUp {
 
  private:
   [[nodiscard]] MachineStart steps() { return {flags_, folder_, record_, *daemons_}; }
+
+  [[nodiscard]] bool moves() const {
+    return flags_.get("ip").value_or(record_.place.ip) != record_.place.ip;
+  }
 
   [[nodiscard]] Result<void> read_token() {
     if (flags_.argument().empty()) return {};
@@ -161,6 +165,10 @@ class MachineSetUp {
              (others->empty() ? "none" : separated(*others, ", ")) +
              ". Before such a machine starts Meseta again, run `meseta leave --force` there.\n";
     } else if (!runs_elsewhere) {
+      if (moves()) {
+        TRY(steps().move());
+        text = "Instances here are listed at the former address until `meseta restart`.\n";
+      }
       TRY(steps().start_again());
     }
     const auto login = steps().await_work().and_then(

@@ -74,7 +74,12 @@ Result<void> MachineStart::await(Part part, const std::function<Result<void>()>&
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kStepPause)) {
     const Result<void> state = works();
     if (state) return {};
-    TRY(daemons.check(part));
+    if (const auto runs = daemons.check(part); !runs) {
+      const bool may_be_removed = part == Part::Etcd && record.complete;
+      return refuse(
+          runs.error().message +
+          (may_be_removed ? "; if this master was removed, run `meseta leave --force`" : ""));
+    }
     if (watch.elapsed() < kStepTimeout) continue;
     return refuse("the " + part_name(part) + " does not work after 60 s: " + state.error().message +
                   (record.complete || record.has_units ? "; see " + daemons.log_of(part) : ""));
@@ -169,12 +174,7 @@ Result<void> MachineStart::become_voter() const {
 Result<void> MachineStart::finish() const {
   TRY(folder.save(record));
   if (record.place.has_agent) TRY(daemons.start(Part::Agent));
-  TRY(await_work());
-  auto master = masters_as_machine(folder, record);
-  TRY(master);
-  if (record.is_master) TRY(master->call("/machines/reach", R"({"part": "master"})"));
-  if (record.place.has_agent) TRY(master->call("/machines/reach", R"({"part": "agent"})"));
-  return {};
+  return await_work();
 }
 
 Result<void> MachineStart::found_cluster() const {
@@ -231,7 +231,33 @@ Result<void> MachineStart::start_again() const {
 Result<void> MachineStart::await_work() const {
   if (record.has_etcd()) TRY(await_etcd());
   if (record.is_master) TRY(await_page(Part::Master, "/readyz"));
-  return record.place.has_agent ? await_page(Part::Agent, "/readyz") : Result<void>();
+  if (record.place.has_agent) TRY(await_page(Part::Agent, "/readyz"));
+  auto master = masters_as_machine(folder, record);
+  TRY(master);
+  if (record.is_master) TRY(master->call("/machines/reach", R"({"part": "master"})"));
+  if (record.place.has_agent) TRY(master->call("/machines/reach", R"({"part": "agent"})"));
+  return {};
+}
+
+Result<void> MachineStart::move() const {
+  const auto key = folder.public_key("agent/agent");
+  TRY(key);
+  accounts::Machine place = record.place;
+  place.ip = flags.get("ip").value_or("");
+  std::string body;
+  JsonWriter json(body);
+  json.open_object();
+  json.key("public_key").text(*key);
+  write_machine(place, json);
+  json.close();
+  auto master = masters_as_machine(folder, record);
+  TRY(master);
+  const auto renewed = master->call("/machines/renew", body);
+  TRY(renewed);
+  daemons.stop();
+  TRY(folder.write("agent/agent.pem", text_in(*renewed, "certificate")));
+  record.place = place;
+  return folder.save(record);
 }
 
 Result<void> MachineStart::go_on_alone() const {

@@ -33,6 +33,8 @@ struct MachineStart {
   // These two are for a machine that is complete.
   [[nodiscard]] Result<void> start_again() const;
   [[nodiscard]] Result<void> await_work() const;
+  // Gives an agent the address of --ip, and stops it for that.
+  [[nodiscard]] Result<void> move() const;
   // Makes this master the only one. Returns the names of the others.
   [[nodiscard]] Result<accounts::Names> recover() const;
 

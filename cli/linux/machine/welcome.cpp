@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 
+#include "backends/linux/accounts/etcd_member.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/accounts/logins.hpp"
@@ -24,6 +25,12 @@ bool has_working_admin(const accounts::MachineFolder& folder) {
     if (master && master->get("/accounts")) return true;
   }
   return false;
+}
+
+bool has_two_members(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
+  const auto etcd = accounts::EtcdMember::of(folder, record);
+  const auto members = etcd ? etcd->members() : refuse("");
+  return members && members->size() == 2;
 }
 
 }  // namespace
@@ -68,7 +75,7 @@ std::string machine_report(const accounts::MachineFolder& folder,
         "etcd was not installed, so the registry is in SQLite, and no other master can join. "
         "Tasks run on while this one is down.\n";
   }
-  if (record.has_etcd() && record.masters.size() == 2 && !record.complete)
+  if (record.has_etcd() && !record.complete && has_two_members(folder, record))
     text += "Two masters stop when either one does. Add a third.\n";
   if (record.place.has_agent && geteuid() != 0)
     text += "Without root, a task without an image runs as you, and can read the keys.\n";

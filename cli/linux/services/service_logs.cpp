@@ -149,6 +149,8 @@ Result<bool> print_service_logs(MasterQuery& master, const ServiceLogs& logs) {
     if (auto again = service_tasks(master, logs.framework, logs.service);
         again && !again->empty()) {
       tasks = *std::move(again);
+    } else if (!again && master.status() == 401) {
+      return refuse(again.error().message);
     }
   }
 }

@@ -187,9 +187,24 @@ void join_machine(const CallParts& parts, const Call& call) {
 void renew_certificate(const CallParts& parts, const Call& call) {
   const Account* const account = calling_machine(parts, call);
   if (account == nullptr) return;
-  const auto certificate = agent_certificate(parts, call, account->machine);
+  const bool moves = !call->text("ip").empty();
+  const Result<Machine> place = moves ? machine_in(call->body) : account->machine;
+  const auto certificate =
+      place.and_then([&](const Machine& at) { return agent_certificate(parts, call, at); });
   if (!certificate) return call->fail({certificate.error(), ErrorKind::Invalid});
-  call->answer([&](JsonWriter& json) { json.key("certificate").text(*certificate); });
+  const auto answer = [call, text = *certificate] {
+    call->answer([&](JsonWriter& json) { json.key("certificate").text(text); });
+  };
+  if (!moves || place->ip == account->machine.ip) return answer();
+  const auto edit = [call, ip = place->ip](Accounts& accounts) -> ErrorOr<void> {
+    const auto claimed = check_claimed_ip(accounts, call->request, ip);
+    if (!claimed) return refuse_as(ErrorKind::Invalid, claimed.error().message);
+    return accounts.move(call->caller(), ip);
+  };
+  change_then(parts.keeper, call, edit, [parts, call, answer] {
+    call->log(parts.log, call->caller() + " at " + call->text("ip"));
+    answer();
+  });
 }
 
 void reach_machine(const CallParts& parts, const Call& call) {
