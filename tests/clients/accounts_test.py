@@ -161,6 +161,7 @@ class Revocation(unittest.TestCase):
         self.assertEqual(self.admin.active_agents(), ["first", "second"])
         self.admin.run("machine", "remove", "second")
         self.assertEqual(self.admin.active_agents(), ["first"])
+        wait_until(lambda: "agent_shut_down" in second.log("agent"))
         second.stop()
         second.begin("join")
         wait_until(lambda: "was revoked" in second.log("agent"))

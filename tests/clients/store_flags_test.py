@@ -2,10 +2,11 @@
 
 import os
 import re
+import subprocess
 import unittest
 import unittest.mock
 
-from cluster import Daemon, free_port, meseta, started
+from cluster import MESETA, Daemon, free_port, meseta, started
 from docs_test import check_page
 from migrating_test import MesosDaemon
 from module_case import ModuleCase
@@ -47,6 +48,15 @@ class StoreFlags(StoreCase, ModuleCase):
         (self.folder / "default").mkdir()
         self.write("default/mesos-slave", f"MASTER=`cat {file}`\n")
         self.assertIn(f'master: "{self.url}"', meseta("mesos-init-wrapper", "slave", f"--etc={self.folder}", "--print-config").stdout)
+
+    def test_print_config_gives_the_login_of_a_url_only_to_a_file(self) -> None:
+        words = ["mesos-agent", "--ip=127.0.0.1", "--master=zk://ann:sesame@127.0.0.1:1/a", "--print-config"]
+        ran = meseta(*words)
+        self.assertIn('master: "zk://127.0.0.1:1/a"', ran.stdout)
+        self.assertNotIn("sesame", ran.stdout + ran.stderr)
+        with (self.folder / "saved").open("w") as saved:
+            subprocess.run([MESETA, *words], stdout=saved, stderr=subprocess.DEVNULL, check=True)
+        self.assertIn("ann:sesame@", (self.folder / "saved").read_text())
 
     def test_the_only_master_keeps_the_registry_in_its_folder(self) -> None:
         earlier = started(self, Daemon("master"))

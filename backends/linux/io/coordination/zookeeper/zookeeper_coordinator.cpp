@@ -45,10 +45,8 @@ class ZooKeeperCoordinator final : public Coordinator {
   }
 
   Result<std::optional<std::string>> read(std::span<const std::string> names) override {
-    // A session answers in order, so a long read would hold up the renewals until it expires.
-    const auto session = names.size() > 1 ? Session::open(access_, {}) : connected();
+    const auto session = connected();
     TRY(session);
-    (*session)->catch_up(own_);
     const auto nodes = (*session)->nodes(own_ + "/parts", names);
     TRY(nodes);
     std::string bytes;

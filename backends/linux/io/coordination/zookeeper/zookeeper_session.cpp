@@ -191,15 +191,23 @@ Result<std::vector<std::string>> ZooKeeperSession::children(const std::string& p
 Result<std::vector<ZooKeeperSession::Node>> ZooKeeperSession::nodes(
     const std::string& folder, std::span<const std::string> names) {
   const std::string prefix = folder + "/";
+  // A session answers in order. Behind a whole registry, a ping or a renewal would come too late.
+  // Large parts come in a row, so after one of them only the next is asked for.
+  constexpr std::size_t kReadsAtOnce = 8;
+  constexpr std::size_t kLargeNodeBytes = 32U << 10U;
   std::vector<std::future<Result<Node>>> answers;
-  for (const std::string& name : names) {
-    auto* const promised = new PromisedNode;
-    answers.push_back(promised->get_future());
-    const int code = zoo_aget(handle_, (prefix + name).c_str(), 0, node_was_read, promised);
-    if (code != ZOK) node_was_read(code, nullptr, 0, nullptr, promised);
-  }
   std::vector<Node> nodes;
-  for (auto& answer : answers) {
+  while (nodes.size() < names.size()) {
+    const bool after_large = !nodes.empty() && nodes.back().bytes.size() > kLargeNodeBytes;
+    const std::size_t ahead = after_large ? 1 : kReadsAtOnce;
+    while (answers.size() < std::min(names.size(), nodes.size() + ahead)) {
+      const std::string path = prefix + names[answers.size()];
+      auto* const promised = new PromisedNode;
+      answers.push_back(promised->get_future());
+      const int code = zoo_aget(handle_, path.c_str(), 0, node_was_read, promised);
+      if (code != ZOK) node_was_read(code, nullptr, 0, nullptr, promised);
+    }
+    auto& answer = answers[nodes.size()];
     if (answer.wait_for(timeout_) != std::future_status::ready) return refuse("no server answers");
     Result<Node> node = answer.get();
     if (!node) return refuse(node.error().message);
