@@ -81,7 +81,7 @@ groups:
           description: "Let both machines follow NTP."
 
       - alert: MesetaVersionsDiffer
-        expr: count(count by (version) (meseta_version_info)) > 1
+        expr: count(count by (version) (meseta_build_info)) > 1
         for: 50m
         labels: {severity: info}
         annotations:

@@ -37,7 +37,7 @@ TROUBLE = {
     "BackupOld": {"meseta_backup_timestamp_seconds": "-9000+0x60"},
     "SecretsKeysDiffer": {"meseta_master_secrets_key_id": "7+0x60", 'meseta_master_secrets_key_id{instance="b"}': "0+0x60"},
     "ClockOff": {"meseta_clock_timestamp_seconds": "40+60x60", 'meseta_clock_timestamp_seconds{instance="right"}': "0+60x60"},
-    "VersionsDiffer": {'meseta_version_info{version="a"}': "1+0x60", 'meseta_version_info{version="b"}': "1+0x60"},
+    "VersionsDiffer": {'meseta_build_info{version="a"}': "1+0x60", 'meseta_build_info{version="b"}': "1+0x60"},
     "CertificateExpiresSoon": {START: "-8000000+0x60", END: "1000000+0x60",
                                START + '{instance="short-lived"}': "0+0x60", END + '{instance="short-lived"}': "86400+0x60",
                                START + '{instance="long-lived"}': "-30000000+0x60", END + '{instance="long-lived"}': "1300000+0x60"},

@@ -49,14 +49,16 @@ class StoreFlags(StoreCase, ModuleCase):
         self.write("default/mesos-slave", f"MASTER=`cat {file}`\n")
         self.assertIn(f'master: "{self.url}"', meseta("mesos-init-wrapper", "slave", f"--etc={self.folder}", "--print-config").stdout)
 
-    def test_print_config_gives_the_login_of_a_url_only_to_a_file(self) -> None:
-        words = ["mesos-agent", "--ip=127.0.0.1", "--master=zk://ann:sesame@127.0.0.1:1/a", "--print-config"]
-        ran = meseta(*words)
-        self.assertIn('master: "zk://127.0.0.1:1/a"', ran.stdout)
-        self.assertNotIn("sesame", ran.stdout + ran.stderr)
-        with (self.folder / "saved").open("w") as saved:
-            subprocess.run([MESETA, *words], stdout=saved, stderr=subprocess.DEVNULL, check=True)
-        self.assertIn("ann:sesame@", (self.folder / "saved").read_text())
+    def test_print_config_shows_no_login_on_a_terminal(self) -> None:
+        screen, terminal = os.openpty()
+        self.addCleanup(os.close, screen)
+        subprocess.run([MESETA, "mesos-agent", "--ip=127.0.0.1", "--master=zk://ann:sesame@127.0.0.1:1/a", "--print-config"],
+                       stdout=terminal, stderr=subprocess.DEVNULL, check=True)
+        self.addCleanup(os.close, terminal)
+        shown = ""
+        while "/a" not in shown.partition("master:")[2]:
+            shown += os.read(screen, 4096).decode()
+        self.assertIn('master: "zk://127.0.0.1:1/a"', shown)
 
     def test_the_only_master_keeps_the_registry_in_its_folder(self) -> None:
         earlier = started(self, Daemon("master"))

@@ -82,6 +82,19 @@ class ByHand(JoinedCase):
         self.assertRegex(ann.run("logs", "web"), r"web\.\d\d+ \| sesame")
 
 
+@needs_containers
+class WithoutCredentials(JoinedCase):
+    def test_a_namespace_without_an_owner_moves_to_accounts(self) -> None:
+        master, first = started(self, Daemon("master")), self.host("first")
+        first.run("up", first.file({"services": [service(instances=0)]}), "-n", "shop", "--master", f"127.0.0.1:{master.port}")
+        first.run("registry", "backup", master.folder.name, "old.backup")
+        first.init("--from", "old.backup")
+        ann = first.person(self.addCleanup, "ann", "--deploy", "shop", "--users", "nobody")
+        wait_until(lambda: "held" not in first.run("ps", "-n", "shop"))
+        self.assertIn("1/1 healthy", first.run("scale", "web=1", "-n", "shop"))
+        self.assertIn("only as nobody", ann.refusal("scale", "web=2"))
+
+
 class Flag(unittest.TestCase):
     def test_what_would_keep_nobody_apart_is_refused(self) -> None:
         for teams, why in ((TEAMS, "add --authenticate-http-readonly"), ("[]", "expected JSON"),

@@ -131,7 +131,7 @@ class Examination {
     const std::string key = "master/secrets_key_id";
     const auto own = one.metric(key);
     const auto leaders = leader_->metric(key);
-    if (!own || !leaders) return skip("the key of a master that has just started, or is older");
+    if (!own || !leaders) return skip("the keys of masters of earlier releases");
     if (*own == *leaders) return;
     const DaemonReadings& lacking = *leaders == 0 ? *leader_ : one;
     const DaemonReadings& other = *leaders == 0 ? one : *leader_;

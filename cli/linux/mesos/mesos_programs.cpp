@@ -1,6 +1,5 @@
 #include "cli/linux/mesos/mesos_programs.hpp"
 
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -82,15 +81,11 @@ Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Fla
   return flags.add(*line.find("insecure"), "true", "");
 }
 
-// A file in which the output is saved needs the password. A terminal or a log must not get it.
+// A file that is made of the output needs the password. Others can see a screen.
 std::string without_password(const std::string& name, const std::string& value) {
   const auto url = parse_store_url(value);
-  struct stat output {};
-  if (!url || url->password.empty() ||
-      (fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode)))
-    return value;
-  complain("warning: the login in --" + name +
-           " is left out; redirect the output to a file for it");
+  if (!url || url->password.empty() || isatty(STDOUT_FILENO) == 0) return value;
+  complain("warning: the login in --" + name + " is left out; redirect the output to get it");
   return url->shown();
 }
 

@@ -185,12 +185,12 @@ void LocalMaster::write_upkeep(MetricWriter& out) const {
 
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   elected_ = std::move(elected);
-  readiness_ = std::make_unique<ReadinessWatch>(services_.reactor, services_.log, options_.store,
-                                                secrets_key_of(options_));
   if (!options_.secrets_key.empty()) {
     const auto key = secrets_key_of(options_).provide();
     if (!key) return refuse("--secrets-key: " + key.error().message);
   }
+  readiness_ = std::make_unique<ReadinessWatch>(services_.reactor, services_.log, options_.store,
+                                                secrets_key_of(options_));
   if (usage_) {
     const auto ready = UsageFolder::prepare(options_.usage_dir);
     if (!ready) return refuse("--usage-dir: " + ready.error().message);

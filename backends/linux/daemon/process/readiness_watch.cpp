@@ -14,10 +14,16 @@ namespace {
 constexpr Duration kFirstReadinessLook = seconds(2);  // Not during the election.
 constexpr Duration kReadinessLookInterval = minutes(1);
 
+std::uint32_t present_id(SecretsKey key) {
+  std::ignore = key.read();
+  return key.id();
+}
+
 }  // namespace
 
 ReadinessWatch::ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess store, SecretsKey key)
     : reactor_(reactor), log_(log), store_(std::move(store)), key_(std::move(key)) {
+  latest_.key = present_id(key_);
   reactor_.after(kFirstReadinessLook, [this] { look(); });
 }
 
@@ -30,13 +36,11 @@ void ReadinessWatch::look() {
   reactor_.run_in_background(
       Reactor::BackgroundQueue::DiskUsage,
       [reading, store = store_, key = key_] {
-        SecretsKey present = key;
-        std::ignore = present.read();
-        reading->key = present.id();
+        reading->key = present_id(key);
         if (store.url.kind == StoreUrl::Kind::Etcd) reading->room = EtcdRoom::of(store);
       },
       [this, reading] {
-        if (reading->is_filling() && !(latest_ && latest_->is_filling())) {
+        if (reading->is_filling() && !latest_.is_filling()) {
           log_.write(LogLevel::Warning, "store_filling",
                      {{"bytes", std::to_string(reading->room->bytes)},
                       {"quota", std::to_string(reading->room->quota_bytes)}});
@@ -47,19 +51,18 @@ void ReadinessWatch::look() {
 }
 
 void ReadinessWatch::write(MetricWriter& out) const {
-  if (!latest_) return;
   out.add({"master/secrets_key_id", "master_secrets_key_id",
            "A number that differs between keys for secrets, or 0 if this master has none."},
-          {}, std::uint64_t{latest_->key});
-  if (!latest_->room) return;
+          {}, std::uint64_t{latest_.key});
+  if (!latest_.room) return;
   out.add({"master/store_bytes", "master_store_bytes", "Size of the fullest database of etcd."}, {},
-          latest_->room->bytes);
+          latest_.room->bytes);
   out.add({"master/store_quota_bytes", "master_store_quota_bytes",
            "Size at which that database takes no more writes."},
-          {}, latest_->room->quota_bytes);
+          {}, latest_.room->quota_bytes);
   out.add({"master/store_uncompacted_revisions", "master_store_uncompacted_revisions",
            "Revisions of an etcd that was never compacted, else 0."},
-          {}, latest_->room->uncompacted_revisions);
+          {}, latest_.room->uncompacted_revisions);
 }
 
 }  // namespace meseta

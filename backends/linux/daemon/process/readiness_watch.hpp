@@ -35,7 +35,7 @@ class ReadinessWatch {
   EventLog& log_;
   const StoreAccess store_;
   const SecretsKey key_;  // Never read: a copy reads the file as it is now.
-  std::optional<Reading> latest_;
+  Reading latest_;
 };
 
 }  // namespace meseta

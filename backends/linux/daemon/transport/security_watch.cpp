@@ -169,8 +169,6 @@ void SecurityWatch::update(std::vector<Source> sources, bool asked) {
 void SecurityWatch::write(MetricWriter& out) const {
   out.add({"system/time_secs", "clock_timestamp_seconds", "Unix time by the clock of the machine."},
           {}, static_cast<std::uint64_t>(std::time(nullptr)));
-  out.add({"system/version/{version}", "version_info", "1, with the version of Meseta."},
-          {MESETA_VERSION}, std::uint64_t{1});
   for (const Source& source : sources_) {
     out.add({"security/{files}/reloads", "reloads_total", "Times that the files were read again."},
             {source.name}, source.reloads);

@@ -152,7 +152,9 @@ TEST_F(AccountsTest, NothingIsAllowedWithoutAnAccountAndOnlyAnAdminOperates) {
     const std::string_view name = name_of(action);
     EXPECT_TRUE(may("admin", name, "shop")) << name;
     EXPECT_FALSE(may("stranger", name, "shop")) << name;
-    EXPECT_FALSE(permits(all, {.action = name})) << name;
+    // Only a namespace from before the accounts has no principal.
+    EXPECT_EQ(permits(all, {.action = name, .object = "x"}), may("namespace/shop", name, "x"))
+        << name;
     const bool reads = name.starts_with("view_") || name.starts_with("get_");
     EXPECT_TRUE(reads || !may("eye", name, "shop")) << name;
     EXPECT_TRUE(reads || object_kind(action) != ObjectKind::Whole || !may("ci", name, "")) << name;
