@@ -170,8 +170,7 @@ class Spark(unittest.TestCase):
         (self.folder / "idle.py").write_text("import time, pyspark\nwith pyspark.SparkContext(appName='idle'):\n    time.sleep(3600)\n")
         (self.folder / "spark.yaml").write_text(json.dumps({
             "name": "spark", "duration": "5m", "cluster": [{"name": "rack", "count": 4, "resources": "cpus:1;mem:4096"}],
-                                                            "policy": {"masters": 3},
-            "external": {"real_addresses": True}, "goals": ["external.tasks.running == 2"]}))
+            "policy": {"masters": 3}, "external": {"real_addresses": True}, "goals": ["external.tasks.running == 2"]}))
         settings = [f"--conf=spark.{one}" for one in (*SETTINGS, "cores.max=2", "mesos.driver.failoverTimeout=600")]
         ran = meseta("check", "spark.yaml", "--seeds", "1..3", "--repeat", "0", "--", jvm.SPARK_HOME / "bin/spark-submit", "--master",
                      "mesos://{master}", *settings, self.folder / "idle.py", cwd=self.folder,
