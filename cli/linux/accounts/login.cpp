@@ -43,7 +43,7 @@ Result<std::string> login_of_token(const Flags& flags) {
 
 Result<std::string> earlier_login(const Flags& flags) {
   if (flags.has("master")) return refuse("--master needs a token");
-  const auto login = flags.argument().empty() ? current_login() : login_named(flags.argument());
+  auto login = flags.argument().empty() ? current_login() : login_named(flags.argument());
   TRY(login);
   if (login->empty()) return refuse("no login is in use; run `meseta login TOKEN`");
   if (const auto space = flags.get("namespace"))

@@ -171,7 +171,7 @@ class MachineSetUp {
       }
       TRY(steps().start_again());
     }
-    const auto login = steps().await_work().and_then(
+    auto login = steps().await_work().and_then(
         [&] { return is_init_ ? log_admin_in(folder_, record_) : Result<std::string>(); });
     if (login) return text + machine_report(folder_, record_) + *login;
     if (record_.has_units || runs_elsewhere) return login;

@@ -70,7 +70,7 @@ std::string installed_program(const std::string& name) {
   const char* const path = std::getenv("PATH");
   std::istringstream folders(path == nullptr ? "/usr/bin" : path);
   for (std::string folder; std::getline(folders, folder, ':');) {
-    const std::string file = folder.append("/").append(name);
+    std::string file = folder.append("/").append(name);
     if (file.starts_with('/') && access(file.c_str(), X_OK) == 0) return file;
   }
   return "";

@@ -27,22 +27,22 @@ class AccountsTest : public testing::Test {
  protected:
   void invite(const std::string& token, const std::string& account, std::uint32_t uses = 1,
               Role role = Role::Agent) {
-    ASSERT_TRUE(all.invite({hash_of(token), role, account, kTokenEnd, uses}, 0));
+    ASSERT_TRUE(all_.invite({hash_of(token), role, account, kTokenEnd, uses}, 0));
   }
   ErrorOr<std::string> log_in(const std::string& token, int secret, std::int64_t now = 0) {
-    return all.log_in({token, secret_numbered(secret), "", now});
+    return all_.log_in({token, secret_numbered(secret), "", now});
   }
   ErrorOr<std::string> join(const std::string& name, int secret, std::uint16_t port) {
-    return all.join({"agents", secret_numbered(secret), "", 0}, name, {"10.0.0.1", port});
+    return all_.join({"agents", secret_numbered(secret), "", 0}, name, {"10.0.0.1", port});
   }
   [[nodiscard]] bool may(std::string_view who, std::string_view action,
                          std::string_view object) const {
-    return permits(all, {who, action, object});
+    return permits(all_, {who, action, object});
   }
 
-  void SetUp() override { ASSERT_TRUE(all.set("ci", deployer_of("shop"))); }
+  void SetUp() override { ASSERT_TRUE(all_.set("ci", deployer_of("shop"))); }
 
-  Accounts all;
+  Accounts all_;
 };
 
 TEST_F(AccountsTest, ATokenWorksOnceButItsHolderCanRepeatTheRequest) {
@@ -50,9 +50,9 @@ TEST_F(AccountsTest, ATokenWorksOnceButItsHolderCanRepeatTheRequest) {
   EXPECT_EQ(log_in("t", 1).value_or(""), "ci");
   EXPECT_EQ(log_in("t", 1, kTokenEnd).value_or(""), "ci");
   EXPECT_THAT(why_not(log_in("t", 2)), HasSubstr("was used already"));
-  EXPECT_NE(all.login_of("ci", secret_numbered(1)), nullptr);
-  EXPECT_EQ(all.login_of("ci", secret_numbered(2)), nullptr);
-  EXPECT_EQ(all.find("ci")->logins.size(), 1U);
+  EXPECT_NE(all_.login_of("ci", secret_numbered(1)), nullptr);
+  EXPECT_EQ(all_.login_of("ci", secret_numbered(2)), nullptr);
+  EXPECT_EQ(all_.find("ci")->logins.size(), 1U);
 }
 
 TEST_F(AccountsTest, ATokenExpires) {
@@ -72,18 +72,18 @@ TEST_F(AccountsTest, RevokingATokenEndsItsLoginsAndNoOthers) {
   invite("leaked", "ci", 2);
   invite("other", "ci");
   ASSERT_TRUE(log_in("leaked", 1) && log_in("other", 2));
-  ASSERT_TRUE(all.revoke(id_of(hash_of("leaked"))));
-  EXPECT_EQ(all.login_of("ci", secret_numbered(1)), nullptr);
-  EXPECT_NE(all.login_of("ci", secret_numbered(2)), nullptr);
+  ASSERT_TRUE(all_.revoke(id_of(hash_of("leaked"))));
+  EXPECT_EQ(all_.login_of("ci", secret_numbered(1)), nullptr);
+  EXPECT_NE(all_.login_of("ci", secret_numbered(2)), nullptr);
   EXPECT_FALSE(log_in("leaked", 3));
-  EXPECT_THAT(notice_of(all).revoked,
+  EXPECT_THAT(notice_of(all_).revoked,
               testing::ElementsAre("ci:" + id_of(hash_of(secret_numbered(1)))));
 }
 
 TEST_F(AccountsTest, ANewAccountOfTheSameNameHasNoSecretOfTheOldOne) {
   invite("t", "ci", 2);
-  ASSERT_TRUE(log_in("t", 1) && all.remove("ci") && all.set("ci", {.role = Role::Admin}));
-  EXPECT_EQ(all.login_of("ci", secret_numbered(1)), nullptr);
+  ASSERT_TRUE(log_in("t", 1) && all_.remove("ci") && all_.set("ci", {.role = Role::Admin}));
+  EXPECT_EQ(all_.login_of("ci", secret_numbered(1)), nullptr);
   EXPECT_FALSE(log_in("t", 2));
 }
 
@@ -93,32 +93,32 @@ TEST_F(AccountsTest, JobsThatNeverLogOutReplaceTheOldestLoginOfTheirToken) {
   ASSERT_TRUE(log_in("laptop", 0));
   for (int job = 1; job <= static_cast<int>(Accounts::kLoginsMax); ++job)
     ASSERT_TRUE(log_in("jobs", job));
-  EXPECT_NE(all.login_of("ci", secret_numbered(0)), nullptr);
-  EXPECT_EQ(all.login_of("ci", secret_numbered(1)), nullptr);
-  EXPECT_EQ(all.find("ci")->logins.size(), Accounts::kLoginsMax);
+  EXPECT_NE(all_.login_of("ci", secret_numbered(0)), nullptr);
+  EXPECT_EQ(all_.login_of("ci", secret_numbered(1)), nullptr);
+  EXPECT_EQ(all_.find("ci")->logins.size(), Accounts::kLoginsMax);
 }
 
 TEST_F(AccountsTest, AnAccountKeepsItsRole) {
-  ASSERT_TRUE(all.set("prometheus", {.role = Role::Metrics}));
-  EXPECT_THAT(why_not(all.set("prometheus", {.role = Role::Admin})),
+  ASSERT_TRUE(all_.set("prometheus", {.role = Role::Metrics}));
+  EXPECT_THAT(why_not(all_.set("prometheus", {.role = Role::Admin})),
               HasSubstr("exists as metrics"));
 }
 
 TEST_F(AccountsTest, NoNameCanPassForANamespaceOrAMachine) {
   for (const char* const name :
        {"namespace/shop", "machine/a", "cluster/authority", "a:b", "", "-a"})
-    EXPECT_FALSE(all.set(name, {.role = Role::Viewer})) << name;
-  EXPECT_FALSE(all.set("a", {.role = Role::Master}));
+    EXPECT_FALSE(all_.set(name, {.role = Role::Viewer})) << name;
+  EXPECT_FALSE(all_.set("a", {.role = Role::Master}));
 }
 
 TEST_F(AccountsTest, TwoTeamsCannotShareAUserAndNoneGetsRoot) {
   const auto with_user = [](const char* space, const char* user) {
     return Rights{.role = Role::Team, .namespaces = {space}, .users = {user}};
   };
-  ASSERT_TRUE(all.set("ci", with_user("shop", "www-data")));
-  EXPECT_TRUE(all.set("ann", with_user("shop", "www-data")));
-  EXPECT_THAT(why_not(all.set("bob", with_user("blog", "www-data"))), HasSubstr("has the user"));
-  EXPECT_THAT(why_not(all.set("bob", with_user("blog", "root"))), HasSubstr("--privileged"));
+  ASSERT_TRUE(all_.set("ci", with_user("shop", "www-data")));
+  EXPECT_TRUE(all_.set("ann", with_user("shop", "www-data")));
+  EXPECT_THAT(why_not(all_.set("bob", with_user("blog", "www-data"))), HasSubstr("has the user"));
+  EXPECT_THAT(why_not(all_.set("bob", with_user("blog", "root"))), HasSubstr("--privileged"));
 }
 
 TEST_F(AccountsTest, AMachineHasItsNameItsPortsAndItsAgentAlone) {
@@ -128,10 +128,10 @@ TEST_F(AccountsTest, AMachineHasItsNameItsPortsAndItsAgentAlone) {
   EXPECT_THAT(why_not(join("a", 2, 6050)), HasSubstr("a machine named a"));
   EXPECT_THAT(why_not(join("b", 2, 5053)), HasSubstr("choose another --port"));
   ASSERT_TRUE(join("b", 2, 5054));
-  all.set_agent("machine/a", "S0");
-  EXPECT_TRUE(all.check_agent("machine/a", "S0"));
-  EXPECT_FALSE(all.check_agent("machine/b", "S0"));
-  EXPECT_TRUE(all.check_agent("machine/b", ""));
+  all_.set_agent("machine/a", "S0");
+  EXPECT_TRUE(all_.check_agent("machine/a", "S0"));
+  EXPECT_FALSE(all_.check_agent("machine/b", "S0"));
+  EXPECT_TRUE(all_.check_agent("machine/b", ""));
 }
 
 TEST_F(AccountsTest, ADeployerHasOnlyItsNamespaceAndTheRolesOfThatName) {
@@ -146,14 +146,14 @@ TEST_F(AccountsTest, ADeployerHasOnlyItsNamespaceAndTheRolesOfThatName) {
 }
 
 TEST_F(AccountsTest, NothingIsAllowedWithoutAnAccountAndOnlyAnAdminOperates) {
-  ASSERT_TRUE(all.set("admin", {.role = Role::Admin}) && all.set("eye", {.role = Role::Viewer}));
+  ASSERT_TRUE(all_.set("admin", {.role = Role::Admin}) && all_.set("eye", {.role = Role::Viewer}));
   for (std::size_t number = 0; number < kActions; ++number) {
     const auto action = static_cast<Action>(number);
     const std::string_view name = name_of(action);
     EXPECT_TRUE(may("admin", name, "shop")) << name;
     EXPECT_FALSE(may("stranger", name, "shop")) << name;
     // Only a namespace from before the accounts has no principal.
-    EXPECT_EQ(permits(all, {.action = name, .object = "x"}), may("namespace/shop", name, "x"))
+    EXPECT_EQ(permits(all_, {.action = name, .object = "x"}), may("namespace/shop", name, "x"))
         << name;
     const bool reads = name.starts_with("view_") || name.starts_with("get_");
     EXPECT_TRUE(reads || !may("eye", name, "shop")) << name;
@@ -162,11 +162,11 @@ TEST_F(AccountsTest, NothingIsAllowedWithoutAnAccountAndOnlyAnAdminOperates) {
 }
 
 TEST_F(AccountsTest, AgentsLearnOnlyTheHashesOfTheRoleMetrics) {
-  ASSERT_TRUE(all.set("prometheus", {.role = Role::Metrics}));
+  ASSERT_TRUE(all_.set("prometheus", {.role = Role::Metrics}));
   invite("t", "ci");
   invite("m", "prometheus");
   ASSERT_TRUE(log_in("t", 1) && log_in("m", 2));
-  const std::string notice = to_text(notice_of(all));
+  const std::string notice = to_text(notice_of(all_));
   EXPECT_THAT(notice, HasSubstr(hash_of(secret_numbered(2))));
   EXPECT_THAT(notice, testing::Not(HasSubstr(hash_of(secret_numbered(1)))));
 }
