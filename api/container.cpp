@@ -195,7 +195,7 @@ bool is_confined(const mesos::v1::Labels& labels) {
   });
 }
 
-// A reader of protobuf merges a message with one that follows it.
+// The label is appended as a second message, because protobuf merges concatenated messages.
 template <class Info>
 Text with_confined_label(const Text& payload) {
   static const std::string kSuffix = [] {

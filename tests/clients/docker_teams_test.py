@@ -69,7 +69,7 @@ class Teams(unittest.TestCase):
                 self.assertEqual(int(said[3], 16) & ~DOCKER_CAPABILITIES, 0)
                 self.assertLess(int(said[6]), 9)
                 self.assertIn("NoNewPrivs:\t1", self.shop.run("exec", name, "--", "cat", "/proc/self/status"))
-        programs = [file for file in self.admin.folder.glob("agent/work/**/id") if file.stat().st_mode & 0o4000]
+        programs = [file for file in self.admin.agent_work.glob("**/id") if file.stat().st_mode & 0o4000]
         self.assertEqual(len(programs), 4)
         for program in programs:
             ran = subprocess.run(["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "env", program],
@@ -89,7 +89,7 @@ class Teams(unittest.TestCase):
                   "health": {"command": "test -e /data/private", "interval": "200ms"}}
         self.up(self.shop, service("in-docker", containerizer="docker", **common), service("in-mesos", containerizer="mesos", **common),
                 service("in-group", sidecars=[{"name": "side", "command": "exec sleep 600"}], **common))
-        files = {file.resolve() for file in self.admin.folder.glob("agent/work/**/private")}
+        files = {file.resolve() for file in self.admin.agent_work.glob("**/private")}
         self.assertEqual(len(files), 6)
         for file in files:
             ran = subprocess.run(["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "cat", file], capture_output=True,
@@ -110,7 +110,7 @@ class Teams(unittest.TestCase):
         task, = (one for one in json.loads(self.admin.run("tasks", "--json"))["tasks"] if one["name"] == "vault")
         self.assertIn("another team", self.blog.refusal("logs", task["id"], "--framework", "shop"))
         self.assertIn("another team", self.blog.refusal("exec", task["id"], "--framework", "shop", "--", "true"))
-        sandbox, = self.admin.folder.glob(f"agent/work/**/{task['id']}/runs/latest")
+        sandbox, = self.admin.agent_work.glob(f"**/{task['id']}/runs/latest")
         self.up(self.blog, service("own", image="box"))
         own = f"/frameworks/{json.loads(self.blog.run('ps', '--json'))['framework_id']}/executors/own.1/runs/latest"
         for path, of_shop in ((f"/frameworks/{task['framework_id']}/executors/{task['id']}/runs/latest/stdout", 200),

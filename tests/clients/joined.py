@@ -109,6 +109,7 @@ class Host(Person):
         super().__init__(cleanups, network)
         self.name = name
         self.folder = self.home / "machine"
+        self.agent_work = self.folder / "agent" / "work"
         self.port = 5050 if network else four_free_ports()
         self.ip = getattr(network, "ip", "127.0.0.1")
         self.master, self.agent = f"{self.ip}:{self.port}", f"{self.ip}:{self.port + 1}"

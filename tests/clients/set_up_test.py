@@ -127,7 +127,7 @@ class SetUp(JoinedCase):
         second.start("join", token)
         first.run("up", first.file({"services": [service(command='echo $$ > "$DATA_DIR/pid"; exec sleep 600',
                                                          data={"path": "d", "size": "1MB"})]}))
-        kept = wait_until(lambda: next((file for file in second.folder.glob("agent/work/**/volumes/**/pid") if file.read_text()), None))
+        kept = wait_until(lambda: next((file for file in second.agent_work.glob("**/volumes/**/pid") if file.read_text()), None))
         self.assertIn("other machines need it", first.refusal("leave", "--dir", first.folder))
         self.assertIn("Volumes and sandboxes stay", second.run("leave", "--dir", second.folder))
         assert second.process

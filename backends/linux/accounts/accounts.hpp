@@ -21,7 +21,7 @@
 
 namespace meseta::accounts {
 
-// No account has a name with a slash, so nobody can log in as one of the first two.
+// Names of accounts have no slash, so nobody can log in as the authority or as a namespace.
 inline constexpr std::string_view kAuthorityPrincipal = "cluster/authority";
 inline constexpr std::string_view kNamespacePrefix = "namespace/";
 inline constexpr std::string_view kMachinePrefix = "machine/";
@@ -36,7 +36,7 @@ inline constexpr std::string_view kMachinePrefix = "machine/";
 struct Login {
   std::string hash;
   std::string from;   // As the holder has described itself.
-  std::string token;  // The id of the one that it came from.
+  std::string token;  // The id of the token that was exchanged for this login.
   std::int64_t since = 0;
 
   friend bool operator==(const Login&, const Login&) = default;

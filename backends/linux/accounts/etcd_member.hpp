@@ -31,8 +31,6 @@ class EtcdMember {
     bool is_full = false;
   };
 
-  static constexpr std::int64_t kQuotaBytes = std::int64_t{2} << 30U;
-
   [[nodiscard]] static Result<EtcdMember> of(const MachineFolder& folder,
                                              const MachineRecord& record);
 

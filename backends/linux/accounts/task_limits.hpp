@@ -5,8 +5,8 @@
 //   2. It marks the task as confined, and the agent then takes privileges from it
 //      (containerizers/confinement.hpp).
 //
-// All tasks of namespaces are confined, except those that run as root without an image. Otherwise
-// the image of a removed account would get more rights at its next start.
+// A task of a namespace is confined whoever has deployed it, so removing an account gives its
+// services no more rights. The exception is a task that runs as root without an image.
 #pragma once
 
 #include <string>

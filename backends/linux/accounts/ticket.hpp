@@ -1,7 +1,7 @@
 // A Ticket is a proof of who a client is, for one agent and a few minutes. The authority signs it.
 //
-// So no agent sees the secret of a person, and none can use a ticket on another agent. Whoever has
-// the key of the authority can also sign one for the masters, as `meseta init` does.
+// So an agent never sees a person's secret, and cannot use a ticket on another agent. With the key
+// of the authority, `meseta init` also signs tickets for the masters.
 #pragma once
 
 #include <cstdint>

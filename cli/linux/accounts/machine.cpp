@@ -63,8 +63,8 @@ std::vector<Command> machine_commands() {
           {.command = "machine remove",
            .argument = "NAME",
            .summary = "Remove a machine that is dead or must be locked out.",
-           .about = "Its secret is revoked, its agent is marked gone, and its etcd is no member "
-                    "any more. On a machine that works, use `meseta leave`."})};
+           .about = "It revokes the machine's secret, marks its agent gone, and removes its etcd "
+                    "member. On a machine that works, use `meseta leave`."})};
 }
 
 }  // namespace meseta::cli

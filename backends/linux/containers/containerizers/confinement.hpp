@@ -2,7 +2,7 @@
 // are: no more than Docker gives by default.
 //
 //     capabilities     Docker's, without MKNOD and NET_RAW, and no new privileges
-//     system calls     those that Docker allows with these capabilities
+//     system calls     as in Docker's default seccomp profile
 //     files            no other user of the machine reaches its sandbox and its volumes
 //
 // A device file in a volume would outlast the container, and raw sockets would show the traffic of

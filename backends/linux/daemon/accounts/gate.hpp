@@ -21,7 +21,7 @@ class Gate {
   Gate& operator=(const Gate&) = delete;
   virtual ~Gate() = default;
 
-  // `path`: see route_of(). Writes into `head` who has sent it. Returns the refusal, if any.
+  // Sets the principal in `head`, and returns the refusal, if any. `path`: see route_of().
   [[nodiscard]] virtual std::optional<HttpResponse> admit(std::string_view path,
                                                           HttpRequest& head) = 0;
   // The same exchange, whose stream ends when its login is revoked.
