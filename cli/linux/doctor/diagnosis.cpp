@@ -147,18 +147,18 @@ class Examination {
       return add("store", one.name, "it cannot use ZooKeeper or etcd",
                  "Look for store_unavailable in its log.");
     }
+    // Masters that have joined can have an etcd each. Others share one, which the leader measures.
+    if (&one != leader_ && !one.metric("machine/backup_secs")) return;
     const auto bytes = one.metric("master/store_bytes");
     const auto quota = one.metric("master/store_quota_bytes");
     if (!bytes || !quota) {
       return skip(
           "room for the registry, which only an etcd tells; a ZooKeeper must purge its logs");
     }
-    // Masters that have joined have an etcd each, which is compacted. Others share theirs.
-    const bool has_own = one.metric("machine/backup_secs").has_value();
-    if (*bytes > *quota * EtcdRoom::kShareMax && (has_own || &one == leader_)) {
+    if (*bytes > *quota * EtcdRoom::kShareMax) {
       add("store_room", one.name,
           "etcd has used " + readable_bytes(*bytes) + " of " + readable_bytes(*quota) +
-              ", at which no master can lead",
+              "; when it is full, no master can lead",
           "Run `etcdctl compact` and `etcdctl defrag`, or raise --quota-backend-bytes of etcd.");
     }
     if (&one == leader_ && one.metric("master/uptime_secs") > kBackupAgeSecondsMax &&
