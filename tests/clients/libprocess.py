@@ -57,14 +57,34 @@ def request(version: str, sender: str, receiver: str, name: str, body: bytes) ->
     return head.encode() + (b"Transfer-Encoding: chunked\r\n\r\n%x\r\n%b\r\n0\r\n\r\n" % (len(body), body) if body else b"\r\n")
 
 
+def read_body(stream: io.BufferedReader, headers: dict[str, str]) -> bytes | None:
+    """None if the connection ends before the body does."""
+    if headers.get("Transfer-Encoding") != "chunked":
+        body = stream.read(size := int(headers.get("Content-Length", 0)))
+        return body if len(body) == size else None
+    body = b""
+    while (line := stream.readline()).endswith(b"\n"):
+        size = int(line, 16)
+        if len(chunk := stream.read(size + 2)) < size + 2:
+            break
+        if size == 0:
+            return body
+        body += chunk[:-2]
+    return None
+
+
 def read_message(stream: io.BufferedReader, version: str) -> Message | None:
-    """None at the end of the connection."""
-    if not (line := stream.readline().decode().strip()):
+    """None at the end of the connection. As in libprocess, a request that it cuts short is no message."""
+    head = b""
+    while not head.endswith(b"\r\n\r\n"):
+        if not (more := stream.readline()):
+            return None
+        head += more
+    first, _, fields = head.partition(b"\r\n")
+    line = first.decode()
+    headers = dict(http.client.parse_headers(io.BytesIO(fields)).items())  # Old versions mind the case of the names.
+    if (body := read_body(stream, headers)) is None:
         return None
-    headers = dict(http.client.parse_headers(stream).items())  # Old versions mind the case of the names.
-    body = stream.read(int(headers.get("Content-Length", 0)))
-    while headers.get("Transfer-Encoding") == "chunked" and (chunk := stream.read(int(stream.readline(), 16) + 2)[:-2]):
-        body += chunk
     _, receiver, name = line.split()[1].split("/")
     sender = headers.get("Libprocess-From") or headers["User-Agent"].partition("libprocess/")[2]
     name = name.removeprefix("mesos.internal.").removesuffix("Message")
