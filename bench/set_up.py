@@ -22,6 +22,7 @@ os.environ.setdefault("MESETA", str(ROOT / "build/meseta"))
 from cluster import Daemon  # noqa: E402
 from framework import Framework, scalar  # noqa: E402
 from joined import Host, Person  # noqa: E402
+from waiting import wait_until  # noqa: E402
 
 RESOURCES = "cpus:40;mem:4000"
 CREDENTIAL = {"principal": "load", "secret": "sesame"}
@@ -91,15 +92,19 @@ def rates(count: int) -> dict[str, float]:
             stack.callback(made.close)
             return made
 
-        master = daemon("master", "--credentials", json.dumps({"credentials": [CREDENTIAL]}), "--authenticate-frameworks",
-                        "--authenticate-agents")
+        credentials = json.dumps({"credentials": [CREDENTIAL, {**CREDENTIAL, "principal": "team"}]})
+        teams = ("--teams", json.dumps({"team": {"roles": ["load"], "users": ["nobody"]}}), "--authenticate-http-readonly",
+                 "--authenticate-http-readwrite")
+        master = daemon("master", "--credentials", credentials, "--authenticate-frameworks", "--authenticate-agents", *teams)
         isolation = [f"--isolation={json.loads(line.split(' ')[1])}" for line in (host.folder / "agent/agent.yaml").read_text().splitlines()
                      if line.startswith("isolation:")]
         daemon("agent", "--master", f"127.0.0.1:{master.port}", "--credential", json.dumps(CREDENTIAL), "--resources", RESOURCES,
-               "--registration-backoff-factor", "1ms", *isolation)
+               "--registration-backoff-factor", "1ms", "--http-credentials", credentials, "--authenticate-http-executors", *teams,
+               *isolation)
         team = host.person(stack.callback, "load", "--roles", "load", "--users", "nobody")
+        wait_until(lambda: list(host.folder.glob("master/backups/*.backup")))  # The next one is an hour later.
         found = {"credentials in files": rate(host, master.port, ("load", "sesame")), "an admin's account": rate(host),
-                 "a team's account": rate(team)}
+                 "a team with credentials": rate(host, master.port, ("team", "sesame")), "a team's account": rate(team)}
     return found
 
 
@@ -119,6 +124,9 @@ def main() -> None:
     for row in rounds[0] if rounds else ():
         ratio = statistics.median(one[row] / one["credentials in files"] for one in rounds)
         print(f"{row:26} {statistics.median(one[row] for one in rounds):6.0f} tasks/s   {ratio:.2f} of credentials")
+    if rounds:
+        ratio = statistics.median(one["a team's account"] / one["a team with credentials"] for one in rounds)
+        print(f"A team's account gives {ratio:.2f} of a team with credentials, whose tasks are confined as well.")
 
 
 if __name__ == "__main__":

@@ -53,6 +53,20 @@ std::vector<Address> listed_addresses(const Service& service) {
   return all;
 }
 
+bool follow_agents(Service& service, const std::map<AgentId, Text>& ips) {
+  bool moved = false;
+  const auto follow = [&](auto& one) {
+    const auto ip = ips.find(one.agent);
+    // One that goes by the hostname needs no other.
+    if (ip == ips.end() || one.address == one.hostname || one.address == ip->second.view()) return;
+    one.address = ip->second.str();
+    moved = true;
+  };
+  for (Instance& instance : service.instances) follow(instance);
+  for (DataVolume& volume : service.volumes) follow(volume);
+  return moved;
+}
+
 void AddressBook::rebuild(const State& state) {
   *this = {};
   for (const Service& service : state.services) {

@@ -20,6 +20,9 @@ namespace meseta::services {
 // off.
 [[nodiscard]] std::vector<Address> listed_addresses(const Service& service);
 
+// Gives instances and volumes the address that their agent has now. Returns whether any has moved.
+[[nodiscard]] bool follow_agents(Service& service, const std::map<AgentId, Text>& ips);
+
 class AddressBook {
  public:
   static constexpr Duration kRefillPatience = seconds(30);  // Then the instance is replaced.

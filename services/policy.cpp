@@ -160,6 +160,16 @@ void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
   }
 }
 
+bool ServicesPolicy::set_ips(const std::map<AgentId, Text>& ips) {
+  bool moved = false;
+  for (Service& service : state_.services) {
+    if (!follow_agents(service, ips)) continue;
+    touch(service);
+    moved = true;
+  }
+  return moved;
+}
+
 void ServicesPolicy::refilled(const Text& task, std::uint64_t ticket) {
   Service* const service = state_.find(service_of(task));
   Instance* const instance = service == nullptr ? nullptr : service->find(task);

@@ -46,10 +46,12 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Host& host() const { return *host_; }
   // Only before it has started.
   void obey(std::shared_ptr<AgentRules> rules);
-  // woken() must be called after each of these three.
+  // woken() must be called after each of these four.
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
   // All agents, whenever they change. Without this call the policy knows those that it is offered.
   void set_agents(std::span<const KnownAgent> agents);
+  // The addresses of the connected agents, whenever they change. False if no instance has moved.
+  [[nodiscard]] bool set_ips(const std::map<AgentId, Text>& ips);
   // The answer to Host::refill().
   void refilled(const Text& task, std::uint64_t ticket);
 

@@ -17,9 +17,9 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                EXCEPT ${not_built}
                # Classes of Asio have another layout without exceptions, and spdlog catches those of its sinks.
                EXCEPTIONS io/net/* io/reactor/* io/coordination/etcd/* daemon/log/event_log
-               COLD accounts/* !accounts/account_policy !accounts/task_limits !accounts/routes daemon/accounts/* !daemon/accounts/gate
+               COLD accounts/* !accounts/account_policy !accounts/task_limits !accounts/routes daemon/accounts/* !daemon/accounts/gate !daemon/accounts/open_streams
                     io/client/* io/coordination/* io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
-                    io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/port_check io/net/redirect
+                    io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/plain_query io/net/port_check io/net/redirect
                     io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/programs io/os/signal_name io/os/temporary_folder
                     services/* !services/folder/services_scheduler !services/folder/state_folder

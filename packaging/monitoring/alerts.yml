@@ -56,6 +56,22 @@ groups:
           summary: "The etcd of {{ $labels.instance }} has never been compacted"
           description: "It will fill up. Start it with --auto-compaction-retention 1h."
 
+      - alert: MesetaStoreNotPurged
+        expr: meseta_master_store_log_bytes > 2 * 1024 ^ 3
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The ZooKeeper of {{ $labels.instance }} keeps {{ $value | humanize1024 }}B of logs"
+          description: "It will fill its disk. Add autopurge.purgeInterval=1 to its zoo.cfg."
+
+      - alert: MesetaNamespaceProblem
+        expr: meseta_master_namespaces_with_problems > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} namespaces have a problem"
+          description: "`meseta doctor` names them."
+
       - alert: MesetaBackupOld
         expr: time() - meseta_backup_timestamp_seconds > 3 * 3600
         for: 10m

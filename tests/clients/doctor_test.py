@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 from cluster import Daemon, meseta, started
-from store_servers import Etcd
+from store_servers import Etcd, ZooKeeper
 from waiting import wait_until
 
 
@@ -42,6 +42,15 @@ class Doctor(unittest.TestCase):
         said = meseta("doctor", "--master", f"127.0.0.1:{leader.port}").stdout
         self.assertIn("3 findings in 2 masters and 1 agent.\nNot checked: backups", said)
         self.assertIn("  Give all masters the same file as --secrets-key.", said)
+
+    def test_it_finds_a_zookeeper_that_keeps_its_logs_and_says_if_one_does_not_tell(self) -> None:
+        telling, silent = started(self, ZooKeeper("4lw.commands.whitelist=dirs")), started(self, ZooKeeper())
+        with (telling.folder / "data/version-2/old").open("wb") as sparse:
+            sparse.truncate(3 << 30)
+        other, master = (started(self, Daemon("master", "--store", store.new_url(), "--hostname", "127.0.0.1"))
+                         for store in (silent, telling))
+        wait_until(lambda: list(findings(master)) == ["store_purging"])
+        self.assertIn("4lw.commands.whitelist=dirs", meseta("doctor", "--master", f"127.0.0.1:{other.port}").stdout)
 
     def test_the_manual_has_each_kind_and_only_alerts_that_exist(self) -> None:
         manual = pathlib.Path("docs/operators/doctor.md").read_text(encoding="utf-8")

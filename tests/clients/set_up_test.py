@@ -74,7 +74,7 @@ class SetUp(JoinedCase):
         other.init()
         expired = first.run("machine", "token", "--expires", "1s")
         for cause, arguments in {"incomplete or mistyped": [token[:-5]],
-                                 "another cluster than the token": [token, "--master", other.master],
+                                 "belongs to another cluster": [token, "--master", other.master],
                                  "127.0.0.1:1: ": [token, "--master", "127.0.0.1:1"], "cpus:many": [token, "--resources", "cpus:many"],
                                  "with `meseta login`": [first.run("account", "token", "admin")]}.items():
             with self.subTest(cause):

@@ -49,12 +49,12 @@ class EtcdCase(unittest.TestCase):
         self.assertEqual(set_weight(master, f"role{len(master.page('/weights'))}"), 200)
         self.assertEqual(master.page("/state")["elected_time"], elected)
 
-    def certificate(self, name: str, subject: str) -> tuple[str, str]:
+    def certificate(self, name: str, subject: str, *more: str) -> tuple[str, str]:
         """The one that is named `ca` signs the others."""
         cert, key = f"{self.folder}/{name}.pem", f"{self.folder}/{name}.key"
         signer = () if name == "ca" else ("-CA", f"{self.folder}/ca.pem", "-CAkey", f"{self.folder}/ca.key")
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2",
-                        *signer, "-subj", subject, "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", cert],
+                        *signer, "-subj", subject, "-addext", "subjectAltName=IP:127.0.0.1", *more, "-keyout", key, "-out", cert],
                        check=True, capture_output=True)
         return cert, key
 
@@ -152,6 +152,12 @@ class Tls(EtcdCase):
         self.says(self.master(self.url, "--store-ca-file", self.authority), "needs a --store-cert-file")
         self.says(self.master(self.url, *self.flags("named", "/CN=master")), "has a CommonName")
         self.says(self.master(self.etcd.url(), *self.flags("client")), "add USER:PASSWORD@")
+
+    def test_a_certificate_of_etcd_that_is_only_for_a_server_is_named(self) -> None:
+        self.etcd.stop()
+        self.certificate("server", "/CN=etcd", "-addext", "extendedKeyUsage=serverAuth")
+        self.etcd.start()
+        self.says(self.master(self.url, *self.flags("client")), "needs the usage clientAuth")
 
     def test_flags_that_cannot_work_are_refused(self) -> None:
         for flags, text in ((("--store-tls",), "--store-tls needs a URL"),

@@ -134,18 +134,42 @@ class OwnEtcd(JoinedCase):
         second.run("leave", "--dir", second.folder)
         self.assertEqual((self.members(first), second.folder.exists()), ({"first": "voter"}, False))
 
-    def test_an_agent_gets_another_address_and_its_tasks_run_on(self) -> None:
-        first, second = self.host("first", network=Machine()), self.host("second", network=Machine())
+    def renumber(self, host: Host) -> str:
+        host.stop()
+        assert host.network
+        gateway, moved = host.ip.rpartition(".")[0] + ".1", host.ip + "2"
+        host.network.run(f"ip address flush dev wire; ip address add {moved}/24 dev wire; ip route add default via {gateway}")
+        return moved
+
+    def test_an_agent_and_the_only_master_get_other_addresses_and_the_tasks_run_on(self) -> None:
+        first, second = self.machine("first"), self.machine("second")
         second.start("join", first.init("--no-agent")[0])
+        laptop = first.person(self.addCleanup, "ann", "--admin")
         first.run("up", first.file({"services": [service()]}))
-        second.stop()
-        assert second.network
-        moved = second.ip + "2"
-        second.network.run(f"ip address flush dev wire; ip address add {moved}/24 dev wire; ip route add default via {second.ip[:-1]}1")
+        moved = self.renumber(second)
         second.start("join", "--ip", moved)
-        self.assertEqual(first.run("logs", "web"), "web.1 | hello from web")
-        first.run("restart", "web")
-        self.assertIn(f'"address": "{moved}"', first.run("ps", "--json"))
+        wait_until(lambda: f'"address": "{moved}"' in first.run("ps", "--json"))
+
+        moved = self.renumber(first)
+        self.assertIn(f"add --ip {moved}", first.refusal("init", *first.flags))
+        self.assertIn(f"`meseta join --master {moved}:5050`", first.start("init", "--ip", moved))
+        second.stop()
+        second.start("join", "--master", f"{moved}:5050")
+        laptop.run("login", "--master", f"{moved}:5050")
+        self.assertEqual([one.run("logs", "web") for one in (first, laptop)], ["web.1 | hello from web"] * 2)
+
+    def test_one_of_two_masters_gets_another_address_and_then_both_do(self) -> None:
+        first, second = self.machine("first"), self.machine("second")
+        second.start("join", first.init("--no-agent")[1])
+        first.run("up", first.file({"services": [service()]}))
+        moved = self.renumber(second)
+        second.start("join", "--ip", moved)
+        self.assertEqual(self.members(first), {"first": "voter", "second": "voter"})
+        self.assertIn(f"{moved}:5050", first.run("machine"))
+        first.stop()
+        second.ip = moved
+        self.assertIn("Removed: first", second.start("init", "--recover", "--ip", self.renumber(second)))
+        self.assertEqual(second.run("logs", "web"), "web.1 | hello from web")
 
     def test_a_store_that_exists_is_used_and_not_taken_from_another_cluster(self) -> None:
         store = Etcd()

@@ -3,18 +3,20 @@
 import importlib
 import importlib.util
 import json
+import secrets
 import socket
 import sys
 import tempfile
 import unittest
 
 import v0_wire
-from cluster import Daemon, closed_port, leads
+from cluster import Daemon, closed_port, leads, meseta, started
 from master_client import MasterClient
 from store_case import StoreCase, leader_of
 from store_servers import ZooKeeper, need_package
 from stores_test import refusal, text_of
 from waiting import PATIENCE, wait_until
+from zookeeper_relay import ZooKeeperRelay
 
 sys.path.append("/usr/lib/python3/dist-packages")  # Debian's Python may not be the first in the PATH.
 
@@ -138,6 +140,24 @@ class Nodes(StoreCase):
         self.url = plain + "/other"
         master = self.master()
         wait_until(lambda: f"{self.path}/other: {self.path}/other: access is denied" in obstacle_of(master))
+
+    def test_an_address_of_ipv6_is_used(self) -> None:
+        self.url = self.url.replace("127.0.0.1", "[::ffff:127.0.0.1]")
+        leader_of(self.master())
+
+    def test_a_master_leads_with_a_registry_that_loads_more_slowly_than_its_session_lasts(self) -> None:
+        master = leader_of(self.master())
+        with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+            json.dump({"services": [{"name": f"s{number}", "instances": 0, "command": "x", "environment": {"C": secrets.token_hex(15_000)}}
+                                    for number in range(30)]}, file)
+            file.flush()
+            for space in "abc":
+                meseta("up", file.name, "-n", space, "--master", f"127.0.0.1:{master.port}").check_returncode()
+        master.stop()
+        relay = started(self, ZooKeeperRelay(self.server.port))
+        relay.bytes_per_second = 500_000
+        self.url = self.url.replace(self.address, relay.address)
+        leader_of(self.master(timeout="4s"))
 
     def test_one_good_server_is_found_at_the_first_attempt(self) -> None:
         silent = [f"127.0.0.1:{self.enterContext(socket.create_server(('127.0.0.1', 0))).getsockname()[1]}" for _ in range(2)]

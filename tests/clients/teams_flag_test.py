@@ -6,6 +6,7 @@ import re
 import unittest
 
 from cluster import Daemon, meseta, started
+from framework import Framework
 from joined import JoinedCase, Person, service
 from rights import needs_containers
 from waiting import wait_until
@@ -96,6 +97,27 @@ class WithoutCredentials(JoinedCase):
 
 
 class Flag(unittest.TestCase):
+    def test_the_streams_and_agents_of_a_removed_principal_end_but_not_those_of_one_with_a_new_secret(self) -> None:
+        admin = Person(self.addCleanup)
+        file = admin.home / admin.file(CREDENTIALS, "credentials")
+        file.chmod(0o600)
+        master = started(self, Daemon("master", "--credentials", str(file), "--teams", "{}", "--authenticate-agents"))
+        for name in ("ann", "bob"):
+            credential = json.dumps({"principal": name, "secret": f"of {name}"})
+            started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", "--hostname", name, "--credential", credential,
+                                 "--registration-backoff-factor", "10ms"))
+            framework = Framework("127.0.0.1", master.port, (name, f"of {name}"), name=name, failover_timeout=600)
+            framework.subscribe()
+            self.addCleanup(framework.disconnect)
+
+        def connected() -> list[str]:
+            state = master.page("/state")
+            return sorted(one.get("name", one["hostname"]) for one in state["frameworks"] + state["slaves"] if one["active"])
+
+        wait_until(lambda: connected() == ["ann", "ann", "bob", "bob"])
+        admin.file({"credentials": [{"principal": "ann", "secret": "new"}]}, "credentials")
+        wait_until(lambda: connected() == ["ann", "ann"])
+
     def test_what_would_keep_nobody_apart_is_refused(self) -> None:
         for teams, why in ((TEAMS, "add --authenticate-http-readonly"), ("[]", "expected JSON"),
                            ('{"a": {"user": []}}', "'user': expected namespaces"),

@@ -1,10 +1,11 @@
-"""A way to ZooKeeper that a test can cut, and on which it can lose a write or its answer."""
+"""A way to ZooKeeper that a test can cut or slow down, and on which it can lose a write or its answer."""
 
 import contextlib
 import select
 import socket
 import socketserver
 import threading
+import time
 
 TRANSACTION = (14).to_bytes(4, "big")
 
@@ -24,6 +25,7 @@ class ZooKeeperRelay(socketserver.ThreadingTCPServer):
         self.zookeeper = ("127.0.0.1", port)
         self.address = f"127.0.0.1:{self.server_address[1]}"
         self.cut = False
+        self.bytes_per_second = float("inf")
         self.loses = ""  # "request" or "answer", of the next write. After that it is cut.
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
 
@@ -53,4 +55,5 @@ class Passage(socketserver.BaseRequestHandler):
                     return
                 if relay.cut:
                     return
+                time.sleep(len(frame) / relay.bytes_per_second)
                 (zookeeper if source is self.request else self.request).sendall(frame)

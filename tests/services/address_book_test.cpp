@@ -34,6 +34,22 @@ class AddressBookTest : public testing::Test {
   SilentHost host_;
 };
 
+TEST_F(AddressBookTest, AnInstanceFollowsItsAgentToAnotherAddressAndItsUserIsReplaced) {
+  spec_.task.uses = {"web"};
+  begin();
+  Instance& first = web().instances[0];
+  Instance& second = web().instances[1];
+  first.hostname = "node";
+  second.agent = first.agent;
+  second.hostname = second.address;
+  user().peers.at(0).at.address = first.address;
+  EXPECT_FALSE(follow_agents(web(), {{first.agent, Text("a")}}));
+  EXPECT_TRUE(follow_agents(web(), {{first.agent, Text("c")}}));
+  EXPECT_EQ(first.address + second.address, "cb");
+  follow();
+  EXPECT_EQ(user().move, Instance::Move::Stale);
+}
+
 TEST_F(AddressBookTest, ACanaryGetsOnlyItsShareOfNewUsers) {
   spec_.task.uses = {"web"};
   begin();

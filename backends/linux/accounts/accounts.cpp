@@ -282,13 +282,13 @@ ErrorOr<std::string> Accounts::join(const Redemption& asked, const std::string& 
 
 ErrorOr<void> Accounts::move(const std::string& principal, const std::string& ip) {
   const Account* const known = find(principal);
-  if (known == nullptr || known->rights.role != Role::Agent)
-    return invalid("only an agent can change its address");
+  if (known == nullptr || !is_machine(known->rights.role))
+    return invalid("only a machine has an address");
   Account moved = *known;
   moved.machine.ip = ip;
   Accounts others = *this;
   others.all.erase(principal);
-  TRY(others.check_place(Role::Agent, moved.machine_name(), moved.machine));
+  TRY(others.check_place(moved.rights.role, moved.machine_name(), moved.machine));
   put(std::move(moved));
   return {};
 }

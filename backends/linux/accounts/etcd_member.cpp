@@ -81,6 +81,12 @@ ErrorOr<void> EtcdMember::promote(const Entry& member) const {
   return order("cluster/member/promote", member_id_json(member));
 }
 
+ErrorOr<void> EtcdMember::set_peer_url(const Entry& member, const std::string& url) const {
+  return order("cluster/member/update",
+               json_object({{"ID", json_quoted(member.id)},
+                            {"peerURLs", json_array({std::string_view(json_quoted(url))})}}));
+}
+
 ErrorOr<void> EtcdMember::remove(const Entry& member) const {
   return order("cluster/member/remove", member_id_json(member));
 }

@@ -38,6 +38,7 @@ class EtcdMember {
   [[nodiscard]] ErrorOr<std::vector<Entry>> members() const;
   [[nodiscard]] ErrorOr<void> add_learner(const std::string& peer_url) const;
   [[nodiscard]] ErrorOr<void> promote(const Entry& member) const;
+  [[nodiscard]] ErrorOr<void> set_peer_url(const Entry& member, const std::string& url) const;
   [[nodiscard]] ErrorOr<void> remove(const Entry& member) const;
   // Gives unused room back, and lets a full store take writes again. The member pauses meanwhile.
   [[nodiscard]] ErrorOr<void> shrink(const Status& status) const;

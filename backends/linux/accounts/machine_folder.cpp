@@ -10,6 +10,7 @@
 
 #include "backends/linux/accounts/account_entries.hpp"
 #include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/net/credentials.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -116,6 +117,17 @@ Result<Caller> MachineFolder::machine_caller() const {
 Names MachineFolder::masters(const MachineRecord& record) const {
   const Names noticed = read("agent/notice.json").and_then(read_notice).value_or(Notice()).masters;
   return noticed.empty() ? record.masters : noticed;
+}
+
+Result<void> MachineFolder::add_master(MachineRecord& record, const std::string& address) const {
+  Notice notice = read("agent/notice.json").and_then(read_notice).value_or(Notice());
+  notice.masters = masters(record);
+  std::erase(notice.masters, address);
+  notice.masters.insert(notice.masters.begin(), address);
+  notice.masters.resize(std::min(notice.masters.size(), kAddressesMax));
+  record.masters = notice.masters;
+  TRY(write("agent/notice.json", to_text(notice)));
+  return save(record);
 }
 
 Result<std::string> MachineFolder::public_key(const std::string& name) const {

@@ -70,6 +70,8 @@ class MachineFolder {
   [[nodiscard]] Result<Caller> machine_caller() const;
   // The latest that this machine knows of.
   [[nodiscard]] Names masters(const MachineRecord& record) const;
+  // It is tried first, until a leader names the masters. Saves the record.
+  [[nodiscard]] Result<void> add_master(MachineRecord& record, const std::string& address) const;
 
   // Makes the key NAME.key if it is missing.
   [[nodiscard]] Result<std::string> public_key(const std::string& name) const;

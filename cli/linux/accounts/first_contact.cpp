@@ -14,6 +14,8 @@ namespace {
 
 constexpr Duration kContactTimeout = seconds(5);
 
+}  // namespace
+
 Result<FirstContact> contact_master(const std::string& address, const std::string& fingerprint) {
   const auto tls = Tls::load({.verify_server = false});
   TRY(tls);
@@ -28,14 +30,12 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
   // Another certificate behind the first would be trusted too.
   const auto authority = accounts::first_certificate(text_in(page, "certificate"));
   if (!authority || accounts::fingerprint_of(*authority).value_or("") != fingerprint)
-    return refuse(address + ": it belongs to another cluster than the token");
+    return refuse(address + ": it belongs to another cluster");
   const auto store = accounts::store_named(text_in(page, "store"));
   const std::int64_t time = integer_in(page, "time").value_or(0);
   if (!store || time <= 0) return refuse(address + ": it is of a later release");
   return FirstContact{address, *authority, *store, accounts::unix_now() - time};
 }
-
-}  // namespace
 
 Result<void> FirstContact::check_clock(std::int64_t seconds_max) const {
   if (std::abs(clock_lead) <= seconds_max) return {};
@@ -48,7 +48,9 @@ Result<void> FirstContact::check_clock(std::int64_t seconds_max) const {
 Flag token_master_flag() {
   return {.name = "master",
           .value = "HOST:PORT",
-          .help = "Address of a master, if those in the token cannot be reached from here.",
+          .help =
+              "Address of a master, if those in the token cannot be reached from here, or all have "
+              "changed.",
           .standard = "those in the token"};
 }
 

@@ -29,4 +29,8 @@ struct FirstContact {
 
 [[nodiscard]] Result<FirstContact> contact_cluster(const accounts::Token& token);
 
+// The same with one master, and the fingerprint of the authority.
+[[nodiscard]] Result<FirstContact> contact_master(const std::string& address,
+                                                  const std::string& fingerprint);
+
 }  // namespace meseta::cli

@@ -1,4 +1,5 @@
 // `meseta login` and `meseta logout`.
+#include "backends/linux/io/net/address.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/login_source.hpp"
 #include "cli/linux/accounts/account_commands.hpp"
@@ -41,11 +42,21 @@ Result<std::string> login_of_token(const Flags& flags) {
   return log_in({*token, flags.has("master"), flags.get("namespace").value_or("")});
 }
 
+Result<void> use_address(const std::string& login, const std::string& address) {
+  if (!is_address(address)) return invalid_value("--master", address, "HOST:PORT");
+  const accounts::MachineFolder folder(login);
+  const auto fingerprint = folder.read("ca.pem").and_then(accounts::fingerprint_of);
+  TRY(fingerprint);
+  TRY(contact_master(address, *fingerprint));
+  TRY(folder.write("address", address + "\n"));
+  return add_master(login, address);
+}
+
 Result<std::string> earlier_login(const Flags& flags) {
-  if (flags.has("master")) return refuse("--master needs a token");
   auto login = flags.argument().empty() ? current_login() : login_named(flags.argument());
   TRY(login);
   if (login->empty()) return refuse("no login is in use; run `meseta login TOKEN`");
+  if (const auto address = flags.get("master")) TRY(use_address(*login, *address));
   if (const auto space = flags.get("namespace"))
     TRY(accounts::MachineFolder(*login).write("namespace", *space + "\n"));
   TRY(switch_login(*login));

@@ -7,6 +7,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/owner.hpp"
@@ -68,6 +69,15 @@ std::vector<std::string> stored_logins() {
   return found;
 }
 
+std::vector<std::string> logins_with_authority(const std::string& certificate) {
+  std::vector<std::string> found = stored_logins();
+  std::erase_if(found, [&](const std::string& login) {
+    const auto own = accounts::MachineFolder(login).read("ca.pem");
+    return !own || *own != certificate;
+  });
+  return found;
+}
+
 std::string login_name(const std::string& login) { return login.substr(login.rfind('/') + 1); }
 
 Result<MasterQuery> masters_of_login(const std::string& login) {
@@ -94,6 +104,14 @@ Result<std::string> log_in(const NewLogin& asked) {
   TRY(rename_durably(draft.path(), login));
   TRY(switch_login(login));
   return login;
+}
+
+Result<void> add_master(const std::string& login, const std::string& address) {
+  auto masters = parse_addresses(login_text(login, "masters")).value_or(std::vector<std::string>());
+  std::erase(masters, address);
+  masters.insert(masters.begin(), address);
+  masters.resize(std::min(masters.size(), kAddressesMax));
+  return accounts::MachineFolder(login).write("masters", separated(masters, ",") + "\n");
 }
 
 Result<void> switch_login(const std::string& login) {

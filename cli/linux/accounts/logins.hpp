@@ -12,6 +12,7 @@ namespace meseta::cli {
 
 // Their folders, sorted.
 [[nodiscard]] std::vector<std::string> stored_logins();
+[[nodiscard]] std::vector<std::string> logins_with_authority(const std::string& certificate);
 [[nodiscard]] std::string login_name(const std::string& login);
 [[nodiscard]] Result<MasterQuery> masters_of_login(const std::string& login);
 
@@ -23,6 +24,8 @@ struct NewLogin {
 // Makes a secret, redeems the token for it, and takes the login into use. Returns its folder.
 [[nodiscard]] Result<std::string> log_in(const NewLogin& asked);
 
+// It is tried first, until a master names all.
+[[nodiscard]] Result<void> add_master(const std::string& login, const std::string& address);
 [[nodiscard]] Result<void> switch_login(const std::string& login);
 void forget_login(const std::string& login);
 

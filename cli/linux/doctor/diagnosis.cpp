@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "backends/linux/io/coordination/etcd_room.hpp"
+#include "backends/linux/io/coordination/zookeeper_logs.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli {
@@ -149,11 +150,16 @@ class Examination {
     }
     // Masters that have joined can have an etcd each. Others share one, which the leader measures.
     if (&one != leader_ && !one.metric("machine/backup_secs")) return;
+    if (const auto logs = one.metric("master/store_log_bytes")) {
+      if (&one != leader_ || *logs <= static_cast<double>(kZooKeeperLogBytesMax)) return;
+      return add("store_purging", one.name,
+                 "ZooKeeper keeps " + readable_bytes(*logs) + " of logs, and will fill its disk",
+                 "Add autopurge.purgeInterval=1 to the zoo.cfg of each server, and restart it.");
+    }
     const auto bytes = one.metric("master/store_bytes");
     const auto quota = one.metric("master/store_quota_bytes");
     if (!bytes || !quota) {
-      return skip(
-          "room for the registry, which only an etcd tells; a ZooKeeper must purge its logs");
+      return skip("room for the registry; a ZooKeeper tells it with 4lw.commands.whitelist=dirs");
     }
     if (*bytes > *quota * EtcdRoom::kShareMax) {
       add("store_room", one.name,

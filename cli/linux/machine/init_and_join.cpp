@@ -4,6 +4,7 @@
 
 #include <csignal>
 
+#include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/os/file_lock.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "cli/flags/exit_status.hpp"
@@ -36,7 +37,7 @@ class MachineSetUp {
     TRY(lock);
     daemons_ = record_.has_units ? unit_daemons(folder_) : child_daemons(folder_);
     const bool runs_elsewhere = *lock == nullptr;
-    if (runs_elsewhere && (!record_.complete || flags_.has("recover") || moves()))
+    if (runs_elsewhere && (!record_.complete || flags_.has("recover") || moves() || has_master()))
       return refuse("another `meseta init` or `join` runs in " + folder_.path() +
                     "; stop it first");
     if (!runs_elsewhere && !record_.has_units) {
@@ -58,7 +59,13 @@ class MachineSetUp {
     return flags_.get("ip").value_or(record_.place.ip) != record_.place.ip;
   }
 
+  [[nodiscard]] bool has_master() const {
+    return flags_.argument().empty() && flags_.has("master");
+  }
+
   [[nodiscard]] Result<void> read_token() {
+    if (has_master() && !is_address(flags_.get("master").value_or("")))
+      return invalid_value("--master", flags_.get("master").value_or(""), "HOST:PORT");
     if (flags_.argument().empty()) return {};
     const auto token = token_in(flags_);
     TRY(token);
@@ -156,8 +163,22 @@ class MachineSetUp {
     return text;
   }
 
+  [[nodiscard]] Result<void> use_master(const std::string& address) {
+    const auto fingerprint = folder_.read("ca.pem").and_then(accounts::fingerprint_of);
+    TRY(fingerprint);
+    TRY(contact_master(address, *fingerprint));
+    daemons_->stop();
+    return folder_.add_master(record_, address);
+  }
+
   [[nodiscard]] Result<std::string> go_on(bool runs_elsewhere) {
     std::string text;
+    if (has_master()) TRY(use_master(flags_.get("master").value_or("")));
+    const bool has_moved = moves() && record_.is_master;
+    if (moves()) {
+      TRY(steps().move());
+      if (record_.is_master) add_master_to_logins(folder_, record_);
+    }
     if (flags_.has("recover")) {
       const auto others = steps().recover();
       TRY(others);
@@ -165,12 +186,9 @@ class MachineSetUp {
              (others->empty() ? "none" : separated(*others, ", ")) +
              ". Before such a machine starts Meseta again, run `meseta leave --force` there.\n";
     } else if (!runs_elsewhere) {
-      if (moves()) {
-        TRY(steps().move());
-        text = "Instances here are listed at the former address until `meseta restart`.\n";
-      }
       TRY(steps().start_again());
     }
+    if (has_moved) text += moved_master_report(folder_, record_);
     auto login = steps().await_work().and_then(
         [&] { return is_init_ ? log_admin_in(folder_, record_) : Result<std::string>(); });
     if (login) return text + machine_report(folder_, record_) + *login;

@@ -76,11 +76,8 @@ Result<void> stop_foreground(const accounts::MachineFolder& folder) {
 }
 
 void forget_logins_of(const accounts::MachineFolder& folder) {
-  const auto authority = folder.read("ca.pem");
-  for (const std::string& login : stored_logins()) {
-    if (authority && accounts::MachineFolder(login).read("ca.pem").value_or("") == *authority)
-      forget_login(login);
-  }
+  for (const std::string& login : logins_with_authority(folder.read("ca.pem").value_or("")))
+    forget_login(login);
 }
 
 Result<std::string> leave_cluster(const Flags& flags) {

@@ -101,8 +101,8 @@ std::vector<Flag> machine_plan_flags() {
       machine_folder_flag(),
       {.name = "ip",
        .value = "ADDRESS",
-       .help = "IPv4 address at which the others reach this machine. With 127.0.0.1 none can. An "
-               "agent can change it later.",
+       .help = "IPv4 address at which the others reach this machine. With 127.0.0.1 none can. To "
+               "change it, run the command again.",
        .standard = "that of the default route, or of the route to the master"},
       {.name = "port",
        .value = "PORT",
@@ -170,18 +170,19 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
     return refuse(folder.path() + " was set up " + what +
                   "; to change that, run `meseta leave` first");
   };
-  const bool can_move = record.complete && !record.is_master;
   for (const auto& [name, value] : {std::pair{"hostname", record.name},
                                     {"ip", record.place.ip},
                                     {"port", std::to_string(record.place.port)}}) {
-    if (flags.get(name).value_or(value) != value && !(name == std::string_view("ip") && can_move))
+    if (flags.get(name).value_or(value) != value &&
+        !(name == std::string_view("ip") && record.complete))
       return differs("with --" + std::string(name) + " " + value);
   }
-  if (record.is_master && try_to_listen(record.place.ip, 0) != 0) {
-    return refuse(record.place.ip +
-                  " is no address of this machine any more, and a master cannot " +
-                  "move; give it back, or let the machine leave with --force and join again. The " +
-                  "only master begins anew with `meseta init --from BACKUP`");
+  if (flags.has("ip")) {
+    TRY(planned_ip(flags, std::nullopt, record.is_master));
+  } else if (record.is_master && try_to_listen(record.place.ip, 0) != 0) {
+    return refuse(record.place.ip + " is no address of this machine any more; add --ip " +
+                  planned_ip(flags, std::nullopt, true).value_or("ADDRESS") +
+                  ", or another one that it has");
   }
   if (flags.has("no-agent") && record.place.has_agent) return differs("with an agent");
   if (flags.has("store") && record.store != accounts::StoreKind::Given)

@@ -1,5 +1,7 @@
 #include "cli/linux/machine/machine_start.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <chrono>
 #include <thread>
@@ -28,13 +30,18 @@ namespace {
 
 constexpr Duration kStepTimeout = seconds(60);
 constexpr std::chrono::milliseconds kStepPause(50);
+// While this file exists, the cluster may not know the address in the record of this master.
+constexpr const char* kMovingMark = "master/moving";
 
-// A master also knows of the others by its copy of the accounts.
+// A master also knows of the others by its copy of the accounts, which can lack a new address.
 accounts::Names known_masters(const accounts::MachineFolder& folder,
                               const accounts::MachineRecord& record) {
   const auto copy = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
-  const accounts::Names masters = copy ? notice_of(*copy).masters : accounts::Names();
-  return masters.empty() ? folder.masters(record) : masters;
+  accounts::Names masters = copy ? notice_of(*copy).masters : accounts::Names();
+  if (masters.empty()) return folder.masters(record);
+  const std::string own = record.place.master_address();
+  if (!accounts::has_name(masters, own)) masters.insert(masters.begin(), own);
+  return masters;
 }
 
 Result<void> check_page(const accounts::MachineFolder& folder, const std::string& address,
@@ -219,11 +226,42 @@ Result<void> MachineStart::join_cluster(const std::string& token_secret) const {
   return finish();
 }
 
+Result<void> MachineStart::renew_own_files() const {
+  if (folder.has(kMovingMark)) {
+    for (const std::string name : {"master/master.pem", "master/store.pem"})
+      ::unlink(folder.file(name).c_str());
+    if (record.has_etcd()) TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {})));
+  }
+  TRY(folder.renew_master(record, accounts::unix_now()));
+  return {};
+}
+
+// The others cannot call the member before this, but it calls them, and so has its vote.
+Result<void> MachineStart::move_member() const {
+  return await(Part::Etcd, [&]() -> Result<void> {
+    const auto etcd = accounts::EtcdMember::of(folder, record);
+    TRY(etcd);
+    const auto members = etcd->members();
+    if (!members) return refuse(members.error().message);
+    const auto own = std::ranges::find(*members, record.name, &accounts::EtcdMember::Entry::name);
+    if (own == members->end()) return refuse("it is no member");
+    const auto moved = etcd->set_peer_url(*own, record.place.peer_url());
+    return moved ? Result<void>() : refuse(moved.error().message);
+  });
+}
+
 Result<void> MachineStart::start_again() const {
+  const bool moves = folder.has(kMovingMark);
   if (record.is_master) {
-    TRY(folder.renew_master(record, accounts::unix_now()));
+    TRY(renew_own_files());
     if (record.has_etcd()) TRY(daemons.start(Part::Etcd));
+    if (record.has_etcd() && moves) TRY(await_etcd().and_then([&] { return move_member(); }));
     TRY(daemons.start(Part::Master));
+  }
+  if (moves) {
+    TRY(await_page(Part::Master, "/readyz"));
+    TRY(claim_address(record.place));
+    ::unlink(folder.file(kMovingMark).c_str());
   }
   return record.place.has_agent ? daemons.start(Part::Agent) : Result<void>();
 }
@@ -239,11 +277,9 @@ Result<void> MachineStart::await_work() const {
   return {};
 }
 
-Result<void> MachineStart::move() const {
+Result<void> MachineStart::claim_address(const accounts::Machine& place) const {
   const auto key = folder.public_key("agent/agent");
   TRY(key);
-  accounts::Machine place = record.place;
-  place.ip = flags.get("ip").value_or("");
   std::string body;
   JsonWriter json(body);
   json.open_object();
@@ -254,15 +290,21 @@ Result<void> MachineStart::move() const {
   TRY(master);
   const auto renewed = master->call("/machines/renew", body);
   TRY(renewed);
+  return folder.write("agent/agent.pem", text_in(*renewed, "certificate"));
+}
+
+Result<void> MachineStart::move() const {
+  accounts::Machine place = record.place;
+  place.ip = flags.get("ip").value_or("");
+  TRY(record.is_master ? folder.write(kMovingMark, "") : claim_address(place));
   daemons.stop();
-  TRY(folder.write("agent/agent.pem", text_in(*renewed, "certificate")));
   record.place = place;
-  return folder.save(record);
+  return record.is_master ? folder.add_master(record, place.master_address()) : folder.save(record);
 }
 
 Result<void> MachineStart::go_on_alone() const {
   daemons.stop();
-  TRY(folder.renew_master(record, accounts::unix_now()));
+  TRY(renew_own_files());
   {
     // The flag is in a file of its own, as each later start with it would drop the members again.
     const accounts::MachineFolder forced(folder.file("master/recovery"));

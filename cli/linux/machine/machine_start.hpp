@@ -33,7 +33,8 @@ struct MachineStart {
   // These two are for a machine that is complete.
   [[nodiscard]] Result<void> start_again() const;
   [[nodiscard]] Result<void> await_work() const;
-  // Gives an agent the address of --ip, and stops it for that.
+  // Gives the machine the address of --ip, and stops its daemons for that. A master has moved only
+  // after its next start.
   [[nodiscard]] Result<void> move() const;
   // Makes this master the only one. Returns the names of the others.
   [[nodiscard]] Result<accounts::Names> recover() const;
@@ -45,6 +46,9 @@ struct MachineStart {
   [[nodiscard]] Result<void> enroll(const std::string& token_secret) const;
   [[nodiscard]] Result<void> become_voter() const;
   [[nodiscard]] Result<void> go_on_alone() const;
+  [[nodiscard]] Result<void> claim_address(const accounts::Machine& place) const;
+  [[nodiscard]] Result<void> renew_own_files() const;
+  [[nodiscard]] Result<void> move_member() const;
   [[nodiscard]] Result<void> finish() const;
 };
 

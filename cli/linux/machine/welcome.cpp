@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 
+#include "backends/linux/accounts/account_entries.hpp"
 #include "backends/linux/accounts/etcd_member.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "cli/flags/exit_status.hpp"
@@ -17,10 +18,7 @@ namespace meseta::cli {
 namespace {
 
 bool has_working_admin(const accounts::MachineFolder& folder) {
-  for (const std::string& login : stored_logins()) {
-    if (accounts::MachineFolder(login).read("ca.pem").value_or("") !=
-        folder.read("ca.pem").value_or(""))
-      continue;
+  for (const std::string& login : logins_with_authority(folder.read("ca.pem").value_or(""))) {
     auto master = masters_of_login(login);
     if (master && master->get("/accounts")) return true;
   }
@@ -80,6 +78,21 @@ std::string machine_report(const accounts::MachineFolder& folder,
   if (record.place.has_agent && geteuid() != 0)
     text += "Without root, a task without an image runs as you, and can read the keys.\n";
   return text;
+}
+
+void add_master_to_logins(const accounts::MachineFolder& folder,
+                          const accounts::MachineRecord& record) {
+  for (const std::string& login : logins_with_authority(folder.read("ca.pem").value_or("")))
+    static_cast<void>(add_master(login, record.place.master_address()));
+}
+
+std::string moved_master_report(const accounts::MachineFolder& folder,
+                                const accounts::MachineRecord& record) {
+  const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
+  if (known && known->masters().size() > 1) return "";
+  const std::string flag = " --master " + record.place.master_address();
+  return "No other master can tell the new address. Run `meseta join" + flag +
+         "` on each other machine, and `meseta login" + flag + "` for each other login.\n";
 }
 
 Result<std::string> next_commands(const accounts::MachineFolder& folder,

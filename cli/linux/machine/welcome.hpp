@@ -20,4 +20,10 @@ namespace meseta::cli {
 [[nodiscard]] Result<std::string> next_commands(const accounts::MachineFolder& folder,
                                                 const accounts::MachineRecord& record);
 
+// These two are for a master that has got another address.
+void add_master_to_logins(const accounts::MachineFolder& folder,
+                          const accounts::MachineRecord& record);
+[[nodiscard]] std::string moved_master_report(const accounts::MachineFolder& folder,
+                                              const accounts::MachineRecord& record);
+
 }  // namespace meseta::cli

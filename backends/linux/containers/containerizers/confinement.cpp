@@ -117,6 +117,20 @@ Result<void> close_folder(const std::filesystem::path& folder) {
   return refuse("cannot close " + folder.string() + " to other users: " + strerror(errno));
 }
 
+// The folders above a disk are the operator's, so they are only looked at.
+Result<void> check_disk_is_hidden(const PlannedVolume& volume) {
+  const auto above = std::filesystem::path(volume.folder).parent_path();
+  for (auto folder = above; folder.has_relative_path(); folder = folder.parent_path()) {
+    struct stat about {};
+    if (stat(folder.c_str(), &about) == 0 && about.st_uid == 0 &&
+        (about.st_mode & (S_IXGRP | S_IXOTH)) == 0) {
+      return {};
+    }
+  }
+  return refuse(volume.error("other users of the machine could reach what the image writes to " +
+                             volume.folder + "; mount that disk in a folder with the mode 700"));
+}
+
 // A user of an image can have the number of one of the machine. Only a task without an image
 // reaches its sandbox by the machine's path.
 Result<void> hide_sandbox(const ContainerConfig& container) {
@@ -149,10 +163,12 @@ Result<void> confine(ContainerPlan& plan) {
 
 Result<void> hide_volume(const PlannedVolume& volume, const api::Container& wants,
                          const std::optional<Owner>& owner) {
-  if (geteuid() != 0 || volume.whole_disk) return {};
+  if (geteuid() != 0) return {};
+  const bool must_hide = wants.confined && (!owner || !wants.image.empty());
+  if (volume.whole_disk) return must_hide ? check_disk_is_hidden(volume) : Result<void>();
   const std::scoped_lock lock(closing_mutex());
   const auto above = std::filesystem::path(volume.folder).parent_path();
-  if (wants.confined && (!owner || !wants.image.empty())) return close_folder(above);
+  if (must_hide) return close_folder(above);
   if (owner && !wants.confined && is_closed(above)) allow_traversal(above, owner->uid);
   return {};
 }

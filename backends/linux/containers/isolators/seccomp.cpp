@@ -196,6 +196,9 @@ Result<std::string> compile_seccomp_profile(std::string_view json,
   if (!otherwise) return refuse("expected a defaultAction such as SCMP_ACT_ERRNO");
   const Filter filter(seccomp_init(*otherwise), seccomp_release);
   if (!filter) return refuse("cannot make a filter with this defaultAction");
+  // A tree in place of a list. At each start the kernel runs the filter for each call that there
+  // is.
+  seccomp_attr_set(filter.get(), SCMP_FLTATR_CTL_OPTIMIZE, 2);
   add_architectures(filter, *profile);
   if (const JsonValue* const rules = profile->find("syscalls")) {
     for (const JsonValue& rule : rules->items) {

@@ -83,7 +83,7 @@ void AgentGate::take_notice(const std::string& text) {
   notice_text_ = text;
   notice_ = *std::move(notice);
   options_.master.set_addresses(notice_.masters);
-  cut_streams([this](const std::string& login) { return has_name(notice_.revoked, login); });
+  streams().cut([this](const std::string& login) { return has_name(notice_.revoked, login); });
   const auto written = std::make_shared<Result<void>>();
   options_.reactor.run_in_background(
       Reactor::BackgroundQueue::Ordered,

@@ -154,9 +154,9 @@ Result<void> MasterGate::check_agent(const std::string& principal,
 void MasterGate::changed(const Accounts& before) {
   const Accounts& now = keeper_.accounts();
   const Notice notice = notice_of(now);
-  set_masters(separated(notice.masters, ","));
+  streams().set_masters(separated(notice.masters, ","));
   options_.agents.announce(to_text(notice));
-  cut_streams([&](const std::string& login) { return !now.has_login(login); });
+  streams().cut([&](const std::string& login) { return !now.has_login(login); });
   for (const auto& [principal, account] : before.all) {
     if (is_machine(account->rights.role) && now.find(principal) == nullptr)
       options_.agents.disconnect(principal);

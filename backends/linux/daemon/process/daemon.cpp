@@ -133,8 +133,7 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
             if (const auto message = MessageHead::of(request)) {
               return messenger_->handle(*message, request, exchange);
             }
-            const auto answer = logged(log_, request, exchange);
-            serve(request, gate_ == nullptr ? answer : gate_->watched(request, answer));
+            serve(request, watched(request, logged(log_, request, exchange)));
           },
           {.connections = connections_max(options_)},
           [this](HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
@@ -176,6 +175,8 @@ Result<void> Daemon::begin() {
   TRY(add_agents());
   warn_of_task_acls(options_, log_);
   warn_of_teams(options_, log_);
+  if (options_.security.teams && options_.security.credentials_file)
+    end_removed_principals(options_.security.credentials_file->get());
   TRY(add_frameworks());
   if (local_master_) return local_master_->run([this](Epoch epoch) { announce_leader(epoch); });
   announce_leader(RemoteMaster::kEpoch);
@@ -337,6 +338,26 @@ void Daemon::announce_leader(Epoch epoch) {
   announce_to(agents_.nodes());
   announce_to(framework_nodes_);
   reactor_.turn();
+}
+
+std::shared_ptr<HttpExchange> Daemon::watched(const HttpRequest& request,
+                                              std::shared_ptr<HttpExchange> exchange) {
+  if (gate_ != nullptr) return gate_->streams().watched(request.login, std::move(exchange));
+  if (!options_.security.teams) return exchange;
+  return streams_.watched(request.principal.value_or(""), std::move(exchange));
+}
+
+// A principal with a new secret keeps its streams, or each change of secrets would end frameworks.
+void Daemon::end_removed_principals(const std::shared_ptr<const Credentials>& before) {
+  const auto now = options_.security.credentials_file->get();
+  if (now != before) {
+    for (const std::string& principal : before->principals()) {
+      if (now->stored_secret(principal)) continue;
+      streams_.cut([&](const std::string& login) { return login == principal; });
+      if (local_master_) local_master_->disconnect_agents(principal);
+    }
+  }
+  reactor_.after(seconds(1), [this, now] { end_removed_principals(now); });
 }
 
 void Daemon::authenticate(HttpRequest& head,

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "backends/linux/containers/hooks/lost_agent_hook.hpp"
+#include "backends/linux/daemon/accounts/open_streams.hpp"
 #include "backends/linux/daemon/endpoints/agent/agent_api.hpp"
 #include "backends/linux/daemon/endpoints/daemon_calls.hpp"
 #include "backends/linux/daemon/log/engine_observer.hpp"
@@ -71,6 +72,9 @@ class Daemon {
   [[nodiscard]] Result<void> add_agents();
   [[nodiscard]] Result<void> add_frameworks();
   void announce_leader(Epoch epoch);
+  [[nodiscard]] std::shared_ptr<HttpExchange> watched(const HttpRequest& request,
+                                                      std::shared_ptr<HttpExchange> exchange);
+  void end_removed_principals(const std::shared_ptr<const Credentials>& before);
   void authenticate(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided);
   void admit(HttpRequest& head, const Authenticator::Identity& identity,
              const std::function<void(HttpServer::Admission)>& decided);
@@ -101,6 +105,7 @@ class Daemon {
   std::vector<NodeId> framework_nodes_;
   std::unique_ptr<RemoteMaster> remote_master_;
   std::unique_ptr<LocalMaster> local_master_;
+  accounts::OpenStreams streams_;  // By principal, with --teams.
   std::unique_ptr<accounts::AgentGate> agent_gate_;
   accounts::Gate* gate_ = nullptr;  // That, or the one of the master. Null without accounts.
   LocalAgents agents_;

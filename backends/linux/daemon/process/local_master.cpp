@@ -1,5 +1,6 @@
 #include "backends/linux/daemon/process/local_master.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -181,6 +182,12 @@ MasterStatus LocalMaster::status() const {
 void LocalMaster::write_upkeep(MetricWriter& out) const {
   if (readiness_) readiness_->write(out);
   if (gate_) gate_->upkeep().write(out);
+  if (!namespaces_) return;
+  const auto troubled = std::ranges::count_if(
+      namespaces_->views(), [](const auto& one) { return !one.second->problems.empty(); });
+  out.add({"master/namespaces_with_problems", "master_namespaces_with_problems",
+           "Namespaces for which `meseta ps` shows a problem."},
+          {}, static_cast<std::uint64_t>(troubled));
 }
 
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {

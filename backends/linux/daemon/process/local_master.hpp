@@ -52,6 +52,10 @@ class LocalMaster {
   // The refusal of the gate. A standby may not know a new login yet, and leaves it to the leader.
   [[nodiscard]] std::optional<HttpResponse> admit(std::string_view path, HttpRequest& head);
 
+  void disconnect_agents(const std::string& principal) {
+    endpoints_.agents().disconnect(principal);
+  }
+
   [[nodiscard]] const MasterEndpoints& endpoints() const { return endpoints_; }
   [[nodiscard]] ServicesEndpoint& services_api() const { return *services_api_; }
   // False if the path is not one of the master's endpoints.

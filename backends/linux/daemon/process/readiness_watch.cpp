@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "backends/linux/daemon/metrics/metric_writer.hpp"
+#include "backends/linux/io/coordination/zookeeper_logs.hpp"
 
 namespace meseta {
 
@@ -38,12 +39,19 @@ void ReadinessWatch::look() {
       [reading, store = store_, key = key_] {
         reading->key = present_id(key);
         if (store.url.kind == StoreUrl::Kind::Etcd) reading->room = EtcdRoom::of(store);
+        if (store.url.kind == StoreUrl::Kind::ZooKeeper)
+          reading->log_bytes = zookeeper_log_bytes(store.url);
       },
       [this, reading] {
         if (reading->is_filling() && !latest_.is_filling()) {
           log_.write(LogLevel::Warning, "store_filling",
                      {{"bytes", std::to_string(reading->room->bytes)},
                       {"quota", std::to_string(reading->room->quota_bytes)}});
+        }
+        if (reading->log_bytes > kZooKeeperLogBytesMax &&
+            latest_.log_bytes <= kZooKeeperLogBytesMax) {
+          log_.write(LogLevel::Warning, "store_not_purged",
+                     {{"bytes", std::to_string(reading->log_bytes.value_or(0))}});
         }
         latest_ = *reading;
         reactor_.after(kReadinessLookInterval, [this] { look(); });
@@ -54,6 +62,11 @@ void ReadinessWatch::write(MetricWriter& out) const {
   out.add({"master/secrets_key_id", "master_secrets_key_id",
            "A number that differs between keys for secrets, or 0 if this master has none."},
           {}, std::uint64_t{latest_.key});
+  if (latest_.log_bytes) {
+    out.add({"master/store_log_bytes", "master_store_log_bytes",
+             "Size of the logs and snapshots of the ZooKeeper server that has most."},
+            {}, *latest_.log_bytes);
+  }
   if (!latest_.room) return;
   out.add({"master/store_bytes", "master_store_bytes", "Size of the fullest database of etcd."}, {},
           latest_.room->bytes);

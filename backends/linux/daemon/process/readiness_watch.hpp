@@ -1,5 +1,6 @@
 // ReadinessWatch is what a master measures of the things that it will need in order to lead: room
-// in its etcd, and the key for secrets. A standby uses neither, so nothing else would show a fault.
+// in its store, and the key for secrets. A standby uses neither, so nothing else would show a
+// fault.
 #pragma once
 
 #include <cstdint>
@@ -24,6 +25,7 @@ class ReadinessWatch {
  private:
   struct Reading {
     std::optional<EtcdRoom> room;
+    std::optional<std::uint64_t> log_bytes;  // Of ZooKeeper.
     std::uint32_t key = 0;
 
     [[nodiscard]] bool is_filling() const;

@@ -69,6 +69,13 @@ bool Credentials::matches(const Credential& given) const {
   return false;
 }
 
+std::vector<std::string> Credentials::principals() const {
+  std::vector<std::string> all;
+  all.reserve(secrets_.size());
+  for (const auto& [principal, secret] : secrets_) all.push_back(principal);
+  return all;
+}
+
 std::optional<std::string> Credentials::stored_secret(const std::string& principal) const {
   const auto found = secrets_.find(principal);
   return found == secrets_.end() ? std::nullopt : std::optional(found->second);

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "engine/base/result.hpp"
 
@@ -31,6 +32,7 @@ class Credentials {
   [[nodiscard]] bool has_hashes() const { return !a_hash_.empty(); }
   // The secret or its hash, as the file has it. None: the principal is unknown.
   [[nodiscard]] std::optional<std::string> stored_secret(const std::string& principal) const;
+  [[nodiscard]] std::vector<std::string> principals() const;
 
  private:
   std::map<std::string, std::string> secrets_;  // By principal.

@@ -1,7 +1,5 @@
 #include "backends/linux/io/os/percent.hpp"
 
-#include <charconv>
-
 namespace meseta {
 
 std::string percent_encoded(std::string_view name, std::string_view also_plain) {
@@ -23,17 +21,23 @@ std::string percent_encoded(std::string_view name, std::string_view also_plain) 
 }
 
 std::string percent_decoded(std::string_view value) {
-  std::string result;
+  const auto digit = [](char c) {
+    if (c >= '0' && c <= '9') return c - '0';
+    const char small = static_cast<char>(c | ' ');
+    return small >= 'a' && small <= 'f' ? small - 'a' + 10 : -1;
+  };
+  std::string result(value.size(), '\0');
+  std::size_t size = 0;
   for (std::size_t i = 0; i < value.size(); ++i) {
-    unsigned byte = 0;
-    if (value[i] == '%' && i + 2 < value.size() &&
-        std::from_chars(&value[i + 1], &value[i] + 3, byte, 16).ptr == &value[i] + 3) {
-      result += static_cast<char>(byte);
+    if (value[i] == '%' && i + 2 < value.size() && digit(value[i + 1]) >= 0 &&
+        digit(value[i + 2]) >= 0) {
+      result[size++] = static_cast<char>(digit(value[i + 1]) * 16 + digit(value[i + 2]));
       i += 2;
     } else {
-      result += value[i] == '+' ? ' ' : value[i];
+      result[size++] = value[i] == '+' ? ' ' : value[i];
     }
   }
+  result.resize(size);
   return result;
 }
 

@@ -81,7 +81,7 @@ void HostedNamespace::run(services::State state) {
                                                        std::make_shared<RealHost>(std::move(host)),
                                                        std::make_shared<Re2Matchers>());
   touched_ = renewed_ = true;
-  agents_revision_ = 0;
+  agents_revision_ = ips_revision_ = 0;
   tell_agents();
 }
 
@@ -94,14 +94,17 @@ std::string HostedNamespace::host_of_volume(const std::string& id, const std::st
   return "";
 }
 
-// Only services with slots ask for agents.
+// Only services with slots ask for more than the addresses of agents.
 void HostedNamespace::tell_agents() {
+  const std::uint64_t revision = shared_.cluster.agents_revision();
+  if (std::exchange(ips_revision_, revision) != revision && policy_->set_ips(shared_.cluster.ips()))
+    framework_.wake();
   const std::vector<services::Service>& all = state().services;
-  if (agents_revision_ == shared_.cluster.agents_revision() ||
+  if (agents_revision_ == revision ||
       std::none_of(all.begin(), all.end(), [](const auto& one) { return one.has_slots(); })) {
     return;
   }
-  agents_revision_ = shared_.cluster.agents_revision();
+  agents_revision_ = revision;
   const bool needed_gpus = state().needs_gpus();
   policy_->set_agents(shared_.cluster.agents());
   if (state().needs_gpus() != needed_gpus && subscription_.info()) subscribe();

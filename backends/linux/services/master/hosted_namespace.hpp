@@ -81,6 +81,7 @@ class HostedNamespace {
   Time clients_awaited_until_;  // 0: none are.
   bool holds_back_ = false;     // The policy was told that the listings are not current.
   std::uint64_t agents_revision_ = 0;
+  std::uint64_t ips_revision_ = 0;
   std::uint64_t ticks_ = 0;
   bool touched_ = true;  // Since collect().
   bool renewed_ = true;  // The revisions of its services are those of another policy.

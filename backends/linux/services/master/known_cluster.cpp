@@ -13,9 +13,11 @@ void KnownCluster::apply(const ClusterNews& news, Time now) {
   std::erase_if(leaving_, [&](const auto& one) { return now - one.second > kLeavingMax; });
   for (const ClusterNews::Agent& agent : news.agents) {
     ++agents_revision_;
+    const AgentId id = api::FrameworkCodec::agent_id_of(agent.id);
+    ips_.erase(id);
     if (AgentInfo info; decode_entry({agent.info}, info)) {
-      agents_[agent.id] = {api::FrameworkCodec::agent_id_of(agent.id), make_ref(std::move(info)),
-                           agent.offered};
+      if (!info.ip.empty()) ips_[id] = info.ip;
+      agents_[agent.id] = {id, make_ref(std::move(info)), agent.offered};
     } else {
       agents_.erase(agent.id);
     }

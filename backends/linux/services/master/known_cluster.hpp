@@ -18,6 +18,7 @@ class KnownCluster {
   void note_leaving(const std::string& id, Time now) { leaving_[id] = now; }
 
   [[nodiscard]] std::vector<services::KnownAgent> agents() const;
+  [[nodiscard]] const std::map<AgentId, Text>& ips() const { return ips_; }
   [[nodiscard]] std::uint64_t agents_revision() const { return agents_revision_; }
   // Of frameworks and of volumes.
   [[nodiscard]] std::vector<std::string> names() const;
@@ -27,6 +28,7 @@ class KnownCluster {
 
  private:
   std::map<std::string, services::KnownAgent> agents_;
+  std::map<AgentId, Text> ips_;  // Of those that name one.
   std::uint64_t agents_revision_ = 1;
   std::multimap<std::string, SeenFramework> frameworks_;
   std::multimap<std::string, SeenVolume> volumes_;

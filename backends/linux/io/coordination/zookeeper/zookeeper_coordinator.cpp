@@ -44,9 +44,13 @@ class ZooKeeperCoordinator final : public Coordinator {
     return (*session)->children(own_ + "/parts");
   }
 
+  // A session answers in order. So many parts get one of their own, or on a slow link the renewals
+  // of the election entry would come too late.
   Result<std::optional<std::string>> read(std::span<const std::string> names) override {
-    const auto session = connected();
+    constexpr std::size_t kSharingPartsMax = 4;
+    const auto session = names.size() > kSharingPartsMax ? Session::open(access_, {}) : connected();
     TRY(session);
+    (*session)->catch_up(own_);
     const auto nodes = (*session)->nodes(own_ + "/parts", names);
     TRY(nodes);
     std::string bytes;
