@@ -134,11 +134,13 @@ class OwnEtcd(JoinedCase):
         second.run("leave", "--dir", second.folder)
         self.assertEqual((self.members(first), second.folder.exists()), ({"first": "voter"}, False))
 
-    def renumber(self, host: Host) -> str:
+    def renumber(self, host: Host, keeps_old: bool = False) -> str:
         host.stop()
         assert host.network
         gateway, moved = host.ip.rpartition(".")[0] + ".1", host.ip + "2"
-        host.network.run(f"ip address flush dev wire; ip address add {moved}/24 dev wire; ip route add default via {gateway}")
+        if not keeps_old:
+            host.network.run("ip address flush dev wire")
+        host.network.run(f"ip address add {moved}/24 dev wire; ip route replace default via {gateway}")
         return moved
 
     def test_an_agent_and_the_only_master_get_other_addresses_and_the_tasks_run_on(self) -> None:
@@ -162,7 +164,7 @@ class OwnEtcd(JoinedCase):
         first, second = self.machine("first"), self.machine("second")
         second.start("join", first.init("--no-agent")[1])
         first.run("up", first.file({"services": [service()]}))
-        moved = self.renumber(second)
+        moved = self.renumber(second, keeps_old=True)
         second.start("join", "--ip", moved)
         self.assertEqual(self.members(first), {"first": "voter", "second": "voter"})
         self.assertIn(f"{moved}:5050", first.run("machine"))

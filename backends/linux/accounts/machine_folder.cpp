@@ -1,5 +1,6 @@
 #include "backends/linux/accounts/machine_folder.hpp"
 
+#include <arpa/inet.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -13,6 +14,7 @@
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/net/credentials.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
@@ -22,6 +24,18 @@ namespace {
 
 constexpr std::int64_t kMachineFormat = 1;
 constexpr std::array<std::string_view, 3> kStoreNames{"sqlite", "etcd", "given"};
+
+// etcd looks for the source of a connection in the certificate of a member, and a machine with
+// several addresses may call from any of them.
+Names member_ips(const MachineRecord& record) {
+  constexpr std::size_t kIpsMax = 64;
+  Names ips{record.place.ip, "127.0.0.1"};
+  for (const std::uint32_t ip : machine_ips()) {
+    const std::string text = inet_ntoa({htonl(ip)});
+    if (!has_name(ips, text) && ips.size() < kIpsMax) ips.push_back(text);
+  }
+  return ips;
+}
 
 }  // namespace
 
@@ -142,7 +156,8 @@ Result<std::string> MachineFolder::public_key(const std::string& name) const {
 Result<bool> MachineFolder::renew_master(const MachineRecord& record, std::int64_t now) const {
   bool renewed = false;
   const auto renew = [&](const std::string& name, const std::string& certificate,
-                         const std::string& key, const Names& hosts) -> Result<void> {
+                         const std::string& key, const Names& ips,
+                         const Names& hosts) -> Result<void> {
     if (!needs_renewal(read(name + ".pem").value_or(""), now)) return {};
     const auto signer = read(certificate).and_then([&](const std::string& text) {
       return read(key).map([&](const std::string& secret) { return Authority{text, secret}; });
@@ -150,15 +165,16 @@ Result<bool> MachineFolder::renew_master(const MachineRecord& record, std::int64
     TRY(signer);
     const auto own = public_key(name);
     TRY(own);
-    const auto issued = signer->issue(*own, {{record.place.ip, "127.0.0.1"}, hosts}, now);
+    const auto issued = signer->issue(*own, {ips, hosts}, now);
     TRY(issued);
     renewed = true;
     return write(name + ".pem", *issued);
   };
-  TRY(renew("master/master", "ca.pem", "master/ca.key",
+  TRY(renew("master/master", "ca.pem", "master/ca.key", {record.place.ip, "127.0.0.1"},
             {kMasterCertificateName, record.name, "localhost"}));
   if (record.has_etcd())
-    TRY(renew("master/store", "master/store-ca.pem", "master/store-ca.key", {}));
+    TRY(renew("master/store", "master/store-ca.pem", "master/store-ca.key", member_ips(record),
+              {}));
   return renewed;
 }
 

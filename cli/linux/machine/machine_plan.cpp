@@ -69,7 +69,7 @@ Result<std::string> planned_ip(const Flags& flags, const std::optional<Invited>&
   in_addr address{};
   if (inet_pton(AF_INET, given->c_str(), &address) != 1 || address.s_addr == 0)
     return invalid_value("--ip", *given, "the IPv4 address at which others reach this machine");
-  if (is_master && try_to_listen(*given, 0) != 0)
+  if (is_master && !is_own_ip(*given))
     return refuse("--ip: " + *given + " is no address of this machine");
   return *given;
 }
@@ -179,7 +179,7 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
   }
   if (flags.has("ip")) {
     TRY(planned_ip(flags, std::nullopt, record.is_master));
-  } else if (record.is_master && try_to_listen(record.place.ip, 0) != 0) {
+  } else if (record.is_master && !is_own_ip(record.place.ip)) {
     return refuse(record.place.ip + " is no address of this machine any more; add --ip " +
                   planned_ip(flags, std::nullopt, true).value_or("ADDRESS") +
                   ", or another one that it has");
@@ -190,6 +190,8 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
   if (flags.has("foreground") && record.has_units) return differs("with units of systemd");
   return check_same_files(flags, folder);
 }
+
+bool is_own_ip(const std::string& ip) { return try_to_listen(ip, 0) == 0; }
 
 std::string listening_ip(const accounts::MachineRecord& record) {
   return record.place.ip.starts_with("127.") ? record.place.ip : "0.0.0.0";

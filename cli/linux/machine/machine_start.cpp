@@ -56,6 +56,19 @@ Result<void> check_page(const accounts::MachineFolder& folder, const std::string
   return refuse(answer->body.substr(0, answer->body.find('\n')));
 }
 
+// The leader learns of a new candidate a moment later, and until then `meseta doctor` misses it.
+void await_listing(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
+  auto master = masters_as_authority(folder, record);
+  for (const planning::Stopwatch watch; master && watch.elapsed() < seconds(5);
+       std::this_thread::sleep_for(kStepPause)) {
+    const auto page = master->get("/masters");
+    if (!page) return;
+    for (const Json one : list_in(*page, "masters")) {
+      if (text_in(one, "address") == record.place.master_address()) return;
+    }
+  }
+}
+
 }  // namespace
 
 Result<MasterQuery> masters_as_authority(const accounts::MachineFolder& folder,
@@ -273,7 +286,15 @@ Result<void> MachineStart::await_work() const {
   auto master = masters_as_machine(folder, record);
   TRY(master);
   if (record.is_master) TRY(master->call("/machines/reach", R"({"part": "master"})"));
-  if (record.place.has_agent) TRY(master->call("/machines/reach", R"({"part": "agent"})"));
+  if (record.is_master) await_listing(folder, record);
+  if (!record.place.has_agent) return {};
+  const auto reached = master->call("/machines/reach", R"({"part": "agent"})");
+  // An agent behind NAT has an address that is not its own, so that is only wrong if it fails.
+  if (!reached && master->status() == 400 && !is_own_ip(record.place.ip)) {
+    return refuse("the leader cannot reach this machine at " + record.place.ip +
+                  ", which is none of its addresses; name another --ip");
+  }
+  TRY(reached);
   return {};
 }
 

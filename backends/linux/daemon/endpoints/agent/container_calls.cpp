@@ -108,7 +108,12 @@ std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners
     return refused(403, "Not authorized: the container belongs to another team");
   }
   const api::Container wants = api::container_of(*container->run.task);
-  if (!wants.confined) return refused(403, "Not authorized: only an admin can enter this task");
+  if (!wants.confined) {
+    return refused(403,
+                   "Not authorized: only an admin can enter this task, as it runs without the "
+                   "limits of a team; "
+                   "if it is older than those, restart it");
+  }
   const bool changes_user =
       call.launch && !call.launch->user.empty() && call.launch->user.view() != container->user;
   if (!wants.image.empty() || !(changes_user || container->other_user)) return std::nullopt;
