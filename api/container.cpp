@@ -261,6 +261,7 @@ Container container_of(const TaskInfo& task, const Container& defaults) {
   for (const mesos::v1::Label& label : info.labels().labels()) {
     if (label.key() == kIgnoreImageUserLabel)
       container.ignores_image_user = label.value() == "true";
+    if (label.key() == kPrivateAddressLabel) container.private_address = label.value();
   }
   container.confined = is_confined(info.labels());
   container.cpus_max = limit_on(info, "cpus");

@@ -34,6 +34,10 @@ inline constexpr const char* kReplacesCommandLabel = "meseta.replaces_command";
 // accounts sets it, and no other label undoes it.
 inline constexpr const char* kConfinedLabel = "meseta.confined";
 
+// Its value is the address of the task in the private network. The agent connects the container
+// only if its master has said that this address is there.
+inline constexpr const char* kPrivateAddressLabel = "meseta.private_address";
+
 struct Container {
   enum class Type : std::uint8_t { Any, Mesos, Docker };
   struct Volume {
@@ -114,6 +118,7 @@ struct Container {
   bool shares_networks = false;  // `networks` are those of its executor.
   std::string executor_hostname;
   bool confined = false;
+  std::string private_address;  // Empty: it is not in the private network.
 };
 
 // These add kConfinedLabel.

@@ -7,6 +7,7 @@
 #include "api/container.hpp"
 #include "api/refill.hpp"
 #include "mesos/v1/mesos.pb.h"
+#include "services/ip_range.hpp"
 #include "services/offer_share.hpp"
 #include "services/port_check.hpp"
 
@@ -15,10 +16,12 @@ namespace meseta::api {
 namespace {
 
 constexpr const char* kDockerHost = "host.docker.internal";
+constexpr const char* kPrivate = "(private)";  // No other network has this name.
 constexpr const char* kDataInImage = "/mnt/data";
 constexpr std::size_t kCopiedBytesMax = 32'768;  // The kernel limits the size of variables.
 
 std::string network_for(const services::TaskSpec& task, const services::Instance& instance) {
+  if (task.private_network) return kPrivate;
   if (task.network.empty()) return instance.docker && !task.ports.empty() ? "bridge" : "host";
   return task.network == "bridge" && !instance.docker ? "host" : task.network;
 }
@@ -64,7 +67,8 @@ class ServiceTaskWriter {
            data_path().starts_with('/');
   }
 
-  void write_container(mesos::v1::ContainerInfo& to) const {
+  void write_container(const std::string& service, mesos::v1::ContainerInfo& to) const {
+    if (task_.private_network) to.set_hostname(hostname(service));
     instance_.docker ? write_docker(to) : write_mesos(to);
     std::vector<services::Volume> volumes = task_.volumes;
     if (data_path().starts_with('/')) volumes.push_back({task_.data.folder(), data_path()});
@@ -100,6 +104,15 @@ class ServiceTaskWriter {
   }
 
  private:
+  // With data it is the name by which others reach this instance.
+  [[nodiscard]] std::string hostname(const std::string& service) const {
+    constexpr std::size_t kHostnameBytesMax = 63;
+    const std::string suffix =
+        "-" + std::to_string(task_.data.empty() ? services::launch_number_of(instance_.task)
+                                                : instance_.index);
+    return service.substr(0, kHostnameBytesMax - suffix.size()) + suffix;
+  }
+
   [[nodiscard]] std::string image_name() const {
     return instance_.digest.empty() ? task_.image : task_.image + "@" + instance_.digest;
   }
@@ -195,6 +208,7 @@ class ServiceTaskWriter {
       user.set_value("0:0");
     }
     if (network_ == "host") return docker.set_network(Docker::HOST);
+    if (task_.private_network) return docker.set_network(Docker::NONE);
     docker.set_network(network_ == "bridge" ? Docker::BRIDGE : Docker::USER);
     if (network_ != "bridge") to.add_network_infos()->set_name(network_);
     map_ports(*docker.mutable_port_mappings());
@@ -212,7 +226,7 @@ class ServiceTaskWriter {
       image.mutable_docker()->set_name(image_name());
       if (instance_.pulls) image.set_cached(false);
     }
-    if (network_ == "host") return;
+    if (network_ == "host" || task_.private_network) return;
     mesos::v1::NetworkInfo& network = *to.add_network_infos();
     network.set_name(network_);
     map_ports(*network.mutable_port_mappings());
@@ -227,6 +241,7 @@ class ServiceTaskWriter {
 
 std::string address_for(const services::TaskSpec& task, const services::Instance& instance,
                         const std::string& address) {
+  if (task.private_network) return address;
   const bool is_loopback = address.starts_with("127.") || address == "localhost";
   return is_loopback && instance.docker && network_for(task, instance) != "host" ? kDockerHost
                                                                                  : address;
@@ -238,18 +253,19 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   mesos::v1::TaskInfo info;
   info.set_name(service);
   writer.write_command(service, job, *info.mutable_command());
-  if (writer.needs_container()) writer.write_container(*info.mutable_container());
+  if (writer.needs_container()) writer.write_container(service, *info.mutable_container());
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
   if (instance.port_closed) {
     info.mutable_check()->set_type(mesos::v1::CheckInfo::TCP);
     info.mutable_check()->mutable_tcp()->set_port(services::mapped_port(instance).host);
   }
   writer.write_discovery(service, *info.mutable_discovery());
-  const auto set_label = [&](const char* key) {
+  const auto set_label = [&](const char* key, const std::string& value = "true") {
     mesos::v1::Label& label = *info.mutable_labels()->add_labels();
     label.set_key(key);
-    label.set_value("true");
+    label.set_value(value);
   };
+  if (instance.private_address != 0) set_label(kPrivateAddressLabel, instance.address);
   if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker)
     set_label(kIgnoreImageUserLabel);
   if (!task.image.empty() &&
@@ -279,6 +295,10 @@ services::ChangeFacts::RunningTask running_task(const TaskInfo& task) {
     if (is_plain && (variable.name().ends_with("_HOST") || variable.name().ends_with("_PORT")))
       running.variables[variable.name()] =
           variable.value() == kDockerHost ? "127.0.0.1" : variable.value();
+  }
+  for (const mesos::v1::Label& label : info.labels().labels()) {
+    if (label.key() == kPrivateAddressLabel)
+      running.private_address = services::ip_in(label.value());
   }
   const auto note_volume = [&](const Resource& one) {
     if (one.persistent_volume()) running.volume_mark = services::volume_mark(one);

@@ -44,8 +44,8 @@ install(FILES "${debian}/lintian-overrides" RENAME meseta DESTINATION "${CMAKE_I
 set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION "The master, the agent, the simulator and the command line,\nwith systemd units, example scenarios and the manual.")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers | systemd-sysusers")
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "meseta-modules, ca-certificates, logrotate, tzdata")
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS meseta-libmesos)
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "meseta-modules, ca-certificates, conntrack, logrotate, nftables, tzdata")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS "meseta-libmesos, wireguard-tools")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA "${debian}/conffiles" "${debian}/postinst" "${debian}/prerm" "${debian}/postrm")
 
 meseta_package(MODULES meseta-modules package_modules)

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/ip_range.hpp"
+
 namespace meseta::services {
 
 namespace {
@@ -22,6 +24,10 @@ std::vector<Address> lasting_addresses(const Service& service) {
                    .hostname = volume.hostname,
                    .address = volume.address,
                    .ports = volume.ports});
+    if (!service.target.task.private_network || volume.index >= service.index_addresses.size())
+      continue;
+    all.back().address = ip_text(service.index_addresses[volume.index]);
+    all.back().ports = service.target.task.private_ports;
   }
   return all;
 }
@@ -62,7 +68,9 @@ bool follow_agents(Service& service, const std::map<AgentId, Text>& ips) {
     one.address = ip->second.str();
     moved = true;
   };
-  for (Instance& instance : service.instances) follow(instance);
+  for (Instance& instance : service.instances) {
+    if (instance.private_address == 0) follow(instance);
+  }
   for (DataVolume& volume : service.volumes) follow(volume);
   return moved;
 }
@@ -89,6 +97,8 @@ std::set<std::string> AddressBook::update(const Service& service) {
   const auto users = users_.find(service.name);
   if (users == users_.end()) return {};
   has_canary_[service.name] = service.canaries() > 0;
+  const bool is_fixed = service.target.task.private_network && !service.has_data();
+  fixed_[service.name] = is_fixed ? ip_text(service.address) : "";
   std::vector<Address> present = lasting_addresses(service);
   if (present == of(service.name)) return {};
   digests_[service.name] = present.empty() ? 0 : digest_of(present).low();
@@ -133,6 +143,7 @@ void AddressBook::equip(const TaskSpec& task, Instance& instance) const {
     }
     const std::uint64_t turn = all.back().version == 0 ? 0 : launch_number_of(instance.task);
     instance.peers.push_back({name, *latest[turn % latest.size()]});
+    if (!fixed_.at(name).empty()) instance.peers.back().at.address = fixed_.at(name);
   }
   instance.filled = digest(task, false);
   instance.refilled = digest(task, true);
@@ -142,8 +153,10 @@ bool AddressBook::needs_restart(const TaskSpec& task, const Instance& instance) 
   if (!lacking(task).empty()) return false;  // Its replacement could not start.
   const auto is_gone = [&](const Peer& peer) {
     const std::vector<Address>& all = of(peer.service);
+    const auto fixed = fixed_.find(peer.service);
+    const bool stays = fixed != fixed_.end() && fixed->second == peer.at.address;
     return std::none_of(all.begin(), all.end(), [&](const Address& one) {
-      return one.address == peer.at.address && one.ports == peer.at.ports;
+      return (stays || one.address == peer.at.address) && one.ports == peer.at.ports;
     });
   };
   return instance.filled != digest(task, false) ||

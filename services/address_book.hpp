@@ -58,6 +58,7 @@ class AddressBook {
   Addresses addresses_;  // Only of services that are used.
   std::map<std::string, std::uint64_t> digests_;
   std::map<std::string, bool> has_canary_;
+  std::map<std::string, std::string> fixed_;  // What `uses` gives in the private network, or empty.
   std::map<std::string, std::set<std::string>> users_;
 };
 

@@ -13,6 +13,7 @@
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
 #include "services/listing_merge.hpp"
+#include "services/network_entry.hpp"
 #include "services/recovery.hpp"
 #include "services/rollout.hpp"
 #include "services/state.hpp"
@@ -294,6 +295,8 @@ Result<std::string> roll_back(Service& service, std::uint32_t number) {
 std::string take_down(Service& service) {
   service.removed = true;
   service.terms.instances = 0;
+  service.terms.aliases.clear();
+  service.terms.published.clear();
   if (!service.bindings.empty()) {
     return "stops; its folder stays on " + service.bindings.front().hostname +
            ", but the next `meseta up` can choose another agent";
@@ -427,6 +430,7 @@ Result<void> check_whole(const State& before, const State& state) {
     return refuse("there would be " + std::to_string(state.services.size()) +
                   " services and jobs; expected at most " + std::to_string(kServicesMax));
   }
+  TRY(check_private_network(state));
   return check_no_cycle(state);
 }
 

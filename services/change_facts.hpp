@@ -35,6 +35,7 @@ struct ChangeFacts {
     std::string volume_mark;  // Empty: it has no volume.
     // The variables that may tell the addresses of the services that it uses, such as DB_HOST.
     std::map<std::string, std::string> variables;
+    Ip private_address = 0;
   };
 
   std::string file;  // The absolute path of the services file. Empty: it has none, as a pipe.

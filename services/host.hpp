@@ -10,6 +10,9 @@
 
 namespace meseta::services {
 
+class AddressPool;
+struct NetworkEntry;
+
 // The framework that runs the services.
 struct Owner {
   std::string name = kFrameworkName;
@@ -74,6 +77,13 @@ class Host {
                                                    const std::string& /*role*/) const {
     return "";
   }
+  // That of all namespaces. Null: the policy is alone, and has its own.
+  [[nodiscard]] virtual AddressPool* address_pool() { return nullptr; }
+  // Why the agent has no private network, such as `has no private network`. Empty: it has one.
+  [[nodiscard]] virtual std::string network_obstacle(AgentId /*agent*/) const { return ""; }
+  // Whether all connected agents route by this very entry. When that becomes true, woken() must be
+  // called.
+  [[nodiscard]] virtual bool is_routed(const NetworkEntry& /*entry*/) { return true; }
 };
 
 }  // namespace meseta::services

@@ -29,7 +29,7 @@ struct Instance {
   std::uint32_t version = 0;
   AgentId agent;
   std::string hostname;
-  std::string address;  // The IP address of its agent, or else the hostname.
+  std::string address;  // In the private network; else that of its agent, or the hostname.
   std::string place;    // The value of the property by which the service is spread.
   std::vector<Port> ports;
   bool docker = false;
@@ -70,6 +70,7 @@ struct Instance {
   bool stays = false;            // It is to go, but `at_least` does not allow that now.
   bool ended = false;            // Only while the state is held. See recovery.hpp.
   bool first_on_volume = false;  // Its volume was unused, and no task of it was heard to run.
+  Ip private_address = 0;
 
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }
@@ -91,6 +92,7 @@ struct Instance {
               self.ports, self.docker, self.checked, self.phase, self.healthy, self.proven);
     visit_later(v, self.index, self.peers, self.filled, self.refilled, self.members, self.end,
                 self.replaced);
+    visit_for_network(v, self.private_address);
   }
 };
 

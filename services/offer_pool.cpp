@@ -8,6 +8,7 @@
 #include "engine/event/declared_services.hpp"
 #include "engine/resources/unnamed_cards.hpp"
 #include "services/agent_rules.hpp"
+#include "services/host.hpp"
 #include "services/instance_counts.hpp"
 #include "services/instance_launch.hpp"
 #include "services/instance_shape.hpp"
@@ -166,6 +167,12 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
     note_misfit(service, offer.info->hostname.str(),
                 "does not meet '" + to_string(constraint) + "'");
     return false;
+  }
+  if (task.private_network && host_ != nullptr) {
+    if (std::string obstacle = host_->network_obstacle(offer.agent); !obstacle.empty()) {
+      note_misfit(service, offer.info->hostname.str(), std::move(obstacle));
+      return false;
+    }
   }
   for (const Prerequisite& first : prerequisites_) {
     const auto holds = [&](const Constraint& one) { return filter_.holds(one, *offer.info); };

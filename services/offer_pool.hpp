@@ -27,6 +27,7 @@
 namespace meseta::services {
 
 class AgentRules;
+class Host;
 struct InstanceCounts;
 
 class OfferPool {
@@ -54,6 +55,7 @@ class OfferPool {
   void remove(std::span<const OfferId> offers);
   void clear();
   void obey(AgentRules& rules) { rules_ = &rules; }
+  void ask(const Host& host) { host_ = &host; }  // Which agents have the private network.
   // With preemption, tasks may have ended for a copy. So planned maintenance does not count there.
   void set_preemption(bool enabled) { preemption_ = enabled; }
   // Launches have failed on these agents.
@@ -129,6 +131,7 @@ class OfferPool {
   AgentRules* rules_ = nullptr;
   std::set<AgentId> failing_;
   std::vector<Prerequisite> prerequisites_;
+  const Host* host_ = nullptr;
 };
 
 }  // namespace meseta::services

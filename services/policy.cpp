@@ -129,6 +129,7 @@ ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
       rooms_(std::make_unique<RoomShapes>(owner_, matchers)),
       agents_(std::make_unique<AgentRoster>(std::move(matchers))),
       data_(std::make_unique<DataOffers>(owner_)) {
+  offers_.ask(*host_);
   touch_all();
 }
 
@@ -202,6 +203,7 @@ void ServicesPolicy::started(Time now, Calls& calls) {
   without_root_.clear();
   *data_ = DataOffers(owner_);
   deferred_.clear();
+  own_pool_.reset();
   touch_all();
   woken(now, calls);
 }

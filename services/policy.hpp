@@ -70,6 +70,8 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] std::string unsettled() const override;
 
  private:
+  struct OwnPool;
+
   void wake_soon(Time now, Calls& calls);
   void touch(Service& service);
   void touch_all();
@@ -118,8 +120,10 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Time advance_runs(Service& job, Time now);
   [[nodiscard]] Time advance_service(Service& service, Time now);
   void publish(const Service& service);
-  // Whether a service of `uses` has no address. That is the hindrance then.
-  [[nodiscard]] bool lacks_address(Service& service, const TaskSpec& task) const;
+  // Whether it or a service of `uses` has no address. That is the hindrance then.
+  [[nodiscard]] bool lacks_address(Service& service, const TaskSpec& task, Time now);
+  [[nodiscard]] AddressPool& address_pool(Time now);
+  [[nodiscard]] Publication publication_of(Service& service, Time now, Time& next);
   // Whether an unknown instance of it runs, which the next one must not meet. The same.
   [[nodiscard]] bool awaits_stray(Service& service) const;
   // Both return what still needs offers.
@@ -152,6 +156,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   std::map<Text, StatusUpdate> deferred_;  // Ends of instances while the state is held.
   Time as_stored_since_ = kTimeMax;        // A held state has shown no difference since then.
   std::map<std::string, std::string> needed_by_;  // See ordering.hpp, for this step.
+  std::shared_ptr<OwnPool> own_pool_;             // If the host has none, and one was needed.
 };
 
 }  // namespace meseta::services

@@ -158,7 +158,8 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
   std::vector<InstanceSlot> unbound;
   std::erase_if(empty, [&](const InstanceSlot& slot) {
     const AgentId agent = agent_of(service, slot);
-    if (lacks_address(service, slot.version->task) || now < retry_time(service, agent)) return true;
+    if (lacks_address(service, slot.version->task, now) || now < retry_time(service, agent))
+      return true;
     if (const auto found = volumes.find(slot.index); found != volumes.end())
       return take_slot(service, slot, found->second.offer, found->second.volume, now);
     if (is_blocked || has_lost_one(service, slot)) return false;

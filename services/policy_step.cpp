@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "services/address_book.hpp"
+#include "services/address_pool.hpp"
 #include "services/agent_roster.hpp"
 #include "services/agent_rules.hpp"
 #include "services/bindings.hpp"
@@ -13,6 +14,7 @@
 #include "services/instance_slots.hpp"
 #include "services/job_runs.hpp"
 #include "services/misfits.hpp"
+#include "services/network_entry.hpp"
 #include "services/ordering.hpp"
 #include "services/policy.hpp"
 #include "services/port_check.hpp"
@@ -93,9 +95,27 @@ bool waits_for_others(const Service& service) {
 
 }  // namespace
 
+struct ServicesPolicy::OwnPool final : AddressPool::Users {
+  OwnPool(const State& state, Time wall)
+      : state(state), pool({}, static_cast<std::uint64_t>(wall.ns), *this) {}
+  void mark_all(AddressPool& marked) const override { marked.mark(state); }
+
+  const State& state;
+  AddressPool pool;
+};
+
+AddressPool& ServicesPolicy::address_pool(Time now) {
+  if (AddressPool* const shared = host_->address_pool()) return *shared;
+  if (!own_pool_) own_pool_ = std::make_shared<OwnPool>(state_, host_->wall_time(now));
+  return own_pool_->pool;
+}
+
 // Those that cannot choose their agents come first, then the important ones.
 std::vector<Service*> ServicesPolicy::due_services(Time now) {
   if (std::exchange(state_.edited, false)) {
+    AddressPool& pool = address_pool(now);
+    pool.mark(state_);  // It can have adopted instances.
+    for (Service& service : state_.services) static_cast<void>(pool.equip(service));
     addresses_->rebuild(state_);
     touch_all();
   }
@@ -249,6 +269,17 @@ Time ServicesPolicy::advance_runs(Service& job, Time now) {
   return due == kTimeMax ? kTimeMax : now + (due - wall);
 }
 
+Publication ServicesPolicy::publication_of(Service& service, Time now, Time& next) {
+  if (!awaits_listings(service)) return host_->publication();
+  if (const auto [user, until] = addresses_->laggard(state_, service, now); !user.empty()) {
+    service.hindrance = "waits until " + user + " has the new addresses";
+    next = std::min(next, until);
+    return Publication::Pending;
+  }
+  const auto entry = network_entry_of(owner_.name, service);
+  return entry && !host_->is_routed(*entry) ? Publication::Pending : host_->publication();
+}
+
 Time ServicesPolicy::advance_service(Service& service, Time now) {
   const Time wall = host_->wall_time(now);
   if (const auto user = needed_by_.find(service.name); user != needed_by_.end()) {
@@ -259,14 +290,7 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   const Time moves = agents_->mark_moves(service, wall, ends_drains_);
   Time next = moves == kTimeMax ? kTimeMax : now + std::min(moves - wall, days(1));
   next = std::min(next, addresses_->follow(service, *host_, now));
-  Publication publication = host_->publication();
-  if (awaits_listings(service)) {
-    if (const auto [user, until] = addresses_->laggard(state_, service, now); !user.empty()) {
-      publication = Publication::Pending;
-      service.hindrance = "waits until " + user + " has the new addresses";
-      next = std::min(next, until);
-    }
-  }
+  const Publication publication = publication_of(service, now, next);
   if (!service.has_slots())
     return std::min(next, advance_rollout(service, publication, now, owner_.in_cluster));
   if (!service.terms.everywhere)
@@ -291,7 +315,15 @@ bool ServicesPolicy::awaits_stray(Service& service) const {
   return false;
 }
 
-bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const {
+bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task, Time now) {
+  const std::size_t launches_max =
+      std::size_t{service.terms.instances} + service.canaries() + service.terms.update.at_once;
+  if (task.private_network &&
+      !(address_pool(now).equip(service) && address_pool(now).has(launches_max))) {
+    service.hindrance = "the private network has too few free addresses";
+    service.due = std::min(service.due, now + kRulesReview);
+    return true;
+  }
   const std::string other = addresses_->lacking(task);
   if (other.empty()) return false;
   const Service* const used = state_.find(other);
@@ -304,7 +336,7 @@ bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const
 OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   if (now < service.backoff.until() || awaits_starts(service)) return {&service, 0};
   const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
-  if (count == 0 || lacks_address(service, launched_version(service)->task) ||
+  if (count == 0 || lacks_address(service, launched_version(service)->task, now) ||
       ((service.terms.job || service.stops_first()) && awaits_stray(service))) {
     clear_misfits(service);
     return {&service, 0};
@@ -356,6 +388,11 @@ void ServicesPolicy::launch(Service& service, const Version& version,
       service.instances.emplace_back(new_instance(service, version, offers_.offer(placed), now));
   instance.place = placed.place;
   instance.ports = placed.share.ports;
+  if (task.private_network) {
+    instance.ports = task.private_ports;
+    instance.private_address = address_pool(now).take();
+    instance.address = ip_text(instance.private_address);
+  }
   instance.index = index;
   instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
   addresses_->equip(task, instance);

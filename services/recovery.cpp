@@ -9,6 +9,7 @@
 #include "services/agent_filter.hpp"
 #include "services/bindings.hpp"
 #include "services/data_offers.hpp"
+#include "services/ip_range.hpp"
 #include "services/job_runs.hpp"
 #include "services/status.hpp"
 
@@ -95,9 +96,17 @@ void adopt(State& state, Service& service, const ChangeFacts::RunningTask& runni
                     .proven = healthy,
                     .confirmed = true,
                     .index = service.has_slots() ? kInstancesMax - 1 : 0};
-  if (version != nullptr && version->task.ports.size() == instance.ports.size()) {
+  if (running.private_address != 0) {
+    instance.private_address = running.private_address;
+    instance.address = ip_text(running.private_address);
+  }
+  const std::vector<Port>* const ports = version == nullptr ? nullptr
+                                         : version->task.private_network
+                                             ? &version->task.private_ports
+                                             : &version->task.ports;
+  if (ports != nullptr && ports->size() == instance.ports.size()) {
     for (std::size_t i = 0; i < instance.ports.size(); ++i)
-      instance.ports[i].inner = version->task.ports[i].inner;
+      instance.ports[i].inner = (*ports)[i].inner;
     // Nothing tells what its templates have, so they are filled again. See also adopt_peers().
     instance.filled = version->task.uses.empty() ? 1 : 0;
   } else if (version != nullptr) {

@@ -49,6 +49,8 @@ struct TaskSpec {
   std::vector<Companion> before;  // They run one after the other.
   std::optional<Priority> priority;
   std::vector<std::string> arguments;  // A command as a list, for which no shell is needed.
+  bool private_network = false;
+  std::vector<Port> private_ports;  // There they take the place of `ports`, and need no resources.
 
   [[nodiscard]] bool is_group() const { return !sidecars.empty() || !before.empty(); }
 
@@ -61,6 +63,7 @@ struct TaskSpec {
               self.run_time_max, self.simulated);
     visit_later(v, self.data, self.uses, self.templates, self.sidecars, self.before, self.priority,
                 self.arguments);
+    visit_for_network(v, self.private_network, self.private_ports);
   }
 };
 
@@ -83,7 +86,7 @@ struct UpdateTerms {
     visit_all(v, self.at_once, self.unavailable, self.failures_max, self.rolls_back,
               self.healthy_for, self.drain, self.timeout);
     visit_later(v, self.canary);
-    visit_latest(v, self.order);
+    visit_for_availability(v, self.order);
   }
 };
 
@@ -102,6 +105,10 @@ struct Terms {
   std::string time_zone;       // Of the schedule. Empty: UTC.
   std::string zone_rule;       // Its offsets, as the variable TZ of POSIX has them.
   std::uint32_t at_least = 0;  // Healthy instances that nothing planned goes below.
+  // These are for the private network.
+  std::vector<std::string> aliases;
+  std::vector<std::string> allowed;  // Other namespaces, sorted.
+  std::vector<PublishedPort> published;
 
   friend bool operator==(const Terms&, const Terms&) = default;
   template <class Self, class V>
@@ -109,7 +116,8 @@ struct Terms {
     visit_all(v, self.job, self.instances, self.depends_on, self.update, self.backoff,
               self.backoff_max, self.schedule, self.retries);
     visit_later(v, self.everywhere, self.at_once, self.time_zone, self.zone_rule);
-    visit_latest(v, self.at_least);
+    visit_for_availability(v, self.at_least);
+    visit_for_network(v, self.aliases, self.allowed, self.published);
   }
 };
 
@@ -123,7 +131,7 @@ struct ServiceSpec {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.task, self.terms);
-    visit_latest(v, self.keeps_scale);
+    visit_for_availability(v, self.keeps_scale);
   }
 };
 

@@ -111,6 +111,9 @@ struct Service {
   std::optional<std::uint32_t> instances_before;
   bool adopted = false;  // It runs a version that the state lacks, so none can be launched.
   Progress progress;
+  // In the private network. They stay for as long as the service is known.
+  Ip address = 0;
+  std::vector<Ip> index_addresses;  // With data: one for each index.
 
   [[nodiscard]] bool has_data() const { return !target.task.data.empty(); }
   [[nodiscard]] bool stops_first() const {
@@ -134,7 +137,8 @@ struct Service {
               self.stage, self.removed, self.failures, self.undone, self.failure, self.scheduled,
               self.instances);
     visit_later(v, self.promoted, self.history, self.volumes, self.job);
-    visit_latest(v, self.bindings, self.scaled, self.instances_before, self.adopted);
+    visit_for_availability(v, self.bindings, self.scaled, self.instances_before, self.adopted);
+    visit_for_network(v, self.address, self.index_addresses);
   }
 };
 
@@ -197,7 +201,7 @@ struct State {
     visit_all(v, self.services, self.listings, self.launches);
     v.since(kFactsEncoding, "", self.origins);
     visit_later(v, self.gaps);
-    visit_latest(v, self.held);
+    visit_for_availability(v, self.held);
   }
 };
 

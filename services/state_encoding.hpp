@@ -3,6 +3,7 @@
 // agents.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -11,9 +12,9 @@
 
 namespace meseta::services {
 
-// Looks for a value that kNamespacesEncoding would lose.
+// Looks for the values that kNamespacesEncoding would lose.
 struct LaterFieldFinder {
-  bool found = false;
+  std::uint32_t needed = kNamespacesEncoding;
 
   template <class T>
   void operator()(const char* name, const T& value) {
@@ -27,16 +28,20 @@ struct LaterFieldFinder {
   void operator()(const char* name, const std::optional<T>& value) {
     if (value) (*this)(name, *value);
   }
-  // They are many, and have no later fields.
-  void operator()(const char* /*name*/, const std::vector<Instance>& /*instances*/) {}
+  // They are many, and only one has a later field.
+  void operator()(const char* /*name*/, const std::vector<Instance>& instances) {
+    for (const Instance& one : instances) {
+      if (one.private_address != 0) needed = std::max(needed, kNetworkEncoding);
+    }
+  }
 
   template <class T>
   void since(std::uint32_t encoding, const char* name, const T& value) {
     if (encoding <= kNamespacesEncoding) return (*this)(name, value);
     if constexpr (std::equality_comparable<T> && !Sequence<T>) {
-      found = found || !(value == T{});
+      if (!(value == T{})) needed = std::max(needed, encoding);
     } else if constexpr (Sequence<T>) {
-      found = found || !value.empty();
+      if (!value.empty()) needed = std::max(needed, encoding);
     }
   }
 };
@@ -47,7 +52,7 @@ template <class T>
 [[nodiscard]] std::uint32_t oldest_encoding_of(const T& value) {
   LaterFieldFinder finder;
   finder("", value);
-  return finder.found ? kStateEncoding : kNamespacesEncoding;
+  return finder.needed;
 }
 
 }  // namespace meseta::services

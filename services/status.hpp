@@ -26,7 +26,7 @@ struct InstanceStatus {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.task, self.state, self.version, self.hostname, self.address, self.ports);
     visit_later(v, self.index, self.companions);
-    visit_latest(v, self.stays);
+    visit_for_availability(v, self.stays);
   }
 };
 
@@ -84,7 +84,7 @@ struct ServiceStatus {
               self.detail, self.settled, self.failed, self.next_run, self.instances);
     visit_later(v, self.waiting, self.updated, self.role, self.resources, self.volumes,
                 self.history, self.runs);
-    visit_latest(v, self.at_least);
+    visit_for_availability(v, self.at_least);
   }
 };
 

@@ -44,6 +44,26 @@ struct Port {
   }
 };
 
+using Ip = std::uint32_t;  // 10.0.0.1 is 0x0a000001. 0: none.
+
+// A port of all agents that leads to a service in the private network.
+struct PublishedPort {
+  std::uint16_t port = 0;
+  std::uint16_t to = 0;
+  bool udp = false;
+  bool loopback = false;      // Only programs of the machine itself reach it.
+  bool keeps_client = false;  // It leads only to instances of that agent, which see the client.
+
+  // Differs for all ports that can be open together.
+  [[nodiscard]] std::uint32_t key() const { return port + (udp ? 1U << 16U : 0U); }
+
+  friend bool operator==(const PublishedPort&, const PublishedPort&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.port, self.to, self.udp, self.loopback, self.keeps_client);
+  }
+};
+
 struct Volume {
   std::string host;
   std::string inner;
@@ -134,7 +154,7 @@ struct Companion {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.image, self.command, self.resources, self.user, self.environment);
-    visit_latest(v, self.before_steps, self.restarts);
+    visit_for_availability(v, self.before_steps, self.restarts);
   }
 };
 

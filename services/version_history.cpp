@@ -36,12 +36,12 @@ std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b) {
   compare("resources", &TaskSpec::resources);
   compare("role", &TaskSpec::role);
   compare("user", &TaskSpec::user);
-  compare("network", &TaskSpec::network);
+  compare("network", &TaskSpec::network, &TaskSpec::private_network);
   compare("containerizer", &TaskSpec::containerizer);
   compare("environment", &TaskSpec::environment);
   compare("files", &TaskSpec::files);
   compare("uris", &TaskSpec::uris);
-  compare("ports", &TaskSpec::ports);
+  compare("ports", &TaskSpec::ports, &TaskSpec::private_ports);
   compare("volumes", &TaskSpec::volumes);
   compare("health", &TaskSpec::health);
   compare("constraints", &TaskSpec::constraints);

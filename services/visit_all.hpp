@@ -9,7 +9,9 @@
 namespace meseta::services {
 
 inline constexpr std::uint32_t kNamespacesEncoding = 12;
-inline constexpr std::uint32_t kStateEncoding = 16;  // The latest. See state_encoding.hpp.
+inline constexpr std::uint32_t kAvailabilityEncoding = 16;
+inline constexpr std::uint32_t kNetworkEncoding = 17;
+inline constexpr std::uint32_t kStateEncoding = 17;  // The latest. See state_encoding.hpp.
 
 template <class V, class... Fields>
 void visit_all(V& v, Fields&... fields) {
@@ -22,10 +24,15 @@ void visit_later(V& v, Fields&... fields) {
   (visit_since(kNamespacesEncoding, v, "", fields), ...);
 }
 
-// For those that encodings before kStateEncoding lack.
+// The same for the later encodings.
 template <class V, class... Fields>
-void visit_latest(V& v, Fields&... fields) {
-  (visit_since(kStateEncoding, v, "", fields), ...);
+void visit_for_availability(V& v, Fields&... fields) {
+  (visit_since(kAvailabilityEncoding, v, "", fields), ...);
+}
+
+template <class V, class... Fields>
+void visit_for_network(V& v, Fields&... fields) {
+  (visit_since(kNetworkEncoding, v, "", fields), ...);
 }
 
 }  // namespace meseta::services

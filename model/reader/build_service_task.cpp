@@ -174,6 +174,8 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
            (from.port().empty() || from.port() == one.name() ||
             from.port() == std::to_string(one.port()));
   });
+  // The private network gives a service without `ports` those that it publishes.
+  if (ports.empty() && !service.publish().empty()) return made;
   if (port == ports.end()) {
     building.refuse(from, "port",
                     "the service has no such TCP port to check; expected it in ports, as in "

@@ -6,6 +6,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/reader/build_service_network.hpp"
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/services_file.hpp"
 #include "model/reader/zone_rule.hpp"
@@ -29,8 +30,8 @@ std::vector<std::string> defined_names(const Definitions& definitions) {
 }
 
 void refuse_keys_of_the_other(const Definition& from, bool job, const Building& building) {
-  const std::vector<const char*> of_services{"data",   "ports",  "health",
-                                             "update", "spread", "at_least"};
+  const std::vector<const char*> of_services{"data",     "ports",   "health",  "update", "spread",
+                                             "at_least", "publish", "aliases", "allow"};
   const std::vector<const char*> of_jobs{"schedule", "retries", "timeout", "at_once", "time_zone"};
   for (const char* const key : job ? of_services : of_jobs) {
     if (!building.places.given(from, key)) continue;
@@ -155,6 +156,11 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
   if (!is_label(stack.space)) {
     building.refuse(from, "namespace", check_namespace(stack.space).error().message);
   }
+  if (from.private_network() && stack.space.empty()) {
+    building.refuse(
+        from, "private_network",
+        "a private network belongs to a namespace; expected one, as in namespace: shop");
+  }
   std::uint64_t instances = 0;
   for (const bool job : {false, true}) {
     for (const Definition& one : job ? from.jobs() : from.services()) {
@@ -177,6 +183,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
       stack.services.push_back({one.name(), build_service_task(one, building),
                                 build_service_terms(one, job, building),
                                 !job && !building.places.given(one, "instances")});
+      build_service_network(one, from.private_network(), building, stack.services.back());
       check_combinations(one, stack.services.back().terms, building);
       check_availability(one, stack.services.back(), building);
       if (one.has_data())

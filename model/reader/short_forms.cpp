@@ -55,6 +55,25 @@ void expand_port(YamlNode& port, Findings& findings) {
   port = std::move(map);
 }
 
+void expand_published(YamlNode& item, Findings& findings) {
+  if (!item.quoted && item.text.find_first_of(":/") == std::string::npos) return;
+  const bool is_local = item.text.starts_with("127.0.0.1:");
+  YamlNode port = item;
+  if (is_local || item.text.starts_with("0.0.0.0:")) port.text.erase(0, port.text.find(':') + 1);
+  if (port.text.find(':') != port.text.rfind(':')) {
+    return findings.refuse(item.place, "the port is " + describe(item) +
+                                           "; expected PORT, PORT:TO or 127.0.0.1:PORT:TO");
+  }
+  port.quoted = true;
+  expand_port(port, findings);
+  const bool has_both = port.find("host") != nullptr;
+  for (YamlEntry& entry : port.entries) {
+    if (has_both && entry.key != "protocol") entry.key = entry.key == "host" ? "port" : "to";
+  }
+  if (is_local) port.entries.push_back({"loopback", item.place, scalar_at(item.place, "true")});
+  item = std::move(port);
+}
+
 // All but `mem` and `disk` with a unit stays as it is.
 std::string in_megabytes(const std::string& amount) {
   const std::size_t colon = amount.find(':');
@@ -122,6 +141,7 @@ struct ShortFormWalk {
       if (entry.key == "environment") expand_variables(value, findings);
       for (YamlNode& item : value.items) {
         if (entry.key == "ports") expand_port(item, findings);
+        if (entry.key == "publish") expand_published(item, findings);
         if (entry.key == "sidecars" || entry.key == "before") expand_program(item, true);
       }
       if (only_lists) continue;

@@ -64,6 +64,14 @@ groups:
           summary: "The ZooKeeper of {{ $labels.instance }} keeps {{ $value | humanize1024 }}B of logs"
           description: "It will fill its disk. Add autopurge.purgeInterval=1 to its zoo.cfg."
 
+      - alert: MesetaSlowTunnel
+        expr: meseta_agent_slow_tunnel == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The private network of {{ $labels.instance }} uses wireguard-go, which is slow"
+          description: "Use a kernel with WireGuard, or in a trusted network --private-network-tunnel vxlan."
+
       - alert: MesetaNamespaceProblem
         expr: meseta_master_namespaces_with_problems > 0
         for: 15m

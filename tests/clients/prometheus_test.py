@@ -35,6 +35,7 @@ TROUBLE = {
     "StoreFilling": {"meseta_master_store_bytes": "71+0x60", "meseta_master_store_quota_bytes": "100+0x60"},
     "StoreNotCompacted": {"meseta_master_store_uncompacted_revisions": "20000+9x60", "meseta_master_uptime_seconds": "9000+60x60"},
     "StoreNotPurged": {"meseta_master_store_log_bytes": "2200000000+0x60"},
+    "SlowTunnel": {"meseta_agent_slow_tunnel": "1+0x60"},
     "NamespaceProblem": {"meseta_master_namespaces_with_problems": "1+0x60"},
     "BackupOld": {"meseta_backup_timestamp_seconds": "-9000+0x60"},
     "SecretsKeysDiffer": {"meseta_master_secrets_key_id": "7+0x60", 'meseta_master_secrets_key_id{instance="b"}': "0+0x60"},

@@ -30,6 +30,12 @@ Result<void> check_host_path(const std::string& path) {
   return refuse(quote_input(path) + ": expected an absolute path such as /srv/shop");
 }
 
+Result<void> check_granted_port(const std::string& text) {
+  const auto port = read_number(text).value_or(0);
+  if (port > 0 && port <= UINT16_MAX && std::to_string(port) == text) return {};
+  return refuse(quote_input(text) + ": expected a port from 1 to 65535");
+}
+
 struct GrantedList {
   Names Rights::*names;
   const char* key;
@@ -38,7 +44,7 @@ struct GrantedList {
   Result<void> (*check)(const std::string&);
 };
 
-constexpr std::array<GrantedList, 5> kGrantedLists{{
+constexpr std::array<GrantedList, 6> kGrantedLists{{
     {&Rights::namespaces, "namespaces", "--deploy", "deploys", check_namespace},
     {&Rights::roles, "roles", "--roles", "roles",
      [](const std::string& role) { return validate_role(role); }},
@@ -46,6 +52,7 @@ constexpr std::array<GrantedList, 5> kGrantedLists{{
     {&Rights::host_paths, "host_paths", "--host-paths", "host paths", check_host_path},
     {&Rights::networks, "networks", "--networks", "networks",
      [](const std::string&) { return Result<void>(); }},
+    {&Rights::ports, "ports", "--ports", "ports", check_granted_port},
 }};
 
 Result<void> check_granted(const GrantedList& list, const Names& names) {
@@ -104,6 +111,7 @@ std::string described(const Rights& rights) {
     if (!names.empty()) parts.push_back(std::string(list.word) + " " + separated(names, ","));
   }
   if (rights.privileged) parts.emplace_back("privileged");
+  if (rights.private_network) parts.emplace_back("only in the private network");
   return separated(parts, "; ");
 }
 
@@ -119,12 +127,15 @@ void write_rights(const Rights& rights, JsonWriter& json) {
     if (!(rights.*list.names).empty()) write_names(list.key, rights.*list.names, json);
   }
   if (rights.privileged) json.key("privileged").boolean(true);
+  if (rights.private_network) json.key("private_network").boolean(true);
 }
 
 Result<Rights> rights_in(Json object) {
   const auto role = role_named(text_in(object, "role"));
   if (!role) return refuse("role: expected admin, viewer, metrics or team");
-  Rights rights{.role = *role, .privileged = is_set(object, "privileged")};
+  Rights rights{.role = *role,
+                .privileged = is_set(object, "privileged"),
+                .private_network = is_set(object, "private_network")};
   for (const GrantedList& list : kGrantedLists) {
     if (json_at(object, list.key) && !has_list(object, list.key))
       return refuse(std::string(list.key) + ": expected a list of texts");
@@ -137,20 +148,21 @@ Result<Rights> team_rights_in(Json object) {
   Rights rights{.role = Role::Team, .by_flag = true};
   if (!object.is_object()) return refuse("expected an object such as {\"namespaces\": [\"shop\"]}");
   for (const auto& [key, value] : members_in(object, "")) {
-    if (key == "privileged") {
-      if (value.get(rights.privileged) != simdjson::SUCCESS)
-        return refuse(key + ": expected true or false");
+    if (key == "privileged" || key == "private_network") {
+      bool& field = key == "privileged" ? rights.privileged : rights.private_network;
+      if (value.get(field) != simdjson::SUCCESS) return refuse(key + ": expected true or false");
       continue;
     }
     const auto* const list = std::ranges::find(kGrantedLists, key, &GrantedList::key);
     if (list == kGrantedLists.end()) {
       return refuse(quote_input(key) +
-                    ": expected namespaces, roles, users, host_paths, networks or privileged");
+                    ": expected namespaces, roles, users, host_paths, networks, ports, privileged "
+                    "or private_network");
     }
     const auto is_text = [](Json one) { return one.is_string(); };
-    if (!value.is_array() || !std::ranges::all_of(list_in(value, ""), is_text))
+    if (!value.is_array() || (key != "ports" && !std::ranges::all_of(list_in(value, ""), is_text)))
       return refuse(key + ": expected a list of texts");
-    rights.*list->names = texts_in(value, "");
+    for (const Json item : list_in(value, "")) (rights.*list->names).push_back(value_text(item));
     const auto valid = check_granted(*list, rights.*list->names);
     if (!valid) return refuse(key + ": " + valid.error().message);
   }

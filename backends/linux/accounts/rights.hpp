@@ -42,7 +42,9 @@ struct Rights {
   Names host_paths;
   Names networks;
   bool privileged = false;
-  bool by_flag = false;  // They are those of --teams, not of an account.
+  bool by_flag = false;          // They are those of --teams, not of an account.
+  Names ports;                   // That it may publish, for TCP and UDP.
+  bool private_network = false;  // Its services and jobs must be there.
 
   // Also the roles below, and the role that has the name of one of its namespaces.
   [[nodiscard]] bool has_role(std::string_view name) const;

@@ -81,6 +81,7 @@ Result<void> check_container(const Rights& rights, const api::Container& wants,
   for (const auto& [asked, field] : privileges) {
     if (asked) return not_granted(rights, "container." + std::string(field), "--privileged");
   }
+  if (!wants.private_address.empty()) return refuse("the private network is only for services");
   TRY(check_network(rights, wants.docker.network));
   for (const auto& network : wants.networks) {
     // Of CNI, also `bridge` is a network that an operator has named.
@@ -171,6 +172,11 @@ bool is_unlimited(const Rights& rights) { return rights.role == Role::Admin || r
 
 Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
                            const std::string& user) {
+  if (rights.private_network && !task.private_network) {
+    return refuse(
+        "an admin requires the private network; expected private_network: true in the "
+        "file, and no network: host");
+  }
   if (is_unlimited(rights)) return {};
   const std::string& own_user = task.user.empty() ? user : task.user;
   TRY(check_user(rights, task.image, own_user));
@@ -181,6 +187,15 @@ Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
   for (const services::Volume& volume : task.volumes) TRY(check_mounted_path(rights, volume.host));
   for (const std::string& uri : task.uris) TRY(check_uri(rights, uri));
   return check_network(rights, task.network);
+}
+
+Result<void> check_published(const Rights& rights, const services::Terms& terms) {
+  for (const services::PublishedPort& one : terms.published) {
+    const std::string port = std::to_string(one.port);
+    if (is_unlimited(rights) || has_name(rights.ports, port)) continue;
+    return not_granted(rights, "publish: the port " + port, "--ports");
+  }
+  return {};
 }
 
 void limit_launches(const Account* account, const FrameworkInfo& framework, bool is_namespace,

@@ -21,6 +21,7 @@ namespace meseta::accounts {
 // `user`: that of the namespace.
 [[nodiscard]] Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
                                          const std::string& user);
+[[nodiscard]] Result<void> check_published(const Rights& rights, const services::Terms& terms);
 
 // A task that is refused becomes an invalid one, whose payload says why. `account` is that of the
 // framework's principal, or null.

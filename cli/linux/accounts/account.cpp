@@ -36,7 +36,9 @@ Result<std::string> show_accounts(MasterQuery& master, const Flags& flags) {
 Result<accounts::Rights> asked_rights(const Flags& flags) {
   using accounts::Rights;
   using accounts::Role;
-  Rights rights{.role = Role::Team, .privileged = flags.has("privileged")};
+  Rights rights{.role = Role::Team,
+                .privileged = flags.has("privileged"),
+                .private_network = flags.has("private-network")};
   for (const Role role : {Role::Admin, Role::Viewer, Role::Metrics}) {
     const std::string name(name_of(role));
     if (!flags.has(name)) continue;
@@ -47,7 +49,8 @@ Result<accounts::Rights> asked_rights(const Flags& flags) {
                                     {"roles", &Rights::roles},
                                     {"users", &Rights::users},
                                     {"host-paths", &Rights::host_paths},
-                                    {"networks", &Rights::networks}}) {
+                                    {"networks", &Rights::networks},
+                                    {"ports", &Rights::ports}}) {
     if (!flags.has(flag)) continue;
     auto listed = listed_names(*flags.get(flag));
     if (!listed) return refuse("--" + std::string(flag) + ": " + listed.error().message);
@@ -103,6 +106,9 @@ std::vector<Flag> rights_flags() {
       names("users", "USERS", "Run commands without an image, as these users of the machines."),
       names("host-paths", "PATHS", "Mount exactly these paths of the machines."),
       names("networks", "NAMES", "Use these networks of Docker or CNI."),
+      names("ports", "PORTS", "Publish these ports."),
+      {.name = "private-network",
+       .help = "Refuse its services and jobs unless they are in the private network."},
       {.name = "privileged",
        .help = "Let its tasks ask for anything, and so become root on the agents."},
       {.name = "admin", .help = "Allow everything."},

@@ -35,6 +35,10 @@ class Examination {
       check_clock(one);
       check_certificate(one, "tls");
       check_certificate(one, "store_tls");
+      if (one.metric("slave/slow_tunnel") == 1) {
+        add("tunnel", one.name, "the private network uses wireguard-go, which is slow",
+            "Use a kernel with WireGuard, or in a trusted network --private-network-tunnel vxlan.");
+      }
       if (!one.is_master) continue;
       check_key(one);
       check_store(one);
@@ -74,7 +78,10 @@ class Examination {
   bool check_state(const DaemonReadings& one) {
     if (!one.state.empty()) {
       add(one.is_master ? "master" : "agent", one.name, one.state,
-          "Its log has the cause. If it is lost for good, remove it.");
+          std::string("Its log has the cause. ") +
+              (one.misses_leader ? "If the masters have new addresses, give it one with --master. "
+                                 : "") +
+              "If it is lost for good, remove it.");
     } else if (!one.silence.empty()) {
       add("silent", one.name, "it does not answer: " + one.silence,
           "Check that it runs, and that this computer may reach it.");
@@ -159,7 +166,9 @@ class Examination {
     const auto bytes = one.metric("master/store_bytes");
     const auto quota = one.metric("master/store_quota_bytes");
     if (!bytes || !quota) {
-      return skip("room for the registry; a ZooKeeper tells it with 4lw.commands.whitelist=dirs");
+      return skip(
+          "room for the registry, which is not measured (in a ZooKeeper that needs "
+          "4lw.commands.whitelist=dirs)");
     }
     if (*bytes > *quota * EtcdRoom::kShareMax) {
       add("store_room", one.name,

@@ -18,6 +18,7 @@ struct DaemonReadings {
   std::map<std::string, double> metrics;  // By the keys of /metrics/snapshot.
   double asked_at = 0;                    // Unix time on this computer, before and after.
   double answered_at = 0;
+  bool misses_leader = false;  // An agent that the registry has, and the leader has not heard of.
 
   [[nodiscard]] std::optional<double> metric(const std::string& key) const;
 };

@@ -118,7 +118,10 @@ class ClusterSurvey {
                                       {"recovered_slaves", "it has not found the new leader"}}) {
       for (const Json one : list_in(*page, list)) {
         const std::string name = text_in(one, json_at(one, "hostname") ? "hostname" : "id");
-        add("", {.name = "agent " + name, .state = state, .silence = state});
+        add("", {.name = "agent " + name,
+                 .state = state,
+                 .silence = state,
+                 .misses_leader = list == std::string_view("recovered_slaves")});
       }
     }
     return {};

@@ -12,6 +12,7 @@
 #include "engine/limiter/rate_limiter.hpp"
 #include "engine/limiter/rate_limits.hpp"
 #include "engine/resources/quantity.hpp"
+#include "engine/resources/text_cursor.hpp"
 #include "model/scenario/forms.hpp"
 
 namespace meseta::cli {
@@ -210,6 +211,7 @@ Result<void> read_secrets_key(const std::string& value, Options& to) {
 }
 
 OptionFlags namespace_options() {
+  using Tunnel = services::NetworkTerms::Tunnel;
   return {
       {{.name = "secrets-key",
         .value = "FILE",
@@ -223,6 +225,35 @@ OptionFlags namespace_options() {
                     "Longest time that a drain waits for instances of namespaces to move.",
                     [](Options& to) -> Duration& { return to.services_drain_timeout; },
                     {seconds(1), days(1)}),
+      {{.name = "private-network-range",
+        .value = "IP/PREFIX",
+        .help = "Addresses of the private network, which no machine may need for anything else. "
+                "All masters need the same.",
+        .range = "a prefix from 8 to 20",
+        .standard = services::IpRange().text()},
+       [](const std::string& value, Options& to) -> Result<void> {
+         const auto range = services::IpRange::parse(value);
+         if (!range)
+           return refuse("--private-network-range: " + quote_input(value) + ": " +
+                         range.error().message);
+         to.private_network.range = *range;
+         return {};
+       },
+       [](const Options& options) { return options.private_network.range.text(); }},
+      {{.name = "private-network-tunnel",
+        .value = "KIND",
+        .help = "What carries the private network between machines: wireguard, or vxlan, which "
+                "neither encrypts nor authenticates.",
+        .standard = "wireguard"},
+       [](const std::string& value, Options& to) -> Result<void> {
+         if (value != "wireguard" && value != "vxlan")
+           return invalid_value("--private-network-tunnel", value, "wireguard or vxlan");
+         to.private_network.tunnel = value == "vxlan" ? Tunnel::Vxlan : Tunnel::WireGuard;
+         return {};
+       },
+       [](const Options& options) {
+         return options.private_network.tunnel == Tunnel::Vxlan ? "vxlan" : "wireguard";
+       }},
   };
 }
 

@@ -26,6 +26,7 @@
 
 namespace meseta {
 
+class AgentNetwork;
 class Gpus;
 
 inline constexpr const char* kCdiFolders = "/etc/cdi,/var/run/cdi";
@@ -108,6 +109,7 @@ struct IsolationOptions {
   std::map<std::string, std::shared_ptr<const IsolatorModule>, std::less<>> isolators;
   std::map<std::string, std::shared_ptr<const ContainerizerModule>, std::less<>> containerizers;
   CgroupHome cgroup_home;
+  std::shared_ptr<AgentNetwork> private_network;  // Null: the process has none.
 };
 
 }  // namespace meseta

@@ -50,11 +50,12 @@ std::string NetworkFolder::namespace_path() const { return path_ + init_protocol
 
 bool NetworkFolder::exists() const { return access(path_.c_str(), F_OK) == 0; }
 
-Result<void> NetworkFolder::make(const std::string& task) const {
+Result<void> NetworkFolder::make(const std::string& task, bool with_namespace) const {
   TRY(make_parent());
   if (mkdir(path_.c_str(), 0755) != 0 || symlink(task.c_str(), (path_ + kTaskLink).c_str()) != 0) {
     return refuse("make " + path_ + ": " + strerror(errno));
   }
+  if (!with_namespace) return {};
   const auto made = make_container_namespace();
   TRY(made);
   return made->keep_at(namespace_path());

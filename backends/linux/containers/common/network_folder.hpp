@@ -34,8 +34,8 @@ class NetworkFolder {
   [[nodiscard]] std::string namespace_path() const;
   [[nodiscard]] bool exists() const;
 
-  // With a new namespace. `task`: the path of the task's folder.
-  [[nodiscard]] Result<void> make(const std::string& task) const;
+  // `task`: the path of the task's folder. A container of Docker brings its own namespace.
+  [[nodiscard]] Result<void> make(const std::string& task, bool with_namespace = true) const;
   void remove() const;
 
  private:

@@ -79,6 +79,8 @@ bool read_network(std::string_view name, Words& words, ContainerPlan::Network& n
     network.folder = words.text();
   } else if (name == "network_member") {
     network.member = words.text();
+  } else if (name == "private_address") {
+    network.private_address = words.text();
   } else if (name == "port_mapping") {
     network.port_mapping = true;
   } else if (name == "network_resources") {
@@ -94,6 +96,8 @@ std::string network_text(const ContainerPlan::Network& network) {
   std::string text;
   if (!network.folder.empty()) text += "network " + percent_encoded(network.folder) + "\n";
   if (!network.member.empty()) text += "network_member " + percent_encoded(network.member) + "\n";
+  if (!network.private_address.empty())
+    text += "private_address " + percent_encoded(network.private_address) + "\n";
   if (network.port_mapping) text += "port_mapping\n";
   if (!network.ports.empty()) {
     text += "network_resources " + std::to_string(network.cpus_milli) + " " +

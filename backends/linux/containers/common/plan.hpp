@@ -111,7 +111,8 @@ struct ContainerPlan {
     // The container's resources. They follow its updates.
     std::string ports;  // Such as `[31000-31009]` or `[]`. Empty: no isolator needs the resources.
     std::uint64_t cpus_milli = 0;
-    std::string member;  // The container's id, if it shares the network with its group.
+    std::string member;           // The container's id, if it shares the network with its group.
+    std::string private_address;  // Empty: it is not in the private network.
     friend bool operator==(const Network&, const Network&) = default;
   };
   Network network;

@@ -8,6 +8,7 @@
 #include "backends/linux/containers/common/network_members.hpp"
 #include "backends/linux/containers/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/containers/isolators/network/port_mapping/port_mapping.hpp"
+#include "backends/linux/containers/private_network/membership.hpp"
 
 namespace meseta {
 
@@ -19,6 +20,7 @@ Result<void> remove_network(const ContainerPlan& plan) {
   const NetworkFolder folder(plan.network.folder);
   TRY(CniNetworks(plan).remove());  // Its addresses can outlast the folder.
   if (!folder.exists()) return {};
+  TRY(private_network::Membership::disconnect(folder.path()));
   TRY(port_mapping::PortMapping::disconnect(folder));
   folder.remove();
   return {};
@@ -38,6 +40,11 @@ Result<void> disconnect_network(const ContainerPlan& plan, const NetworkMembers&
     std::ofstream(plan.network.folder + kStuckFile) << removed.error().message << '\n';
   }
   return removed;
+}
+
+std::vector<api::NetworkStatus> joined_networks(const ContainerPlan& plan) {
+  if (plan.network.private_address.empty()) return CniNetworks(plan).status();
+  return {{R"({"name": "private"})", {plan.network.private_address}}};
 }
 
 std::vector<std::string> stuck_networks(const std::string& work) {

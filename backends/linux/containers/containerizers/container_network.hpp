@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "api/container_status.hpp"
 #include "backends/linux/containers/common/plan.hpp"
 #include "engine/base/result.hpp"
 
@@ -16,6 +17,9 @@ class NetworkMembers;
 [[nodiscard]] Result<void> disconnect_network(const ContainerPlan& plan);
 [[nodiscard]] Result<void> disconnect_network(const ContainerPlan& plan,
                                               const NetworkMembers& members);
+
+// Those that have a name.
+[[nodiscard]] std::vector<api::NetworkStatus> joined_networks(const ContainerPlan& plan);
 
 // Removes the networks that the agent in `work` has made and has no record of.
 void disconnect_orphans(const std::string& work);

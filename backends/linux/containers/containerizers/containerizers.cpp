@@ -105,6 +105,7 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
     engine.volume_quota = std::make_shared<DiskQuota>(
         options.disk_enforced ? std::optional(options.disk_interval) : std::nullopt);
   }
+  engine.private_network = options.private_network;
   engine.cfs_quota = options.cfs_quota;
   engine.allowed_capabilities = options.bounding.value_or(options.capabilities.value_or(0));
   engine.seccomp_folder = options.seccomp_folder;

@@ -11,9 +11,9 @@
 
 #include "backends/linux/containers/common/leftover_processes.hpp"
 #include "backends/linux/containers/containerizers/container_end.hpp"
+#include "backends/linux/containers/containerizers/container_network.hpp"
 #include "backends/linux/containers/containerizers/measure_containers.hpp"
 #include "backends/linux/containers/devices/gpus.hpp"
-#include "backends/linux/containers/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
 #include "backends/linux/io/os/processes.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -86,7 +86,7 @@ void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
                       .steps = std::make_shared<ContainerSteps>()};
   // The agent may tell the master about the task before the init is found.
   container.ip = its.address();
-  container.cni = CniNetworks(its.plan()).status();
+  container.cni = joined_networks(its.plan());
   begin(folder.container(), std::move(container),
         [its]() -> Found { return InitStart::Process{.pid = await_pid(its).value_or(0)}; });
 }
@@ -143,12 +143,34 @@ void InitContainerizer::read_report(const std::string& id, int report) {
   });
 }
 
+// The program of such a container waits until it is connected.
+void InitContainerizer::connect_docker(const std::string& id, Container& its) {
+  const auto connected = std::make_shared<Result<void>>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [isolation = isolation_, plan = its.folder.plan(), connected] {
+        *connected = isolation->reconnect(plan);
+      },
+      [this, id, pid = its.pid, connected] {
+        Container* const still = find(id, pid);
+        if (still == nullptr) return;
+        still->connected = true;
+        if (*connected) return started(id, *still);
+        still->limitation = {StatusReason::ContainerLaunchFailed, connected->error().message};
+        ::kill(pid, SIGQUIT);
+      });
+}
+
 void InitContainerizer::started(const std::string& id, Container& its) {
+  its.network = its.folder.network();
+  const ContainerPlan plan = its.network.empty() ? ContainerPlan() : its.folder.plan();
+  if (!plan.network.private_address.empty() && !plan.docker.socket.empty() && !its.connected)
+    return connect_docker(id, its);
   watch_limits(id, its);
   watch_ports(id, its);
   its.ip = its.folder.address();
-  its.network = its.folder.network();
-  if (!its.network.empty()) its.cni = CniNetworks(its.folder.plan()).status();
+  its.private_address = plan.network.private_address;
+  if (!its.network.empty()) its.cni = joined_networks(plan);
   its.callbacks.started();
 }
 
@@ -338,6 +360,7 @@ void InitContainerizer::check(const std::string& id, const api::Check& check, Du
   api::Check its = check;
   its.host = found->second.ip;
   if (!found->second.cni.empty()) its.network = found->second.network;
+  if (!found->second.private_address.empty()) its.host = found->second.private_address;
   checks_.begin(pid, its, timeout,
                 [this, id, pid, answer = std::move(answer)](std::optional<std::int32_t> value) {
                   if (find(id, pid) != nullptr) answer(value);

@@ -72,6 +72,8 @@ class InitContainerizer : public Containerizer {
     std::optional<Limitation> limitation;   // Found by an inspection.
     std::shared_ptr<const void> counts;     // See Isolator::count().
     std::vector<Callback<const ContainerEnd&>> waiting;
+    std::string private_address;
+    bool connected = false;  // By connect_docker().
   };
 
   // Finds or starts the init in the background.
@@ -79,6 +81,7 @@ class InitContainerizer : public Containerizer {
   void begun(const std::string& id);
   void read_report(const std::string& id, int report);
   void await_program(const std::string& id, int pid);
+  void connect_docker(const std::string& id, Container& its);
   void started(const std::string& id, Container& its);
   void reconnect(const std::string& id, int pid, const ContainerPlan& plan);
   void watch(const std::string& id, int pid);

@@ -221,7 +221,7 @@ Result<void> Isolation::connect_network(const ContainerPlan& plan, const std::st
   const NetworkMembers members(folder.path());
   if (!members.connected()) {
     if (folder.exists()) TRY(disconnect_network(plan, members));  // An earlier member has left it.
-    TRY(folder.make(task));
+    TRY(folder.make(task, plan.docker.socket.empty()));
     for (const Named& each : isolators_) {
       if (auto connected = each.isolator->connect(plan); !connected) {
         static_cast<void>(disconnect_network(plan, members));

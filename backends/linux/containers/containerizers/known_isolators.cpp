@@ -20,6 +20,7 @@
 #include "backends/linux/containers/isolators/network/cni/cni.hpp"
 #include "backends/linux/containers/isolators/network/listening_ports.hpp"
 #include "backends/linux/containers/isolators/network/port_mapping/port_mapping.hpp"
+#include "backends/linux/containers/isolators/network/private_network.hpp"
 #include "backends/linux/containers/isolators/no_new_privileges.hpp"
 #include "backends/linux/containers/isolators/own_file_system.hpp"
 #include "backends/linux/containers/isolators/pid_namespace.hpp"
@@ -115,6 +116,11 @@ Made make_port_mapping(const Tools& tools) {
 
 Made make_cni(const Tools& tools) { return Cni::make(tools.options.cni); }
 
+Made make_private_network(const Tools& tools) {
+  if (!tools.options.private_network) return refuse("this process has no agent with a master");
+  return std::make_unique<PrivateNetwork>(tools.options.private_network);
+}
+
 Made make_ports(const Tools& tools) { return ListeningPorts::make(tools.options.port_watch); }
 
 // Root can mount, but mostly not if the agent itself runs in a container.
@@ -134,6 +140,7 @@ constexpr KnownIsolator kIsolators[]{
     {"filesystem/linux", make_own_file_system, Needs::Mounting},
     {"network/cni", make_cni, Needs::Mounting},
     {"network/port_mapping", make_port_mapping, Needs::Mounting},
+    {"network/private", make_private_network, Needs::Mounting},
     {"network/ports", make_ports},
     {"cgroups/cpu", make_cpu},
     {"cgroups/mem", make_memory},

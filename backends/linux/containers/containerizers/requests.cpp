@@ -43,6 +43,8 @@ constexpr ContainerRequest kContainerRequests[]{
     // In the host's network, others could not reach a program by its name in another network.
     {"network/cni", "container.hostname",
      [](Wants wants) { return !wants.hostname.empty() && !wants.networks.empty(); }, false},
+    {"network/private", "labels: meseta.private_address",
+     [](Wants wants) { return !wants.private_address.empty(); }, true},
     {"posix/rlimits", "container.rlimit_info",
      [](Wants wants) { return !wants.limits.empty(); }, true},
     {"linux/capabilities", "container.linux_info.effective_capabilities",

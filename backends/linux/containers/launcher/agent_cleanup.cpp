@@ -5,6 +5,7 @@
 
 #include "backends/linux/containers/containerizers/container_network.hpp"
 #include "backends/linux/containers/containerizers/containerizers.hpp"
+#include "backends/linux/containers/private_network/agent_network.hpp"
 #include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
 #include "backends/linux/containers/volumes/volume_note.hpp"
 #include "backends/linux/io/os/file_lock.hpp"
@@ -79,6 +80,7 @@ Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOpti
       if (error) return refuse(agent.path().string() + ": " + error.message());
     }
   }
+  AgentNetwork::remove(work);
   return ended;
 }
 

@@ -5,6 +5,7 @@
 #include <netlink/route/link.h>
 #include <netlink/route/link/inet.h>
 #include <netlink/route/link/veth.h>
+#include <netlink/route/link/vxlan.h>
 
 #include <cerrno>
 #include <cstring>
@@ -84,6 +85,30 @@ Result<void> add_veth(Socket& socket, const Veth& veth) {
   return socket.send({.what = "add link " + veth.name, .build = build});
 }
 
+Result<void> add_vxlan(Socket& socket, const std::string& name, std::uint16_t port) {
+  const auto link = own(rtnl_link_vxlan_alloc());
+  rtnl_link_set_name(link.get(), name.c_str());
+  rtnl_link_vxlan_set_id(link.get(), 1);
+  rtnl_link_vxlan_set_port(link.get(), port);
+  rtnl_link_vxlan_disable_learning(link.get());
+  rtnl_link_vxlan_set_udp_csum(link.get(), 1);  // Receivers can then merge packets.
+  const auto build = [&](nl_msg** to) {
+    return rtnl_link_build_add_request(link.get(), NLM_F_CREATE | NLM_F_EXCL, to);
+  };
+  return socket.send({.what = "add link " + name, .build = build});
+}
+
+Result<bool> add_wireguard(Socket& socket, const std::string& name) {
+  const auto link = own(rtnl_link_alloc());
+  rtnl_link_set_name(link.get(), name.c_str());
+  rtnl_link_set_type(link.get(), "wireguard");
+  const auto build = [&](nl_msg** to) {
+    return rtnl_link_build_add_request(link.get(), NLM_F_CREATE | NLM_F_EXCL, to);
+  };
+  TRY(socket.send({.what = "add link " + name, .build = build, .harmless = {EOPNOTSUPP}}));
+  return find_link(socket, name).map([](const auto& found) { return found.has_value(); });
+}
+
 Result<void> change_link(Socket& socket, const Link& link, const LinkChange& change) {
   const auto wanted = own(rtnl_link_alloc());
   rtnl_link_set_ifindex(wanted.get(), link.index);
@@ -92,6 +117,7 @@ Result<void> change_link(Socket& socket, const Link& link, const LinkChange& cha
     const auto mac = own(nl_addr_build(AF_LLC, change.mac->data(), sizeof(Mac)));
     rtnl_link_set_addr(wanted.get(), mac.get());
   }
+  if (change.to_namespace) rtnl_link_set_ns_fd(wanted.get(), *change.to_namespace);
   if (change.mtu) rtnl_link_set_mtu(wanted.get(), *change.mtu);
   if (change.up) (*change.up ? rtnl_link_set_flags : rtnl_link_unset_flags)(wanted.get(), IFF_UP);
   for (const auto& [id, value] : {std::pair(IPV4_DEVCONF_ACCEPT_LOCAL, change.accept_local),

@@ -46,6 +46,12 @@ struct Veth {
 };
 [[nodiscard]] Result<void> add_veth(Socket& socket, const Veth& veth);
 
+// Both kinds of tunnel send from the namespace in which they are made, also after a move.
+// VXLAN learns no peers: see routing.hpp.
+[[nodiscard]] Result<void> add_vxlan(Socket& socket, const std::string& name, std::uint16_t port);
+// False: the kernel has no WireGuard.
+[[nodiscard]] Result<bool> add_wireguard(Socket& socket, const std::string& name);
+
 // What is absent stays as it is.
 struct LinkChange {
   std::optional<std::string> alias;
@@ -57,6 +63,7 @@ struct LinkChange {
   std::optional<std::uint32_t> route_localnet;
   std::optional<std::uint32_t> rp_filter;
   std::optional<std::uint32_t> arp_ignore;
+  std::optional<int> to_namespace;  // A descriptor. The link is down there.
 };
 [[nodiscard]] Result<void> change_link(Socket& socket, const Link& link, const LinkChange& change);
 

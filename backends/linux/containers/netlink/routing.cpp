@@ -133,4 +133,30 @@ Result<void> add_neighbour(Socket& socket, const Link& link, const Neighbour& ne
       {.what = "add neighbour " + ip_text(neighbour.ip) + " to " + link.name, .build = build});
 }
 
+Result<void> remove_neighbour(Socket& socket, const Link& link, Ip ip) {
+  const auto made = own(rtnl_neigh_alloc());
+  rtnl_neigh_set_ifindex(made.get(), link.index);
+  rtnl_neigh_set_dst(made.get(), to_libnl({ip}).get());
+  return socket.send(
+      {.what = "remove neighbour " + ip_text(ip) + " from " + link.name,
+       .build = [&](nl_msg** to) { return rtnl_neigh_build_delete_request(made.get(), 0, to); },
+       .harmless = {ENOENT}});
+}
+
+// libnl has no setter for the port.
+Result<void> add_vxlan_peer(Socket& socket, const Link& link, const Neighbour& peer,
+                            std::uint16_t port) {
+  const auto build = [&](nl_msg** to) {
+    const ndmsg header{.ndm_family = AF_BRIDGE,
+                       .ndm_ifindex = link.index,
+                       .ndm_state = NUD_PERMANENT,
+                       .ndm_flags = NTF_SELF};
+    int error = query(RTM_NEWNEIGH, NLM_F_CREATE | NLM_F_REPLACE, header)(to);
+    if (error == 0) error = nla_put(*to, NDA_LLADDR, sizeof(Mac), peer.mac.data());
+    if (error == 0) error = nla_put_u32(*to, NDA_DST, htonl(peer.ip));
+    return error == 0 ? nla_put_u16(*to, NDA_PORT, htons(port)) : error;
+  };
+  return socket.send({.what = "add peer " + ip_text(peer.ip) + " to " + link.name, .build = build});
+}
+
 }  // namespace meseta::netlink

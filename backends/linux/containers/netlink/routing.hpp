@@ -45,5 +45,10 @@ struct Neighbour {
 [[nodiscard]] Result<std::vector<Neighbour>> neighbours(Socket& socket, const Link& link);
 [[nodiscard]] Result<void> add_neighbour(Socket& socket, const Link& link,
                                          const Neighbour& neighbour);
+[[nodiscard]] Result<void> remove_neighbour(Socket& socket, const Link& link, Ip ip);
+
+// Lets a link of VXLAN send the frames for `peer.mac` to `peer.ip`.
+[[nodiscard]] Result<void> add_vxlan_peer(Socket& socket, const Link& link, const Neighbour& peer,
+                                          std::uint16_t port);
 
 }  // namespace meseta::netlink

@@ -9,12 +9,14 @@
 #include <utility>
 
 #include "backends/linux/containers/launcher/cgroup_delegation.hpp"
+#include "backends/linux/containers/private_network/agent_network.hpp"
 #include "backends/linux/daemon/accounts/agent_gate.hpp"
 #include "backends/linux/daemon/accounts/master_gate.hpp"
 #include "backends/linux/daemon/libprocess/http_messenger.hpp"
 #include "backends/linux/daemon/log/request_log.hpp"
 #include "backends/linux/daemon/process/daemon_address.hpp"
 #include "backends/linux/daemon/process/departure.hpp"
+#include "backends/linux/daemon/process/network_link.hpp"
 #include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/os/machine.hpp"
@@ -154,6 +156,7 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   set_mapped_ports(options);
   set_watched_ports(options);
   set_cgroup_home(options);
+  options.containers.private_network = std::make_shared<AgentNetwork>();
   auto containerizers = Containerizers::make(options.containerizers, options.isolation,
                                              options.containers, options.docker);
   TRY(containerizers);
@@ -239,6 +242,7 @@ Result<void> Daemon::listen() {
                          security_watch_.write(out);
                          messenger_->write_metrics(out);
                          if (local_master_) local_master_->write_upkeep(out);
+                         if (network_link_) network_link_->write(out);
                        },
                    .subscribers_max = options_.subscribers_max,
                    .completed_executors_max = options_.completed_executors_max,
@@ -306,6 +310,11 @@ Result<void> Daemon::add_agents() {
     pages_.add_agent(*folder, agents_.nodes().back());
     agent_api_.add(agents_.nodes().back(), *agents_.agents().back(), *folder);
     folders.push_back(*folder);
+  }
+  if (!folders.empty()) {
+    network_link_ = std::make_unique<NetworkLink>(NetworkLink::Parts{
+        reactor_, log_, options_, agents_.nodes(),
+        local_master_ ? &local_master_->network() : nullptr, remote_master_.get()});
   }
   // Containers of an earlier process can have networks, whatever the isolators are now.
   if (!options_.launcher && geteuid() == 0) {

@@ -34,6 +34,7 @@
 namespace meseta {
 
 class HttpMessenger;
+class NetworkLink;
 namespace accounts {
 class AgentGate;
 class Gate;
@@ -109,6 +110,7 @@ class Daemon {
   std::unique_ptr<accounts::AgentGate> agent_gate_;
   accounts::Gate* gate_ = nullptr;  // That, or the one of the master. Null without accounts.
   LocalAgents agents_;
+  std::unique_ptr<NetworkLink> network_link_;  // Null without agents.
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
   Login readers_;

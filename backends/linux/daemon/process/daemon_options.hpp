@@ -21,6 +21,7 @@
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"
 #include "modules/hook.hpp"
+#include "services/network_messages.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {
@@ -94,6 +95,8 @@ struct DaemonOptions {
   std::uint32_t subscribers_max = 256;            // Of the events of the operator API.
   std::uint32_t completed_executors_max = 1'000;  // Of each framework, in /state of an agent.
   ListedRoles roles;
+
+  services::NetworkTerms private_network;  // Of the master here.
 };
 
 }  // namespace meseta

@@ -8,11 +8,14 @@
 #include "backends/linux/daemon/accounts/master_gate.hpp"
 #include "backends/linux/daemon/election/master_candidate.hpp"
 #include "backends/linux/daemon/endpoints/v0/v0_schedulers.hpp"
+#include "backends/linux/daemon/process/daemon_address.hpp"
 #include "backends/linux/daemon/process/readiness_watch.hpp"
+#include "backends/linux/daemon/transport/peer_session.hpp"
 #include "backends/linux/daemon/usage/usage_recorder.hpp"
 #include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/io/store/cluster_identity.hpp"
 #include "backends/linux/services/master/master_namespaces.hpp"
+#include "backends/linux/services/master/master_network.hpp"
 #include "backends/linux/services/master/service_source.hpp"
 #include "backends/linux/services/master/services_endpoint.hpp"
 #include "engine/base/try.hpp"
@@ -85,6 +88,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                                options.usage_queue_max});
     pages.master_history().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
   }
+  add_network();
   add_namespaces();
   if (services.messenger != nullptr) add_v0_schedulers();
   pages.follow_services(service_source_of(*namespaces_, master));
@@ -145,6 +149,38 @@ std::optional<HttpResponse> LocalMaster::admit(std::string_view path, HttpReques
   return redirect_to_leader(head, candidate_->other(), candidate_->why_no_leader());
 }
 
+std::vector<std::string> LocalMaster::masters_and_store() const {
+  std::vector<std::string> all = options_.store.url.servers;
+  all.push_back(address_);
+  all.push_back(advertised_ip(options_) + ":" + std::to_string(advertised_port(options_)));
+  for (const CandidateReport& other : election_.others()) all.push_back(other.address);
+  if (!gate_) return all;
+  for (const accounts::Account* const master : gate_->keeper().accounts().masters()) {
+    for (int offset = 0; offset < accounts::Machine::kPorts; ++offset)
+      all.push_back(master->machine.at(offset));
+  }
+  return all;
+}
+
+void LocalMaster::add_network() {
+  network_ = std::make_unique<MasterNetwork>(
+      MasterNetwork::Options{services_.reactor, master_, options_.private_network,
+                             [this] { return masters_and_store(); }});
+  endpoints_.agents().on_network(
+      [this](NodeId node, const std::shared_ptr<PeerSession>& session, std::string_view report) {
+        const std::weak_ptr<PeerSession> weak = session;
+        network_->hear({.nodes = {node},
+                        .session = session.get(),
+                        .is_open = [weak] { return !weak.expired() && weak.lock()->is_open(); },
+                        .send =
+                            [weak](const std::string& update) {
+                              if (const auto open = weak.lock(); open && open->is_open())
+                                open->send_network(update);
+                            }},
+                       report);
+      });
+}
+
 void LocalMaster::add_namespaces() {
   namespaces_ = std::make_unique<MasterNamespaces>(
       MasterNamespaces::Options{.reactor = services_.reactor,
@@ -153,7 +189,8 @@ void LocalMaster::add_namespaces() {
                                 .endpoint = endpoints_.schedulers(),
                                 .drain_timeout = options_.services_drain_timeout,
                                 .record_writes = [this] { return services_.store.writes(node_); },
-                                .goes_on = std::bind_front(&LocalMaster::goes_on, this)});
+                                .goes_on = std::bind_front(&LocalMaster::goes_on, this),
+                                .network = *network_});
   services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, master_,
                                                      options_.security);
 }

@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "backends/linux/daemon/election/election.hpp"
 #include "backends/linux/daemon/pages/daemon_info.hpp"
@@ -23,6 +24,7 @@ namespace meseta {
 
 class MasterCandidate;
 class MasterNamespaces;
+class MasterNetwork;
 class MetricWriter;
 class ReadinessWatch;
 class ServicesEndpoint;
@@ -57,6 +59,7 @@ class LocalMaster {
   }
 
   [[nodiscard]] const MasterEndpoints& endpoints() const { return endpoints_; }
+  [[nodiscard]] MasterNetwork& network() const { return *network_; }
   [[nodiscard]] ServicesEndpoint& services_api() const { return *services_api_; }
   // False if the path is not one of the master's endpoints.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
@@ -76,6 +79,8 @@ class LocalMaster {
   [[nodiscard]] std::function<void()> prepare(const Election::Mandate& mandate);
   [[nodiscard]] Result<Election::Tenure> lead();
   [[nodiscard]] bool goes_on(bool written);
+  [[nodiscard]] std::vector<std::string> masters_and_store() const;
+  void add_network();
   void add_namespaces();
   void add_v0_schedulers();
   void step_down();
@@ -91,6 +96,7 @@ class LocalMaster {
   Login readers_;
   NodeId node_;
   MasterEndpoints endpoints_;
+  std::unique_ptr<MasterNetwork> network_;
   std::unique_ptr<MasterNamespaces> namespaces_;
   std::unique_ptr<ServicesEndpoint> services_api_;
   std::unique_ptr<accounts::MasterGate> gate_;

@@ -4,9 +4,9 @@
 #include <memory>
 #include <utility>
 
+#include "backends/linux/containers/common/host_resolver.hpp"
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/containerizers/container_network.hpp"
-#include "backends/linux/containers/isolators/network/cni/host_resolver.hpp"
 
 namespace meseta {
 

@@ -39,8 +39,13 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
         return false;
       };
     }
+    const auto own = std::make_shared<std::weak_ptr<PeerSession>>();
+    remote.network = [&endpoint, own, node = node_](std::string_view message) {
+      if (endpoint.network_) endpoint.network_(node, own->lock(), message);
+    };
     const auto session = std::make_shared<PeerSession>(reactor_, router_, log_, std::move(stream),
                                                        std::move(remote));
+    *own = session;
     router_.set_trouble(node_, {});  // It tells of it again.
     session->begin(router_.accept(*session, node_, endpoint.node_));
     if (!endpoint.notice_.empty()) session->notify(endpoint.notice_);

@@ -22,6 +22,8 @@
 
 namespace meseta {
 
+class PeerSession;
+
 class AgentEndpoint {
  public:
   // At least so many other processes are remembered.
@@ -46,6 +48,11 @@ class AgentEndpoint {
   void announce(const std::string& notice);
   void disconnect(const std::string& principal);
 
+  // `heard` gets each message about the private network, with the session that has brought it.
+  using NetworkListener =
+      std::function<void(NodeId, const std::shared_ptr<PeerSession>&, std::string_view)>;
+  void on_network(NetworkListener heard) { network_ = std::move(heard); }
+
   // Whether it is an agent of 0.1.0, which ignores fields that it cannot apply. The encoding does
   // not tell. Later ones add `fields=1` to their request, which older masters skip.
   [[nodiscard]] bool is_older(AgentId agent) const;
@@ -63,6 +70,7 @@ class AgentEndpoint {
   NodeId node_;
   Login login_;
   Guard guard_;
+  NetworkListener network_;
   std::string notice_;
   std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;  // By the name of the process.
   std::set<NodeId> older_;

@@ -16,6 +16,7 @@ constexpr char kPing = 'p';
 constexpr char kAnswer = 'a';
 constexpr char kTrouble = 't';
 constexpr char kNotice = 'n';
+constexpr char kNetwork = 'w';
 constexpr std::size_t kTroubleBytesMax = 200;
 
 constexpr std::uint32_t kPreviousRelease = 7;
@@ -92,6 +93,8 @@ void PeerSession::ping() { stream_->write({&kPing, 1}); }
 
 void PeerSession::notify(const std::string& notice) { stream_->write(kNotice + notice); }
 
+void PeerSession::send_network(const std::string& message) { stream_->write(kNetwork + message); }
+
 void PeerSession::cut() {
   stream_->close();
   end();
@@ -125,6 +128,7 @@ void PeerSession::receive(std::string_view frame) {
   if (frame.empty()) return;
   if (!remote_.accepts_frame()) return cut();
   if (frame.front() == kNotice && remote_.noticed) remote_.noticed(frame.substr(1));
+  if (frame.front() == kNetwork && remote_.network) remote_.network(frame.substr(1));
   if (frame.front() == kPing) stream_->write({&kAnswer, 1});
   if (frame.front() == kTrouble) {
     std::string trouble(frame.substr(1, kTroubleBytesMax));

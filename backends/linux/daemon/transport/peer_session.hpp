@@ -51,6 +51,8 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     // Of an agent. False: the session ends.
     std::function<bool(const RegisterAgent&)> may_register = {};
     std::function<void(AgentId)> registered = {};
+    // Gets the messages about the private network. Earlier releases skip them.
+    std::function<void(std::string_view)> network = {};
   };
 
   PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
@@ -59,7 +61,9 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   void begin(SessionId session);
   void ping();
   void notify(const std::string& notice);
+  void send_network(const std::string& message);
   void cut();
+  [[nodiscard]] bool is_open() const { return self_ != nullptr; }
   [[nodiscard]] const Text& principal() const { return remote_.principal; }
 
   void send(const Body& message) override;

@@ -118,7 +118,8 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
                              .encoding = encoding,
                              .accepts_frame = [this] { return end_search(), true; },
                              .silence_max = silence_max_,
-                             .noticed = noticed_};
+                             .noticed = noticed_,
+                             .network = network_};
   if (has_choice() || noticed_) {
     remote.late = [this] { search(); };
     remote.lost = [this, &link] {
@@ -130,7 +131,20 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
       std::make_shared<PeerSession>(reactor_, router_, log_, std::move(stream), std::move(remote));
   link.session = session;
   session->begin(router_.connected(from, node_, *session));
+  network_session_ = session;
+  send_network_report();
   reactor_.turn();
+}
+
+void RemoteMaster::on_network(std::function<void(std::string_view)> heard,
+                              std::function<std::string()> report) {
+  network_ = std::move(heard);
+  network_report_ = std::move(report);
+}
+
+void RemoteMaster::send_network_report() {
+  const auto session = network_session_.lock();
+  if (session && session->is_open() && network_report_) session->send_network(network_report_());
 }
 
 void RemoteMaster::fail(NodeId from) {

@@ -29,6 +29,7 @@ namespace meseta {
 
 class LeaderSearch;
 class MasterWatch;
+class PeerSession;
 struct ProbeAnswer;
 struct StoreAccess;
 
@@ -50,6 +51,10 @@ class RemoteMaster final : public RemotePeer {
   // For masters that tell of each other: see accounts/notice.hpp.
   void on_notice(std::function<void(std::string_view)> noticed) { noticed_ = std::move(noticed); }
   void set_addresses(std::vector<std::string> addresses) { addresses_ = std::move(addresses); }
+
+  // `heard` gets the messages about the private network. Each session begins with `report()`.
+  void on_network(std::function<void(std::string_view)> heard, std::function<std::string()> report);
+  void send_network_report();
 
   [[nodiscard]] NodeId node() const { return node_; }
   void dial(NodeId from) override;
@@ -94,6 +99,9 @@ class RemoteMaster final : public RemotePeer {
   std::shared_ptr<LeaderSearch> search_;
   std::unique_ptr<MasterWatch> store_;
   std::function<void(std::string_view)> noticed_;
+  std::function<void(std::string_view)> network_;
+  std::function<std::string()> network_report_;
+  std::weak_ptr<PeerSession> network_session_;
 };
 
 }  // namespace meseta

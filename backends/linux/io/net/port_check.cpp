@@ -1,5 +1,7 @@
 #include "backends/linux/io/net/port_check.hpp"
 
+#include <arpa/inet.h>
+
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <memory>
@@ -56,7 +58,11 @@ void check_port(Reactor& reactor, const api::Check& check, Duration timeout, Che
   };
   if (check.network.empty()) return connection->socket()->connect(host + port, connected);
   const auto connect = [&]() -> Result<void> {
-    connection->socket()->connect_to_loopback(check.ipv6, check.port, connected);
+    if (in_addr ip{}; inet_pton(AF_INET, check.host.c_str(), &ip) == 1) {
+      connection->socket()->connect_to_ipv4(ntohl(ip.s_addr), check.port, connected);
+    } else {
+      connection->socket()->connect_to_loopback(check.ipv6, check.port, connected);
+    }
     return {};
   };
   const auto inside = NetworkNamespace::open(check.network);

@@ -8,6 +8,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <climits>
 #include <csignal>
 #include <cstring>
 #include <filesystem>
@@ -53,6 +55,7 @@ Result<int> fork_program(std::vector<std::string> words, int input, int output,
   if (is_user && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent && setsid() > 0 &&
       sigprocmask(SIG_SETMASK, &none, nullptr) == 0 && dup2(input, STDIN_FILENO) >= 0 &&
       dup2(output, STDOUT_FILENO) >= 0 && dup2(output, STDERR_FILENO) >= 0) {
+    close_range(STDERR_FILENO + 1, UINT_MAX, 0);  // A program can stay, as wireguard-go does.
     execve(arguments.front(), arguments.data(), environment.data());
     std::perror(arguments.front());
   }
@@ -72,6 +75,14 @@ std::string installed_program(const std::string& name) {
   for (std::string folder; std::getline(folders, folder, ':');) {
     std::string file = folder.append("/").append(name);
     if (file.starts_with('/') && access(file.c_str(), X_OK) == 0) return file;
+  }
+  return "";
+}
+
+std::string system_program(const std::string& name) {
+  for (const std::string& file :
+       {installed_program(name), "/usr/sbin/" + name, "/usr/bin/" + name}) {
+    if (access(file.c_str(), X_OK) == 0) return file;
   }
   return "";
 }
@@ -96,6 +107,7 @@ Result<std::string> run_program(const ProgramRun& run) {
   while (waitpid(*child, &status, 0) < 0 && errno == EINTR) continue;
   std::string text = read_file("/proc/self/fd/" + std::to_string(output.get())).value_or("");
   if (status == 0) return text;
+  if (run.tells_cause_first) text.resize(std::min(text.size(), text.find('\n')));
   return refuse(text.empty() ? run.words.front() + " has failed" : last_line_of(std::move(text)));
 }
 

@@ -14,6 +14,8 @@ namespace meseta {
 [[nodiscard]] std::string own_program();
 // Its path. Empty: it is not installed.
 [[nodiscard]] std::string installed_program(const std::string& name);
+// The same, also in the folders for root's programs, which a PATH often lacks.
+[[nodiscard]] std::string system_program(const std::string& name);
 
 // In a session of its own, so that Ctrl-C does not reach it. Returns the process id.
 [[nodiscard]] Result<int> start_program(const std::vector<std::string>& words,
@@ -21,8 +23,9 @@ namespace meseta {
 
 struct ProgramRun {
   std::vector<std::string> words;
-  std::string input = {};  // At most a few KB.
-  std::string user = {};   // Empty: the own one.
+  std::string input = {};
+  std::string user = {};           // Empty: the own one.
+  bool tells_cause_first = false;  // An error has the first line of its output, not the last.
 };
 // Returns its output. Unless the status is 0, an error has the last line of that.
 [[nodiscard]] Result<std::string> run_program(const ProgramRun& run);

@@ -20,6 +20,10 @@ class RealHost final : public services::Host {
     services::AgentTimeouts agent_timeouts = {};
     // See services::Host. Can be null.
     std::function<std::string(const std::string&, const std::string&)> host_of_volume = {};
+    // The same. Only a namespace has these.
+    services::AddressPool* address_pool = nullptr;
+    std::function<std::string(AgentId)> network_obstacle = {};
+    std::function<bool(const services::NetworkEntry&)> is_routed = {};
   };
 
   explicit RealHost(Options options) : options_(std::move(options)) {}
@@ -44,6 +48,13 @@ class RealHost final : public services::Host {
   [[nodiscard]] std::string host_of_volume(const std::string& id,
                                            const std::string& role) const override {
     return options_.host_of_volume ? options_.host_of_volume(id, role) : "";
+  }
+  [[nodiscard]] services::AddressPool* address_pool() override { return options_.address_pool; }
+  [[nodiscard]] std::string network_obstacle(AgentId agent) const override {
+    return options_.network_obstacle ? options_.network_obstacle(agent) : "is in no namespace";
+  }
+  [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override {
+    return !options_.is_routed || options_.is_routed(entry);
   }
 
  private:

@@ -7,7 +7,7 @@ namespace meseta {
 
 namespace {
 
-const char* key_of_state_encoding(const services::ServiceSpec& spec) {
+const char* key_of_availability_encoding(const services::ServiceSpec& spec) {
   if (spec.terms.at_least != 0) return "at_least";
   if (spec.terms.update.order == services::UpdateTerms::Order::StopFirst) return "update.order";
   for (const services::Companion& sidecar : spec.task.sidecars) {
@@ -54,8 +54,8 @@ std::string first_key(const services::Change& change,
 
 std::string later_feature(const services::Change& change, std::uint32_t encoding) {
   using enum services::Change::Kind;
-  if (encoding >= services::kStateEncoding) return "";
-  std::string latest = first_key(change, key_of_state_encoding);
+  if (encoding >= services::kAvailabilityEncoding) return "";
+  std::string latest = first_key(change, key_of_availability_encoding);
   if (!latest.empty() || encoding >= services::kNamespacesEncoding) return latest;
   if (change.kind == Promote) return "`meseta promote`";
   if (change.kind == DeleteData || change.kind == ForgetData) return "`meseta data`";

@@ -33,7 +33,7 @@ struct ServicesFormat {
 constexpr ServicesFormat kServicesFormat1{"meseta services 1\n", 8};
 constexpr ServicesFormat kServicesFormat2{"meseta services 2\n", services::kFactsEncoding};
 constexpr ServicesFormat kServicesFormat3{"meseta services 3\n", 12};
-constexpr ServicesFormat kServicesFormat4{"meseta services 4\n", services::kStateEncoding};
+constexpr ServicesFormat kServicesFormat4{"meseta services 4\n", services::kAvailabilityEncoding};
 
 // The latest one if the text begins with no other.
 ServicesFormat services_format_in(std::string_view text) {

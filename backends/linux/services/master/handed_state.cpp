@@ -207,7 +207,7 @@ std::string handed_state_bytes(services::State state) {
 }
 
 Result<services::State> read_handed_state(std::string_view bytes, std::uint32_t encoding) {
-  if (encoding < services::kNamespacesEncoding || encoding > services::kStateEncoding) {
+  if (encoding < services::kNamespacesEncoding || encoding > services::kAvailabilityEncoding) {
     return refuse("it has the encoding " + std::to_string(encoding) +
                   "; use the same version of meseta as the master");
   }

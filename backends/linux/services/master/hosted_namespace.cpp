@@ -6,6 +6,7 @@
 
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/services/common/real_host.hpp"
+#include "services/network_entry.hpp"
 #include "services/recovery.hpp"
 #include "text/re2_matchers.hpp"
 
@@ -76,7 +77,16 @@ void HostedNamespace::run(services::State state) {
       .master_preempts = [this] { return framework_.preemption().enabled; },
       .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); },
       .agent_timeouts = shared_.agent_timeouts,
-      .host_of_volume = std::bind_front(&HostedNamespace::host_of_volume, this)};
+      .host_of_volume = std::bind_front(&HostedNamespace::host_of_volume, this),
+      .address_pool = shared_.address_pool,
+      .network_obstacle = [this](AgentId agent) { return shared_.cluster.network_obstacle(agent); },
+      .is_routed =
+          [this](services::NetworkEntry entry) {
+            entry.space = name_;  // The policy has the name of its volumes.
+            const bool is_routed = views_.is_routed(entry);
+            awaits_routes_ = awaits_routes_ || !is_routed;
+            return is_routed;
+          }};
   policy_ = std::make_unique<services::ServicesPolicy>(std::move(state),
                                                        std::make_shared<RealHost>(std::move(host)),
                                                        std::make_shared<Re2Matchers>());
@@ -140,7 +150,14 @@ void HostedNamespace::set_listings(ListingProgress progress) {
 
 // A master does not tell of the tasks that an agent brings along.
 void HostedNamespace::hear(const ClusterNews& news) {
-  touched_ = touched_ || news.frameworks || news.volumes;
+  touched_ = touched_ || news.frameworks || news.volumes || news.network.problems ||
+             !news.network.used_ports.empty();
+  for (const auto& entry : news.network.routed) {
+    if (entry->space != name_) continue;
+    views_.note_routed(entry);
+    touched_ = true;
+    if (std::exchange(awaits_routes_, false)) framework_.wake();
+  }
   tell_agents();
   const auto brought = news.tasks.find(head_.framework_id);
   if (brought == news.tasks.end()) return;
@@ -217,10 +234,11 @@ bool HostedNamespace::collect(NamespaceBatch& batch) {
     if (!subscription_.info() || is_first) subscribe();
     head_.has_listing_clients = listings_.has_clients || clients_awaited_until_ != Time{};
     entries_.store(head_, state(), renewed_, batch.entries);
-    views_.follow(state(), std::exchange(renewed_, false));
+    views_.follow(name_, state(), std::exchange(renewed_, false));
   }
   NamespaceView next = frame();
   if (next.listed && std::exchange(holds_back_, false)) framework_.wake();
+  next.listed = next.listed && (views_.is_all_routed() || !next.whole);
   if (auto view = views_.next(std::move(next))) batch.views[name_] = std::move(view);
   return true;
 }
@@ -252,6 +270,19 @@ std::vector<UnknownVolume> HostedNamespace::unknown_volumes() {
   return unknown;
 }
 
+void HostedNamespace::add_network_problems(std::vector<std::string>& all) const {
+  const std::vector<std::string>& common = shared_.cluster.network_problems();
+  if (!common.empty() && views_.has_network()) all.insert(all.end(), common.begin(), common.end());
+  for (const services::Service& service : state().services) {
+    for (const services::PublishedPort& port : service.terms.published) {
+      const std::string host = shared_.cluster.user_of(port);
+      if (host.empty()) continue;
+      all.push_back("the port " + services::port_text(port.key()) + " of " + service.name +
+                    " is not published on " + host + ", as a program there uses it");
+    }
+  }
+}
+
 std::vector<std::string> HostedNamespace::problems() const {
   if (!lock_.empty()) return {"it is locked, and its instances run unwatched: " + lock_};
   std::vector<std::string> all;
@@ -267,6 +298,7 @@ std::vector<std::string> HostedNamespace::problems() const {
   if (!listings_.problem.empty()) {
     all.push_back("old instances stay until the listing is written: " + listings_.problem);
   }
+  add_network_problems(all);
   for (const SeenFramework* const other : shared_.cluster.frameworks(name_)) {
     if (other->id == head_.framework_id || !other->has_tasks) continue;
     all.push_back("unknown instances of an earlier namespace of this name run in the framework " +

@@ -29,6 +29,7 @@ class HostedNamespace {
     SecretsKey key;
     KnownCluster cluster;
     services::AgentTimeouts agent_timeouts;
+    services::AddressPool* address_pool = nullptr;
   };
 
   HostedNamespace(Shared& shared, std::string name);
@@ -66,6 +67,7 @@ class HostedNamespace {
   [[nodiscard]] NamespaceView frame();
   [[nodiscard]] std::vector<UnknownVolume> unknown_volumes();
   [[nodiscard]] std::vector<std::string> problems() const;
+  void add_network_problems(std::vector<std::string>& all) const;
   [[nodiscard]] Time now() const { return shared_.reactor.clock().now(); }
 
   Shared& shared_;
@@ -80,6 +82,7 @@ class HostedNamespace {
   ListingProgress listings_;
   Time clients_awaited_until_;  // 0: none are.
   bool holds_back_ = false;     // The policy was told that the listings are not current.
+  bool awaits_routes_ = false;  // The same for the tables of the agents.
   std::uint64_t agents_revision_ = 0;
   std::uint64_t ips_revision_ = 0;
   std::uint64_t ticks_ = 0;

@@ -20,8 +20,13 @@ void KnownCluster::apply(const ClusterNews& news, Time now) {
       agents_[agent.id] = {id, make_ref(std::move(info)), agent.offered};
     } else {
       agents_.erase(agent.id);
+      obstacles_.erase(id);
     }
   }
+  for (const auto& [id, obstacle] : news.network.obstacles)
+    obstacles_[api::FrameworkCodec::agent_id_of(id)] = obstacle;
+  for (const auto& [port, hostname] : news.network.used_ports) used_ports_[port] = hostname;
+  if (news.network.problems) problems_ = *news.network.problems;
   const auto replace = [](auto& by_name, const auto& all) {
     by_name.clear();
     for (const auto& one : all) by_name.emplace(one.name, one);
@@ -35,6 +40,25 @@ std::vector<services::KnownAgent> KnownCluster::agents() const {
   all.reserve(agents_.size());
   for (const auto& [id, agent] : agents_) all.push_back(agent);
   return all;
+}
+
+std::string KnownCluster::network_obstacle(AgentId agent) const {
+  const auto found = obstacles_.find(agent);
+  return found != obstacles_.end() ? found->second
+                                   : "has no private network (its agent is of an earlier release)";
+}
+
+std::string KnownCluster::user_of(const services::PublishedPort& port) const {
+  const auto found = used_ports_.find(port.key());
+  return found == used_ports_.end() ? "" : found->second;
+}
+
+std::string KnownCluster::offerer_of(const services::PublishedPort& port) const {
+  for (const auto& [id, agent] : agents_) {
+    if (agent.info->resources.ports().contains(port.port) && network_obstacle(agent.id).empty())
+      return agent.info->hostname.str();
+  }
+  return "";
 }
 
 std::vector<std::string> KnownCluster::names() const {

@@ -26,6 +26,14 @@ class KnownCluster {
   [[nodiscard]] std::vector<const SeenFramework*> frameworks(const std::string& name) const;
   [[nodiscard]] std::vector<const SeenVolume*> volumes(const std::string& name) const;
 
+  // About the private network. See services::Host.
+  [[nodiscard]] std::string network_obstacle(AgentId agent) const;
+  [[nodiscard]] const std::vector<std::string>& network_problems() const { return problems_; }
+  // A machine where a program uses the port. Empty: there is none.
+  [[nodiscard]] std::string user_of(const services::PublishedPort& port) const;
+  // The same for an agent that has the network, and the port among its resources.
+  [[nodiscard]] std::string offerer_of(const services::PublishedPort& port) const;
+
  private:
   std::map<std::string, services::KnownAgent> agents_;
   std::map<AgentId, Text> ips_;  // Of those that name one.
@@ -33,6 +41,9 @@ class KnownCluster {
   std::multimap<std::string, SeenFramework> frameworks_;
   std::multimap<std::string, SeenVolume> volumes_;
   std::map<std::string, Time> leaving_;
+  std::map<AgentId, std::string> obstacles_;
+  std::map<std::uint32_t, std::string> used_ports_;
+  std::vector<std::string> problems_;
 };
 
 }  // namespace meseta

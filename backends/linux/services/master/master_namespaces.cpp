@@ -8,6 +8,7 @@
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/services/master/cluster_survey.hpp"
 #include "backends/linux/services/master/local_subscriptions.hpp"
+#include "backends/linux/services/master/master_network.hpp"
 #include "backends/linux/services/master/scheduler_thread.hpp"
 
 namespace meseta {
@@ -84,6 +85,13 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     });
   }
 
+  // Instances wait for it, and a survey of a large cluster is rare.
+  void pass_network_news() {
+    if (!thread_) return;
+    thread_->post([news = ClusterNews{.network = options_.network.take_news()}](
+                      NamespaceScheduler& all) { all.hear(news); });
+  }
+
   void end() {
     give_up_changes(kLeadsNoNamespaces);
     for (auto& one : copies_)
@@ -100,6 +108,7 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
 
   void pass_news() {
     ClusterNews news = survey_.news(options_.record_writes());
+    news.network = options_.network.take_news();
     if (thread_) {
       if (!news.empty())
         thread_->post([news = std::move(news)](NamespaceScheduler& all) { all.hear(news); });
@@ -116,7 +125,8 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
                                     terms.preemption.enabled,
                                     pass,
                                     {terms.agent_ping_interval * terms.agent_pings_missed_max,
-                                     terms.agent_reregister_timeout}},
+                                     terms.agent_reregister_timeout},
+                                    options_.network.terms().range},
         std::exchange(entries_, {}), std::move(news));
   }
 
@@ -167,6 +177,7 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     thread_->post([](NamespaceScheduler& all) { all.confirm(); });
     trouble_.clear();
     batch.views.merge(std::exchange(untroubled_, {}));
+    options_.network.follow(batch.views);  // Before the launches, which need their addresses.
     for (SubscriptionCall& call : batch.calls) subscriptions_.send(std::move(call));
     for (const std::string& id : batch.teardowns) tear_down(api::framework_id(id), milliseconds(1));
     if (!std::exchange(owner_.ready_, true) || !batch.views.empty()) owner_.publish(batch.views);
@@ -196,7 +207,11 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   std::unique_ptr<SchedulerThread> thread_;
 };
 
-MasterNamespaces::MasterNamespaces(Options options) : options_(std::move(options)) {}
+MasterNamespaces::MasterNamespaces(Options options) : options_(std::move(options)) {
+  options_.network.on_routed([this] {
+    if (tenure_) tenure_->pass_network_news();
+  });
+}
 
 MasterNamespaces::~MasterNamespaces() = default;
 
@@ -219,6 +234,8 @@ void MasterNamespaces::begin(RegistryContent& content, Put put, SecretsKey key) 
   }
   tenure_ = std::make_shared<Tenure>(*this, content.identity.epoch, std::move(own), std::move(put),
                                      std::move(key));
+  options_.network.begin();
+  if (ready_) options_.network.follow({});
   tenure_->watch_cluster();
   publish({});
 }
@@ -226,6 +243,7 @@ void MasterNamespaces::begin(RegistryContent& content, Put put, SecretsKey key) 
 void MasterNamespaces::end() {
   if (!tenure_) return;
   std::exchange(tenure_, nullptr)->end();
+  options_.network.end();
   ready_ = false;
   views_.clear();
   publish({});

@@ -16,6 +16,8 @@
 
 namespace meseta {
 
+class MasterNetwork;
+
 class MasterNamespaces final : public ClusterServices {
  public:
   static constexpr std::size_t kWaitingMax = 256;  // Changes that are not answered yet.
@@ -30,6 +32,7 @@ class MasterNamespaces final : public ClusterServices {
     std::function<std::uint64_t()> record_writes;  // How many the master has made.
     // After each write. If it is false, the master has resigned.
     std::function<bool(bool written)> goes_on;
+    MasterNetwork& network;
   };
   // It is called in another thread, also after end().
   using Put = std::function<Result<void>(std::span<const EntryChange>)>;

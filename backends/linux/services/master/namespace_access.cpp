@@ -147,6 +147,9 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   std::vector<services::Change::Subject> subjects = change.subjects;
   for (const services::ServiceSpec& spec : change.stack.services) {
     TRY(check_task(spec.name, spec.task));
+    const auto granted =
+        parties_.rights ? accounts::check_published(*parties_.rights, spec.terms) : Result<void>();
+    if (!granted) return refuse(spec.name + ": " + granted.error().message);
     subjects.push_back({.name = spec.name});
   }
   if (subjects.empty()) {

@@ -128,7 +128,9 @@ class NamespaceEntries::Writer {
     encoder_.put_word(groups.size());
     for (const auto& [number, group] : groups) {
       encoder_.put_word(number);
-      Encoder part(parts_[instances_entry(entry_, number)].bytes);
+      EntryBody& body = parts_[instances_entry(entry_, number)];
+      if (encoding_ >= services::kNetworkEncoding) body.encoding = encoding_;
+      Encoder part(body.bytes, body.encoding);
       part.put_word(group.size());
       for (const services::Instance* const one : group) part.encode(*one);
     }

@@ -1,4 +1,5 @@
 // How the scheduler of namespaces checks and makes the changes that callers ask for.
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -6,6 +7,7 @@
 #include "backends/linux/services/master/namespace_scheduler.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/services_file.hpp"
+#include "services/network_entry.hpp"
 
 namespace meseta {
 
@@ -58,6 +60,8 @@ ChangeOutcome NamespaceScheduler::carry_out(NamespaceOrder& order) {
   const std::uint64_t edition = found == members_.end() ? 0 : found->second.edition;
   if (asked.edition.value_or(edition) != edition)
     return {Outcome::Stale, "the " + named + " has changed"};
+  if (const auto free = check_published(asked.name, asked.change.stack); !free)
+    return {Outcome::Refused, free.error().message};
   if (found == members_.end()) {
     if (asked.adoption || asked.change.kind == services::Change::Kind::Up) return create(order);
     return {Outcome::Unknown, "unknown " + named};
@@ -163,6 +167,35 @@ Result<std::string> NamespaceScheduler::change(Member& member, const NamespaceCh
   TRY(lines);
   member.edition = ++editions_;
   return *lines + warnings;
+}
+
+Result<void> NamespaceScheduler::check_published(const std::string& name,
+                                                 const services::Stack& stack) const {
+  const auto publishes = [](const auto& one) { return !one.terms.published.empty(); };
+  if (std::ranges::none_of(stack.services, publishes)) return {};
+  std::map<std::uint32_t, std::string> owners;
+  for (const auto& [space, member] : members_) {
+    for (const services::Service& service : member.space->state().services) {
+      for (const services::PublishedPort& port : service.terms.published)
+        owners[port.key()] = space;
+    }
+  }
+  for (const services::ServiceSpec& spec : stack.services) {
+    for (const services::PublishedPort& port : spec.terms.published) {
+      const std::string& owner = owners[port.key()];
+      if (owner == name) continue;
+      const auto taken = [&](const std::string& why) {
+        return refuse(spec.name + ": cannot publish the port " + services::port_text(port.key()) +
+                      ": " + why + "; choose another one");
+      };
+      if (!owner.empty()) return taken("the namespace '" + owner + "' has it");
+      if (const std::string host = shared_.cluster.user_of(port); !host.empty())
+        return taken("a program on " + host + " uses it");
+      if (const std::string host = shared_.cluster.offerer_of(port); !host.empty())
+        return taken(host + " offers it to tasks");
+    }
+  }
+  return {};
 }
 
 std::size_t NamespaceScheduler::task_bytes(const services::State& state) {

@@ -44,9 +44,11 @@ NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, Regist
       preemption_{.enabled = options.preemption},
       editions_(static_cast<std::uint64_t>(reactor.clock().now().ns)),
       answers_(entries),
+      pool_(options.private_range, editions_, *this),
       shared_{.reactor = reactor,
               .key = std::move(options.key),
-              .agent_timeouts = options.agent_timeouts} {
+              .agent_timeouts = options.agent_timeouts,
+              .address_pool = &pool_} {
   shared_.connect = [this](std::string subscribe, MasterLink::Listener listener, Duration pause) {
     return std::make_unique<Link>(*this, std::move(subscribe), std::move(listener), pause);
   };
@@ -67,6 +69,10 @@ NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, Regist
 NamespaceScheduler::Member& NamespaceScheduler::add(const std::string& name) {
   rearranged_ = true;
   return members_[name] = {std::make_unique<HostedNamespace>(shared_, name), ++editions_};
+}
+
+void NamespaceScheduler::mark_all(services::AddressPool& pool) const {
+  for (const auto& [name, member] : members_) pool.mark(member.space->state());
 }
 
 void NamespaceScheduler::tick() {

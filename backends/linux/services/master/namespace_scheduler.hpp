@@ -15,10 +15,11 @@
 
 #include "backends/linux/services/master/answer_log.hpp"
 #include "backends/linux/services/master/hosted_namespace.hpp"
+#include "services/address_pool.hpp"
 
 namespace meseta {
 
-class NamespaceScheduler {
+class NamespaceScheduler final : private services::AddressPool::Users {
  public:
   static constexpr std::size_t kNamespacesMax = 1'000;
   // Of the tasks of all versions, with their files: in one namespace, and in all together.
@@ -30,6 +31,7 @@ class NamespaceScheduler {
     bool preemption = false;
     std::function<void(NamespaceBatch)> pass;  // The first batch has all views.
     services::AgentTimeouts agent_timeouts = {};
+    services::IpRange private_range = {};
   };
 
   NamespaceScheduler(Reactor& reactor, Options options, RegistryEntries entries,
@@ -53,6 +55,7 @@ class NamespaceScheduler {
   };
 
   Member& add(const std::string& name);
+  void mark_all(services::AddressPool& pool) const override;
   void tick();
   void pass_batch();
   void find_lost_ones();
@@ -64,6 +67,9 @@ class NamespaceScheduler {
   [[nodiscard]] ChangeOutcome create(NamespaceOrder& order);
   [[nodiscard]] Result<NamespaceHead> adopted_head(const NamespaceOrder& order) const;
   [[nodiscard]] Result<std::string> change(Member& member, const NamespaceChange& asked);
+  // Whether the ports that `stack` newly publishes are free.
+  [[nodiscard]] Result<void> check_published(const std::string& name,
+                                             const services::Stack& stack) const;
   // Whether the state can be stored in place of one of `bytes`. Returns its own.
   [[nodiscard]] Result<std::size_t> admit(const NamespaceHead& head, const services::State& state,
                                           std::size_t bytes);
@@ -78,6 +84,7 @@ class NamespaceScheduler {
   std::uint64_t subscriptions_ = 0;
   std::uint64_t editions_;
   AnswerLog answers_;
+  services::AddressPool pool_;
   HostedNamespace::Shared shared_;
   std::map<std::string, Member> members_;
   std::map<std::string, ViewMaker> lone_volumes_;  // Of names that have no namespace.

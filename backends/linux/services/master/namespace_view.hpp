@@ -12,12 +12,17 @@
 
 namespace meseta {
 
+namespace services {
+struct NetworkEntry;
+}
+
 // Later views share it for as long as it is right.
 struct ServiceView {
   services::ServiceStatus status;
   std::vector<services::Address> addresses;  // See listed_addresses().
   std::string image;                         // Of its present version.
   services::ImageChoice image_choice;
+  std::shared_ptr<const services::NetworkEntry> network;  // Null: it is not in the private network.
 };
 
 struct UnknownInstance {

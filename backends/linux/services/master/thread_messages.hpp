@@ -15,6 +15,7 @@
 #include "backends/linux/io/store/registry_store.hpp"
 #include "backends/linux/services/master/namespace_change.hpp"
 #include "backends/linux/services/master/namespace_view.hpp"
+#include "backends/linux/services/master/network_news.hpp"
 
 namespace meseta {
 
@@ -53,8 +54,11 @@ struct ClusterNews {
       tasks;  // On agents that have joined, by framework.
   std::optional<std::vector<SeenFramework>> frameworks;  // All that have the mark of a namespace.
   std::optional<std::vector<SeenVolume>> volumes;        // All of services, except of folders.
+  NetworkNews network;
 
-  [[nodiscard]] bool empty() const { return agents.empty() && !frameworks && !volumes; }
+  [[nodiscard]] bool empty() const {
+    return agents.empty() && !frameworks && !volumes && network.empty();
+  }
 };
 
 // A change, and what the master knows about it.

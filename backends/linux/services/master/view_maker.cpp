@@ -7,6 +7,7 @@
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
 #include "services/address_book.hpp"
+#include "services/network_entry.hpp"
 
 namespace meseta {
 
@@ -14,7 +15,7 @@ ViewMaker::ViewMaker() : origin_(new_secret().substr(0, 13)), addresses_revision
 
 std::string ViewMaker::new_revision() { return origin_ + "." + std::to_string(++revisions_); }
 
-void ViewMaker::follow(const services::State& state, bool all) {
+void ViewMaker::follow(const std::string& space, const services::State& state, bool all) {
   bool moved = false;
   lags_ = false;
   compared_ = 0;
@@ -33,7 +34,14 @@ void ViewMaker::follow(const services::State& state, bool all) {
     std::string bytes = encoded_body(view.status, services::kStateEncoding).bytes +
                         encoded_bytes(view.image_choice) + view.image;
     const bool stays = known.view && known.view->addresses == view.addresses;
-    if (stays && bytes == known.bytes) continue;
+    if (known.view) view.network = known.view->network;
+    auto entry = services::network_entry_of(space, service);
+    const bool routes_stay = view.network ? entry == *view.network : !entry;
+    if (stays && routes_stay && bytes == known.bytes) continue;
+    if (!routes_stay) {
+      view.network = entry ? std::make_shared<services::NetworkEntry>(*std::move(entry)) : nullptr;
+      view.network ? void(unrouted_.insert(service.name)) : void(unrouted_.erase(service.name));
+    }
     known.bytes = std::move(bytes);
     known.view = std::make_shared<const ServiceView>(std::move(view));
     moved = moved || !stays;
@@ -41,9 +49,27 @@ void ViewMaker::follow(const services::State& state, bool all) {
   }
   if (services_.size() != state.services.size()) {
     std::erase_if(services_, [&](const auto& one) { return state.find(one.first) == nullptr; });
+    std::erase_if(unrouted_, [&](const auto& name) { return !services_.contains(name); });
     moved = changed_ = true;
   }
   if (moved) addresses_revision_ = new_revision();
+}
+
+void ViewMaker::note_routed(const std::shared_ptr<const services::NetworkEntry>& entry) {
+  const auto known = services_.find(entry->service);
+  if (known != services_.end() && known->second.view->network == entry)
+    unrouted_.erase(entry->service);
+}
+
+bool ViewMaker::is_routed(const services::NetworkEntry& entry) const {
+  const auto known = services_.find(entry.service);
+  return known != services_.end() && known->second.view->network &&
+         *known->second.view->network == entry && !unrouted_.contains(entry.service);
+}
+
+bool ViewMaker::has_network() const {
+  return std::ranges::any_of(services_,
+                             [](const auto& one) { return one.second.view->network != nullptr; });
 }
 
 bool ViewMaker::lags_behind(const services::State& state) {

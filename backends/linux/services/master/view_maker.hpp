@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 
 #include "backends/linux/services/master/namespace_view.hpp"
@@ -16,13 +17,19 @@ class ViewMaker {
   ViewMaker();
 
   // It passes over services whose revision is the same, unless `all` is set.
-  void follow(const services::State& state, bool all);
+  void follow(const std::string& space, const services::State& state, bool all);
   // Adds services and revisions to `frame`. Null if that gives the same view as before.
   [[nodiscard]] std::shared_ptr<const NamespaceView> next(NamespaceView frame);
 
   [[nodiscard]] const std::string& addresses_revision() const { return addresses_revision_; }
   // Whether the state has other addresses than that revision. It can be asked within a step.
   [[nodiscard]] bool lags_behind(const services::State& state);
+
+  // The agents route by this entry of an earlier view.
+  void note_routed(const std::shared_ptr<const services::NetworkEntry>& entry);
+  [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) const;
+  [[nodiscard]] bool is_all_routed() const { return unrouted_.empty(); }
+  [[nodiscard]] bool has_network() const;
 
  private:
   struct Known {
@@ -37,6 +44,7 @@ class ViewMaker {
   std::uint64_t revisions_ = 0;
   std::string addresses_revision_;
   std::map<std::string, Known> services_;
+  std::set<std::string> unrouted_;  // Services whose latest entry some agent lacks.
   bool changed_ = true;
   NamespaceView frame_;
   std::uint64_t compared_ = 0;  // The highest revision of a service whose addresses were compared.

@@ -104,6 +104,8 @@ const std::vector<Bounds> kBounds{
     {"event-stream-timeout", {"1secs", "1hrs"}, {"999ms", "61mins"}},
     {"secrets-key", {"/etc/meseta/secrets.key"}, {"a\nb"}},
     {"services-drain-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
+    {"private-network-range", {"10.0.0.0/8", "10.0.0.0/20"}, {"10.0.0.0/7", "10.0.0.0/21"}},
+    {"private-network-tunnel", {"wireguard", "vxlan"}, {"gre"}},
     {"usage-dir", {"/var/lib/meseta/usage"}, {"a\nb"}},
     {"usage-max-size", {"16KB", "8GB"}, {"15KB", "9GB"}},
     {"usage-max-queue", {"1", "10000000"}, {"0", "10000001"}},

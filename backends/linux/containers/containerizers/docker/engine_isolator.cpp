@@ -1,14 +1,22 @@
 #include "backends/linux/containers/containerizers/docker/engine_isolator.hpp"
 
+#include <unistd.h>
+
 #include <cstdlib>
 
 #include "backends/linux/containers/common/cgroups.hpp"
+#include "backends/linux/containers/common/network_folder.hpp"
+#include "backends/linux/containers/common/network_members.hpp"
+#include "backends/linux/containers/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containers/containerizers/docker/gpu_plan.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/isolators/blkio_cgroup.hpp"
 #include "backends/linux/containers/isolators/cpu_cgroup.hpp"
 #include "backends/linux/containers/isolators/memory_cgroup.hpp"
+#include "backends/linux/containers/isolators/network/private_network.hpp"
 #include "backends/linux/containers/isolators/pids_cgroup.hpp"
+#include "backends/linux/containers/private_network/agent_network.hpp"
+#include "backends/linux/containers/private_network/membership.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
@@ -39,9 +47,39 @@ Result<void> EngineIsolator::prepare(const ContainerConfig& container, Container
     if (value != nullptr) plan.pull_variables.push_back(std::string(name) + "=" + value);
   }
   plan.folder = options_.sandbox_folder;
+  if (!container.wants.private_address.empty()) {
+    if (!options_.private_network) return refuse("this agent has no private network");
+    TRY(plan_private_network(container, plan));
+  }
   if (!options_.volume_quota) return {};
   return options_.volume_quota->prepare(
       {.places = container.places, .is_executor = container.is_executor}, plan);
+}
+
+Result<void> EngineIsolator::connect(const ContainerPlan& plan) const {
+  return options_.private_network->admit(plan.network.folder, plan.network.private_address,
+                                         plan.hostname);
+}
+
+Result<void> EngineIsolator::reconnect(const ContainerPlan& plan) const {
+  const NetworkFolder folder(plan.network.folder);
+  const NetworkMembers alone(folder.path());
+  const auto member = private_network::Membership::in(folder.path());
+  const std::string process = process_of(plan.docker);
+  if (!member || process == "0") return {};
+  const auto is_usable = [](const NetworkNamespace& one) {
+    return one.run([] { return Result<void>(); });
+  };
+  if (!NetworkNamespace::open(folder.namespace_path()).and_then(is_usable)) {
+    const auto inside = NetworkNamespace::open("/proc/" + process + "/ns/net");
+    // Afterwards, as the number could have passed to another process.
+    const std::string id = read_file(plan.docker.record + keeper_protocol::kIdFile).value_or("");
+    if (!inside || docker::open_process(std::atoi(process.c_str()), id).get() < 0)
+      return refuse("the agent does not see the process of the container");
+    ::unlink(folder.namespace_path().c_str());
+    TRY(inside->keep_at(folder.namespace_path()));
+  }
+  return member->connect(folder.path());
 }
 
 std::optional<Limitation> EngineIsolator::inspect(const ContainerPlan& plan) const {

@@ -15,6 +15,10 @@ class EngineIsolator final : public Isolator {
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
+  // These two are for the private network. The engine makes the namespace of a container when it
+  // starts that, so reconnect() connects it.
+  [[nodiscard]] Result<void> connect(const ContainerPlan& plan) const override;
+  [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const override;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan,
                                                      bool alarmed) const override;
   [[nodiscard]] std::optional<Limitation> inspect(const ContainerPlan& plan) const override;

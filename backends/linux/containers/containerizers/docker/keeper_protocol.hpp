@@ -27,6 +27,8 @@ inline constexpr const char* kNetwork = "network";  // `NAME JSON`: a further ne
 inline constexpr const char* kRefusal = "refusal";  // Why there is no request.
 // `own`: the container gets the variables of this process, before those of the request.
 inline constexpr const char* kVariables = "variables";
+// The program of the container starts only when that has a default route.
+inline constexpr const char* kAwaitsNetwork = "awaits-network";
 // These have the value of the parameter.
 inline constexpr const char* kEnvFile = "env-file";
 inline constexpr const char* kLabelFile = "label-file";

@@ -7,6 +7,7 @@
 #include <set>
 #include <vector>
 
+#include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/containerizers/docker/parameter_values.hpp"
 #include "backends/linux/io/os/percent.hpp"
@@ -242,6 +243,23 @@ Result<void> set_ports(const ContainerConfig& container, const NetworkEndpoint& 
   return {};
 }
 
+// The agent connects the container. A volume of the task counts before these files.
+Result<void> set_private_network(const ContainerConfig& container, DockerBody& body) {
+  if (container.wants.docker.network != "none" ||
+      std::ranges::any_of(container.wants.docker.parameters,
+                          [](const auto& one) { return names_network(one.first); })) {
+    return refuse("network: in the private network, expected NONE");
+  }
+  for (const std::string name : {"hosts", "resolv.conf"}) {
+    const auto covers = [&](const auto& volume) { return volume.target == "/etc/" + name; };
+    if (std::ranges::any_of(container.wants.volumes, covers)) continue;
+    body.host.add_text(
+        "Binds", NetworkFolder::of(container.id).path() + "/" + name + ":/etc/" + name + ":ro");
+  }
+  body.order(keeper_protocol::kAwaitsNetwork, "true");
+  return {};
+}
+
 }  // namespace
 
 bool is_about_networks(const std::string& parameter) {
@@ -251,6 +269,7 @@ bool is_about_networks(const std::string& parameter) {
 
 Result<void> set_networks(const ContainerConfig& container, DockerBody& body) {
   const api::Container& wants = container.wants;
+  if (!wants.private_address.empty()) TRY(set_private_network(container, body));
   std::vector<NetworkEndpoint> all;
   for (const auto& [name, value] : wants.docker.parameters) {
     if (names_network(name)) TRY(of_parameter(name, add_endpoint(value, all, body)));

@@ -7,12 +7,14 @@ meseta_borrow(sources backends/linux/containers/common image_reference registry_
 meseta_borrow(sources backends/linux/containers/devices device_plan)
 meseta_borrow(sources backends/linux/containers/init agent_watch duty ending error_pipe fetcher grace output privileges program)
 meseta_borrow(sources engine/resources json_value text_cursor)
-meseta_borrow(sources text base64 boost_errors)
+meseta_borrow(sources text base64)
 meseta_borrow(sources engine/base check)
 add_executable(meseta_docker ${sources} ${volume_sources})
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_docker)
 meseta_join(meseta_docker COLD ALL)  # It waits for the Docker engine.
+# In a cold unit its weak functions would be renamed, and other units would miss them.
+target_sources(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}/text/boost_errors.cpp")
 target_compile_options(meseta_docker PRIVATE -fno-sanitize=all)
 target_compile_features(meseta_docker PRIVATE cxx_std_20)
 target_include_directories(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}")

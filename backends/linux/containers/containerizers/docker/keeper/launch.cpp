@@ -20,6 +20,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/gpu_request.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/image_pull.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/network_wait.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/parameter_files.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/sandbox_access.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/volume_creation.hpp"
@@ -261,8 +262,11 @@ Result<void> Launch::prepare() {
 Result<void> Launch::create() {
   const ContainerPlan::Docker& docker = plan_.docker;
   if (request_.empty()) TRY(prepare());
+  const bool awaits = !orders_.last(keeper_protocol::kAwaitsNetwork).empty();
+  const Result<std::string> request = awaits ? with_network_wait(request_, engine_) : request_;
+  TRY(request);
   auto call =
-      engine_.begin("POST", "/containers/create?name=" + docker.name + platform_query(), request_);
+      engine_.begin("POST", "/containers/create?name=" + docker.name + platform_query(), *request);
   TRY(call);
   const auto made = complete(*call);
   created_ = !made || made->good();

@@ -20,6 +20,7 @@
 #include "backends/linux/containers/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/exec.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/launch.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/network_wait.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/sandbox_return.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/watch.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
@@ -132,6 +133,8 @@ int main(int argc, char** argv) {
   if (argc == 2 && std::string_view(argv[1]) == meseta::docker::kReturnFolders) {
     return meseta::docker::return_folders();
   }
+  if (argc > 1 && std::string_view(argv[1]) == meseta::docker::kAwaitNetwork)
+    return meseta::docker::await_network(argv + 2);
   const std::string_view first = argc > 4 ? argv[1] : "";
   if (first == protocol::kExec) {
     return meseta::docker::check(argv[2], argv[3], {argv + 4, argv + argc});

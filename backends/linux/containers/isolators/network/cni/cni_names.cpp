@@ -9,8 +9,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "backends/linux/containers/common/host_resolver.hpp"
 #include "backends/linux/containers/common/network_folder.hpp"
-#include "backends/linux/containers/isolators/network/cni/host_resolver.hpp"
 #include "backends/linux/containers/isolators/uts_namespace.hpp"
 #include "engine/base/try.hpp"
 

@@ -1,4 +1,4 @@
-#include "backends/linux/containers/isolators/network/cni/host_resolver.hpp"
+#include "backends/linux/containers/common/host_resolver.hpp"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>

@@ -1,0 +1,40 @@
+#include "backends/linux/containers/isolators/network/private_network.hpp"
+
+#include "backends/linux/containers/common/network_folder.hpp"
+#include "backends/linux/containers/common/network_members.hpp"
+#include "backends/linux/containers/isolators/network/cni/cni_names.hpp"
+#include "backends/linux/containers/isolators/uts_namespace.hpp"
+#include "backends/linux/containers/private_network/agent_network.hpp"
+#include "backends/linux/containers/private_network/membership.hpp"
+
+namespace meseta {
+
+Result<void> plan_private_network(const ContainerConfig& container, ContainerPlan& plan) {
+  if (!plan.network.folder.empty() || services::ip_in(container.wants.private_address) == 0)
+    return refuse("expected an address in the private network, and no other network");
+  plan.network.folder = NetworkFolder::of(container.id).path();
+  plan.network.private_address = container.wants.private_address;
+  return plan_hostname(container, plan);
+}
+
+Result<void> PrivateNetwork::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
+  if (container.wants.private_address.empty()) return {};
+  TRY(plan_private_network(container, plan));
+  if (!container.parent.empty()) plan_shared_network(container, plan.network);
+  TRY(plan_names(container, plan));
+  for (ContainerPlan::Mount& mount : plan.mounts) {  // A copy would miss later names.
+    if (mount.source == plan.network.folder + "/hosts")
+      mount.kind = ContainerPlan::Mount::Kind::Provided;
+  }
+  return {};
+}
+
+Result<void> PrivateNetwork::connect(const ContainerPlan& plan) const {
+  const ContainerPlan::Network& network = plan.network;
+  if (network.private_address.empty()) return {};
+  TRY(network_->admit(network.folder, network.private_address, plan.hostname));
+  const auto member = private_network::Membership::in(network.folder);
+  return member ? member->connect(network.folder) : refuse(network.folder + ": cannot be read");
+}
+
+}  // namespace meseta

@@ -1,0 +1,110 @@
+#include "backends/linux/containers/private_network/agent_network.hpp"
+
+#include <linux/capability.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include <chrono>
+#include <utility>
+
+#include "backends/linux/containers/private_network/router_keeper.hpp"
+#include "backends/linux/containers/private_network/used_ports.hpp"
+#include "backends/linux/io/os/programs.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::chrono::seconds kNetworkTending(2);
+constexpr std::chrono::seconds kAdmissionWait(20);
+
+std::string obstacle_of_machine() {
+  if (geteuid() != 0) return "its agent is not root";
+  for (const int capability : {CAP_SYS_ADMIN, CAP_NET_ADMIN}) {
+    if (prctl(PR_CAPBSET_READ, capability) != 1)
+      return "its agent lacks CAP_SYS_ADMIN or CAP_NET_ADMIN";
+  }
+  return system_program("nft").empty() ? "install nftables, and restart its agent" : "";
+}
+
+}  // namespace
+
+AgentNetwork::AgentNetwork() = default;
+
+AgentNetwork::~AgentNetwork() { stop(); }
+
+void AgentNetwork::start(Options options) {
+  options_ = std::move(options);
+  report_.obstacle = options_.obstacle.empty() ? obstacle_of_machine() : options_.obstacle;
+  if (!report_.obstacle.empty()) return;
+  keeper_ = std::make_unique<private_network::RouterKeeper>(options_.work, options_.port);
+  report_ = keeper_->report();
+  thread_ = std::thread([this] { work(); });
+}
+
+void AgentNetwork::stop() {
+  if (!thread_.joinable()) return;
+  {
+    const std::scoped_lock lock(mutex_, keeper_mutex_);
+    stopping_ = true;
+  }
+  received_.notify_all();
+  applied_.notify_all();
+  thread_.join();
+}
+
+void AgentNetwork::receive(services::NetworkUpdate update) {
+  const std::scoped_lock lock(mutex_);
+  if (!keeper_) return;
+  updates_.push_back(std::move(update));
+  received_.notify_all();
+}
+
+services::NetworkReport AgentNetwork::report() const {
+  const std::scoped_lock lock(mutex_);
+  return report_;
+}
+
+bool AgentNetwork::is_slow() const {
+  const std::scoped_lock lock(mutex_);
+  return is_slow_;
+}
+
+void AgentNetwork::work() {
+  auto next_tending = std::chrono::steady_clock::now();
+  for (std::unique_lock lock(mutex_); !stopping_;) {
+    const std::vector<services::NetworkUpdate> updates = std::exchange(updates_, {});
+    lock.unlock();
+    {
+      const std::scoped_lock keeping(keeper_mutex_);
+      const bool tends = std::chrono::steady_clock::now() >= next_tending;
+      if (tends) keeper_->set_used_ports(private_network::used_ports(options_.offered_ports));
+      if (!updates.empty()) keeper_->apply(updates);
+      if (tends) keeper_->tend();
+      if (tends) next_tending = std::chrono::steady_clock::now() + kNetworkTending;
+    }
+    applied_.notify_all();
+    const bool is_slow = keeper_->is_slow();
+    lock.lock();
+    is_slow_ = is_slow;
+    if (std::exchange(report_, keeper_->report()) != report_) options_.reported();
+    received_.wait_until(lock, next_tending, [this] { return stopping_ || !updates_.empty(); });
+  }
+  const std::scoped_lock keeping(keeper_mutex_);
+  keeper_->store();
+}
+
+Result<void> AgentNetwork::admit(const std::string& folder, const std::string& address,
+                                 const std::string& hostname) {
+  if (!keeper_) return refuse("this machine has no private network: " + report().obstacle);
+  const services::Ip ip = services::ip_in(address);
+  std::unique_lock lock(keeper_mutex_);
+  applied_.wait_for(lock, kAdmissionWait, [&] { return stopping_ || keeper_->expects(ip); });
+  if (keeper_->expects(ip)) return keeper_->admit(folder, ip, hostname);
+  const std::string& failure = keeper_->report().failure;
+  return refuse(failure.empty() ? "the master has not given this address to this agent" : failure);
+}
+
+void AgentNetwork::remove(const std::string& work) { private_network::Router(work).remove(); }
+
+}  // namespace meseta

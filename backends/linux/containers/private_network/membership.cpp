@@ -1,0 +1,114 @@
+#include "backends/linux/containers/private_network/membership.hpp"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "backends/linux/containers/common/host_resolver.hpp"
+#include "backends/linux/containers/common/network_folder.hpp"
+#include "backends/linux/containers/private_network/hosts_file.hpp"
+#include "backends/linux/containers/private_network/router.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta::private_network {
+
+namespace {
+
+constexpr const char* kMembershipFile = "/membership";
+constexpr const char* kInnerLink = "eth0";
+
+std::string outer_link(Ip address) { return "i" + std::to_string(address); }
+
+// With these and permanent neighbours, no table of ARP limits the instances of a machine.
+netlink::Mac mac_of_end(Ip address, bool in_router) {
+  netlink::Mac mac{2, in_router ? std::uint8_t{1} : std::uint8_t{0}};
+  for (std::size_t i = 2; i < mac.size(); ++i)
+    mac.at(i) = static_cast<std::uint8_t>(address >> 8 * (mac.size() - 1 - i));
+  return mac;
+}
+
+// As Docker has them, so that an image needs no capability for port 80 or for ping.
+Result<netlink::Socket> prepare_container_namespace() {
+  static_cast<void>(set_network_setting("ipv4/ip_unprivileged_port_start", "0"));
+  static_cast<void>(set_network_setting("ipv4/ping_group_range", "0 2147483647"));
+  return netlink::Socket::open();
+}
+
+}  // namespace
+
+std::optional<Membership> Membership::in(const std::string& folder) {
+  std::istringstream words(read_file(folder + kMembershipFile).value_or(""));
+  Membership its;
+  words >> its.router >> its.space >> its.hostname >> its.address >> its.gateway >> its.mtu;
+  return words ? std::optional(its) : std::nullopt;
+}
+
+Result<void> Membership::store(const std::string& folder,
+                               const std::vector<std::string>& names) const {
+  for (const auto& [name, text] :
+       {std::pair{"/hostname", hostname + "\n"}, {"/resolv.conf", HostResolver::read().text}}) {
+    TRY(write_durably(folder + name, text));
+    chmod((folder + name).c_str(), 0644);
+  }
+  TRY(update_names(folder, names));
+  std::ostringstream words;
+  words << router << ' ' << space << ' ' << hostname << ' ' << address << ' ' << gateway << ' '
+        << mtu << '\n';
+  return write_durably(folder + kMembershipFile, words.str());
+}
+
+// Programs listen on the address of their hostname, so `db-0` must have only its own.
+Result<void> Membership::update_names(const std::string& folder,
+                                      const std::vector<std::string>& names) const {
+  const std::string own = " " + hostname + " " + hostname + "." + space;
+  std::vector<std::string> lines{"127.0.0.1 localhost", "::1 localhost ip6-localhost ip6-loopback",
+                                 services::ip_text(address) + own};
+  std::ranges::copy_if(names, std::back_inserter(lines),
+                       [&](const std::string& line) { return !line.ends_with(own); });
+  return update_hosts_file(folder + "/hosts", lines);
+}
+
+Result<void> Membership::connect(const std::string& folder) const {
+  const auto container = NetworkNamespace::open(NetworkFolder(folder).namespace_path());
+  TRY(container);
+  auto inner = container->run(prepare_container_namespace);
+  TRY(inner);
+  const auto routes = netlink::routes(*inner);
+  TRY(routes);
+  if (std::ranges::count(*routes, gateway, &netlink::Route::gateway) > 0) return {};
+  auto outer = NetworkNamespace::open(router).and_then(
+      [](const NetworkNamespace& its) { return its.run([] { return netlink::Socket::open(); }); });
+  TRY(outer);
+  TRY(remove_link_named(*inner, kInnerLink));  // Of an agent that was killed here.
+  TRY(netlink::add_veth(*outer, {outer_link(address), kInnerLink, container->descriptor()}));
+  const auto theirs = netlink::get_link(*outer, outer_link(address));
+  TRY(theirs);
+  const auto own = netlink::get_link(*inner, kInnerLink);
+  TRY(own);
+  const auto loopback = netlink::get_link(*inner, "lo");
+  TRY(loopback);
+  const netlink::Mac their_mac = mac_of_end(address, true);
+  const netlink::Mac own_mac = mac_of_end(address, false);
+  TRY(netlink::change_link(*outer, *theirs, {.mac = their_mac, .mtu = mtu, .up = true}));
+  TRY(netlink::change_link(*inner, *own, {.mac = own_mac, .mtu = mtu, .up = true}));
+  TRY(netlink::change_link(*inner, *loopback, {.up = true}));
+  TRY(netlink::add_route(*outer, {.to = {address}, .link = theirs->index}));
+  TRY(netlink::add_neighbour(*outer, *theirs, {address, own_mac}));
+  TRY(netlink::add_address(*inner, *own, {address}));
+  TRY(netlink::add_neighbour(*inner, *own, {gateway, their_mac}));
+  return netlink::add_route(*inner, {.to = {0, 0}, .link = own->index, .gateway = gateway});
+}
+
+// By the container's end: another one may have been refused the same address.
+Result<void> Membership::disconnect(const std::string& folder) {
+  if (!in(folder)) return {};
+  auto inner = NetworkNamespace::open(NetworkFolder(folder).namespace_path())
+                   .and_then([](const NetworkNamespace& its) {
+                     return its.run([] { return netlink::Socket::open(); });
+                   });
+  return inner ? remove_link_named(*inner, kInnerLink) : Result<void>();
+}
+
+}  // namespace meseta::private_network

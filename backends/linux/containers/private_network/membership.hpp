@@ -1,0 +1,37 @@
+// A Membership is the place of one container, or of one group, in the private network. It is a file
+// in the network's folder (common/network_folder.hpp), so any later process can connect the
+// container or disconnect it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+#include "services/task_parts.hpp"
+
+namespace meseta::private_network {
+
+struct Membership {
+  std::string router;  // The path of its namespace.
+  std::string space;
+  std::string hostname;
+  services::Ip address = 0;
+  services::Ip gateway = 0;
+  std::uint32_t mtu = 0;
+
+  // None: the network in this folder is of another kind.
+  [[nodiscard]] static std::optional<Membership> in(const std::string& folder);
+  // With the files for /etc. `names`: the lines of its namespace for `hosts`.
+  [[nodiscard]] Result<void> store(const std::string& folder,
+                                   const std::vector<std::string>& names) const;
+  [[nodiscard]] Result<void> update_names(const std::string& folder,
+                                          const std::vector<std::string>& names) const;
+
+  // Gives the namespace in the folder its eth0, unless it has that. The default route comes last.
+  [[nodiscard]] Result<void> connect(const std::string& folder) const;
+  [[nodiscard]] static Result<void> disconnect(const std::string& folder);
+};
+
+}  // namespace meseta::private_network

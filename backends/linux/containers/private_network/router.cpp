@@ -1,0 +1,260 @@
+#include "backends/linux/containers/private_network/router.hpp"
+
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/programs.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/crc32c.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta::private_network {
+
+namespace {
+
+constexpr const char* kRouterFolders = "/run/meseta/routers";
+constexpr const char* kUplinkFile = "/uplink";
+
+// Clients at 127.0.0.1 and in the instances get the address of the machine, as the router could not
+// answer theirs.
+constexpr const char* kMachineChains = R"(
+  chain prerouting {
+    type nat hook prerouting priority dstnat
+    ip daddr != 127.0.0.0/8 fib daddr type local meta l4proto . th dport @open dnat to $router
+  }
+  chain output {
+    type nat hook output priority -100
+    fib daddr type local meta l4proto . th dport @open dnat to $router
+    ip daddr 127.0.0.0/8 meta l4proto . th dport @loopback dnat to $router
+  }
+  chain input {
+    type filter hook input priority filter
+    iifname $link ct state new ip daddr 127.0.0.0/8 drop
+    iifname $link ct direction original tcp dport @daemons reject with tcp reset
+    iifname $link ct direction original udp dport @daemons reject
+  }
+  chain forward {
+    type filter hook forward priority filter
+    oifname $link ct state new ct status & dnat == 0 drop
+  }
+  chain postrouting {
+    type nat hook postrouting priority srcnat
+    ip saddr $router masquerade
+    oifname $link ip saddr 127.0.0.0/8 masquerade
+  }
+}
+)";
+
+std::string router_id(const std::string& work) {
+  std::error_code error;
+  std::array<char, 9> digits{};
+  std::snprintf(digits.data(), digits.size(), "%08x",
+                crc32c(std::filesystem::weakly_canonical(work, error).string()));
+  return digits.data();
+}
+
+// A new namespace begins with some of the machine's.
+Result<void> set_router_settings() {
+  for (const std::string links : {"ipv4/conf/all/", "ipv4/conf/default/"}) {
+    TRY(set_network_setting(links + "rp_filter", "1"));  // No instance can pose as another.
+    TRY(set_network_setting(links + "arp_ignore", "0"));
+    TRY(set_network_setting(links + "send_redirects", "0"));
+  }
+  static_cast<void>(set_network_setting("ipv6/conf/default/disable_ipv6", "1"));
+  return set_network_setting("ipv4/ip_forward", "1");
+}
+
+// Other agents of the machine have their own. They begin the search elsewhere.
+Result<Ip> free_uplink(netlink::Socket& machine, const services::IpRange& range,
+                       const std::string& id) {
+  const auto routes = netlink::routes(machine);
+  TRY(routes);
+  constexpr std::uint32_t kPairs = services::IpRange::kLinkAddresses / 2 - 1;
+  for (std::uint32_t i = 0; i < kPairs; ++i) {
+    const Ip ip = range.first + 3 + 2 * ((crc32c(id) % kPairs + i) % kPairs);
+    if (std::ranges::count(*routes, netlink::Address{ip}, &netlink::Route::to) == 0) return ip;
+  }
+  return refuse("the machine has too many routers; see /run/meseta/routers");
+}
+
+std::string set_line(const char* name, const char* type, const std::vector<std::string>& elements) {
+  return std::string("  set ") + name + " { type " + type + ";" +
+         (elements.empty() ? "" : " elements = { " + separated(elements, ", ") + " }") + " }\n";
+}
+
+}  // namespace
+
+Result<std::string> run_tool(std::vector<std::string> words, const std::string& input) {
+  const std::string name = std::exchange(words.front(), system_program(words.front()));
+  if (words.front().empty()) return refuse("the program " + name + " is not installed");
+  auto output = run_program({.words = std::move(words), .input = input, .tells_cause_first = true});
+  if (!output) return refuse(name + ": " + output.error().message);
+  return output;
+}
+
+Result<void> ensure_address(netlink::Socket& socket, const netlink::Link& link, Ip ip) {
+  const auto present = netlink::addresses(socket, link);
+  TRY(present);
+  if (std::ranges::count(*present, ip, &netlink::Address::ip) > 0) return {};
+  return netlink::add_address(socket, link, {ip});
+}
+
+Result<void> remove_link_named(netlink::Socket& socket, const std::string& name) {
+  const auto link = netlink::find_link(socket, name);
+  TRY(link);
+  return *link ? netlink::remove_link(socket, **link) : Result<void>();
+}
+
+Router::Router(const std::string& work)
+    : id_(router_id(work)), folder_(kRouterFolders + ("/" + id_)) {}
+
+bool Router::exists() const { return access(folder_.c_str(), F_OK) == 0; }
+
+Result<void> Router::open_namespace() {
+  if (auto kept = NetworkNamespace::open(namespace_path());
+      kept && kept->run([] { return Result<void>(); })) {
+    inside_.emplace(*std::move(kept));
+    return {};
+  }
+  mkdir(std::filesystem::path(kRouterFolders).parent_path().c_str(), 0755);
+  mkdir(kRouterFolders, 0700);
+  if (mkdir(folder_.c_str(), 0700) != 0 && errno != EEXIST)
+    return refuse("make " + folder_ + ": " + strerror(errno));
+  for (const std::string& file : {namespace_path(), folder_ + kUplinkFile}) ::unlink(file.c_str());
+  auto made = NetworkNamespace::make();
+  TRY(made);
+  TRY(made->run(set_router_settings));
+  TRY(made->keep_at(namespace_path()));
+  inside_.emplace(*std::move(made));
+  return {};
+}
+
+Result<void> Router::make_uplink(const services::IpRange& range) {
+  auto machine = netlink::Socket::open();
+  TRY(machine);
+  uplink_ = services::ip_in(read_file(folder_ + kUplinkFile).value_or(""));
+  if (range.contains(uplink_) && netlink::get_link(*machine, link_name())) return {};
+  ::unlink((folder_ + kUplinkFile).c_str());
+  TRY(remove_link_named(*machine, link_name()));
+  const auto ip = free_uplink(*machine, range, id_);
+  TRY(ip);
+  TRY(netlink::add_veth(*machine, {link_name(), kUplink, inside_->descriptor()}));
+  const auto outer = netlink::get_link(*machine, link_name());
+  TRY(outer);
+  TRY(netlink::change_link(*machine, *outer, {.up = true, .route_localnet = 1}));
+  TRY(netlink::add_address(*machine, *outer, {*ip - 1}));
+  TRY(netlink::add_route(*machine, {.to = {*ip}, .link = outer->index}));
+  auto router = inside_->run([] { return netlink::Socket::open(); });
+  TRY(router);
+  const auto inner = netlink::get_link(*router, kUplink);
+  TRY(inner);
+  TRY(netlink::change_link(*router, *inner, {.up = true}));
+  TRY(netlink::add_address(*router, *inner, {*ip}));
+  // The rest of the range leads into the tunnel.
+  TRY(netlink::add_route(*router, {.to = {*ip - 1}, .link = inner->index}));
+  TRY(netlink::add_route(*router, {.to = {0, 0}, .link = inner->index, .gateway = *ip - 1}));
+  uplink_ = *ip;
+  return write_durably(folder_ + kUplinkFile, services::ip_text(*ip));
+}
+
+Result<void> Router::make(const services::IpRange& range, Ip own) {
+  if (own == 0) return refuse("--private-network-range of the masters has no room for this agent");
+  ports_.reset();
+  TRY(open_namespace());
+  auto router = inside_->run([] { return netlink::Socket::open(); });
+  TRY(router);
+  const auto loopback = netlink::get_link(*router, "lo");
+  TRY(loopback);
+  TRY(netlink::change_link(*router, *loopback, {.up = true}));
+  for (const Ip ip : {own, range.gateway()}) TRY(ensure_address(*router, *loopback, ip));
+  return make_uplink(range);
+}
+
+Result<void> Router::load(const std::string& script) const {
+  if (script.empty()) return {};
+  TRY(inside_->run([&] { return run_tool({"nft", "-f", "-"}, script); }));
+  return {};
+}
+
+std::string Router::machine_script(const Ports& ports) const {
+  const auto elements = [](const auto& keys, auto text_of) {
+    std::vector<std::string> all;
+    all.reserve(keys.size());
+    for (const auto key : keys) all.push_back(text_of(key));
+    return all;
+  };
+  const auto number = [](std::uint16_t port) { return std::to_string(port); };
+  const std::string table = "table ip " + link_name();
+  return "define router = " + services::ip_text(uplink_) + "\ndefine link = \"" + link_name() +
+         "\"\n" + table + "\ndelete " + table + "\n" + table + " {\n" +
+         set_line("open", "inet_proto . inet_service", elements(ports.open, port_element)) +
+         set_line("loopback", "inet_proto . inet_service", elements(ports.loopback, port_element)) +
+         set_line("daemons", "inet_service", elements(ports.of_daemons, number)) + kMachineChains;
+}
+
+// Docker sets the policy of FORWARD to DROP, which no rule in another table overrides.
+Result<void> Router::allow_forwarding() const {
+  if (network_setting("ipv4/ip_forward") != "1") TRY(set_network_setting("ipv4/ip_forward", "1"));
+  const std::string rules = run_tool({"iptables", "-w", "5", "-S", "FORWARD"}).value_or("");
+  if (rules.empty() || rules == "-P FORWARD ACCEPT\n") return {};
+  for (const std::string side : {"-i", "-o"}) {
+    if (rules.find(side + " " + link_name() + " -j ACCEPT") != std::string::npos) continue;
+    TRY(run_tool({"iptables", "-w", "5", "-A", "FORWARD", side, link_name(), "-j", "ACCEPT"}));
+  }
+  return {};
+}
+
+Result<void> Router::set_ports(const Ports& ports) {
+  if (ports_ == ports) return {};
+  const bool is_first = !std::exchange(ports_, std::nullopt);
+  TRY(run_tool({"nft", "-f", "-"}, machine_script(ports)));
+  if (is_first) TRY(allow_forwarding());
+  ports_ = ports;
+  return {};
+}
+
+Result<void> Router::mend() {
+  auto machine = netlink::Socket::open();
+  TRY(machine);
+  TRY(netlink::get_link(*machine, link_name()));
+  const auto rules = run_tool({"nft", "list", "chain", "ip", link_name(), "postrouting"});
+  if (ports_ && rules.value_or("").find("masquerade") == std::string::npos)
+    TRY(run_tool({"nft", "-f", "-"}, machine_script(*ports_)));
+  return allow_forwarding();
+}
+
+void Router::remove() {
+  if (!exists()) return;
+  for (const std::string side : {"-i", "-o"}) {
+    static_cast<void>(
+        run_tool({"iptables", "-w", "5", "-D", "FORWARD", side, link_name(), "-j", "ACCEPT"}));
+  }
+  static_cast<void>(run_tool({"nft", "delete", "table", "ip", link_name()}));
+  // The kernel would remove them with the namespace, but later. wireguard-go ends with its link.
+  const auto remove_links = [this]() -> Result<void> {
+    auto socket = netlink::Socket::open();
+    TRY(socket);
+    for (const std::string& name : {link_name(), "mw" + id_, "mv" + id_})
+      TRY(remove_link_named(*socket, name));
+    return {};
+  };
+  static_cast<void>(remove_links());
+  if (const auto kept = NetworkNamespace::open(namespace_path()))
+    static_cast<void>(kept->run(remove_links));
+  inside_.reset();
+  ports_.reset();
+  umount2(namespace_path().c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
+  remove_tree(folder_);
+}
+
+}  // namespace meseta::private_network

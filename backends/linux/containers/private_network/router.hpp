@@ -1,0 +1,78 @@
+// A Router is the network namespace between the instances of one agent process and all else. It
+// outlives the process, and the firewall of the machine does not apply in it.
+//
+//     instance --i*-- router --tunnel-- other routers
+//                       +--up0-- machine: outgoing traffic and published ports
+//
+//     /run/meseta/routers/ID/namespace    it is mounted here
+//                           /uplink       the address of up0, once that link is complete
+//                           /...          key and table, see agent_network.hpp
+//
+// The ID is a checksum of the work folder. The link and the table of nftables on the machine are
+// named meseta and the ID.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "backends/linux/containers/netlink/routing.hpp"
+#include "backends/linux/containers/private_network/router_rules.hpp"
+#include "backends/linux/io/os/network_namespace.hpp"
+
+namespace meseta::private_network {
+
+// Runs a program of the system in the namespace of this thread. `words` begin with its name.
+[[nodiscard]] Result<std::string> run_tool(std::vector<std::string> words,
+                                           const std::string& input = "");
+// Does nothing if the link has it.
+[[nodiscard]] Result<void> ensure_address(netlink::Socket& socket, const netlink::Link& link,
+                                          Ip ip);
+[[nodiscard]] Result<void> remove_link_named(netlink::Socket& socket, const std::string& name);
+
+class Router {
+ public:
+  // What the machine forwards and refuses.
+  struct Ports {
+    std::set<std::uint32_t> open;  // See PublishedPort::key().
+    std::set<std::uint32_t> loopback;
+    std::set<std::uint16_t> of_daemons;
+
+    friend bool operator==(const Ports&, const Ports&) = default;
+  };
+
+  explicit Router(const std::string& work);
+
+  [[nodiscard]] const std::string& id() const { return id_; }
+  [[nodiscard]] const std::string& folder() const { return folder_; }
+  [[nodiscard]] std::string namespace_path() const { return folder_ + "/namespace"; }
+  [[nodiscard]] bool exists() const;
+
+  // Makes what is missing. `own`: its address in the private network.
+  [[nodiscard]] Result<void> make(const services::IpRange& range, Ip own);
+  // These four need make().
+  [[nodiscard]] const NetworkNamespace& inside() const { return *inside_; }
+  [[nodiscard]] Result<void> load(const std::string& script) const;
+  [[nodiscard]] Result<void> set_ports(const Ports& ports);
+  // Others reload the firewall of the machine. Refused: a link is gone, or a rule cannot be added.
+  [[nodiscard]] Result<void> mend();
+
+  // With its tunnel. It can be half made.
+  void remove();
+
+ private:
+  [[nodiscard]] std::string link_name() const { return "meseta" + id_; }
+  [[nodiscard]] Result<void> open_namespace();
+  [[nodiscard]] Result<void> make_uplink(const services::IpRange& range);
+  [[nodiscard]] std::string machine_script(const Ports& ports) const;
+  [[nodiscard]] Result<void> allow_forwarding() const;
+
+  std::string id_;
+  std::string folder_;
+  std::optional<NetworkNamespace> inside_;
+  Ip uplink_ = 0;               // Of up0. The machine's end has the address before it.
+  std::optional<Ports> ports_;  // As the machine has them.
+};
+
+}  // namespace meseta::private_network

@@ -1,0 +1,149 @@
+#include "backends/linux/containers/private_network/router_keeper.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "backends/linux/containers/common/network_folder.hpp"
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta::private_network {
+
+namespace {
+
+constexpr const char* kRouterTableFile = "/table";
+
+}  // namespace
+
+RouterKeeper::RouterKeeper(const std::string& work, std::uint16_t port)
+    : router_(work), tunnel_(router_, port) {
+  const auto stored =
+      services::read_network_update(read_file(router_.folder() + kRouterTableFile).value_or(""));
+  if (!stored) {
+    router_.remove();  // No container was admitted yet.
+    return;
+  }
+  RouterTable::Change unused;
+  table_.apply(*stored, unused);
+  report_.router = table_.own_router();
+  report_.key = tunnel_.public_key().value_or("");
+  mtu_ = private_mtu(table_.own_endpoint().ip);
+  is_open_ = router_.make(table_.terms().range, table_.own_router()).has_value();
+}
+
+void RouterKeeper::apply(std::span<const services::NetworkUpdate> updates) {
+  RouterTable::Change change;
+  for (const services::NetworkUpdate& update : updates) table_.apply(update, change);
+  is_stored_ = false;
+  follow(std::move(change));
+}
+
+void RouterKeeper::follow(RouterTable::Change change) {
+  if (table_.empty()) {
+    router_.remove();
+    probe_ = {};
+    is_open_ = false;
+    report_ = {.applied = table_.revision(), .used_ports = std::move(report_.used_ports)};
+    return;
+  }
+  change.whole = change.whole || !is_open_;
+  Result<void> changed = change_router(change);
+  if (!changed && !std::exchange(change.whole, true)) changed = change_router(change);
+  is_open_ = changed.has_value();
+  report_.failure = changed ? "" : changed.error().message;
+  if (changed) report_.applied = table_.revision();
+  if (changed) forget_flows(change.withdrawn);
+}
+
+Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
+  if (change.whole) {
+    TRY(router_.make(table_.terms().range, table_.own_router()));
+    store();
+    mtu_ = private_mtu(table_.own_endpoint().ip);
+    report_.router = table_.own_router();
+    TRY(tunnel_.public_key().map([&](std::string key) { report_.key = std::move(key); }));
+  }
+  // A new instance needs its route before any connection is led to it. But a tunnel that fails must
+  // not keep old rules in force.
+  const Result<void> routed = tunnel_.follow(table_, change);
+  TRY(router_.load(change.whole ? table_.whole_script() : change.script));
+  TRY(open_ports());
+  TRY(rename(change));
+  return routed;
+}
+
+Result<void> RouterKeeper::open_ports() {
+  Router::Ports ports{.of_daemons = table_.daemon_ports()};
+  for (const services::PublishedPort& one : table_.published()) {
+    if (std::ranges::binary_search(report_.used_ports, one.key())) continue;
+    (one.loopback ? ports.loopback : ports.open).insert(one.key());
+  }
+  return router_.set_ports(ports);
+}
+
+Result<void> RouterKeeper::rename(const RouterTable::Change& change) const {
+  if (!change.whole && change.renamed.empty()) return {};
+  std::map<std::string, std::vector<std::string>> names;
+  std::error_code error;
+  for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
+    const auto member = Membership::in(folder.path());
+    if (!member || member->router != router_.namespace_path()) continue;
+    if (!change.whole && !change.renamed.contains(member->space)) continue;
+    const auto [known, is_new] = names.try_emplace(member->space);
+    if (is_new) known->second = table_.names_in(member->space);
+    const Result<void> written = member->update_names(folder.path(), known->second);
+    if (!written && Membership::in(folder.path())) return written;  // Else it has just ended.
+  }
+  return {};
+}
+
+// A flow of UDP never ends, and would stay with its instance.
+void RouterKeeper::forget_flows(const std::set<Ip>& withdrawn) const {
+  if (withdrawn.empty()) return;
+  static_cast<void>(router_.inside().run([&] {
+    return run_tool({"conntrack", "-L", "-p", "udp", "--dst-nat"}).map([&](const std::string& all) {
+      for (const Ip ip : withdrawn) {
+        const std::string address = services::ip_text(ip);
+        if (all.find("src=" + address + " ") == std::string::npos) continue;
+        static_cast<void>(
+            run_tool({"conntrack", "-D", "-p", "udp", "--dst-nat", "--reply-src", address}));
+      }
+    });
+  }));
+}
+
+void RouterKeeper::set_used_ports(std::vector<std::uint32_t> keys) {
+  if (std::exchange(report_.used_ports, keys) != keys && is_open_)
+    is_open_ = open_ports().has_value();
+}
+
+void RouterKeeper::tend() {
+  if (table_.empty()) return;
+  is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check();
+  if (!is_open_) follow({});
+  report_.unreached = is_open_ ? probe_.next_round(router_, table_) : std::vector<Endpoint>();
+  store();
+}
+
+void RouterKeeper::store() {
+  if (is_stored_ || table_.empty()) return;
+  is_stored_ =
+      write_durably(router_.folder() + kRouterTableFile, to_bytes(table_.as_update())).has_value();
+}
+
+bool RouterKeeper::expects(Ip address) const {
+  return is_open_ && !table_.space_of(address).empty();
+}
+
+Result<void> RouterKeeper::admit(const std::string& folder, Ip address,
+                                 const std::string& hostname) const {
+  const Membership member{.router = router_.namespace_path(),
+                          .space = table_.space_of(address),
+                          .hostname = hostname,
+                          .address = address,
+                          .gateway = table_.terms().range.gateway(),
+                          .mtu = mtu_};
+  return member.store(folder, table_.names_in(member.space));
+}
+
+}  // namespace meseta::private_network

@@ -1,0 +1,52 @@
+// RouterKeeper makes a router, its tunnel and the names in its containers follow a RouterTable.
+//
+// After any failure it takes nothing for granted, and its next attempt applies the whole table.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "backends/linux/containers/private_network/membership.hpp"
+#include "backends/linux/containers/private_network/path_probe.hpp"
+#include "backends/linux/containers/private_network/tunnel.hpp"
+
+namespace meseta::private_network {
+
+class RouterKeeper {
+ public:
+  // It reads the table of an earlier process, but changes nothing: the router may be newer.
+  RouterKeeper(const std::string& work, std::uint16_t port);
+
+  void apply(std::span<const services::NetworkUpdate> updates);
+  // They are not published on this machine.
+  void set_used_ports(std::vector<std::uint32_t> keys);
+  // Repairs what others have broken, tests the paths, and stores the table. Every few seconds.
+  void tend();
+  void store();
+
+  [[nodiscard]] const services::NetworkReport& report() const { return report_; }
+  [[nodiscard]] bool is_slow() const { return tunnel_.is_in_user_space(); }
+  // Whether the router is ready for an instance with this address.
+  [[nodiscard]] bool expects(Ip address) const;
+  [[nodiscard]] Result<void> admit(const std::string& folder, Ip address,
+                                   const std::string& hostname) const;
+
+ private:
+  void follow(RouterTable::Change change);
+  [[nodiscard]] Result<void> change_router(const RouterTable::Change& change);
+  [[nodiscard]] Result<void> open_ports();
+  [[nodiscard]] Result<void> rename(const RouterTable::Change& change) const;
+  void forget_flows(const std::set<Ip>& withdrawn) const;
+
+  Router router_;
+  Tunnel tunnel_;
+  RouterTable table_;
+  PathProbe probe_;
+  services::NetworkReport report_;
+  std::uint32_t mtu_ = 0;
+  bool is_open_ = false;  // The router is complete, and has the ports of the table.
+  bool is_stored_ = true;
+};
+
+}  // namespace meseta::private_network

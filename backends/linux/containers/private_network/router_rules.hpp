@@ -1,0 +1,51 @@
+// RouterRules are a part of the table of nftables in a router.
+//
+//     an instance sends to   the address of a service  --> one of its instances that serve
+//                            an instance               --> passes if its namespace is allowed there
+//                            any other address         --> the machine, unless it is a daemon's
+//                            port
+//     the machine sends to   a published port          --> one of the instances that serve
+//
+// The routers of both ends check. They check each packet that is no reply, so a connection ends
+// with its permission.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "services/network_messages.hpp"
+
+namespace meseta::private_network {
+
+using services::Endpoint;
+using services::Ip;
+
+inline constexpr const char* kUplink = "up0";  // In the router.
+
+struct RouterRules {
+  // By set and key. The value is empty unless the set is a map.
+  std::map<std::pair<std::string, std::string>, std::string> elements;
+  std::map<std::string, std::string> chains;  // Each has one rule.
+
+  struct Context {
+    std::function<std::uint32_t(const std::string&)> number_of;  // Of a namespace, from 1.
+    const std::set<std::uint64_t>& own_agents;
+  };
+  [[nodiscard]] static RouterRules of(const services::NetworkEntry& entry, const Context& context);
+  [[nodiscard]] static RouterRules closing(const std::set<Endpoint>& daemons);
+
+  void add(RouterRules other);
+};
+
+// Replaces the table by one that has no parts. `own`: the address of the router.
+[[nodiscard]] std::string empty_table_script(const services::IpRange& range, Ip own);
+[[nodiscard]] std::string change_script(const RouterRules& before, const RouterRules& after);
+
+// `6 . 80`, as sets of nftables have a port with its protocol.
+[[nodiscard]] std::string port_element(std::uint32_t key);
+
+}  // namespace meseta::private_network

@@ -1,0 +1,78 @@
+// RouterTable is the private network as one agent knows it. It says what an update changes in the
+// router, at a cost that depends on the changed entries. It does no I/O.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "backends/linux/containers/private_network/router_rules.hpp"
+
+namespace meseta::private_network {
+
+class RouterTable {
+ public:
+  struct Change {
+    bool whole = false;  // Nothing that the router has counts, and the rest here does not either.
+    std::string script;  // For nft.
+    bool all_peers = false;
+    std::set<Endpoint> peers;       // They have other addresses.
+    std::set<std::string> renamed;  // Namespaces whose instances see other names.
+    std::set<Ip> withdrawn;         // They serve no more.
+  };
+  struct Peer {
+    services::NetworkPeer known;
+    std::set<Ip> addresses;  // Of its router and its instances.
+  };
+
+  // Adds to `change`.
+  void apply(const services::NetworkUpdate& update, Change& change);
+  [[nodiscard]] std::string whole_script();
+  // It gives this table if it is applied to a new one.
+  [[nodiscard]] services::NetworkUpdate as_update() const;
+
+  [[nodiscard]] bool empty() const { return entries_.empty(); }
+  [[nodiscard]] std::uint64_t revision() const { return revision_; }
+  [[nodiscard]] const services::NetworkTerms& terms() const { return terms_; }
+  [[nodiscard]] Endpoint own_endpoint() const { return own_; }
+  [[nodiscard]] Ip own_router() const;
+  // The others that have a router.
+  [[nodiscard]] const std::map<Endpoint, Peer>& peers() const { return others_; }
+  // Those with which an instance here or a published port can exchange packets.
+  [[nodiscard]] std::vector<const Peer*> used_peers() const;
+  [[nodiscard]] std::vector<services::PublishedPort> published() const;
+  [[nodiscard]] std::set<std::uint16_t> daemon_ports() const;
+
+  // The namespace of an instance of this agent. Empty: it has none with this address.
+  [[nodiscard]] std::string space_of(Ip address) const;
+  // Lines of /etc/hosts, without their ends.
+  [[nodiscard]] std::vector<std::string> names_in(const std::string& space) const;
+
+ private:
+  using Entry = services::NetworkEntry;
+
+  void apply_whole(const services::NetworkUpdate& update);
+  void apply_peers(const services::NetworkUpdate& update, Change& change);
+  void replace(const std::string& key, const Entry* entry, Change& change);
+  void place(const Entry& entry, bool present, Change& change);
+  void place_all();
+  [[nodiscard]] RouterRules rules_of(const Entry& entry);
+  [[nodiscard]] std::set<Endpoint> daemons() const;
+
+  std::uint64_t revision_ = 0;
+  services::NetworkTerms terms_;
+  Endpoint own_;
+  std::vector<Endpoint> masters_;
+  std::map<std::string, Entry> entries_;
+  std::map<Endpoint, services::NetworkPeer> known_;
+  // These follow from the above.
+  std::map<std::uint64_t, Endpoint> of_agents_;
+  std::set<std::uint64_t> own_agents_;
+  std::map<Endpoint, Peer> others_;
+  std::map<Ip, std::string> own_members_;
+  std::set<std::string> publishers_;              // Keys of entries.
+  std::map<std::string, std::uint32_t> numbers_;  // Of namespaces, since the latest whole script.
+};
+
+}  // namespace meseta::private_network

@@ -1,0 +1,205 @@
+#include "backends/linux/containers/private_network/tunnel.hpp"
+
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+
+#include "backends/linux/io/os/durable_file.hpp"
+#include "backends/linux/io/os/programs.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/event/fields.hpp"
+#include "text/base64.hpp"
+
+namespace meseta::private_network {
+
+namespace {
+
+constexpr const char* kTunnelKeyFile = "/key";
+constexpr std::size_t kTunnelKeyBytes = 32;
+
+bool is_vxlan(const RouterTable& table) {
+  return table.terms().tunnel == services::NetworkTerms::Tunnel::Vxlan;
+}
+
+netlink::Mac mac_of_peer(const Endpoint& endpoint) {
+  const std::uint64_t bits = digest_of(endpoint).low();
+  netlink::Mac mac{2};  // For one receiver, and not given by a maker.
+  for (std::size_t i = 1; i < mac.size(); ++i) mac.at(i) = static_cast<std::uint8_t>(bits >> 8 * i);
+  return mac;
+}
+
+std::string wireguard_section(const RouterTable::Peer& peer) {
+  if (peer.known.key.empty()) return "";
+  std::string text =
+      "[Peer]\nPublicKey=" + peer.known.key + "\nEndpoint=" + peer.known.endpoint.text() + "\n";
+  for (const Ip ip : peer.addresses) text += "AllowedIPs=" + services::ip_text(ip) + "/32\n";
+  return text;
+}
+
+}  // namespace
+
+// No more than Ethernet has: other machines may lack larger frames.
+std::uint32_t private_mtu(Ip machine) {
+  constexpr std::uint32_t kEthernet = 1'500;
+  constexpr std::uint32_t kHeaders = 80;
+  constexpr std::uint32_t kLinkMin = 656;
+  auto socket = netlink::Socket::open();
+  if (!socket) return kEthernet - kHeaders;
+  int default_link = 0;
+  for (const auto& route : netlink::routes(*socket).value_or(std::vector<netlink::Route>())) {
+    if (route.to.prefix == 0) default_link = route.link;
+  }
+  std::uint32_t mtu = kEthernet;
+  for (const auto& link : netlink::links(*socket).value_or(std::vector<netlink::Link>())) {
+    if (link.mtu >= mtu || link.mtu < kLinkMin) continue;
+    const auto own = netlink::addresses(*socket, link).value_or(std::vector<netlink::Address>());
+    if (link.index == default_link || std::ranges::count(own, machine, &netlink::Address::ip) > 0)
+      mtu = link.mtu;
+  }
+  return mtu - kHeaders;
+}
+
+Result<std::string> Tunnel::public_key() const {
+  const std::string file = router_.folder() + kTunnelKeyFile;
+  std::string secret = from_base64(read_file(file).value_or("")).value_or("");
+  if (secret.size() != kTunnelKeyBytes) {
+    secret.assign(kTunnelKeyBytes, '\0');
+    CHECK(RAND_bytes(reinterpret_cast<unsigned char*>(secret.data()), kTunnelKeyBytes) == 1);
+    TRY(write_durably(file, to_base64(secret)));
+  }
+  const std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(
+      EVP_PKEY_new_raw_private_key(EVP_PKEY_X25519, nullptr,
+                                   reinterpret_cast<const unsigned char*>(secret.data()),
+                                   secret.size()),
+      EVP_PKEY_free);
+  std::string bytes(kTunnelKeyBytes, '\0');
+  std::size_t size = bytes.size();
+  if (!key || EVP_PKEY_get_raw_public_key(key.get(), reinterpret_cast<unsigned char*>(bytes.data()),
+                                          &size) != 1) {
+    return refuse("OpenSSL has no X25519");
+  }
+  return to_base64(bytes);
+}
+
+Result<void> Tunnel::make_link(const RouterTable& table, const std::string& name) const {
+  auto machine = netlink::Socket::open();
+  TRY(machine);
+  TRY(remove_link_named(*machine, name));
+  if (is_vxlan(table)) {
+    TRY(netlink::add_vxlan(*machine, name, port_));
+  } else {
+    const auto in_kernel = netlink::add_wireguard(*machine, name);
+    TRY(in_kernel);
+    if (!*in_kernel && system_program("wireguard-go").empty())
+      return refuse("the kernel has no WireGuard; install wireguard-go, or use VXLAN");
+    if (!*in_kernel) TRY(run_tool({"wireguard-go", name}));
+  }
+  const auto link = netlink::get_link(*machine, name);
+  TRY(link);
+  TRY(netlink::change_link(*machine, *link, {.mtu = private_mtu(table.own_endpoint().ip)}));
+  return netlink::change_link(*machine, *link, {.to_namespace = router_.inside().descriptor()});
+}
+
+Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterTable& table) {
+  const std::string name = (is_vxlan(table) ? "mv" : "mw") + router_.id();
+  TRY(remove_link_named(inside, (is_vxlan(table) ? "mw" : "mv") + router_.id()));
+  if (!is_vxlan(table) && system_program("wg").empty())
+    return refuse("several machines need the program wg; install wireguard-tools");
+  if (!netlink::get_link(inside, name)) TRY(make_link(table, name));
+  auto link = netlink::get_link(inside, name);
+  TRY(link);
+  const netlink::Mac mac = mac_of_peer(table.own_endpoint());
+  if (is_vxlan(table) && link->mac != mac) TRY(netlink::change_link(inside, *link, {.mac = mac}));
+  TRY(netlink::change_link(inside, *link, {.up = true}));
+  const services::IpRange& range = table.terms().range;
+  TRY(netlink::add_route(
+      inside, {.to = {range.first, static_cast<int>(range.prefix)}, .link = link->index}));
+  name_ = name;
+  return link;
+}
+
+Result<void> Tunnel::configure_wireguard(const RouterTable& table,
+                                         const std::set<Endpoint>* only) const {
+  std::string text;
+  if (only == nullptr) {
+    text = "[Interface]\nPrivateKey=" + read_file(router_.folder() + kTunnelKeyFile).value_or("") +
+           "\nListenPort=" + std::to_string(port_) + "\n";
+    for (const auto& [endpoint, peer] : table.peers()) text += wireguard_section(peer);
+  } else {
+    for (const Endpoint& endpoint : *only) text += wireguard_section(table.peers().at(endpoint));
+  }
+  if (text.empty()) return {};
+  TRY(router_.inside().run([&] {
+    return run_tool({"wg", only == nullptr ? "syncconf" : "addconf", name_, "/dev/stdin"}, text);
+  }));
+  return {};
+}
+
+Result<void> Tunnel::configure_vxlan(netlink::Socket& inside, const netlink::Link& link,
+                                     const RouterTable& table, const std::set<Endpoint>* only) {
+  std::set<Ip> gone;
+  std::vector<const RouterTable::Peer*> changed;
+  if (only == nullptr) {
+    const auto present = netlink::neighbours(inside, link);
+    TRY(present);
+    for (const netlink::Neighbour& one : *present) gone.insert(one.ip);
+    neighbours_.clear();
+    for (const auto& [endpoint, peer] : table.peers()) {
+      TRY(netlink::add_vxlan_peer(inside, link, {endpoint.ip, mac_of_peer(endpoint)},
+                                  endpoint.port));
+      changed.push_back(&peer);
+    }
+  } else {
+    for (const Endpoint& endpoint : *only) {
+      gone.insert(neighbours_[endpoint].begin(), neighbours_[endpoint].end());
+      changed.push_back(&table.peers().at(endpoint));
+    }
+  }
+  for (const RouterTable::Peer* const peer : changed) {
+    const Endpoint& endpoint = peer->known.endpoint;
+    const std::set<Ip> before = std::exchange(neighbours_[endpoint], peer->addresses);
+    for (const Ip ip : peer->addresses) {
+      gone.erase(ip);
+      if (!before.contains(ip))
+        TRY(netlink::add_neighbour(inside, link, {ip, mac_of_peer(endpoint)}));
+    }
+  }
+  for (const Ip ip : gone) TRY(netlink::remove_neighbour(inside, link, ip));
+  return {};
+}
+
+Result<void> Tunnel::follow(const RouterTable& table, const RouterTable::Change& change) {
+  const bool all = change.whole || change.all_peers;
+  if (!all && change.peers.empty()) return {};
+  auto inside = router_.inside().run([] { return netlink::Socket::open(); });
+  TRY(inside);
+  if (table.peers().empty()) {
+    name_.clear();
+    for (const char* const kind : {"mw", "mv"})
+      TRY(remove_link_named(*inside, kind + router_.id()));
+    return {};
+  }
+  const auto link = all ? ensure_link(*inside, table) : netlink::get_link(*inside, name_);
+  TRY(link);
+  const std::set<Endpoint>* const only = all ? nullptr : &change.peers;
+  return is_vxlan(table) ? configure_vxlan(*inside, *link, table, only)
+                         : configure_wireguard(table, only);
+}
+
+Result<void> Tunnel::check() const {
+  if (name_.empty()) return {};
+  auto inside = router_.inside().run([] { return netlink::Socket::open(); });
+  TRY(inside);
+  TRY(netlink::get_link(*inside, name_));
+  return {};
+}
+
+bool Tunnel::is_in_user_space() const {
+  return !name_.empty() && access(("/var/run/wireguard/" + name_ + ".sock").c_str(), F_OK) == 0;
+}
+
+}  // namespace meseta::private_network

@@ -1,0 +1,15 @@
+// used_ports() are those that a published port would take from a program of the machine.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "engine/resources/ranges.hpp"
+
+namespace meseta::private_network {
+
+// As PublishedPort::key(), sorted. Without those in `offered`, which come and go with tasks, and
+// without the ports that the kernel picks for clients of UDP.
+[[nodiscard]] std::vector<std::uint32_t> used_ports(const std::vector<Range>& offered);
+
+}  // namespace meseta::private_network

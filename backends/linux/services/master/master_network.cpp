@@ -1,0 +1,222 @@
+#include "backends/linux/services/master/master_network.hpp"
+
+#include <netdb.h>
+#include <netinet/in.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "api/framework_codec.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kNetworkTick = seconds(1);
+constexpr Duration kRegistrationPoll = milliseconds(50);
+// The agents of the leader before route by its tables until they have come.
+constexpr Duration kRoutersWait = seconds(10);
+
+// It waits for name servers.
+std::vector<services::Endpoint> endpoints_of(const std::vector<std::string>& addresses) {
+  std::set<services::Endpoint> all;
+  for (const std::string& address : addresses) {
+    const std::size_t colon = address.rfind(':');
+    const auto port = static_cast<std::uint16_t>(std::atoi(address.c_str() + colon + 1));
+    all.insert({0, port});  // Each agent closes the port on its own machine in any case.
+    const addrinfo wanted{.ai_family = AF_INET, .ai_socktype = SOCK_STREAM};
+    addrinfo* found = nullptr;
+    if (getaddrinfo(address.substr(0, colon).c_str(), nullptr, &wanted, &found) != 0) continue;
+    for (const addrinfo* one = found; one != nullptr; one = one->ai_next)
+      all.insert({ntohl(reinterpret_cast<sockaddr_in*>(one->ai_addr)->sin_addr.s_addr), port});
+    freeaddrinfo(found);
+  }
+  return {all.begin(), all.end()};
+}
+
+std::string obstacle_in(const services::NetworkReport& report, const AgentInfo& agent) {
+  std::string why = report.obstacle.empty() ? report.failure : report.obstacle;
+  if (why.empty() && services::ip_in(agent.ip.view()) == 0) why = "its agent has no IPv4 address";
+  return why.empty() ? "" : "has no private network (" + why + ")";
+}
+
+}  // namespace
+
+MasterNetwork::MasterNetwork(Options options) : options_(std::move(options)) {
+  options_.reactor.after(kNetworkTick, [this] { tick(); });
+}
+
+void MasterNetwork::hear(Channel channel, std::string_view report) {
+  auto read = services::read_network_report(report);
+  if (!read || channel.nodes.empty()) return;
+  const Link link = channel.nodes.front().value;
+  Process& process = processes_[link];
+  if (process.channel.session != channel.session) drop(link, process);
+  process.channel = std::move(channel);
+  process.report = *std::move(read);
+  untold_.insert(link);
+  flush_soon();
+}
+
+void MasterNetwork::begin() {
+  tables_.emplace(options_.terms, now());
+  awaits_agents_until_ = now() + kRoutersWait;
+  for (const auto& [link, process] : processes_) untold_.insert(link);
+  flush_soon();
+}
+
+void MasterNetwork::end() {
+  for (auto& [link, process] : processes_) drop(link, process);
+  tables_.reset();
+  follows_ = false;
+  spaces_.clear();
+  kept_.clear();
+  news_ = {};
+  problems_.clear();
+  daemons_.clear();
+}
+
+void MasterNetwork::follow(const NamespaceViews& changed) {
+  if (!tables_) return;
+  for (const auto& [name, view] : changed) {
+    auto before = std::move(spaces_[name]);
+    spaces_.erase(name);
+    kept_.erase(name);
+    if (view && !view->whole) kept_.insert(name);
+    for (std::size_t i = 0; view && view->whole && i < view->services.size(); ++i) {
+      const services::NetworkTables::Entry& entry = view->services[i]->network;
+      if (!entry) continue;
+      auto known = before.extract(entry->service);
+      if (!known || known.mapped() != entry) tables_->put(entry);
+      spaces_[name][entry->service] = entry;
+    }
+    for (const auto& [service, entry] : before) tables_->remove(entry->key());
+  }
+  tables_->keep(kept_);
+  if (!std::exchange(follows_, true) && spaces_.empty()) awaits_agents_until_ = {};
+  flush();
+}
+
+std::vector<const AgentRecord*> MasterNetwork::agents_of(const Process& process) const {
+  std::vector<const AgentRecord*> all;
+  const auto& table = options_.master.agents();
+  for (const NodeId node : process.channel.nodes) {
+    const Slot* const slot = table.by_node.find(node);
+    if (slot != nullptr && table[*slot].state == AgentState::Registered)
+      all.push_back(&table[*slot]);
+  }
+  return all;
+}
+
+void MasterNetwork::note_ports(Link link, Process& process, std::vector<std::uint32_t> ports) {
+  if (ports == process.used_ports) return;
+  const std::vector<std::uint32_t> before = std::exchange(process.used_ports, std::move(ports));
+  for (const std::uint32_t port : before) port_users_[port].erase(link);
+  for (const std::uint32_t port : process.used_ports) {
+    port_users_[port].insert(link);
+    news_.used_ports[port] = process.hostname;
+  }
+  for (const std::uint32_t port : before) {
+    const std::set<Link>& users = port_users_[port];
+    news_.used_ports[port] = users.empty() ? "" : processes_.at(*users.begin()).hostname;
+    if (users.empty()) port_users_.erase(port);
+  }
+}
+
+// An agent reports before it has registered, and gets its id later.
+void MasterNetwork::tell(Link link, Process& process) {
+  const std::vector<const AgentRecord*> agents = agents_of(process);
+  if (agents.size() < process.channel.nodes.size() && process.channel.is_open())
+    untold_.insert(link);
+  if (agents.empty()) return;
+  const AgentInfo& info = *agents.front()->info;
+  process.hostname = info.hostname.str();
+  services::NetworkTables::Sender sender{
+      .link = link,
+      .hostname = process.hostname,
+      .endpoint = {services::ip_in(info.ip.view()),
+                   static_cast<std::uint16_t>(std::atoi(info.port.str().c_str()))}};
+  const std::string obstacle = obstacle_in(process.report, info);
+  for (const AgentRecord* const agent : agents) {
+    const std::string id = to_string(agent->id);
+    sender.agents.push_back(api::FrameworkCodec::agent_id_of(id).word());
+    news_.obstacles[id] = obstacle;
+  }
+  if (sender.endpoint.ip == 0) return;
+  tables_->hear(sender, process.report);
+  note_ports(link, process, process.report.used_ports);
+}
+
+void MasterNetwork::drop(Link link, Process& process) {
+  if (tables_) tables_->lose(link, now());
+  note_ports(link, process, {});
+}
+
+void MasterNetwork::flush_soon() {
+  if (!std::exchange(flushing_, true)) {
+    options_.reactor.after(milliseconds(2), [this] {
+      flushing_ = false;
+      flush();
+    });
+  }
+}
+
+void MasterNetwork::flush() {
+  if (!tables_) return;
+  for (const Link link : std::exchange(untold_, {})) {
+    if (const auto process = processes_.find(link); process != processes_.end())
+      tell(link, process->second);
+  }
+  if (!untold_.empty() && !std::exchange(flushing_, true)) {
+    options_.reactor.after(kRegistrationPoll, [this] {
+      flushing_ = false;
+      flush();
+    });
+  }
+  if (!follows_) return;
+  if (!spaces_.empty()) look_up_daemons();
+  for (const services::NetworkTables::Delivery& delivery : tables_->take_updates(now())) {
+    const std::string bytes = to_bytes(delivery.update);
+    for (const Link link : delivery.links) processes_.at(link).channel.send(bytes);
+  }
+  const bool has_all =
+      options_.master.agents_reached() >= options_.master.registry().agents().size();
+  if (now() < awaits_agents_until_ && !(has_all && untold_.empty())) return;
+  const std::size_t known = news_.routed.size();
+  for (auto& entry : tables_->take_routed(now())) news_.routed.push_back(std::move(entry));
+  if (news_.routed.size() > known && hurry_) hurry_();
+}
+
+void MasterNetwork::look_up_daemons() {
+  std::vector<std::string> addresses = options_.daemons();
+  if (std::exchange(daemons_, addresses) == addresses) return;
+  const auto found = std::make_shared<std::vector<services::Endpoint>>();
+  options_.reactor.run_in_background(
+      Reactor::BackgroundQueue::DiskUsage, [found, addresses] { *found = endpoints_of(addresses); },
+      [this, found, addresses] {
+        if (!tables_ || daemons_ != addresses) return;
+        tables_->set_masters(std::move(*found));
+        flush();
+      });
+}
+
+void MasterNetwork::tick() {
+  options_.reactor.after(kNetworkTick, [this] { tick(); });
+  for (auto next = processes_.begin(); next != processes_.end();) {
+    auto& [link, process] = *next;
+    if (process.channel.is_open()) {
+      ++next;
+      continue;
+    }
+    drop(link, process);
+    next = processes_.erase(next);
+  }
+  flush();
+  if (!tables_ || spaces_.empty()) return;
+  if (auto found = tables_->problems(now()); found != problems_) news_.problems = problems_ = found;
+}
+
+NetworkNews MasterNetwork::take_news() { return std::exchange(news_, {}); }
+
+}  // namespace meseta

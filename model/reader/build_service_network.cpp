@@ -1,0 +1,102 @@
+#include "model/reader/build_service_network.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/build_service_parts.hpp"
+#include "services/network_messages.hpp"
+
+namespace meseta {
+
+namespace {
+
+std::vector<services::PublishedPort> build_published(const scenario::ServiceOrJob& from,
+                                                     const Building& building) {
+  std::vector<services::PublishedPort> made;
+  std::set<std::uint32_t> keys;
+  for (const scenario::Publish& one : from.publish()) {
+    made.push_back({.port = static_cast<std::uint16_t>(one.port()),
+                    .to = static_cast<std::uint16_t>(one.to() == 0 ? one.port() : one.to()),
+                    .udp = one.protocol() == scenario::Port::UDP,
+                    .loopback = one.loopback(),
+                    .keeps_client = one.keep_client_address()});
+    if (keys.insert(made.back().key()).second) continue;
+    building.refuse(one, "port",
+                    "the port " + services::port_text(made.back().key()) +
+                        " is published twice; expected each port once");
+  }
+  return made;
+}
+
+// Only the one that is checked, as a change of the ports replaces the instances.
+void add_checked_port(const scenario::ServiceOrJob& from, const Building& building,
+                      services::ServiceSpec& spec) {
+  const CheckKind kind = spec.task.health.kind;
+  if (!from.ports().empty() || (kind != CheckKind::Http && kind != CheckKind::Tcp)) return;
+  for (const services::PublishedPort& one : spec.terms.published) {
+    const std::string& named = from.health().port();
+    if (!one.udp && (named.empty() || named == std::to_string(one.to)))
+      return spec.task.private_ports.push_back({.inner = one.to, .host = one.to});
+  }
+  building.refuse(from.health(), "port",
+                  "the service has no such TCP port to check; expected it in ports or publish");
+}
+
+void build_private_ports(const scenario::ServiceOrJob& from, const Building& building,
+                         services::ServiceSpec& spec) {
+  for (const scenario::Port& port : from.ports()) {
+    if (port.host() != 0) {
+      building.refuse(port, "host",
+                      "ports opens no port of an agent in the private network; expected "
+                      "publish: [\"" +
+                          std::to_string(port.host()) + ":" + std::to_string(port.port()) + "\"]");
+    } else if (port.port() == 0) {
+      building.refuse(port, "port", "in the private network a port needs its number, such as 80");
+    }
+  }
+  spec.task.private_ports = std::exchange(spec.task.ports, {});
+  for (services::Port& port : spec.task.private_ports) port.host = port.inner;
+  add_checked_port(from, building, spec);
+}
+
+}  // namespace
+
+void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
+                           const Building& building, services::ServiceSpec& spec) {
+  spec.task.private_network = is_private && from.network() != "host";
+  if (!spec.task.private_network) {
+    for (const std::string key : {"publish", "aliases", "allow"}) {
+      if (!building.places.given(from, key)) continue;
+      building.refuse(from, key,
+                      key + " is for the private network; expected " +
+                          (is_private ? "no network: host" : "private_network: true in the file"));
+    }
+    return;
+  }
+  if (!from.network().empty()) {
+    building.refuse(from, "network",
+                    "network is " + quote_input(from.network()) +
+                        " in a file with private_network; expected host, or no network");
+  }
+  for (int i = 0; i < from.aliases_size(); ++i) {
+    if (services::is_network_name(from.aliases(i)) && services::ip_in(from.aliases(i)) == 0)
+      continue;
+    building.findings.refuse(building.places.of_item(from, "aliases", i),
+                             "the alias is " + quote_input(from.aliases(i)) +
+                                 "; expected a name of at most 189 letters, digits and -._");
+  }
+  for (int i = 0; i < from.allow_size(); ++i) {
+    if (is_label(from.allow(i))) continue;
+    building.findings.refuse(
+        building.places.of_item(from, "allow", i),
+        quote_input(from.allow(i)) + " cannot be a namespace; expected a name such as blog");
+  }
+  spec.terms.aliases = sorted_names(from.aliases());
+  spec.terms.allowed = sorted_names(from.allow());
+  spec.terms.published = build_published(from, building);
+  build_private_ports(from, building, spec);
+}
+
+}  // namespace meseta

@@ -1,0 +1,145 @@
+"""Three machines with a private network, over both tunnels: names and published ports under load, while things change and fail."""
+
+import contextlib
+import json
+import os
+import signal
+import threading
+import time
+import unittest
+import urllib.request
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from joined import Host, JoinedCase, service
+from own_network import shell
+from routed_machines import Machine, become_router, drop_no_packets
+from two_computers import need
+from waiting import wait_until
+
+SERVE = 'echo {0} > index.html; mkdir cgi-bin; printf "#!/bin/sh\\necho; echo \\$REMOTE_ADDR" > cgi-bin/peer; chmod +x cgi-bin/peer; ' \
+        'exec busybox httpd -f -p 0.0.0.0:80'
+ASK = "while :; do busybox timeout 5 busybox wget -q -O- http://web/ 2>&1 || echo failed; sleep 0.05; done"
+
+
+def setUpModule() -> None:
+    need("wg", "wireguard-go", "conntrack", "iptables", "busybox")
+    become_router()
+
+
+def web(text: str, **more: object) -> dict[str, object]:
+    return service(command=SERVE.format(text), **{"instances": 2, "spread": "hostname", "publish": ["8080:80"], "stop_grace": "300ms",
+                                                  "health": {"tcp": True, "interval": "200ms"}, **more})
+
+
+def fetch(host: Host, port: int = 8080, path: str = "") -> str:
+    try:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{host.ip}:{port}/{path}", timeout=5) as answer:
+            return str(answer.read().decode().strip())
+    except OSError as error:
+        return f"failed: {error}"
+
+
+def agent_pid(host: Host) -> int:
+    return int(shell(f"pgrep -f '[ ]agent .*{host.folder}'"))
+
+
+class ThreeMachines(JoinedCase):
+    def start(self, tunnel: str) -> None:
+        self.hosts = [self.host(name, network=Machine()) for name in ("first", "second", "third")]
+        self.first = self.hosts[0]
+        token = self.first.init()[0]
+        self.first.stop()
+        with (self.first.folder / "master/master.yaml").open("a", encoding="utf-8") as settings:
+            settings.write(f"private_network_tunnel: {tunnel}\n")
+        self.first.start("init")
+        for host in self.hosts[1:]:
+            host.start("join", token)
+
+    def up(self, *services: dict[str, object]) -> None:
+        self.first.run("up", self.first.file({"namespace": "shop", "private_network": True, "services": services}))
+
+    def listed(self) -> Any:
+        return json.loads(self.first.run("ps", "-n", "shop", "--json"))
+
+    def said(self) -> list[str]:
+        return [line.split(" | ")[1] for line in self.first.run("logs", "-n", "shop", "client").splitlines()]
+
+    def await_more(self, text: str) -> None:
+        before = self.said().count(text)
+        wait_until(lambda: self.said().count(text) > before + 10)
+
+    @contextlib.contextmanager
+    def load(self) -> Iterator[list[str]]:
+        """The answers at the published port of each machine."""
+        answers: list[str] = []
+        ending = threading.Event()
+
+        def ask() -> None:
+            while not ending.wait(0.02):
+                answers.extend(fetch(host) for host in self.hosts)
+
+        thread = threading.Thread(target=ask)
+        thread.start()
+        try:
+            yield answers
+        finally:
+            ending.set()
+            thread.join()
+
+    def assert_nothing_is_left(self) -> None:
+        self.first.run("down", "-n", "shop", "--yes")
+        wait_until(lambda: not list(Path("/run/meseta/routers").iterdir()))
+        for host in self.hosts:
+            assert host.network
+            with host.network.entered():
+                self.assertNotIn("meseta", shell("ip link; ip route; nft list ruleset; iptables -S"))
+
+    def test_no_request_fails_while_instances_move_and_daemons_die(self) -> None:
+        self.start("wireguard")
+        client = service("client", command=ASK, depends_on=["web"])
+        self.up(web("one"), client)
+        with self.load() as answers:
+            self.up(web("two"), client)
+            self.first.run("scale", "-n", "shop", "web=3")
+            self.first.run("drain", "third")
+            self.first.run("scale", "-n", "shop", "web=2")
+            for host in self.hosts[1::-1]:  # The second has the only master.
+                os.kill(agent_pid(host), signal.SIGKILL)
+                host.stop(signal.SIGKILL)
+                time.sleep(0.5)
+                host.start("init" if host is self.first else "join")
+                self.await_more("two")
+        self.assertEqual(set(answers), {"one", "two"})
+        self.assertLessEqual(set(self.said()), {"one", "two"})
+        self.assert_nothing_is_left()
+
+    def test_ports_and_paths_with_firewalls(self) -> None:
+        self.start("vxlan")
+        second = self.hosts[1]
+        assert second.network
+        second.network.run("iptables -P FORWARD DROP")
+        self.up(web("one", instances=3, publish=["8080:80", "127.0.0.1:8081:80", {"port": 8082, "to": 80, "keep_client_address": True}]))
+        self.assertEqual([fetch(host) for host in self.hosts], ["one"] * 3)
+        self.assertRegex(fetch(second, 8080, "cgi-bin/peer"), r"^10\.223\.")
+        self.assertEqual(fetch(second, 8082, "cgi-bin/peer"), second.ip[:-1] + "1")
+        self.assertIn("refused", fetch(second, 8081))
+        with second.network.entered():
+            self.assertEqual(shell("busybox wget -q -O- http://127.0.0.1:8081/"), "one\n")
+        second.network.run("nft flush ruleset; iptables -P FORWARD DROP")
+        wait_until(lambda: fetch(second) == "one")
+        for port, why in ((5051, "5051"), (31000, "31000"), (8080, "shop")):
+            other = {"namespace": "blog", "private_network": True, "services": [web("x", publish=[f"{port}:80"])]}
+            self.assertIn(why, self.first.refusal("up", self.first.file(other)))
+
+        self.addCleanup(drop_no_packets)
+        shell(f"nft add rule ip faults between ip daddr {second.ip} meta l4proto udp meta length gt 1000 drop")
+        wait_until(lambda: "does not carry packets of full size" in self.first.attempt("doctor").stdout)
+        shell("nft flush chain ip faults between")
+        wait_until(lambda: not self.listed().get("problems"))
+        self.assert_nothing_is_left()
+
+
+if __name__ == "__main__":
+    unittest.main()
