@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdlib>
 #include <limits>
 
+#include "api/container_labels.hpp"
 #include "api/group_container.hpp"
 #include "api/json/json.hpp"
 #include "engine/base/try.hpp"
@@ -195,6 +197,20 @@ bool is_confined(const mesos::v1::Labels& labels) {
   });
 }
 
+void read_container_label(const std::string& key, const std::string& value, Container& to) {
+  if (key == kIgnoreImageUserLabel) to.ignores_image_user = value == "true";
+  if (key == kPrivateAddressLabel) to.private_address = value;
+  if (key == kMountLabel) to.mounts.push_back(value);
+  if (key == kWorkingFolderLabel) to.working_folder = value;
+  if (key == kImageUserLabel) to.image_user = value;
+  if (key == kReadOnlyLabel) to.read_only = value == "true";
+  if (key == kCapabilityLabel) to.added_capabilities.push_back(value);
+  if (key != kTmpfsLabel) return;
+  const std::size_t colon = value.find(':');
+  to.tmpfs.emplace_back(value.substr(0, colon),
+                        std::strtoull(value.c_str() + (colon + 1), nullptr, 10) << 20U);
+}
+
 // The label is appended as a second message, because protobuf merges concatenated messages.
 template <class Info>
 Text with_confined_label(const Text& payload) {
@@ -258,11 +274,8 @@ Container container_of(const TaskInfo& task, const Container& defaults) {
       inherit(container_in(executor.container()), info.has_container(), container);
     }
   }
-  for (const mesos::v1::Label& label : info.labels().labels()) {
-    if (label.key() == kIgnoreImageUserLabel)
-      container.ignores_image_user = label.value() == "true";
-    if (label.key() == kPrivateAddressLabel) container.private_address = label.value();
-  }
+  for (const mesos::v1::Label& label : info.labels().labels())
+    read_container_label(label.key(), label.value(), container);
   container.confined = is_confined(info.labels());
   container.cpus_max = limit_on(info, "cpus");
   container.mem_max = limit_on(info, "mem");

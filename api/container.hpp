@@ -119,6 +119,13 @@ struct Container {
   std::string executor_hostname;
   bool confined = false;
   std::string private_address;  // Empty: it is not in the private network.
+  // See container_labels.hpp.
+  std::vector<std::string> mounts;
+  std::string working_folder;
+  std::string image_user;
+  bool read_only = false;
+  std::vector<std::pair<std::string, std::uint64_t>> tmpfs;  // With their bytes.
+  std::vector<std::string> added_capabilities;
 };
 
 // These add kConfinedLabel.

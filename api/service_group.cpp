@@ -53,15 +53,20 @@ void become_companion(const services::Companion& one, services::TaskSpec& task,
   task.command = one.command;
   task.arguments.clear();
   task.health = {};
+  task.container.entrypoint.clear();
+  task.container.megabytes_max = 0;
   instance.port_closed = false;
   if (!one.image.empty() && one.image != task.image) {
     task.image = one.image;
+    task.container.folder.clear();
+    task.container.user.clear();
     instance.digest.clear();
     instance.pulls = false;
     instance.image_user = task.user.empty();
   }
   if (!one.user.empty()) {
     task.user = one.user;
+    task.container.user.clear();
     instance.image_user = false;
   }
   for (const services::NamedText& own : one.environment) {

@@ -6,6 +6,7 @@
 
 #include "api/container.hpp"
 #include "api/refill.hpp"
+#include "api/service_container.hpp"
 #include "mesos/v1/mesos.pb.h"
 #include "services/ip_range.hpp"
 #include "services/offer_share.hpp"
@@ -254,6 +255,7 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   info.set_name(service);
   writer.write_command(service, job, *info.mutable_command());
   if (writer.needs_container()) writer.write_container(service, *info.mutable_container());
+  if (!task.container.empty()) write_container_settings(task.container, info);
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
   if (instance.port_closed) {
     info.mutable_check()->set_type(mesos::v1::CheckInfo::TCP);

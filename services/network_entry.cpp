@@ -60,7 +60,13 @@ std::optional<NetworkEntry> network_entry_of(const std::string& space, const Ser
 Result<void> check_private_network(const State& state) {
   TRY(check_network_names(state));
   std::map<std::uint32_t, const Service*> publishers;
+  std::size_t indexes = 0;  // They keep their addresses, which all namespaces take from one range.
   for (const Service& service : state.services) {
+    const bool has_indexes = service.has_data() && service.target.task.private_network;
+    indexes += std::max<std::size_t>(service.index_addresses.size(),
+                                     has_indexes ? service.terms.instances : 0);
+    if (indexes > kInstancesMax)
+      return refuse("services with data have had over 10000 instances; remove one with its data");
     if (service.removed) continue;
     for (const PublishedPort& port : service.terms.published) {
       const Service* const other = publishers.try_emplace(port.key(), &service).first->second;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "engine/resources/priority.hpp"
+#include "services/container_settings.hpp"
 #include "services/task_parts.hpp"
 
 namespace meseta::services {
@@ -51,6 +52,7 @@ struct TaskSpec {
   std::vector<std::string> arguments;  // A command as a list, for which no shell is needed.
   bool private_network = false;
   std::vector<Port> private_ports;  // There they take the place of `ports`, and need no resources.
+  ContainerSettings container;
 
   [[nodiscard]] bool is_group() const { return !sidecars.empty() || !before.empty(); }
 
@@ -63,7 +65,7 @@ struct TaskSpec {
               self.run_time_max, self.simulated);
     visit_later(v, self.data, self.uses, self.templates, self.sidecars, self.before, self.priority,
                 self.arguments);
-    visit_for_network(v, self.private_network, self.private_ports);
+    visit_for_network(v, self.private_network, self.private_ports, self.container);
   }
 };
 

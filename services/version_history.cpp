@@ -54,6 +54,20 @@ std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b) {
   compare("sidecars", &TaskSpec::sidecars);
   compare("before", &TaskSpec::before);
   compare("priority", &TaskSpec::priority);
+  const auto compare_setting = [&](const char* key, auto field) {
+    if (a.container.*field != b.container.*field) keys.emplace_back(key);
+  };
+  compare_setting("mounts", &ContainerSettings::mounts);
+  compare_setting("entrypoint", &ContainerSettings::entrypoint);
+  compare_setting("working_dir", &ContainerSettings::folder);
+  compare_setting("image_user", &ContainerSettings::user);
+  compare_setting("memory_limit", &ContainerSettings::megabytes_max);
+  compare_setting("shm_size", &ContainerSettings::shared_megabytes);
+  compare_setting("tmpfs", &ContainerSettings::tmpfs);
+  compare_setting("rlimits", &ContainerSettings::rlimits);
+  compare_setting("read_only", &ContainerSettings::read_only);
+  compare_setting("capabilities", &ContainerSettings::capabilities);
+  compare_setting("devices", &ContainerSettings::devices);
   return keys;
 }
 

@@ -1,6 +1,7 @@
 #include "model/convert/compose_service.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/resource_texts.hpp"
@@ -35,20 +36,47 @@ std::vector<std::string> compose_words(const ForeignValue& from) {
   return words;
 }
 
+// An empty entry point only removes that of the image.
 void convert_compose_command(const ForeignValue& from, ServiceDraft& to) {
-  const std::vector<std::string> words = compose_words(from["command"]);
-  const ForeignValue entrypoint = from["entrypoint"];
-  const std::string line = shell_words(compose_words(entrypoint)) + shell_words(words);
-  if (line.empty()) return;
-  if (!entrypoint.given()) {
-    to.set("command", list_node(words), from["command"]);
-    return;
+  std::vector<std::string> words = compose_words(from["command"]);
+  std::vector<std::string> first = compose_words(from["entrypoint"]);
+  if (from["entrypoint"].given() && (first.empty() || first.front().empty()))
+    first = std::exchange(words, {});
+  if (!words.empty()) to.set("command", list_node(words), from["command"]);
+  if (!first.empty()) to.set("entrypoint", list_node(first), from["entrypoint"]);
+}
+
+// `/run:size=64m,mode=755` becomes `/run:64m`.
+void convert_compose_tmpfs(const ForeignValue& from, ServiceDraft& to) {
+  const std::vector<std::string> parts = parts_between(':', from.text());
+  std::string size;
+  for (const std::string& option : parts_between(',', parts.size() > 1 ? parts[1] : "")) {
+    if (option.starts_with("size=")) size = ":" + compose_size(option.substr(5));
   }
-  const std::string folder = from["working_dir"].text();
-  to.set("command",
-         text_node((folder.empty() ? "" : "cd " + shell_word(folder) + " && ") + "exec" + line),
-         entrypoint);
-  entrypoint.note("is part of `command`, which needs /bin/sh in the image");
+  to.append("tmpfs", text_node(parts.front() + size), from);
+}
+
+void convert_compose_container(const ForeignValue& from, ServiceDraft& to) {
+  to.copy("working_dir", from["working_dir"]);
+  to.copy("image_user", from["user"]);
+  if (const ForeignValue size = from["shm_size"]; size.is_text())
+    to.set("shm_size", text_node(compose_size(size.text())), size);
+  if (from["read_only"].is_true()) to.set("read_only", text_node("true"), from["read_only"]);
+  if (from["tmpfs"].is_text()) convert_compose_tmpfs(from["tmpfs"], to);
+  for (const ForeignValue& item : from["tmpfs"].items()) convert_compose_tmpfs(item, to);
+  for (const ForeignValue& one : from["ulimits"].entries()) {
+    const std::string both = one["soft"].text() + ":" + one["hard"].text();
+    to.set("rlimits." + one.key(), text_node(one.text(both)), one);
+  }
+  for (const ForeignValue& item : from["cap_add"].items())
+    to.append("capabilities", text_node(item.text()), item);
+  for (const ForeignValue& item : from["devices"].items()) {
+    const std::vector<std::string> parts = parts_between(':', item.text());
+    const bool moves = parts.size() > 1 && parts[1].starts_with('/');
+    to.append("devices", text_node(parts[0] + (moves ? ":" + parts[1] : "")), item);
+  }
+  if (from["privileged"].is_true())
+    from["privileged"].obstruct("there is no such key; name what it needs in cap_add and devices");
 }
 
 ServiceDraft::Port compose_port(const ForeignValue& from) {
@@ -88,12 +116,44 @@ void convert_compose_ports(const ForeignValue& from, ServiceDraft& to) {
       }
     }
   }
-  if (from["network_mode"].is("host")) {
-    to.copy("network", from["network_mode"]);
-  } else if (!to.has("ports") && !to.is_job()) {
+  if (!to.has("network") && !to.has("ports") && !to.is_job())
     from.note("has no ports, so it shares the network of its agent; add `ports` if it listens");
+}
+
+void publish_compose_port(const ForeignValue& from, ServiceDraft& to) {
+  const std::vector<std::string> halves = parts_between('/', from.text());
+  const std::vector<std::string> parts = parts_between(':', halves.front());
+  const std::string protocol = from["protocol"].text(halves.size() > 1 ? halves.back() : "tcp");
+  const std::string ip = from["host_ip"].text(parts.size() > 2 ? parts.front() : "0.0.0.0");
+  const auto inner = parts_between('-', from["target"].text(parts.back()));
+  const auto outer =
+      parts_between('-', from["published"].text(parts.size() > 1 ? parts[parts.size() - 2] : ""));
+  from["mode"].skip();
+  from["name"].skip();
+  const std::uint64_t first = read_number(inner.front()).value_or(0);
+  const std::uint64_t more = read_number(inner.back()).value_or(0) - first;
+  const std::uint64_t port = read_number(outer.front()).value_or(0);
+  if (port == 0) return from.note("is not published, as it names no port of the machine");
+  if (ip != "0.0.0.0" && ip != "127.0.0.1")
+    return from.obstruct("a port is open on all addresses, or on 127.0.0.1; choose one of these");
+  if (more >= kPortRangeSizeMax) return from.obstruct("expected a range of at most 100 ports");
+  for (std::uint64_t i = 0; i <= more; ++i) {
+    const std::string text = (ip == "0.0.0.0" ? "" : ip + ":") + std::to_string(port + i) + ":" +
+                             std::to_string(first + i) + (protocol == "tcp" ? "" : "/" + protocol);
+    if (!to.append("publish", text_node(text), from)) return;
   }
-  from["network_mode"].skip_if("bridge");
+}
+
+void convert_compose_network(const ForeignValue& from, ServiceDraft& to) {
+  const ForeignValue mode = from["network_mode"];
+  if (mode.is("host")) {
+    to.copy("network", mode);
+  } else if (mode.given() && !mode.is("bridge")) {
+    mode.obstruct("expected host or bridge; programs that share a network can be `sidecars`");
+  }
+  if (!to.is_private()) return convert_compose_ports(from, to);
+  from["expose"].skip();  // All ports are open to the other services.
+  for (const ForeignValue& item : from["ports"].items()) publish_compose_port(item, to);
 }
 
 void convert_compose_health(const ForeignValue& from, ServiceDraft& to) {
@@ -108,8 +168,9 @@ void convert_compose_health(const ForeignValue& from, ServiceDraft& to) {
   for (std::size_t i = 1; i < words.size(); ++i) {
     line += (i == 1 ? "" : " ") + (words.front() == "CMD" ? shell_word(words[i]) : words[i]);
   }
-  if (!to.set("health", map_node({{"command", line}, {"timeout", "30s"}}), from))
-    return from.skip();
+  const YamlNode as_in_docker =
+      map_node({{"command", line}, {"interval", "30s"}, {"timeout", "30s"}, {"failures", "3"}});
+  if (!to.set("health", as_in_docker, from)) return from.skip();
   to.copy("health.interval", from["interval"]);
   to.copy("health.timeout", from["timeout"]);
   to.copy("health.grace", from["start_period"]);
@@ -119,20 +180,13 @@ void convert_compose_health(const ForeignValue& from, ServiceDraft& to) {
 void convert_compose_resources(const ForeignValue& from, ServiceDraft& to) {
   const ForeignValue limits = from["deploy"]["resources"]["limits"];
   const ForeignValue reserved = from["deploy"]["resources"]["reservations"];
-  const ForeignValue memory = limits["memory"]
-                                  .otherwise(from["mem_limit"])
-                                  .otherwise(reserved["memory"])
-                                  .otherwise(from["mem_reservation"]);
   to.copy("resources.cpus", reserved["cpus"].otherwise(limits["cpus"]).otherwise(from["cpus"]));
-  const std::int64_t megabytes =
-      parse_megabytes(memory.peek() + (read_number(memory.peek()) ? "b" : "")).value_or(0);
-  if (megabytes == 0) {
-    from.note("has no limit of memory, and gets 512MB; change `resources` if it needs more");
-  } else {
-    memory.skip();
-  }
-  to.set("resources.mem", text_node(std::to_string(megabytes == 0 ? 512 : megabytes) + "MB"),
-         memory);
+  const ForeignValue most = limits["memory"].otherwise(from["mem_limit"]);
+  const ForeignValue least = reserved["memory"].otherwise(from["mem_reservation"]).otherwise(most);
+  const std::string request = compose_size(least.text("128m"));
+  const std::string limit = most.is_text() ? compose_size(most.text()) : "none";
+  to.set("resources.mem", text_node(request), least);
+  if (limit != request) to.set("memory_limit", text_node(limit), most);
   for (const ForeignValue& device : reserved["devices"].items()) {
     const std::vector<ForeignValue> wanted = device["capabilities"].items();
     if (!read_number(device["count"].peek()) ||
@@ -189,6 +243,11 @@ void convert_compose_restart(const ForeignValue& from, ServiceDraft& to) {
 
 }  // namespace
 
+std::string compose_size(const std::string& text) {
+  const auto megabytes = parse_megabytes(text + (read_number(text) ? "b" : ""));
+  return megabytes ? std::to_string(*megabytes) + "MB" : text;
+}
+
 void convert_compose_service(const ForeignValue& from, ServiceDraft& to) {
   convert_compose_command(from, to);
   const ForeignValue deploy = from["deploy"];
@@ -199,10 +258,8 @@ void convert_compose_service(const ForeignValue& from, ServiceDraft& to) {
     to.copy("instances", deploy["replicas"].otherwise(from["scale"]));
   }
   convert_compose_resources(from, to);
-  to.copy("user", from["user"]);
-  if (to.has("user") && !from["user"].is("root"))
-    from["user"].note("must be the name of a user of the agents");
-  convert_compose_ports(from, to);
+  convert_compose_container(from, to);
+  convert_compose_network(from, to);
   convert_compose_health(from["healthcheck"], to);
   convert_compose_placement(deploy["placement"], to);
   convert_compose_update(deploy["update_config"], to);

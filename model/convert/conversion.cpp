@@ -49,6 +49,13 @@ void shorten_whole_numbers(YamlNode& node) {
   }
 }
 
+std::vector<std::string> lines_of(const ForeignNotes::Lines& notes, const ForeignFile& file) {
+  std::vector<std::string> all;
+  for (const auto& [line, what] : std::set(notes.begin(), notes.end()))
+    all.push_back(without_controls(file.name + ":" + std::to_string(line) + ": " + what));
+  return all;
+}
+
 }  // namespace
 
 Result<Conversion> convert_file(const ForeignFile& file) {
@@ -73,18 +80,14 @@ Result<Conversion> convert_file(const ForeignFile& file) {
                                                 : convert_marathon({*root, notes});
   TRY(stack);
   if (stack->ids().empty()) {
+    notes.lines.insert(notes.lines.end(), notes.obstacles.begin(), notes.obstacles.end());
     return refuse(file.name + ": no service can be converted" +
                   (notes.lines.empty() ? expected : ": " + notes.lines.back().second));
   }
   if (!file.space.empty()) stack->space = file.space;
   ForeignValue(*root, notes).note_unread();
-  std::sort(notes.lines.begin(), notes.lines.end());
-  notes.lines.erase(std::unique(notes.lines.begin(), notes.lines.end()), notes.lines.end());
-  Conversion made{.text = stack->text()};
+  Conversion made{stack->text(), lines_of(notes.lines, file), lines_of(notes.obstacles, file)};
   TRY(parse_stack({.name = "the result of " + file.name, .text = made.text}));
-  for (const auto& [line, what] : notes.lines) {
-    made.notes.push_back(without_controls(file.name + ":" + std::to_string(line) + ": " + what));
-  }
   return made;
 }
 

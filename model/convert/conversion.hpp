@@ -2,6 +2,8 @@
 // lacks or does otherwise. docs/services/convert.md has the rules.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -11,6 +13,8 @@
 
 namespace meseta::convert {
 
+enum class PathContent : std::uint8_t { Nothing, Mountable, TooLarge };
+
 struct ForeignFile {
   std::string name;
   std::string text;
@@ -18,12 +22,16 @@ struct ForeignFile {
   std::string folder;         // Absolute. Relative paths of the file begin there,
   std::string result_folder;  // and those of the result here.
   std::string space;          // Empty: it is named after the project or the group.
-  std::map<std::string, std::string> variables;  // Of the user's shell.
+  std::map<std::string, std::string> variables;                    // Of the user's shell.
+  bool private_network = true;                                     // For Compose.
+  std::string default_space;                                       // For a project without a name.
+  std::function<PathContent(const std::string& path)> content_of;  // For absolute paths.
 };
 
 struct Conversion {
   std::string text;
-  std::vector<std::string> notes;  // `FILE:LINE: key: what`
+  std::vector<std::string> notes;      // `FILE:LINE: key: what`
+  std::vector<std::string> obstacles;  // The same, for what keeps the result from working.
 };
 
 [[nodiscard]] Result<Conversion> convert_file(const ForeignFile& file);

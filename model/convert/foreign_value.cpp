@@ -89,6 +89,11 @@ void ForeignValue::leave_out(const std::string& why) const {
   note("left out: " + why);
 }
 
+void ForeignValue::obstruct(const std::string& why) const {
+  skip();
+  notes_->obstacles.emplace_back(line_, path_.empty() ? why : path_ + ": " + why);
+}
+
 void ForeignValue::note(const std::string& what) const {
   notes_->lines.emplace_back(line_, path_.empty() ? what : path_ + ": " + what);
 }

@@ -14,8 +14,11 @@
 namespace meseta::convert {
 
 struct ForeignNotes {
-  std::set<const YamlNode*> read;                            // With all below them.
-  std::vector<std::pair<std::uint32_t, std::string>> lines;  // With their lines in the file.
+  using Lines = std::vector<std::pair<std::uint32_t, std::string>>;  // With those of the file.
+
+  std::set<const YamlNode*> read;  // With all below them.
+  Lines lines;
+  Lines obstacles;
 };
 
 class ForeignValue {
@@ -44,6 +47,8 @@ class ForeignValue {
   void skip() const { notes_->read.insert(node_); }
   void skip_if(const std::string& text) const;
   void leave_out(const std::string& why) const;
+  // The result will not work as the source does. `why` says what to do.
+  void obstruct(const std::string& why) const;
 
   void note(const std::string& what) const;
   // Values that are empty or false ask for nothing.

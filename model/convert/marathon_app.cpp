@@ -115,7 +115,9 @@ void convert_app_health(const ForeignValue& from, const std::vector<std::string>
     if (index >= ports.size()) return from.leave_out("the app has no such port");
     keys.emplace_back("port", from["port"].text(ports[index]));
   }
-  keys.insert(keys.end(), {{"timeout", "20s"}, {"grace", "300s"}});  // Marathon's defaults.
+  // Marathon's defaults.
+  keys.insert(keys.end(),
+              {{"interval", "60s"}, {"timeout", "20s"}, {"grace", "300s"}, {"failures", "3"}});
   if (!to.set("health", map_node(keys), from)) return from.skip();
   to.copy("health.interval", from["intervalSeconds"], "s");
   to.copy("health.timeout", from["timeoutSeconds"], "s");

@@ -77,7 +77,8 @@ std::vector<std::string> parts_between(char separator, const std::string& text) 
 }
 
 bool ServiceDraft::is_valid(const YamlNode& service, const ForeignValue& from) const {
-  YamlNode root = map_node({{"namespace", "draft"}});
+  YamlNode root =
+      map_node({{"namespace", "draft"}, {"private_network", is_private_ ? "true" : ""}});
   value_at(root, "cluster") = list_node({});  // The default one would take most of the time.
   append_at(root, job_ ? "jobs" : "services", service);
   const auto read = parse_stack({.text = yaml_text(root)});
@@ -173,7 +174,8 @@ bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wan
 }
 
 std::string StackDraft::text() const {
-  YamlNode root = map_node({{"namespace", space}});
+  YamlNode root =
+      map_node({{"namespace", space}, {"private_network", private_network ? "true" : ""}});
   for (const std::string& id : ids_) {
     const ServiceDraft& service = services_.at(names_.at(id));
     YamlNode node = service.node_;

@@ -29,10 +29,12 @@ class ServiceDraft {
     std::string inner, host, name, protocol;
   };
 
-  ServiceDraft(const std::string& name, bool job) : node_(map_node({{"name", name}})), job_(job) {}
+  ServiceDraft(const std::string& name, bool job, bool is_private = false)
+      : node_(map_node({{"name", name}})), job_(job), is_private_(is_private) {}
 
   [[nodiscard]] const std::string& name() const { return node_.entries.front().value.text; }
   [[nodiscard]] bool is_job() const { return job_; }
+  [[nodiscard]] bool is_private() const { return is_private_ && !has("network"); }
   [[nodiscard]] bool has(const std::string& key) const { return node_.find(key) != nullptr; }
 
   // `path` is a key, or two as in `health.grace`. Image or command must be first. False: left out.
@@ -50,6 +52,7 @@ class ServiceDraft {
 
   YamlNode node_;
   bool job_;
+  bool is_private_;
   std::vector<std::string> variables_;
   std::map<std::string, bool> awaited_;  // True: it is also used.
 };
@@ -57,6 +60,7 @@ class ServiceDraft {
 class StackDraft {
  public:
   std::string space;
+  bool private_network = false;
 
   // A label like `name` that no service has yet.
   [[nodiscard]] std::string free_name(const std::string& name) const;

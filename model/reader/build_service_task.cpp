@@ -57,12 +57,8 @@ std::string build_amounts(const Program& from, const Building& building) {
 }
 
 bool is_variable_name(std::string_view name) {
-  const auto is_letter = [](char c) {
-    return c == '_' || ('a' <= (c | 0x20) && (c | 0x20) <= 'z');
-  };
-  return !name.empty() && is_letter(name.front()) &&
-         std::all_of(name.begin(), name.end(),
-                     [&](char c) { return is_letter(c) || ('0' <= c && c <= '9'); });
+  const auto is_odd = [](unsigned char c) { return c < ' ' || c == '=' || c == 0x7f; };
+  return !name.empty() && std::none_of(name.begin(), name.end(), is_odd);
 }
 
 template <class Program>
@@ -75,7 +71,7 @@ std::vector<services::NamedText> build_environment(const Program& from, const Bu
     for (const scenario::Variable& one : *list) {
       const std::string variable = "the variable " + quote_input(one.name());
       if (!is_variable_name(one.name())) {
-        building.refuse(one, {}, variable + " has an invalid name; expected letters, digits and _");
+        building.refuse(one, {}, variable + " has an invalid name; expected one without =");
       } else if (!names.insert(one.name()).second) {
         building.refuse(one, {}, variable + " is set twice; expected it in environment or secrets");
       } else if (secret && one.value().empty()) {

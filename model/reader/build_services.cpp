@@ -6,6 +6,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/reader/build_service_container.hpp"
 #include "model/reader/build_service_network.hpp"
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/services_file.hpp"
@@ -184,6 +185,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
                                 build_service_terms(one, job, building),
                                 !job && !building.places.given(one, "instances")});
       build_service_network(one, from.private_network(), building, stack.services.back());
+      build_service_container(one, !stack.space.empty(), building, stack.services.back().task);
       check_combinations(one, stack.services.back().terms, building);
       check_availability(one, stack.services.back(), building);
       if (one.has_data())

@@ -35,17 +35,33 @@ class ConvertTest(unittest.TestCase):
         return self.meseta("convert", "in.yaml")
 
     def test_a_compose_file(self) -> None:
+        (self.folder / "www").mkdir()
+        self.write("", "www/index.html")
         text, notes = self.sample("compose.yaml")
-        self.has(text, "namespace: my-shop", r'command: - postgres - -c - "search_path=a, \"b\""', "pg_isready -d 'my shop'",
-                 "data: {path: /var/lib/postgresql/data, size: 1GB}", "secrets: {POSTGRES_PASSWORD: password.txt}",
-                 "image: shop:7 instances: 3 resources: {cpus: 0.5, mem: 1024MB}", "- 80 - {port: 53, host: 31053, protocol: udp}",
+        self.has(text, "namespace: my-shop private_network: true", r'command: - postgres - -c - "search_path=a, \"b\""',
+                 "pg_isready -d 'my shop'", "timeout: 30s, failures: 3", "memory_limit: none",
+                 "data: {path: /var/lib/postgresql/data, size: 1GB}", "secret_files: - password.txt:/run/secrets/password",
+                 "image: shop:7 instances: 3 resources: {cpus: 0.5, mem: 1024MB}", "publish: - 127.0.0.1:8080:80 - 31053:53/udp",
                  '"rack != rack-2" spread: {by: hostname, max: 1}', "update: {at_once: 2, on_failure: rollback, order: stop_first}",
-                 "- www:/www:ro", 'environment: - "URL=postgres://me@db/shop" uses: - db depends_on: - migrate jobs:',
-                 "exec ./manage migrate '$ALL'")
-        self.has(notes, "in.yaml:18: services.web.cap_add: left out\n", "/logs is lost", "retries: left out: failures is '0'",
-                 "URL names 'db'", "'a.b' has an invalid name", "not 8080", "open on all addresses", "constraints[1]: left out",
-                 "services.debug: left out")
+                 "mounts: - www:/www", "capabilities: - NET_ADMIN", '- DB_HOST=db - DB_PORT=5432 - "URL=postgres://me@db/shop" - a.b=c',
+                 "depends_on: - db - migrate jobs:", 'command: - migrate - "$ALL" entrypoint: - ./manage')
+        self.assertRegex(notes, r"^meseta: will not work: in.yaml:10: .*/logs would be lost")
+        self.has(notes, "retries: left out: failures is '0'", "constraints[1]: left out", "services.debug: left out")
+
+    def test_a_compose_file_for_agents_without_the_private_network(self) -> None:
+        text, notes = self.meseta("convert", self.write((SAMPLES / "compose.yaml").read_text()), "--no-private-network")
+        self.has(text, "- 80 - {port: 53, host: 31053, protocol: udp}", 'environment: - "URL=postgres://me@db/shop" - a.b=c uses: - db')
+        self.has(notes, "URL names 'db'", "not 8080", "open on all addresses")
         self.assertNotIn("SECURITY_WORD", notes)
+
+    def test_all_names_of_a_service_become_aliases(self) -> None:
+        self.write("A='b' # c\n", "raw.env")
+        text, _ = self.meseta("convert", self.write("""services:
+          my_db: {image: x, container_name: pg, networks: {back: {aliases: [sql]}}, volumes: ["./rows:/rows"]}
+          web: {image: x, links: ["my_db:store"], env_file: [{path: raw.env, format: raw}], user: "1:2", shm_size: 1g,
+                tmpfs: "/run:mode=755,size=2m", ulimits: {nofile: {soft: 1, hard: 2}}}"""))
+        self.has(text, "aliases: - my_db - pg - sql - store", "data: {path: /rows,", "A='b' # c", "image_user: 1:2 shm_size: 1024MB",
+                 "tmpfs: - /run:2MB", "nofile: 1:2")
 
     def test_a_group_of_marathon(self) -> None:
         text, notes = self.sample("marathon.json")
@@ -78,6 +94,7 @@ class ConvertTest(unittest.TestCase):
     def test_paths_begin_at_the_result_which_replaces_no_file_unasked(self) -> None:
         file = self.write("services: {web: {image: x, volumes: ['./www:/www']}}")
         (self.folder / "deploy").mkdir()
+        self.write("", "www")
         out = self.write("mine", "deploy/out.yaml")
         self.has(self.meseta("convert", file, "--out", out, status=2)[1], "--force")
         self.has(self.meseta("convert", file, "--out", file, "--force", status=2)[1], "is the file to read")
@@ -92,7 +109,8 @@ class ConvertTest(unittest.TestCase):
             self.has(self.meseta("convert", self.write(text), status=2)[1], cause)
 
     def test_up_names_the_program_of_a_file(self) -> None:
-        for text, program in (("services: {a: {image: x}}", "Compose"), ('{"id": "a", "cmd": "x"}', "Marathon"),
+        self.has(self.meseta("up", self.write("services: {a: {build: ./a}}"), status=2)[1], "docker build -t REGISTRY/a ./a && docker push")
+        for text, program in (('{"id": "a", "cmd": "x"}', "Marathon"),
                               ("apiVersion: v1\nkind: Pod\n---\napiVersion: v1\nkind: Service", "Kubernetes")):
             error = self.meseta("up", self.write(text), status=2)[1]
             self.has(error, program)

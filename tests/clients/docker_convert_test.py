@@ -37,7 +37,7 @@ class Converted(ServiceCase):
     def bring_up(self, text: str) -> None:
         (self.folder / "foreign").write_text(text)
         out = str(self.folder / "out.yaml")
-        self.meseta("convert", str(self.folder / "foreign"), "--out", out, "--force")
+        self.meseta("convert", str(self.folder / "foreign"), "--out", out, "--force", "--no-private-network")
         self.meseta("up", out, "--pull", "missing", "--wait", "200s")
 
     def test_they_run(self) -> None:

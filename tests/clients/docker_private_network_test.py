@@ -15,7 +15,7 @@ MACHINE = "198.18.0.2"
 
 
 def server(name: str, **more: object) -> dict[str, object]:
-    return service(name, **{"image": "box", "command": f"echo {name} $HOSTNAME > /tmp/index.html; exec busybox httpd -f -p 80 -h /tmp",
+    return service(name, **{"image": "box", "command": f"echo {name} $HOSTNAME > /index.html; exec busybox httpd -f -p 80 -h /",
                             "ports": [80], "health": {"http": "/", "interval": "200ms"}, **more})
 
 

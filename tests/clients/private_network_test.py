@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import signal
+import socket
 import threading
 import time
 import unittest
@@ -129,6 +130,11 @@ class ThreeMachines(JoinedCase):
             self.assertEqual(shell("busybox wget -q -O- http://127.0.0.1:8081/"), "one\n")
         second.network.run("nft flush ruleset; iptables -P FORWARD DROP")
         wait_until(lambda: fetch(second) == "one")
+        with second.network.entered():
+            late = socket.create_server(("0.0.0.0", 8080))
+        with late:
+            time.sleep(2.5)  # The agent looks every 2 s.
+            self.assertEqual(fetch(second), "one")
         for port, why in ((5051, "5051"), (31000, "31000"), (8080, "shop")):
             other = {"namespace": "blog", "private_network": True, "services": [web("x", publish=[f"{port}:80"])]}
             self.assertIn(why, self.first.refusal("up", self.first.file(other)))

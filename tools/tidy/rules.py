@@ -34,8 +34,8 @@ _PLANNING = ["money", "report", "run", "trials", "check", "sweep", "import", "ma
 _EXTERNAL = ["processes", "observer", "tasks", "world", "faults", "front", "judge", "trials", "check"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
-    "linux/options", "linux/cluster", "linux/accounts", "linux/registry", "linux/machine", "linux/doctor", "linux/services",
-    "linux/daemons", "linux/scenarios", "linux/mesos", "linux/convert", "linux/external",
+    "linux/options", "linux/cluster", "linux/accounts", "linux/registry", "linux/machine", "linux/doctor", "linux/convert",
+    "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos", "linux/external",
 ]
 
 

@@ -74,6 +74,7 @@ Result<void> check_container(const Rights& rights, const api::Container& wants,
       {wants.docker.privileged, "docker.privileged"},
       {!wants.docker.parameters.empty(), "docker.parameters"},
       {wants.capabilities || wants.bounding, "linux_info: a set of capabilities"},
+      {!wants.added_capabilities.empty(), "capabilities by a label"},
       {wants.share_pid_namespace, "linux_info.share_pid_namespace"},
       {wants.share_ipc_namespace, "linux_info.ipc_mode"},
       {wants.seccomp_unconfined || !wants.seccomp.empty(), "linux_info.seccomp"},
@@ -185,6 +186,15 @@ Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
                    one->user.empty() ? own_user : one->user));
   }
   for (const services::Volume& volume : task.volumes) TRY(check_mounted_path(rights, volume.host));
+  for (const services::Volume& device : task.container.devices)
+    TRY(check_mounted_path(rights, device.host));
+  if (!task.container.capabilities.empty())
+    return not_granted(rights, "capabilities", "--privileged");
+  for (const auto& limit : task.container.rlimits) {
+    // With these a task would run before those of other teams.
+    if (limit.name == "NICE" || limit.name == "RTPRIO")
+      return not_granted(rights, "rlimits: nice or rtprio", "--privileged");
+  }
   for (const std::string& uri : task.uris) TRY(check_uri(rights, uri));
   return check_network(rights, task.network);
 }

@@ -1,12 +1,10 @@
 #include "cli/linux/convert/convert.hpp"
 
-#include <unistd.h>
-
 #include <filesystem>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/convert/foreign_file.hpp"
 #include "engine/base/try.hpp"
-#include "model/convert/conversion.hpp"
 #include "model/reader/services_file.hpp"
 #include "text/output_file.hpp"
 #include "text/screen.hpp"
@@ -14,11 +12,6 @@
 namespace meseta::cli {
 
 namespace {
-
-std::string folder_around(const std::string& path) {
-  std::error_code ignored;
-  return std::filesystem::absolute(path, ignored).lexically_normal().parent_path();
-}
 
 Result<void> check_convert_flags(const Flags& flags) {
   if (const auto space = flags.get("namespace")) TRY(check_namespace(*space));
@@ -42,18 +35,12 @@ Result<std::string> convert_as_told(const Flags& flags) {
   const auto text = files.read(path == "-" ? "/dev/stdin" : path);
   TRY(text);
   const auto out = flags.get("out");
-  convert::ForeignFile file{.name = path,
-                            .text = *text,
-                            .files = files,
-                            .folder = folder_around(path),
-                            .result_folder = folder_around(out.value_or("-")),
-                            .space = flags.get("namespace").value_or("")};
-  for (char** entry = environ; *entry != nullptr; ++entry) {
-    const std::string_view line = *entry;
-    file.variables.emplace(line.substr(0, line.find('=')), line.substr(line.find('=') + 1));
-  }
+  convert::ForeignFile file = foreign_file(path, *text, out.value_or("-"), files);
+  file.space = flags.get("namespace").value_or("");
+  file.private_network = !flags.has("no-private-network");
   const auto made = convert::convert_file(file);
   TRY(made);
+  for (const std::string& one : made->obstacles) complain("will not work: " + one);
   for (const std::string& note : made->notes) complain(note);
   if (!out) return made->text;
   TRY(write_file(*out, made->text));
@@ -80,6 +67,8 @@ Command convert_command() {
                  .help = "Services file to write.",
                  .standard = "the standard output"},
                 {.name = "force", .help = "Replace that file if it exists."},
+                {.name = "no-private-network",
+                 .help = "For agents without root: ports of agents and `uses` in place of names."},
                 {.name = "namespace",
                  .value = "NAME",
                  .help = "Namespace of the services.",

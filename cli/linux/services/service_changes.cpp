@@ -8,6 +8,7 @@
 #include "cli/linux/services/image_choices.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/services.hpp"
+#include "cli/linux/services/stack_file.hpp"
 #include "engine/base/try.hpp"
 #include "text/file.hpp"
 #include "text/screen.hpp"
@@ -96,10 +97,12 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
   TRY(space);
   const auto text = DiskFiles().read(flags.argument());
   TRY(text);
-  const auto stack = parse_stack({.name = flags.argument(),
-                                  .text = *text,
-                                  .overrides = flags.all("set"),
-                                  .default_space = *space});
+  ServicesFile file{.name = flags.argument(),
+                    .text = *text,
+                    .overrides = flags.all("set"),
+                    .default_space = *space};
+  TRY(convert_if_compose(file));
+  const auto stack = parse_stack(file);
   TRY(stack);
   const auto link = chosen_scheduler(
       flags, {.of_file = stack->space, .changes = true, .removes = true, .may_be_empty = true});

@@ -3,23 +3,47 @@
 #include <filesystem>
 #include <utility>
 
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/convert/foreign_file.hpp"
 #include "engine/base/try.hpp"
+#include "model/reader/foreign_format.hpp"
 #include "text/file.hpp"
 
 namespace meseta::cli {
 
 namespace fs = std::filesystem;
 
+Result<convert::Conversion> convert_if_compose(ServicesFile& file) {
+  const auto root = parse_yaml(file.text, {.file = file.name});
+  if (!root || format_of(*root) != ForeignFormat::Compose) return {};
+  DiskFiles files;
+  convert::ForeignFile foreign = foreign_file(file.name, file.text, file.name, files);
+  foreign.default_space = file.default_space;
+  auto made = convert::convert_file(foreign);
+  if (made) file.text = made->text;
+  return made;
+}
+
 Result<StackFile> read_stack_file(ServicesFile file) {
   auto text = DiskFiles().read(file.name);
   TRY(text);
   file.text = *std::move(text);
   file.trusted = true;
+  auto converted = convert_if_compose(file);
+  TRY(converted);
+  if (!converted->obstacles.empty()) {
+    for (const std::string& one : converted->obstacles) complain(one);
+    return refuse(file.name + ": this file of Compose would not work; repair it as said above, " +
+                  "or edit the result of `meseta convert`");
+  }
   auto stack = parse_stack(file);
   TRY(stack);
   std::error_code ignored;
   const fs::path path = fs::absolute(file.name, ignored).lexically_normal();
-  StackFile made{.stack = *std::move(stack), .file = std::move(file), .folder = path.parent_path()};
+  StackFile made{.stack = *std::move(stack),
+                 .file = std::move(file),
+                 .folder = path.parent_path(),
+                 .notes = std::move(converted->notes)};
   if (const auto done = complete_services(made.stack, sources_on_disk(made.folder, made.sources));
       !done) {
     return refuse(made.file.name + ": " + done.error().message);

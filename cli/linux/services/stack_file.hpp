@@ -7,6 +7,7 @@
 
 #include "backends/linux/services/common/stack_sources.hpp"
 #include "engine/base/result.hpp"
+#include "model/convert/conversion.hpp"
 #include "model/reader/services_file.hpp"
 #include "services/stack.hpp"
 
@@ -18,7 +19,11 @@ struct StackFile {
   ServicesFile file;
   SourceTexts sources;  // Without those of listings.
   std::string folder;
+  std::vector<std::string> notes;  // Of the conversion, if it is a file of Compose.
 };
+
+// Replaces the text of a Compose file by that of a services file.
+[[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file);
 
 // `file.name` is the path from which the text is read, once.
 [[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file);

@@ -40,7 +40,7 @@ const CommandLine kUpLine{
         "complete. The exit status is 1 if that fails. Without one, the first `up` is the "
         "scheduler, and runs until `meseta down` or Ctrl-C; with --detach in the "
         "background. Services run on after Ctrl-C, and `meseta up` without a file continues to "
-        "watch them. docs/services/README.md has an example.",
+        "watch them. A file of Compose is converted first. docs/services/README.md has an example.",
     .flags = {
         {.name = "dry-run",
          .help = "Print what the file would change, simulate that, and change nothing."},
@@ -218,6 +218,7 @@ Result<int> up_with_file(const Flags& flags) {
   auto read = read_stack_file(
       {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space});
   TRY(read);
+  for (const std::string& note : read->notes) complain(note);
   const auto link = link_for_up(flags, read->stack.space);
   TRY(link);
   warn_of_risks(read->stack, !read->stack.space.empty());

@@ -132,6 +132,11 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
     // Later mounts can have set-uid programs.
     if (container.owner && container.owner->uid != 0) plan.no_new_privileges = true;
   }
+  for (const auto& [path, bytes] : container.wants.tmpfs) {
+    if (!is_absolute(path) || container.wants.image.empty() || mounts.size() >= kVolumesMax)
+      return refuse("tmpfs " + path + ": expected an image, and a few absolute paths without ..");
+    mounts.push_back({.kind = ContainerPlan::Mount::Kind::Memory, .target = path, .size = bytes});
+  }
   // In an image the sandbox stays visible below a volume such as /mnt, if it can get a folder
   // there.
   const auto hides = [&](const auto& mount) {

@@ -166,6 +166,8 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
     plan.restarts = true;
   } else if (name == "replaces_command") {
     plan.replaces_command = true;
+  } else if (name == "read_only_root") {
+    plan.read_only_root = true;
   } else {
     return false;
   }
@@ -277,6 +279,7 @@ std::string to_text(const ContainerPlan& plan) {
   if (plan.by_image) line("by_image", "");
   if (plan.restarts) line("restarts", "");
   if (plan.replaces_command) line("replaces_command", "");
+  if (plan.read_only_root) line("read_only_root", "");
   word("module_sandbox", plan.module_sandbox);
   word("shared_sandbox", plan.shared_sandbox);
   word("scratch", plan.scratch);

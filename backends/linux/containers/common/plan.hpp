@@ -158,6 +158,7 @@ struct ContainerPlan {
   std::string shared_sandbox;     // As in ContainerConfig.
   bool restarts = false;          // The same.
   bool replaces_command = false;  // With `by_image`: no word of the image's command stays.
+  bool read_only_root = false;
 
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };

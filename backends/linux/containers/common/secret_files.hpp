@@ -1,6 +1,7 @@
 // SecretFiles are the secrets of one container that are files, in a folder on a tmpfs.
 //
-//     TMPFS/meseta-secrets-RANDOM/volume-N           mounted into the container
+//     TMPFS/meseta-secrets-RANDOM/volume-N           a file or a folder that is mounted into the
+//     container
 //                                /login              Docker's configuration, for the pull
 //                                /health_check       its variables, each ended by a zero
 //                                /check              the same
@@ -26,7 +27,7 @@ inline constexpr const char* kSecretLogin = "login";
 
 struct SecretFiles {
   struct File {
-    std::string name;
+    std::string name;  // It can lead through folders.
     std::string content;
     mode_t mode = 0400;
   };
@@ -35,14 +36,17 @@ struct SecretFiles {
 };
 
 // Once the folder is gone, any user can put a link in its place.
-inline void remove_secret_files(const std::string& folder) {
-  if (folder.empty()) return;
+inline void remove_secret_files(const std::string& folder, int above = AT_FDCWD) {
+  if (folder.empty() || folder == "." || folder == "..") return;
   DIR* const files =
-      fdopendir(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+      fdopendir(openat(above, folder.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
   if (files == nullptr) return;
-  while (const dirent* const file = readdir(files)) unlinkat(dirfd(files), file->d_name, 0);
+  while (const dirent* const file = readdir(files)) {
+    if (unlinkat(dirfd(files), file->d_name, 0) != 0)
+      remove_secret_files(file->d_name, dirfd(files));
+  }
   closedir(files);
-  rmdir(folder.c_str());
+  unlinkat(above, folder.c_str(), AT_REMOVEDIR);
 }
 
 }  // namespace meseta

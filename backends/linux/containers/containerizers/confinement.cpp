@@ -150,13 +150,26 @@ Result<void> hide_sandbox(const ContainerConfig& container) {
 
 }  // namespace
 
-Result<void> confine(ContainerPlan& plan) {
+Result<std::uint64_t> added_capabilities(const api::Container& wants, const ContainerPlan& plan) {
+  std::uint64_t set = 0;
+  for (const std::string& name : wants.added_capabilities) {
+    cap_value_t one = 0;
+    if (cap_from_name(("CAP_" + name).c_str(), &one) != 0 || cap_get_bound(one) != 1 ||
+        (plan.bounding.value_or(~std::uint64_t{0}) >> one & 1U) == 0) {
+      return refuse("capabilities: this agent cannot give " + name);
+    }
+    set |= std::uint64_t{1} << one;
+  }
+  return set;
+}
+
+Result<void> confine(ContainerPlan& plan, std::uint64_t added) {
   static const Result<std::string> kFilter = compile_seccomp_profile(confined_profile(), 0);
   TRY(kFilter);
-  if (plan.seccomp.empty()) plan.seccomp = *kFilter;
+  if (plan.seccomp.empty() && added == 0) plan.seccomp = *kFilter;
   plan.no_new_privileges = true;
   if (geteuid() != 0) return {};  // Then the task has no capabilities anyway.
-  plan.bounding = plan.bounding.value_or(~std::uint64_t{0}) & confined_capabilities();
+  plan.bounding = plan.bounding.value_or(~std::uint64_t{0}) & (confined_capabilities() | added);
   if (plan.capabilities) *plan.capabilities &= *plan.bounding;
   return {};
 }

@@ -13,8 +13,12 @@
 
 namespace meseta {
 
-// For the containerizers that run a plan, after all isolators.
-[[nodiscard]] Result<void> confine(ContainerPlan& plan);
+// For the containerizers that run a plan, after all isolators. A task with `added`
+// capabilities, which only an admin grants, gets no filter, as that would forbid their use.
+[[nodiscard]] Result<void> confine(ContainerPlan& plan, std::uint64_t added = 0);
+// Refuses those that the plan, or this agent, cannot give.
+[[nodiscard]] Result<std::uint64_t> added_capabilities(const api::Container& wants,
+                                                       const ContainerPlan& plan);
 
 // Root in an image can make a set-uid program in its folders, and open these to all. So this closes
 // the folders above them. Call it for each container, as others may need to pass there.

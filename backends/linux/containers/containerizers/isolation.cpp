@@ -184,7 +184,9 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
     }
     if (each.on_request) TRY(keep_rights(each.name, container, plan));
   }
-  if (container.wants.confined) TRY(confine(plan));
+  const auto added = added_capabilities(container.wants, plan);
+  TRY(added);
+  if (container.wants.confined) TRY(confine(plan, *added));
   if (freezer_) static_cast<void>(cgroup_in(*freezer_, container.id, plan));
   return plan;
 }

@@ -286,4 +286,15 @@ void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const Err
   errors.check(found.get() >= 0 && fchdir(found.get()) == 0, folder);
 }
 
+void protect_root(const ContainerPlan& plan, const ErrorPipe& errors) {
+  if (!plan.read_only_root || plan.layers.empty()) return;
+  for (const std::string& path : plan.image.volumes) {
+    const Descriptor folder(open_beneath(AT_FDCWD, path.c_str(), O_PATH, RESOLVE_NO_MAGICLINKS));
+    const Descriptor tree(copy_tree(folder.get(), "", 0, false));
+    errors.check(tree.get() >= 0 && attach(tree.get(), folder.get()) == 0, path);
+  }
+  mount_attr change{.attr_set = MOUNT_ATTR_RDONLY};
+  errors.check(mount_setattr(AT_FDCWD, "/", 0, &change, sizeof change) == 0, "read-only root");
+}
+
 }  // namespace meseta::init

@@ -18,4 +18,7 @@ void enter_file_system(const ContainerPlan& plan, const Ids& owner, const ErrorP
 // made if it is missing, and may lead into a volume: so it is opened with the rights of `owner`.
 void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& errors);
 
+// After both. The `Volumes` of the image stay writable, as in Docker.
+void protect_root(const ContainerPlan& plan, const ErrorPipe& errors);
+
 }  // namespace meseta::init

@@ -56,6 +56,7 @@ void add_own_login(ContainerPlan& plan) {
 
 void add(ContainerPlan image, ContainerPlan& plan) {
   plan.layers = std::move(image.layers);
+  if (!plan.image.folder.empty()) image.image.folder = plan.image.folder;  // That of the task.
   plan.image = std::move(image.image);
 }
 

@@ -208,6 +208,8 @@ void add_console(Task& task) {
     enter_file_system(task.plan, task.requested_user, errors);
   }
   enter_working_folder(task.plan, task.requested_user, errors);
+  protect_root(task.plan, errors);
+  if (task.plan.read_only_root) enter_working_folder(task.plan, task.requested_user, errors);
   if (has_inner_init(task.plan)) run_inner_init(task, cgroups, error_pipe, end_pipe);
   cgroups.enter(errors);
   run_task(task, errors);

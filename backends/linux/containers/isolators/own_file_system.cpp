@@ -89,6 +89,10 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   }
   plan.mounts.push_back({.kind = MountKind::Sandbox, .source = ".", .target = kSandbox});
   plan.folder = kSandbox;
+  plan.image.folder = wants.working_folder;
+  plan.read_only_root = wants.read_only;
+  if (!wants.image_user.empty() && plan.pull.empty())
+    return refuse("image_user: an unpacked image has no settings; expected an archive");
   return add_volumes(container, plan);
 }
 
@@ -129,6 +133,7 @@ Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan
   }
   if (wants.docker.force_pull) plan.pull.emplace_back("--force");
   if (wants.ignores_image_user) plan.pull.emplace_back("--as-root");
+  if (!wants.image_user.empty()) plan.pull.push_back("--user=" + wants.image_user);
   plan.pull.push_back(wants.image);
   const auto logins = logins_of(images_.logins);
   TRY(logins);

@@ -1,4 +1,5 @@
 #include "api/command.hpp"
+#include "api/container_labels.hpp"
 #include "api/framework_file.hpp"
 #include "api/group_labels.hpp"
 #include "backends/linux/containers/hooks/task_hooks.hpp"
@@ -107,6 +108,8 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
 Result<void> ContainerLauncher::join_group(NodeId agent, const RunTask& run,
                                            ContainerLaunch& launch) {
   ContainerConfig& container = launch.container;
+  std::erase_if(launch.command.files,
+                [](const auto& file) { return file.uri == api::kContainerLabelsUri; });
   const auto terms = GroupTerms::of(*run.task, container);
   TRY(terms);
   if (container.parent.empty() || !run.task->group) return {};

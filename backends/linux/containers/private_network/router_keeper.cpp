@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <sstream>
 
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
@@ -12,17 +13,20 @@ namespace meseta::private_network {
 namespace {
 
 constexpr const char* kRouterTableFile = "/table";
+constexpr const char* kOpenedPortsFile = "/ports";
 
 }  // namespace
 
 RouterKeeper::RouterKeeper(const std::string& work, std::uint16_t port)
-    : router_(work), tunnel_(router_, port) {
+    : router_(work), tunnel_(router_, port), port_(port) {
   const auto stored =
       services::read_network_update(read_file(router_.folder() + kRouterTableFile).value_or(""));
   if (!stored) {
     router_.remove();  // No container was admitted yet.
     return;
   }
+  std::istringstream ports(read_file(router_.folder() + kOpenedPortsFile).value_or(""));
+  for (std::uint32_t key = 0; ports >> key;) opened_.insert(key);
   RouterTable::Change unused;
   table_.apply(*stored, unused);
   report_.router = table_.own_router();
@@ -31,9 +35,47 @@ RouterKeeper::RouterKeeper(const std::string& work, std::uint16_t port)
   is_open_ = router_.make(table_.terms().range, table_.own_router()).has_value();
 }
 
+std::set<std::string> RouterKeeper::spaces_with_members() const {
+  std::set<std::string> spaces;
+  std::error_code error;
+  for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
+    const auto member = Membership::in(folder.path());
+    if (member && member->router == router_.namespace_path()) spaces.insert(member->space);
+  }
+  return spaces;
+}
+
+// A master that has lost its registry does not know of namespaces whose instances still run.
+services::NetworkUpdate RouterKeeper::sparing_members(services::NetworkUpdate whole) {
+  std::set<std::string> spaces = spaces_with_members();
+  for (const services::NetworkEntry& entry : whole.entries) spaces.erase(entry.space);
+  spared_.clear();
+  for (const services::NetworkEntry& entry : table_.as_update().entries) {
+    if (spaces.contains(entry.space)) spared_[entry.key()] = entry.space;
+  }
+  for (const std::string& space : whole.kept)
+    std::erase_if(spared_, [&](const auto& one) { return one.second == space; });
+  whole.kept.insert(whole.kept.end(), spaces.begin(), spaces.end());
+  return whole;
+}
+
+void RouterKeeper::drop_spared() {
+  if (spared_.empty()) return;
+  const std::set<std::string> spaces = spaces_with_members();
+  services::NetworkUpdate update{.revision = table_.revision(), .terms = table_.terms()};
+  for (const auto& [key, space] : spared_) {
+    if (!spaces.contains(space)) update.removed.push_back(key);
+  }
+  if (!update.removed.empty()) apply({&update, 1});
+}
+
 void RouterKeeper::apply(std::span<const services::NetworkUpdate> updates) {
   RouterTable::Change change;
-  for (const services::NetworkUpdate& update : updates) table_.apply(update, change);
+  for (const services::NetworkUpdate& update : updates) {
+    table_.apply(update.whole ? sparing_members(update) : update, change);
+    for (const services::NetworkEntry& entry : update.entries) spared_.erase(entry.key());
+    for (const std::string& key : update.removed) spared_.erase(key);
+  }
   is_stored_ = false;
   follow(std::move(change));
 }
@@ -42,6 +84,7 @@ void RouterKeeper::follow(RouterTable::Change change) {
   if (table_.empty()) {
     router_.remove();
     probe_ = {};
+    opened_.clear();
     is_open_ = false;
     report_ = {.applied = table_.revision(), .used_ports = std::move(report_.used_ports)};
     return;
@@ -78,7 +121,13 @@ Result<void> RouterKeeper::open_ports() {
     if (std::ranges::binary_search(report_.used_ports, one.key())) continue;
     (one.loopback ? ports.loopback : ports.open).insert(one.key());
   }
-  return router_.set_ports(ports);
+  ports.of_daemons.insert(port_);  // Others may know another one.
+  TRY(router_.set_ports(ports));
+  ports.open.merge(ports.loopback);
+  if (std::exchange(opened_, ports.open) == opened_) return {};
+  std::string text;
+  for (const std::uint32_t key : opened_) text += std::to_string(key) + "\n";
+  return write_durably(router_.folder() + kOpenedPortsFile, text);
 }
 
 Result<void> RouterKeeper::rename(const RouterTable::Change& change) const {
@@ -113,11 +162,13 @@ void RouterKeeper::forget_flows(const std::set<Ip>& withdrawn) const {
 }
 
 void RouterKeeper::set_used_ports(std::vector<std::uint32_t> keys) {
+  std::erase_if(keys, [this](std::uint32_t key) { return opened_.contains(key); });
   if (std::exchange(report_.used_ports, keys) != keys && is_open_)
     is_open_ = open_ports().has_value();
 }
 
 void RouterKeeper::tend() {
+  drop_spared();
   if (table_.empty()) return;
   is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check();
   if (!is_open_) follow({});

@@ -3,6 +3,8 @@
 // After any failure it takes nothing for granted, and its next attempt applies the whole table.
 #pragma once
 
+#include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -19,7 +21,7 @@ class RouterKeeper {
   RouterKeeper(const std::string& work, std::uint16_t port);
 
   void apply(std::span<const services::NetworkUpdate> updates);
-  // They are not published on this machine.
+  // They are not published on this machine. But no program takes a port that is open already.
   void set_used_ports(std::vector<std::uint32_t> keys);
   // Repairs what others have broken, tests the paths, and stores the table. Every few seconds.
   void tend();
@@ -33,6 +35,9 @@ class RouterKeeper {
                                    const std::string& hostname) const;
 
  private:
+  [[nodiscard]] std::set<std::string> spaces_with_members() const;
+  [[nodiscard]] services::NetworkUpdate sparing_members(services::NetworkUpdate whole);
+  void drop_spared();
   void follow(RouterTable::Change change);
   [[nodiscard]] Result<void> change_router(const RouterTable::Change& change);
   [[nodiscard]] Result<void> open_ports();
@@ -44,6 +49,10 @@ class RouterKeeper {
   RouterTable table_;
   PathProbe probe_;
   services::NetworkReport report_;
+  std::uint16_t port_;
+  std::set<std::uint32_t> opened_;
+  // The namespaces of entries that the master does not know, by their keys.
+  std::map<std::string, std::string> spared_;
   std::uint32_t mtu_ = 0;
   bool is_open_ = false;  // The router is complete, and has the ports of the table.
   bool is_stored_ = true;

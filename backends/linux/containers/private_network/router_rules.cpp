@@ -22,6 +22,7 @@ table ip meseta {
   set published { type ipv4_addr . inet_proto . inet_service; }
   set selves { type ipv4_addr . ipv4_addr; }
   set daemons { type ipv4_addr . inet_service; }
+  set tunnels { type inet_service; }
   chain refuse {
     meta l4proto tcp reject with tcp reset
     reject
@@ -39,6 +40,7 @@ table ip meseta {
   chain outgoing {
     ip daddr $range goto refuse
     meta l4proto { tcp, udp } ip daddr . th dport @daemons goto refuse
+    udp dport @tunnels goto refuse
     iifname "i*" accept
     drop
   }
@@ -145,8 +147,11 @@ RouterRules RouterRules::of(const services::NetworkEntry& entry, const Context& 
 
 RouterRules RouterRules::closing(const std::set<Endpoint>& daemons) {
   RouterRules rules;
-  for (const Endpoint& one : daemons)
+  for (const Endpoint& one : daemons) {
     rules.elements[{"daemons", ip_text(one.ip) + " . " + std::to_string(one.port)}];
+    // VXLAN takes packets at each address of a machine, and they could have any sender.
+    rules.elements[{"tunnels", std::to_string(one.port)}];
+  }
   return rules;
 }
 

@@ -107,9 +107,11 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
   terms_ = update.terms;
   change.whole = change.whole || update.whole;
   if (update.whole) apply_whole(update);
-  if (update.whole || !update.peers.empty() || masters_ != update.masters) {
+  // A new leader needs a moment to find their addresses.
+  const bool has_other_masters = !update.masters.empty() && masters_ != update.masters;
+  if (update.whole || !update.peers.empty() || has_other_masters) {
     const RouterRules before = RouterRules::closing(daemons());
-    masters_ = update.masters;
+    if (has_other_masters) masters_ = update.masters;
     apply_peers(update, change);
     place_all();
     change.all_peers = true;
@@ -195,7 +197,10 @@ std::vector<std::string> RouterTable::names_in(const std::string& space) const {
                       of);
     };
     add(entry.address, entry.service);
-    for (const std::string& alias : entry.aliases) add(entry.address, alias);
+    for (const std::string& alias : entry.aliases) {
+      // With dots it could pose as a host of the internet.
+      if (is_own || alias.find('.') == std::string::npos) add(entry.address, alias);
+    }
     for (std::size_t i = 0; i < entry.indexes.size(); ++i)
       add(entry.indexes[i].address, entry.service + "-" + std::to_string(i));
   }

@@ -3,7 +3,7 @@
 //
 //     meseta-pull --store DIR [--container ID] [--headroom N] [--images-dir DIR]
 //                 [--registry HOST] [--layer-timeout N] [--force] [--as-root]
-//                 [--kept-fetched DIR] IMAGE
+//                 [--user USER[:GROUP]] [--kept-fetched DIR] IMAGE
 //     meseta-pull --resolve [--registry HOST] IMAGE
 //
 //   --store DIR        where layers are kept (layer_store.hpp)
@@ -15,6 +15,7 @@
 //                      Default: 21,600 (6 hours)
 //   --force            ask the registry, even if the image is there already
 //   --as-root          ignore the user of the image
+//   --user USER        in place of that of the image
 //   --kept-fetched DIR caches of fetched files, which can be removed to make room
 //   --resolve          only print the digest that the tag has in its registry. It needs no root
 //
@@ -63,12 +64,13 @@ struct Arguments {
   long layer_seconds_max = 21'600;
   bool force = false;
   bool as_root = false;
+  std::string user;
   bool resolve = false;
   std::string image;
 };
 
 std::optional<Arguments> read_arguments(int argc, char** argv) {
-  constexpr std::array<option, 11> kFlags{{{"store", required_argument, nullptr, 's'},
+  constexpr std::array<option, 12> kFlags{{{"store", required_argument, nullptr, 's'},
                                            {"container", required_argument, nullptr, 'c'},
                                            {"headroom", required_argument, nullptr, 'h'},
                                            {"images-dir", required_argument, nullptr, 'i'},
@@ -76,6 +78,7 @@ std::optional<Arguments> read_arguments(int argc, char** argv) {
                                            {"layer-timeout", required_argument, nullptr, 't'},
                                            {"force", no_argument, nullptr, 'f'},
                                            {"as-root", no_argument, nullptr, 'a'},
+                                           {"user", required_argument, nullptr, 'u'},
                                            {"kept-fetched", required_argument, nullptr, 'k'},
                                            {"resolve", no_argument, nullptr, 'd'},
                                            {}}};
@@ -90,6 +93,7 @@ std::optional<Arguments> read_arguments(int argc, char** argv) {
     if (flag == 't') read.layer_seconds_max = std::atol(optarg);
     if (flag == 'f') read.force = true;
     if (flag == 'a') read.as_root = true;
+    if (flag == 'u') read.user = optarg;
     if (flag == 'd') read.resolve = true;
     if (flag == '?') return std::nullopt;
   }
@@ -168,6 +172,7 @@ Result<ContainerPlan> plan_of(const Arguments& arguments, const FoundImage& imag
   auto layers = get_layers(*config, image, store);
   TRY(layers);
   if (arguments.as_root) config->program.owner.clear();
+  if (!arguments.user.empty()) config->program.owner = arguments.user;
   auto owner = find_image_user(config->program.owner, *layers);
   TRY(owner);
   ContainerPlan plan;

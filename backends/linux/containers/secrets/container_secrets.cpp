@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/common/mounts.hpp"
 #include "backends/linux/containers/secrets/secret_reader.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -76,6 +77,33 @@ struct SecretPlanner {
     return {};
   }
 
+  // See api::kMountLabel. It takes the place of its volumes.
+  Result<void> add_mount(const std::string& target, std::vector<api::Container::Volume>& volumes) {
+    constexpr std::ptrdiff_t kDepthMax = 32;
+    const auto is_part = [&](const api::Container::Volume& one) {
+      return one.from == api::Container::Volume::From::Secret && path_holds(target, one.target);
+    };
+    const auto first = std::ranges::find_if(volumes, is_part);
+    if (first == volumes.end()) return {};
+    const std::string name = "volume-" + std::to_string(planned.files.size());
+    for (const api::Container::Volume& part : volumes) {
+      if (!is_part(part)) continue;
+      const std::string path = name + part.target.substr(target.size());
+      if (!is_plain_path(path) || std::ranges::count(path, '/') > kDepthMax)
+        return refuse("expected paths without .., in at most 32 folders");
+      auto content = reader.bytes(part.secret);
+      TRY(content);
+      const bool runs = content->starts_with("#!") || content->starts_with("\177ELF");
+      add({.name = path, .content = *std::move(content), .mode = runs ? 0555U : 0444U});
+    }
+    first->from = api::Container::Volume::From::Provided;
+    first->path = planned.folder + "/" + name;
+    first->target = target;
+    first->read_only = true;
+    std::erase_if(volumes, is_part);
+    return {};
+  }
+
   // A volume that has become a link keeps its kind.
   Result<void> add_volume(const ContainerConfig& container, api::Container::Volume& volume) {
     auto content = reader.bytes(volume.secret);
@@ -93,6 +121,10 @@ struct SecretPlanner {
 
 bool write_secret(const std::string& folder, const SecretFiles::File& secret,
                   const std::optional<Owner>& owner) {
+  for (std::size_t end = 0; (end = secret.name.find('/', end + 1)) != std::string::npos;) {
+    const std::string inner = folder + "/" + secret.name.substr(0, end);
+    if (mkdir(inner.c_str(), 0755) == 0) chmod(inner.c_str(), 0755);
+  }
   const Descriptor file(
       open((folder + "/" + secret.name).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (file.get() < 0) return false;
@@ -113,6 +145,12 @@ Result<SecretFiles> resolve_secrets(const SandboxOptions& options, const std::st
   TRY(planner.add_check(CheckPurpose::Health, command.health_secrets));
   TRY(planner.add_check(CheckPurpose::Status, command.check_secrets));
   TRY(planner.add_login(container.wants.docker.login));
+  std::vector<std::string> mounts = container.wants.mounts;
+  std::ranges::sort(mounts, std::greater());  // Inner ones take their files first.
+  for (const std::string& target : mounts) {
+    const auto added = planner.add_mount(target, container.wants.volumes);
+    if (!added) return refuse("mount " + target + ": " + added.error().message);
+  }
   const auto is_secret = [](const api::Container::Volume& volume) {
     return volume.from == api::Container::Volume::From::Secret;
   };

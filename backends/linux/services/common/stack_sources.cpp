@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "backends/linux/containers/common/mounts.hpp"
 #include "backends/linux/services/common/listing_text.hpp"
 #include "engine/base/try.hpp"
 
@@ -66,6 +67,7 @@ class SourceReader {
     }
     for (services::NamedText& file : task.files) TRY(read_file(file));
     for (services::Template& one : task.templates) TRY(read_template(one));
+    TRY(read_mounts(task.container.mounts));
     for (services::Volume& volume : task.volumes) {
       volume.host = source_path(sources_.folder, volume.host);
       TRY(count(volume.host.size()));
@@ -92,6 +94,30 @@ class SourceReader {
       if (text.ends_with('\n')) text.resize(text.size() - (text.ends_with("\r\n") ? 2 : 1));
     }
     return {};
+  }
+
+  Result<void> read_mounts(std::vector<services::ContainerSettings::Mount>& mounts) {
+    std::size_t files = 0;
+    std::size_t bytes = 0;
+    for (services::ContainerSettings::Mount& mount : mounts) {
+      const std::string source = std::exchange(mount.source, "");
+      std::vector<std::string> names;
+      if (!sources_.has_file(source)) names = sources_.files_in(source);
+      if (names.empty()) names.emplace_back();
+      for (const std::string& name : names) {
+        auto text = sources_.text_of(name.empty() ? source : source + "/" + name, kMountedBytesMax);
+        if (!text)
+          return refuse(text.error().message + "; expected a file, or a folder with files");
+        bytes += text->size() + name.size();
+        if (++files > kMountedFilesMax || bytes > kMountedBytesMax) {
+          return refuse(source +
+                        ": too much is mounted; expected at most 250 files and 1MB for a "
+                        "service; put more into its image");
+        }
+        mount.files.push_back({.name = name, .text = *std::move(text)});
+      }
+    }
+    return count(bytes);
   }
 
   // `command: ./backup.sh` means the file next to the services file, if there is one.
@@ -151,7 +177,21 @@ StackSources sources_on_disk(const std::string& folder, SourceTexts& record) {
     std::error_code ignored;
     return std::filesystem::is_regular_file(source_path(folder, source), ignored);
   };
-  return {.text_of = text_of, .folder = folder, .has_file = has_file};
+  const auto files_in = [folder](const std::string& source) {
+    namespace fs = std::filesystem;
+    const fs::path top = source_path(folder, source);
+    std::set<std::string> names;
+    std::error_code error;
+    for (fs::recursive_directory_iterator next(top, fs::directory_options::follow_directory_symlink,
+                                               error);
+         !error && next != end(next) && names.size() <= kMountedFilesMax; next.increment(error)) {
+      std::error_code ignored;
+      if (next->is_regular_file(ignored)) names.insert(next->path().lexically_relative(top));
+    }
+    if (error) names.clear();  // A part of a folder would do more harm than a refusal.
+    return std::vector<std::string>(names.begin(), names.end());
+  };
+  return {.text_of = text_of, .folder = folder, .has_file = has_file, .files_in = files_in};
 }
 
 StackSources sources_among(const SourceTexts& texts, const std::string& folder) {
@@ -160,7 +200,18 @@ StackSources sources_among(const SourceTexts& texts, const std::string& folder) 
     if (texts.contains(source)) return texts.at(source);
     return refuse(source + ": not among the files of the request");
   };
-  return {.text_of = text_of, .folder = folder, .has_file = has_file};
+  const auto files_in = [&texts](const std::string& source) {
+    const std::string prefix = source + "/";
+    std::vector<std::string> names;
+    for (auto next = texts.lower_bound(prefix);
+         next != texts.end() && next->first.starts_with(prefix) && names.size() <= kMountedFilesMax;
+         ++next) {
+      const std::string name = next->first.substr(prefix.size());
+      if (is_plain_path(name)) names.push_back(name);
+    }
+    return names;
+  };
+  return {.text_of = text_of, .folder = folder, .has_file = has_file, .files_in = files_in};
 }
 
 Result<void> complete_services(services::Stack& stack, const StackSources& sources) {

@@ -6,14 +6,19 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "engine/base/result.hpp"
 #include "services/stack.hpp"
 
 namespace meseta {
 
-// Texts by their paths, as the services file writes them. The script `./ship` is `ship`.
+// Texts by their paths, as the services file writes them. The script `./ship` is `ship`, and a
+// file of the mounted folder `www` is `www/index.html`.
 using SourceTexts = std::map<std::string, std::string>;
+
+inline constexpr std::size_t kMountedFilesMax = 250;
+inline constexpr std::size_t kMountedBytesMax = 1U << 20U;  // They are in each task.
 
 struct StackSources {
   // It need not read more than `size_max` + 1 bytes.
@@ -22,6 +27,8 @@ struct StackSources {
   // opened. Empty: they are refused.
   std::string folder;
   std::function<bool(const std::string& path)> has_file;  // For scripts, which need not be there.
+  // The paths below a folder, sorted. It need not list more than kMountedFilesMax + 1.
+  std::function<std::vector<std::string>(const std::string& path)> files_in;
 };
 
 // `record` gets each text that is read. It and `texts` must outlive the result.

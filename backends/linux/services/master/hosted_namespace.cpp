@@ -151,7 +151,7 @@ void HostedNamespace::set_listings(ListingProgress progress) {
 // A master does not tell of the tasks that an agent brings along.
 void HostedNamespace::hear(const ClusterNews& news) {
   touched_ = touched_ || news.frameworks || news.volumes || news.network.problems ||
-             !news.network.used_ports.empty();
+             (!news.network.used_ports.empty() && views_.has_network());
   for (const auto& entry : news.network.routed) {
     if (entry->space != name_) continue;
     views_.note_routed(entry);

@@ -175,7 +175,7 @@ void MasterNetwork::flush() {
     });
   }
   if (!follows_) return;
-  if (!spaces_.empty()) look_up_daemons();
+  if (!spaces_.empty() || !kept_.empty()) look_up_daemons();
   for (const services::NetworkTables::Delivery& delivery : tables_->take_updates(now())) {
     const std::string bytes = to_bytes(delivery.update);
     for (const Link link : delivery.links) processes_.at(link).channel.send(bytes);
@@ -190,7 +190,8 @@ void MasterNetwork::flush() {
 
 void MasterNetwork::look_up_daemons() {
   std::vector<std::string> addresses = options_.daemons();
-  if (std::exchange(daemons_, addresses) == addresses) return;
+  if (std::exchange(daemons_, addresses) == addresses && now() < next_lookup_) return;
+  next_lookup_ = now() + minutes(1);  // Names can fail, or get other addresses.
   const auto found = std::make_shared<std::vector<services::Endpoint>>();
   options_.reactor.run_in_background(
       Reactor::BackgroundQueue::DiskUsage, [found, addresses] { *found = endpoints_of(addresses); },

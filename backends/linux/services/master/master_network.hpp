@@ -83,6 +83,7 @@ class MasterNetwork {
   NetworkNews news_;
   std::vector<std::string> problems_;
   std::vector<std::string> daemons_;  // As they were looked up.
+  Time next_lookup_;
   bool flushing_ = false;
 };
 

@@ -58,7 +58,9 @@ bool NamespaceHead::seals(const services::TaskSpec& task) const {
     return std::any_of(part.environment.begin(), part.environment.end(),
                        [&](const auto& one) { return one.secret || (adopted && !one.reference); });
   };
-  return has_secret(task) || std::any_of(task.before.begin(), task.before.end(), has_secret) ||
+  return has_secret(task) ||
+         std::ranges::any_of(task.container.mounts, &services::ContainerSettings::Mount::secret) ||
+         std::any_of(task.before.begin(), task.before.end(), has_secret) ||
          std::any_of(task.sidecars.begin(), task.sidecars.end(), has_secret);
 }
 

@@ -11,7 +11,7 @@ namespace {
 
 TEST(Confinement, AnImageGetsAWholeDiskOnlyBelowAFolderThatOthersCannotPass) {
   if (geteuid() != 0) GTEST_SKIP() << "needs root";
-  std::string disks = "/tmp/meseta-XXXXXX";  // Whatever TMPDIR is, all can pass here.
+  std::string disks = P_tmpdir "/meseta-XXXXXX";  // Whatever TMPDIR is, all can pass here.
   ASSERT_NE(mkdtemp(disks.data()), nullptr);
   const PlannedVolume volume{.id = "v", .folder = disks + "/first", .whole_disk = true};
   api::Container wants;

@@ -50,9 +50,11 @@ TEST(RouterTableTest, AChangeIsTheSameAmongFewAndManyServices) {
 TEST(RouterTableTest, OtherNamespacesSeeOnlyTheNamesThatAllowThem) {
   services::NetworkEntry open = network_entry("shop", 0);
   open.allowed = {"blog"};
+  open.aliases = {"a.b"};
   const RouterTable table = router_table_with({open, network_entry("shop", 1)});
   EXPECT_EQ(table.names_in("shop"),
-            (std::vector<std::string>{"10.209.0.0 s0 s0.shop", "10.209.0.4 s1 s1.shop"}));
+            (std::vector<std::string>{"10.209.0.0 s0 s0.shop", "10.209.0.0 a.b a.b.shop",
+                                      "10.209.0.4 s1 s1.shop"}));
   EXPECT_EQ(table.names_in("blog"), std::vector<std::string>{"10.209.0.0 s0.shop"});
   EXPECT_TRUE(table.names_in("other").empty());
   EXPECT_EQ(table.space_of(kFirstPrivateIp + 1), "shop");

@@ -1,0 +1,18 @@
+// Container labels say what the API of Mesos has no field for. Docker has parameters for all but
+// the first. Those for paths and capabilities can be repeated.
+#pragma once
+
+namespace meseta::api {
+
+// The secret volumes at or below this path are one mount, in which scripts and programs can be run.
+inline constexpr const char* kMountLabel = "meseta.mount";
+inline constexpr const char* kWorkingFolderLabel = "meseta.working_dir";
+inline constexpr const char* kImageUserLabel = "meseta.image_user";  // For a task of root.
+inline constexpr const char* kReadOnlyLabel = "meseta.read_only";
+inline constexpr const char* kTmpfsLabel = "meseta.tmpfs";            // `PATH:MEGABYTES`
+inline constexpr const char* kCapabilityLabel = "meseta.capability";  // It is not confined away.
+
+// As in group_labels.hpp.
+inline constexpr const char* kContainerLabelsUri = "/meseta/these-keys-need-a-newer-agent";
+
+}  // namespace meseta::api

@@ -1,0 +1,52 @@
+#include "cli/linux/convert/foreign_file.hpp"
+
+#include <unistd.h>
+
+#include <filesystem>
+#include <utility>
+
+#include "backends/linux/services/common/stack_sources.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::string folder_around(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::absolute(path, ignored).lexically_normal().parent_path();
+}
+
+convert::PathContent content_on_disk(const std::string& path) {
+  std::error_code ignored;
+  std::vector<std::string> paths{path};
+  if (!std::filesystem::is_regular_file(path, ignored)) {
+    SourceTexts unused;
+    paths = sources_on_disk("/", unused).files_in(path);
+    for (std::string& name : paths) name.insert(0, path + "/");
+  }
+  if (paths.empty()) return convert::PathContent::Nothing;
+  std::uintmax_t bytes = 0;
+  for (const std::string& one : paths) bytes += std::filesystem::file_size(one, ignored);
+  return paths.size() > kMountedFilesMax || bytes > kMountedBytesMax
+             ? convert::PathContent::TooLarge
+             : convert::PathContent::Mountable;
+}
+
+}  // namespace
+
+convert::ForeignFile foreign_file(const std::string& path, std::string text,
+                                  const std::string& result, FileReader& files) {
+  convert::ForeignFile file{.name = path,
+                            .text = std::move(text),
+                            .files = files,
+                            .folder = folder_around(path),
+                            .result_folder = folder_around(result),
+                            .content_of = content_on_disk};
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string_view line = *entry;
+    file.variables.emplace(line.substr(0, line.find('=')), line.substr(line.find('=') + 1));
+  }
+  return file;
+}
+
+}  // namespace meseta::cli

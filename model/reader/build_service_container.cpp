@@ -1,0 +1,209 @@
+#include "model/reader/build_service_container.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <set>
+#include <utility>
+
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
+#include "model/reader/resource_texts.hpp"
+
+namespace meseta {
+
+namespace {
+
+using services::ContainerSettings;
+
+constexpr std::string_view kRlimitNames =
+    " AS CORE CPU DATA FSIZE LOCKS MEMLOCK MSGQUEUE NICE NOFILE NPROC RSS RTPRIO RTTIME SIGPENDING "
+    "STACK ";
+constexpr std::string_view kCapabilityNames =
+    " AUDIT_CONTROL AUDIT_READ AUDIT_WRITE BLOCK_SUSPEND BPF CHECKPOINT_RESTORE CHOWN DAC_OVERRIDE "
+    "DAC_READ_SEARCH FOWNER FSETID IPC_LOCK IPC_OWNER KILL LEASE LINUX_IMMUTABLE MAC_ADMIN "
+    "MAC_OVERRIDE MKNOD NET_ADMIN NET_BIND_SERVICE NET_BROADCAST NET_RAW PERFMON SETFCAP SETGID "
+    "SETPCAP SETUID SYSLOG SYS_ADMIN SYS_BOOT SYS_CHROOT SYS_MODULE SYS_NICE SYS_PACCT SYS_PTRACE "
+    "SYS_RAWIO SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG WAKE_ALARM ";
+
+// In upper case. Empty unless it is among `names`.
+std::string known_name(std::string name, std::string_view names) {
+  for (char& c : name) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  if (name.starts_with("CAP_")) name.erase(0, 4);
+  const bool is_known =
+      name.find(' ') == std::string::npos && names.find(" " + name + " ") != std::string_view::npos;
+  return is_known ? name : "";
+}
+
+// Without `.` and a slash at the end. Empty unless it is absolute, and Docker can take it.
+std::string container_path(const std::string& text) {
+  const std::filesystem::path path = text;
+  if (!text.starts_with('/') || text.find(':') != std::string::npos ||
+      std::count(path.begin(), path.end(), "..") > 0) {
+    return {};
+  }
+  std::string tidy = path.lexically_normal();
+  if (tidy.ends_with('/')) tidy.pop_back();
+  return tidy;
+}
+
+// The second is empty if there is no colon.
+std::pair<std::string, std::string> around_colon(const std::string& text) {
+  const std::size_t colon = text.find(':');
+  return {text.substr(0, colon), colon == std::string::npos ? "" : text.substr(colon + 1)};
+}
+
+class ContainerSettingsBuilder {
+ public:
+  ContainerSettingsBuilder(const scenario::ServiceOrJob& from, const Building& building,
+                           services::TaskSpec& task)
+      : from_(from), building_(building), task_(task), to_(task.container) {
+    targets_.insert(container_path(task.data.path));
+    for (const services::Volume& one : task.volumes) targets_.insert(container_path(one.inner));
+  }
+
+  void build() {
+    add_mounts("mounts", from_.mounts());
+    add_mounts("secret_files", from_.secret_files());
+    add_tmpfs();
+    add_devices();
+    add_rlimits();
+    add_capabilities();
+    set_program();
+    set_memory();
+    to_.read_only = from_.read_only();
+  }
+
+ private:
+  void refuse_item(const char* key, int index, const std::string& text, const char* expected) {
+    building_.findings.refuse(
+        building_.places.of_item(from_, key, index),
+        "an item of " + std::string(key) + " is " + quote_input(text) + "; expected " + expected);
+  }
+
+  // Empty: it is refused.
+  std::string take_target(const char* key, int index, const std::string& text) {
+    const std::string path = container_path(text);
+    if (!path.empty() && targets_.insert(path).second) return path;
+    refuse_item(key, index, text, "an absolute path without .. at which nothing else is mounted");
+    return {};
+  }
+
+  void add_mounts(const char* key, const google::protobuf::RepeatedPtrField<std::string>& items) {
+    for (int i = 0; i < items.size(); ++i) {
+      auto [source, target] = around_colon(items[i]);
+      if (target.ends_with(":ro")) target.resize(target.size() - 3);
+      while (source.size() > 1 && source.ends_with('/')) source.pop_back();
+      if (source.empty() || target.empty()) return refuse_item(key, i, items[i], "SOURCE:PATH");
+      to_.mounts.push_back({source, take_target(key, i, target), &items == &from_.secret_files()});
+    }
+  }
+
+  void add_tmpfs() {
+    for (int i = 0; i < from_.tmpfs_size(); ++i) {
+      const auto [path, size] = around_colon(from_.tmpfs(i));
+      const std::int64_t megabytes = size.empty() ? 0 : parse_megabytes(size).value_or(-1);
+      if (megabytes < (size.empty() ? 0 : 1) || megabytes > INT32_MAX)
+        return refuse_item("tmpfs", i, from_.tmpfs(i), "PATH or PATH:SIZE, as in /run:64MB");
+      to_.tmpfs.push_back({take_target("tmpfs", i, path), static_cast<std::uint32_t>(megabytes)});
+    }
+  }
+
+  void add_devices() {
+    for (int i = 0; i < from_.devices_size(); ++i) {
+      const auto [host, inner] = around_colon(from_.devices(i));
+      if (!container_path(host).starts_with("/dev/"))
+        return refuse_item("devices", i, from_.devices(i), "a path in /dev");
+      to_.devices.push_back(
+          {container_path(host), take_target("devices", i, inner.empty() ? host : inner)});
+    }
+  }
+
+  void add_rlimits() {
+    const auto amount = [](const std::string& text) {
+      return text == "unlimited" || text == "-1" ? std::optional(UINT64_MAX) : read_number(text);
+    };
+    for (const scenario::Variable& one : from_.rlimits()) {
+      const std::string name = known_name(one.name(), kRlimitNames);
+      const auto [first, second] = around_colon(one.value());
+      const auto soft = amount(first);
+      const auto hard = second.empty() ? soft : amount(second);
+      if (name.empty()) {
+        building_.refuse(one, {},
+                         "unknown limit " + quote_input(one.name()) +
+                             "; expected one of setrlimit(2), such as nofile");
+      } else if (!soft || !hard || *soft > *hard) {
+        building_.refuse(one, {},
+                         one.name() + " is " + quote_input(one.value()) +
+                             "; expected a number, unlimited, or SOFT:HARD in rising order");
+      } else {
+        to_.rlimits.push_back({name, *soft, *hard});
+      }
+    }
+    std::ranges::sort(to_.rlimits, {}, &ContainerSettings::Rlimit::name);
+  }
+
+  void add_capabilities() {
+    std::set<std::string> names;
+    for (int i = 0; i < from_.capabilities_size(); ++i) {
+      if (!names.insert(known_name(from_.capabilities(i), kCapabilityNames)).first->empty())
+        continue;
+      refuse_item("capabilities", i, from_.capabilities(i), "a name such as NET_ADMIN");
+    }
+    to_.capabilities.assign(names.begin(), names.end());
+  }
+
+  void set_program() {
+    to_.entrypoint = {from_.entrypoint().begin(), from_.entrypoint().end()};
+    if (!to_.entrypoint.empty() && (to_.entrypoint.front().empty() || !task_.command.empty())) {
+      building_.refuse(from_, "entrypoint",
+                       "expected a program as the first word of entrypoint, and command as a list");
+    }
+    to_.folder = from_.working_dir() == "/" ? "/" : container_path(from_.working_dir());
+    if (to_.folder.empty() && !from_.working_dir().empty()) {
+      building_.refuse(from_, "working_dir",
+                       "working_dir is " + quote_input(from_.working_dir()) +
+                           "; expected an absolute path without ..");
+    }
+    to_.user = from_.image_user();
+    if (!to_.user.empty() && !task_.user.empty())
+      building_.refuse(from_, "image_user", "image_user is given with user; expected one of them");
+  }
+
+  void set_memory() {
+    to_.shared_megabytes = from_.shm_size();
+    to_.megabytes_max =
+        building_.places.given(from_, "memory_limit: none") ? UINT32_MAX : from_.memory_limit();
+    const Resources requested = parse_resources(task_.resources).value_or(Resources());
+    if (to_.megabytes_max == 0 ||
+        std::int64_t{to_.megabytes_max} * 1'000 >= requested.scalars().get(KnownName::Mem).milli) {
+      return;
+    }
+    building_.refuse(from_, "memory_limit",
+                     "memory_limit is below mem of resources; expected at least as much");
+  }
+
+  const scenario::ServiceOrJob& from_;
+  const Building& building_;
+  const services::TaskSpec& task_;
+  ContainerSettings& to_;
+  std::set<std::string> targets_;
+};
+
+}  // namespace
+
+void build_service_container(const scenario::ServiceOrJob& from, bool has_namespace,
+                             const Building& building, services::TaskSpec& task) {
+  ContainerSettingsBuilder(from, building, task).build();
+  if (task.container.empty() || (has_namespace && !task.image.empty())) return;
+  for (const std::string key :
+       {"mounts", "secret_files", "entrypoint", "working_dir", "image_user", "memory_limit",
+        "shm_size", "tmpfs", "rlimits", "read_only", "capabilities", "devices"}) {
+    if (!building.places.given(from, key) && !building.places.given(from, key + ": none")) continue;
+    return building.refuse(from, key,
+                           key + (has_namespace ? " is given without image; expected both"
+                                                : " needs a namespace, as in namespace: shop"));
+  }
+}
+
+}  // namespace meseta

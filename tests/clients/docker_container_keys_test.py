@@ -1,0 +1,115 @@
+"""The keys with which a service describes its container mean the same in Docker, without it, and in a group."""
+
+import unittest
+import urllib.request
+
+from docker_case import start_engine
+from docker_engine import NO_BRIDGE, Engine
+from images import Image, layer, shell
+from joined import NO_REGISTRY, Host, JoinedCase, service
+
+OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+REPORT = """#!/bin/sh
+echo "$1 $2 in $(pwd) as $(id -u):$(id -g)"
+cat /etc/app/a.conf /etc/app/deep/b.bin /etc/one /run/secrets/db
+ls /etc/app | busybox xargs
+for folder in /open /etc/app /scratch /kept /data; do touch $folder/new 2> /dev/null && echo "writes $folder"; done
+busybox df -m /scratch /dev/shm | busybox awk 'NR > 1 {print $2}'
+echo "$(ulimit -Sn) $(ulimit -Hn)"
+busybox tr '\\0' '\\n' < /proc/$$/environ | busybox grep node.name
+busybox head -c 3 /dev/source | busybox wc -c
+busybox dd if=/dev/zero of=/dev/null bs=48M count=1 2> /dev/null && echo "has memory"
+echo > /data/done; exec sleep 600
+"""
+EXPECTED = ["from entry in /srv/app as 1234:88", "a", "b", "one", "sesame", "a.conf deep report", "writes /scratch", "writes /kept",
+            "writes /data", "2", "3", "100 200", "node.name=n", "3", "has memory"]
+KEYS = {"image": "box", "mounts": ["./conf/:/etc/app", "one:/etc/one"], "secret_files": ["password:/run/secrets/db"],
+        "entrypoint": ["/etc/app/report", "from"], "command": ["entry"], "working_dir": "/srv/app", "image_user": "web:log",
+        "read_only": True, "tmpfs": ["/scratch:2MB"], "shm_size": "3MB", "rlimits": {"nofile": "100:200"}, "memory_limit": "96MB",
+        "environment": {"node.name": "n"}, "devices": ["/dev/zero:/dev/source"], "data": {"path": "/data", "size": "1MB"},
+        "health": {"command": "test -e /data/done", "interval": "200ms"}}
+KINDS: dict[str, dict[str, object]] = {"docker": {"containerizer": "docker"}, "mesos": {"containerizer": "mesos"},
+                                       "group": {"before": [{"name": "step", "command": "cat /etc/one > /dev/null"}]}}
+COMPOSE = """
+name: shop
+x-small: &small {image: box, stop_grace_period: 0s, deploy: {update_config: {monitor: 10ms}}}
+services:
+  the_db:
+    <<: *small
+    command: sh -c 'cat /run/secrets/word > /rows/index.html; exec busybox httpd -f -p 5432 -h /rows'
+    volumes: ["rows:/rows"]
+    secrets: [word]
+    healthcheck: {test: [CMD, busybox, test, -s, /rows/index.html], interval: 200ms}
+  web:
+    <<: *small
+    entrypoint: [/app/start]
+    environment: {URL: "http://the_db:5432/"}
+    volumes: ["./app:/app:ro"]
+    ports: ["127.0.0.1:8080:80"]
+    healthcheck: {test: [CMD, busybox, test, -s, /open/index.html], interval: 200ms}
+    depends_on: {the_db: {condition: service_healthy}}
+volumes: {rows: }
+secrets: {word: {file: password}}
+"""
+
+
+class ContainerKeys(JoinedCase):
+    engine: Engine
+    admin: Host
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.engine = start_engine(*NO_BRIDGE)
+        admin = cls.admin = Host(cls.addClassCleanup, "first")
+        image = Image(shell(), layer(("etc/app/old.conf", b""), *((name, None, {"mode": 0o777}) for name in ("kept", "open"))),
+                      Env=["PATH=/bin"], Cmd=["unused"],
+                      Volumes={"/kept": {}})
+        cls.engine.load({"box": image})
+        image.save(str(admin.home / "box.tar"))
+        admin.agent_settings(containerizers="docker,mesos", docker_socket=cls.engine.socket, images_dir=str(admin.home),
+                             docker_registry=NO_REGISTRY, isolation="cgroups/mem")
+        admin.start("init")
+        for name, text in {"conf/a.conf": "a\n", "conf/deep/b.bin": "b\n", "conf/report": REPORT, "one": "one\n", "password": "sesame\n",
+                           "app/start": "#!/bin/sh\nbusybox httpd -p 80 -h /open; busybox wget -q -P /open $URL; exec sleep 600"}.items():
+            (admin.home / name).parent.mkdir(parents=True, exist_ok=True)
+            admin.file(text, name)
+
+    def up(self, *services: dict[str, object]) -> None:
+        self.admin.run("up", self.admin.file({"namespace": "keys", "services": services}), "--pull", "missing")
+
+    def said(self, name: str) -> list[str]:
+        return [line.split(" | ")[1] for line in self.admin.run("logs", "-n", "keys", name).splitlines()]
+
+    def test_each_key_has_the_same_effect(self) -> None:
+        self.up(*(service(name, **KEYS, **more) for name, more in KINDS.items()))
+        self.assertEqual({name: self.said(name) for name in KINDS}, dict.fromkeys(KINDS, EXPECTED))
+        self.assertNotIn(b"sesame", b"".join(file.read_bytes() for file in (self.admin.folder / "master").glob("**/*") if file.is_file()))
+        self.admin.file("two\n", "one")
+        self.up(service("mesos", **KEYS, **KINDS["mesos"]))
+        self.assertIn("two", self.said("mesos"))
+
+    def test_capabilities_and_devices_need_a_grant(self) -> None:
+        naming = {"image": "box", "capabilities": ["SYS_ADMIN"], "health": {"command": "busybox hostname other", "interval": "200ms"},
+                  "command": "busybox hostname own && echo named; exec sleep 600"}
+        self.up(*(service(f"{name}-named", **naming, containerizer=name) for name in ("docker", "mesos")))
+        self.assertEqual([self.said(f"{name}-named") for name in ("docker", "mesos")], [["named"]] * 2)
+        team = self.admin.person(self.addCleanup, "blog", "--deploy", "blog")
+        for flag, more in (("--privileged", {"capabilities": ["NET_RAW"]}), ("--privileged", {"rlimits": {"rtprio": 1}}),
+                           ("--host-paths", {"devices": ["/dev/zero"]})):
+            self.assertIn(flag, team.refusal("up", team.file({"services": [service(image="box", **more)]}), "--pull", "missing"))
+
+    def test_too_much_to_mount_is_refused(self) -> None:
+        self.admin.file("x" * (2 ** 20 + 1), "large")
+        for source, why in (("large", "at most 250 files and 1MB"), ("absent", "No such file")):
+            file = self.admin.file({"namespace": "keys", "services": [service(image="box", mounts=[f"{source}:/x"])]})
+            self.assertIn(why, self.admin.refusal("up", file))
+
+    def test_a_compose_file_runs_as_it_is(self) -> None:
+        self.admin.run("up", self.admin.file(COMPOSE, "compose.yaml"), "--pull", "missing")
+        with OPENER.open("http://127.0.0.1:8080/", timeout=30) as answer:
+            self.assertEqual(answer.read(), b"sesame\n")
+        self.assertIn("web: stops", (ran := self.admin.attempt("down", "compose.yaml")).stdout + ran.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
