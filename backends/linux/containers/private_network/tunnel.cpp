@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <utility>
 
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/programs.hpp"
@@ -96,7 +97,11 @@ Result<void> Tunnel::make_link(const RouterTable& table, const std::string& name
     TRY(in_kernel);
     if (!*in_kernel && system_program("wireguard-go").empty())
       return refuse("the kernel has no WireGuard; install wireguard-go, or use VXLAN");
-    if (!*in_kernel) TRY(run_tool({"wireguard-go", name}));
+    if (!*in_kernel) {
+      TRY(run_tool({"wireguard-go", name}));
+      // It ends if the link moves away before its process in the background answers.
+      TRY(run_tool({"wg", "show", name, "listen-port"}));
+    }
   }
   const auto link = netlink::get_link(*machine, name);
   TRY(link);
@@ -122,15 +127,21 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
   return link;
 }
 
-Result<void> Tunnel::configure_wireguard(const RouterTable& table,
-                                         const std::set<Endpoint>* only) const {
+// wg empties the list of a peer before it fills it, and packets are lost meanwhile. So a peer whose
+// addresses stay is left alone.
+Result<void> Tunnel::configure_wireguard(const RouterTable& table, const std::set<Endpoint>* only) {
   std::string text;
+  const auto add = [&](const RouterTable::Peer& peer) {
+    if (std::exchange(neighbours_[peer.known.endpoint], peer.addresses) != peer.addresses)
+      text += wireguard_section(peer);
+  };
   if (only == nullptr) {
+    neighbours_.clear();
     text = "[Interface]\nPrivateKey=" + read_file(router_.folder() + kTunnelKeyFile).value_or("") +
            "\nListenPort=" + std::to_string(port_) + "\n";
-    for (const auto& [endpoint, peer] : table.peers()) text += wireguard_section(peer);
+    for (const auto& [endpoint, peer] : table.peers()) add(peer);
   } else {
-    for (const Endpoint& endpoint : *only) text += wireguard_section(table.peers().at(endpoint));
+    for (const Endpoint& endpoint : *only) add(table.peers().at(endpoint));
   }
   if (text.empty()) return {};
   TRY(router_.inside().run([&] {

@@ -36,7 +36,7 @@ class Tunnel {
   [[nodiscard]] Result<netlink::Link> ensure_link(netlink::Socket& inside,
                                                   const RouterTable& table);
   [[nodiscard]] Result<void> configure_wireguard(const RouterTable& table,
-                                                 const std::set<Endpoint>* only) const;
+                                                 const std::set<Endpoint>* only);
   [[nodiscard]] Result<void> configure_vxlan(netlink::Socket& inside, const netlink::Link& link,
                                              const RouterTable& table,
                                              const std::set<Endpoint>* only);
@@ -44,7 +44,7 @@ class Tunnel {
   const Router& router_;
   std::uint16_t port_;
   std::string name_;                             // Empty: it has no link.
-  std::map<Endpoint, std::set<Ip>> neighbours_;  // Of VXLAN, as the kernel has them.
+  std::map<Endpoint, std::set<Ip>> neighbours_;  // As the link has them.
 };
 
 }  // namespace meseta::private_network
