@@ -113,9 +113,9 @@ class Monitoring(unittest.TestCase):
         panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
         targets = [target for panel in panels for target in panel["targets"]]
         queries = [target["expr"].replace("$__rate_interval", "5m") for target in targets]
-        # Without its condition each rule has a result. This cluster has no certificates, no etcd and no backups.
+        # Without its condition each rule has a result. This cluster has no certificates, no store and no backups.
         queries += [re.sub(r"^absent| (==|>) [\d.]+$", "", rule["query"]) for rule in prometheus.rules()
-                    if not SECURITY_METRIC.search(rule["query"]) and not re.search("store_(bytes|uncompacted)|backup", rule["query"])]
+                    if not SECURITY_METRIC.search(rule["query"]) and not re.search("store_(bytes|log|uncompacted)|backup", rule["query"])]
         for query in queries:
             with self.subTest(query):  # traffic_test.py has containers with networks.
                 wait_until(lambda query=query: prometheus.query(query) or "container_network_bytes_total" in query, 10)
