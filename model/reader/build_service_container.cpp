@@ -83,7 +83,7 @@ class ContainerSettingsBuilder {
 
   // Empty: it is refused.
   std::string take_target(const char* key, int index, const std::string& text) {
-    const std::string path = container_path(text);
+    std::string path = container_path(text);
     if (!path.empty() && targets_.insert(path).second) return path;
     refuse_item(key, index, text, "an absolute path without .. at which nothing else is mounted");
     return {};

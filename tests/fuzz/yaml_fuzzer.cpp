@@ -26,7 +26,13 @@ void fuzz(std::string_view input) {
   std::vector<std::string> warnings;
   std::ignore = parse_scenario(input, "input", {}, files, &warnings);
   std::ignore = parse_stack({.text = std::string(input)});
-  std::ignore = convert::convert_file({.text = std::string(input), .files = files});
+  const auto any_content = [](const std::string& path) {
+    return static_cast<convert::PathContent>(path.size() % 3);
+  };
+  std::ignore = convert::convert_file({.text = std::string(input),
+                                       .files = files,
+                                       .private_network = input.size() % 2 == 0,
+                                       .content_of = any_content});
 }
 
 }  // namespace meseta

@@ -108,7 +108,7 @@ Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
   }
   // A new instance needs its route before any connection is led to it. But a tunnel that fails must
   // not keep old rules in force.
-  const Result<void> routed = tunnel_.follow(table_, change);
+  Result<void> routed = tunnel_.follow(table_, change);
   TRY(router_.load(change.whole ? table_.whole_script() : change.script));
   TRY(open_ports());
   TRY(rename(change));
@@ -140,7 +140,7 @@ Result<void> RouterKeeper::rename(const RouterTable::Change& change) const {
     if (!change.whole && !change.renamed.contains(member->space)) continue;
     const auto [known, is_new] = names.try_emplace(member->space);
     if (is_new) known->second = table_.names_in(member->space);
-    const Result<void> written = member->update_names(folder.path(), known->second);
+    Result<void> written = member->update_names(folder.path(), known->second);
     if (!written && Membership::in(folder.path())) return written;  // Else it has just ended.
   }
   return {};
