@@ -11,40 +11,40 @@ namespace {
 
 class AddressPoolTest : public ::testing::Test, public AddressPool::Users {
  protected:
-  void mark_all(AddressPool& to) const override { to.mark(state); }
+  void mark_all(AddressPool& to) const override { to.mark(state_); }
   Service& private_service() {
     ServiceSpec spec = spec_of("web", 0);
     spec.task.private_network = true;
-    return ready_service(state, spec);
+    return ready_service(state_, spec);
   }
 
-  const IpRange range{.prefix = 20};
-  State state;
-  AddressPool pool{range, 1, *this};
+  const IpRange range_{.prefix = 20};
+  State state_;
+  AddressPool pool_{range_, 1, *this};
 };
 
 TEST_F(AddressPoolTest, NoAddressIsGivenTwiceAndThoseOfEndedInstancesComeBack) {
   Service& service = private_service();
-  ASSERT_TRUE(pool.equip(service));
+  ASSERT_TRUE(pool_.equip(service));
   std::set<Ip> given{service.address};
-  while (pool.has(1)) {
-    const Ip ip = add_instance(service, 1).private_address = pool.take();
+  while (pool_.has(1)) {
+    const Ip ip = add_instance(service, 1).private_address = pool_.take();
     ASSERT_TRUE(given.insert(ip).second);
   }
-  EXPECT_EQ(*given.begin(), range.first + 256);
-  EXPECT_EQ(*given.rbegin() + 1, range.routers().first);
+  EXPECT_EQ(*given.begin(), range_.first + 256);
+  EXPECT_EQ(*given.rbegin() + 1, range_.routers().first);
   EXPECT_EQ(given.size(), 4'096U - 256 - 256);
   const Ip freed = service.instances.back().private_address;
   service.instances.pop_back();
-  ASSERT_TRUE(pool.has(1));
-  EXPECT_EQ(pool.take(), freed);
+  ASSERT_TRUE(pool_.has(1));
+  EXPECT_EQ(pool_.take(), freed);
 }
 
 TEST_F(AddressPoolTest, AServiceKeepsItsAddressUnderANewLeader) {
   Service& service = private_service();
-  ASSERT_TRUE(pool.equip(service));
+  ASSERT_TRUE(pool_.equip(service));
   const Ip address = service.address;
-  AddressPool same_place(range, 1, *this);
+  AddressPool same_place(range_, 1, *this);
   ASSERT_TRUE(same_place.equip(service));
   EXPECT_EQ(service.address, address);
   ASSERT_TRUE(same_place.has(1));

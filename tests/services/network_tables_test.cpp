@@ -8,29 +8,29 @@ namespace {
 class NetworkTablesTest : public ::testing::Test {
  protected:
   void hear(NetworkTables::Link link, NetworkReport report = {}) {
-    tables.hear({link, "host" + std::to_string(link), {link, 5051}, {link}}, std::move(report));
+    tables_.hear({link, "host" + std::to_string(link), {link, 5051}, {link}}, std::move(report));
   }
   void put(const std::string& service) {
-    tables.put(std::make_shared<NetworkEntry>(NetworkEntry{.space = "shop", .service = service}));
+    tables_.put(std::make_shared<NetworkEntry>(NetworkEntry{.space = "shop", .service = service}));
   }
   // Agents 1 and 2 have applied the service `db`.
   void begin() {
     hear(1);
     hear(2);
     put("db");
-    const std::uint64_t revision = tables.take_updates(now).front().update.revision;
+    const std::uint64_t revision = tables_.take_updates(now_).front().update.revision;
     hear(1, {.applied = revision});
     hear(2, {.applied = revision});
-    ASSERT_EQ(tables.take_routed(now).size(), 1U);
+    ASSERT_EQ(tables_.take_routed(now_).size(), 1U);
   }
 
-  Time now;
-  NetworkTables tables{{}, now};
+  Time now_;
+  NetworkTables tables_{{}, now_};
 };
 
 TEST_F(NetworkTablesTest, AClusterWithoutSuchServicesGetsNoUpdates) {
   hear(1);
-  EXPECT_TRUE(tables.take_updates(now).empty());
+  EXPECT_TRUE(tables_.take_updates(now_).empty());
 }
 
 TEST_F(NetworkTablesTest, ANewAgentGetsAllAndTheOthersOnlyTheChange) {
@@ -38,7 +38,7 @@ TEST_F(NetworkTablesTest, ANewAgentGetsAllAndTheOthersOnlyTheChange) {
   put("web");
   hear(3);
   hear(4, {.obstacle = "not root"});
-  const auto all = tables.take_updates(now);
+  const auto all = tables_.take_updates(now_);
   ASSERT_EQ(all.size(), 2U);
   EXPECT_EQ(all[0].links, (std::vector<NetworkTables::Link>{1, 2}));
   EXPECT_EQ(all[0].update.entries.size(), 1U);
@@ -50,20 +50,20 @@ TEST_F(NetworkTablesTest, ANewAgentGetsAllAndTheOthersOnlyTheChange) {
 TEST_F(NetworkTablesTest, AnEntryIsRoutedWhenTheLastAgentHasItOrIsTooLate) {
   begin();
   put("web");
-  hear(1, {.applied = tables.take_updates(now).front().update.revision});
+  hear(1, {.applied = tables_.take_updates(now_).front().update.revision});
   hear(2, {.applied = UINT64_MAX});  // Of another leader.
-  EXPECT_TRUE(tables.take_routed(now + seconds(29)).empty());
-  EXPECT_TRUE(tables.problems(now + seconds(29)).empty());
-  EXPECT_EQ(tables.take_routed(now + seconds(30)).size(), 1U);
-  EXPECT_EQ(tables.problems(now + seconds(30)),
+  EXPECT_TRUE(tables_.take_routed(now_ + seconds(29)).empty());
+  EXPECT_TRUE(tables_.problems(now_ + seconds(29)).empty());
+  EXPECT_EQ(tables_.take_routed(now_ + seconds(30)).size(), 1U);
+  EXPECT_EQ(tables_.problems(now_ + seconds(30)),
             std::vector<std::string>{"host2 does not apply the changes of the private network"});
 }
 
 TEST_F(NetworkTablesTest, TheInstancesOfALostAgentStayReachableForAWhile) {
   begin();
-  tables.lose(2, now);
-  EXPECT_TRUE(tables.take_updates(now + minutes(14)).empty());
-  const auto all = tables.take_updates(now + minutes(15));
+  tables_.lose(2, now_);
+  EXPECT_TRUE(tables_.take_updates(now_ + minutes(14)).empty());
+  const auto all = tables_.take_updates(now_ + minutes(15));
   ASSERT_EQ(all.size(), 1U);
   EXPECT_TRUE(all[0].update.has_all_peers);
   EXPECT_EQ(all[0].update.peers.size(), 1U);
@@ -73,7 +73,7 @@ TEST_F(NetworkTablesTest, AgentsKeepTheirRoutersUnlessTwoClaimTheSame) {
   const Ip wish = IpRange().routers().first + 7;
   hear(1, {.router = wish});
   hear(2, {.router = wish});
-  const auto peers = tables.take_updates(now).front().update.peers;
+  const auto peers = tables_.take_updates(now_).front().update.peers;
   ASSERT_EQ(peers.size(), 2U);
   EXPECT_EQ(peers[0].router, wish);
   EXPECT_NE(peers[1].router, wish);
