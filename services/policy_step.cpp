@@ -96,8 +96,8 @@ bool waits_for_others(const Service& service) {
 }  // namespace
 
 struct ServicesPolicy::OwnPool final : AddressPool::Users {
-  OwnPool(const State& state, Time wall)
-      : state(state), pool({}, static_cast<std::uint64_t>(wall.ns), *this) {}
+  OwnPool(const State& own, Time wall)
+      : state(own), pool({}, static_cast<std::uint64_t>(wall.ns), *this) {}
   void mark_all(AddressPool& marked) const override { marked.mark(state); }
 
   const State& state;
