@@ -21,7 +21,7 @@
 
 namespace meseta::accounts {
 
-// Names of accounts have no slash, so nobody can log in as the authority or as a namespace.
+// The principals of the authority and of namespaces have a slash. No account can have one.
 inline constexpr std::string_view kAuthorityPrincipal = "cluster/authority";
 inline constexpr std::string_view kNamespacePrefix = "namespace/";
 inline constexpr std::string_view kMachinePrefix = "machine/";

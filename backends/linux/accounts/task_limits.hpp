@@ -5,7 +5,7 @@
 //   2. It marks the task as confined, and the agent then takes privileges from it
 //      (containerizers/confinement.hpp).
 //
-// A task of a namespace is confined whoever has deployed it, so removing an account gives its
+// All tasks of namespaces are confined, also those of an admin. So removing an account gives its
 // services no more rights. The exception is a task that runs as root without an image.
 #pragma once
 

@@ -16,7 +16,7 @@ namespace meseta {
 // For the containerizers that run a plan, after all isolators. A task with `added`
 // capabilities, which only an admin grants, gets no filter, as that would forbid their use.
 [[nodiscard]] Result<void> confine(ContainerPlan& plan, std::uint64_t added = 0);
-// Refuses those that the plan, or this agent, cannot give.
+// The capabilities that the task adds, a bit each. Refused if the plan or the agent lacks one.
 [[nodiscard]] Result<std::uint64_t> added_capabilities(const api::Container& wants,
                                                        const ContainerPlan& plan);
 

@@ -10,7 +10,7 @@ namespace meseta::private_network {
 
 // The container has the file mounted, and would not see another one in its place. So it is changed
 // where it is: a line that goes becomes a comment, and new ones are appended. Then a reader never
-// misses a line that stays. Only when most of the file is comments is it written anew.
+// misses a line that stays. The file is written anew when comments fill most of it.
 [[nodiscard]] Result<void> update_hosts_file(const std::string& path,
                                              const std::vector<std::string>& lines);
 

@@ -41,7 +41,7 @@ struct RouterRules {
   void add(RouterRules other);
 };
 
-// Replaces the table by one that has no parts. `own`: the address of the router.
+// A script for nft that leaves only the fixed rules. `own`: the address of the router.
 [[nodiscard]] std::string empty_table_script(const services::IpRange& range, Ip own);
 [[nodiscard]] std::string change_script(const RouterRules& before, const RouterRules& after);
 

@@ -1,4 +1,4 @@
-// used_ports() are those that a published port would take from a program of the machine.
+// Used ports are those that programs of this machine need. They cannot be published here.
 #pragma once
 
 #include <cstdint>

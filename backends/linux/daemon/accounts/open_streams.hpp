@@ -26,7 +26,7 @@ class OpenStreams {
   static constexpr std::size_t kStreamsMin = 64;
 
   std::multimap<std::string, std::weak_ptr<HttpStream>> streams_;  // By login.
-  std::size_t streams_max_ = kStreamsMin;  // Above it, those that have ended are forgotten.
+  std::size_t streams_max_ = kStreamsMin;  // With more, ended streams are removed.
   std::string masters_;
 };
 

@@ -11,7 +11,8 @@ namespace {
 
 TEST(Confinement, AnImageGetsAWholeDiskOnlyBelowAFolderThatOthersCannotPass) {
   if (geteuid() != 0) GTEST_SKIP() << "needs root";
-  std::string disks = P_tmpdir "/meseta-XXXXXX";  // Whatever TMPDIR is, all can pass here.
+  // Not in TMPDIR, which can be closed to other users. mkdtemp() fills in the name.
+  std::string disks = P_tmpdir "/meseta-XXXXXX";
   ASSERT_NE(mkdtemp(disks.data()), nullptr);
   const PlannedVolume volume{.id = "v", .folder = disks + "/first", .whole_disk = true};
   api::Container wants;
