@@ -1,5 +1,5 @@
 // Container labels say what the API of Mesos has no field for. Docker has parameters for all but
-// the first. Those for paths and capabilities can be repeated.
+// the first and the last. Those for paths and capabilities can be repeated.
 #pragma once
 
 namespace meseta::api {
@@ -11,6 +11,9 @@ inline constexpr const char* kImageUserLabel = "meseta.image_user";  // For a ta
 inline constexpr const char* kReadOnlyLabel = "meseta.read_only";
 inline constexpr const char* kTmpfsLabel = "meseta.tmpfs";            // `PATH:MEGABYTES`
 inline constexpr const char* kCapabilityLabel = "meseta.capability";  // It is not confined away.
+// `VOLUME/NAME:PATH`, and then `:ro` or `:rw`. The volume is one of the task's role on the root
+// disk.
+inline constexpr const char* kDataFolderLabel = "meseta.data_folder";
 
 // As in group_labels.hpp.
 inline constexpr const char* kContainerLabelsUri = "/meseta/these-keys-need-a-newer-agent";

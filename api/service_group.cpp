@@ -116,7 +116,8 @@ struct ServiceGroupWriter {
     } else {
       add_group_label(order, after, info);
     }
-    if (!task.data.empty()) reach_group_data(task.data.folder(), *info.mutable_container());
+    if (!task.data.empty() && task.container.data_folders.empty())
+      reach_group_data(task.data.folder(), *info.mutable_container());
     if (!info.container().network_infos().empty()) {
       executor.mutable_container()->set_type(mesos::v1::ContainerInfo::MESOS);
       *executor.mutable_container()->mutable_network_infos() = info.container().network_infos();

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "api/container.hpp"
+#include "api/container_labels.hpp"
 #include "api/refill.hpp"
 #include "api/service_container.hpp"
 #include "mesos/v1/mesos.pb.h"
@@ -124,6 +125,7 @@ class ServiceTaskWriter {
 
   // An image has a working folder of its own, and only the agent knows where the sandbox is.
   [[nodiscard]] std::string data_path() const {
+    if (!task_.container.data_folders.empty()) return "";
     const bool in_sandbox = !task_.data.empty() && !task_.data.path.starts_with('/');
     return in_sandbox && !task_.image.empty() ? kDataInImage : task_.data.path;
   }
@@ -139,7 +141,7 @@ class ServiceTaskWriter {
     }
     if (!instance_.ports.empty()) variables["PORT"] = variables["PORT0"];
     if (job || !task_.data.empty()) variables["INDEX"] = std::to_string(instance_.index);
-    if (!task_.data.empty()) variables["DATA_DIR"] = data_path();
+    if (!data_path().empty()) variables["DATA_DIR"] = data_path();
     for (const services::Peer& peer : instance_.peers) {
       const std::string name = services::as_variable(peer.service);
       variables[name + "_HOST"] = address_for(task_, instance_, peer.at.address);
@@ -267,6 +269,10 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
     label.set_key(key);
     label.set_value(value);
   };
+  for (const services::Volume& folder : task.container.data_folders) {
+    set_label(kDataFolderLabel, instance.folders_volume + "/" + folder.host + ":" + folder.inner +
+                                    (folder.read_only ? ":ro" : ":rw"));
+  }
   if (instance.private_address != 0) set_label(kPrivateAddressLabel, instance.address);
   if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker)
     set_label(kIgnoreImageUserLabel);

@@ -16,6 +16,7 @@
 #include "services/network_entry.hpp"
 #include "services/recovery.hpp"
 #include "services/rollout.hpp"
+#include "services/shared_data.hpp"
 #include "services/state.hpp"
 #include "services/version_history.hpp"
 
@@ -319,7 +320,10 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
   Service* const service = state.find(subject.name);
   if (kind == Change::Kind::Down && stop_stray(state, subject.name)) return "stops";
   const bool of_data = kind == Change::Kind::DeleteData || kind == Change::Kind::ForgetData;
-  if (service != nullptr && of_data) return drop_data(*service, kind, subject);
+  if (service != nullptr && of_data) {
+    TRY(check_unshared(state, kind, subject));
+    return drop_data(*service, kind, subject);
+  }
   if (service == nullptr || (service->removed && kind != Change::Kind::Down)) {
     std::vector<std::string> names;
     for (const Service& other : state.services) {
@@ -431,6 +435,7 @@ Result<void> check_whole(const State& before, const State& state) {
                   " services and jobs; expected at most " + std::to_string(kServicesMax));
   }
   TRY(check_private_network(state));
+  TRY(check_shared_data(before, state));
   return check_no_cycle(state);
 }
 

@@ -56,6 +56,8 @@ struct ContainerSettings {
   bool read_only = false;
   std::vector<std::string> capabilities;  // Such as `NET_ADMIN`.
   std::vector<Volume> devices;
+  std::vector<Volume> data_folders;  // `host` is the name of the folder in the volume.
+  std::string data_of;               // The service that has this volume. Empty: its own `data`.
 
   [[nodiscard]] bool empty() const { return *this == ContainerSettings(); }
 
@@ -64,7 +66,7 @@ struct ContainerSettings {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.mounts, self.entrypoint, self.folder, self.user, self.megabytes_max,
               self.shared_megabytes, self.tmpfs, self.rlimits, self.read_only, self.capabilities,
-              self.devices);
+              self.devices, self.data_folders, self.data_of);
   }
 };
 

@@ -39,7 +39,10 @@ Result<void> check_same_data(const Service& service, const TaskSpec& task) {
   if (task.data.empty()) return refusal("data");
   if (service.volumes.empty() && !service.stable) return {};
   if (task.role != present.role) return refusal("its data in the role " + present.role);
-  if (task.data.folder() != present.data.folder())
+  const bool has_folders = !present.container.data_folders.empty();
+  if (has_folders && task.container.data_folders.empty()) return refusal("its data in folders");
+  if (task.data.folder() != present.data.folder() ||
+      has_folders == task.container.data_folders.empty())
     return refusal("its data at " + present.data.path);
   const auto has_size = [&](const DataVolume& one) { return one.megabytes == task.data.megabytes; };
   if (task.data.megabytes == present.data.megabytes ||

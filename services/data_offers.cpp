@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "services/shared_data.hpp"
 #include "services/suspicion.hpp"
 
 namespace meseta::services {
@@ -43,6 +44,9 @@ Text operation_id(const Service& service, const DataVolume& volume, const char* 
 DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
                       const Resource& disk) {
   DataVolume* volume = volume_of(service, index);
+  // Its files are not where the program would look for them.
+  const bool has_folders = disk.disk->persistence_id.view().ends_with(kFoldersSuffix);
+  if (has_folders == service.target.task.container.data_folders.empty()) return nullptr;
   if (volume == nullptr && index < service.terms.instances) {
     volume = &*service.volumes.insert(place_of(service, index), {.index = index});
   }
@@ -193,7 +197,7 @@ void DataOffers::create(Service& service, const TaskSpec& task,
   const auto places =
       offers.place(service, task, static_cast<std::uint32_t>(indexes.size()), 0, now);
   for (std::size_t i = 0; i < places.size(); ++i) {
-    const std::string id = owner_.name + "." + service.name + "." + std::to_string(indexes[i]);
+    const std::string id = volume_id(owner_.name, service.name, task, indexes[i]);
     DataVolume volume{.index = indexes[i],
                       .id = id,
                       .mark = id + "/" + std::to_string(wall.ns),

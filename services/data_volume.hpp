@@ -18,12 +18,14 @@ namespace meseta::services {
 
 // The reservation of a volume has this label, with its `mark`.
 inline constexpr const char* kVolumeLabel = "meseta.volume";
+// The id of a volume with folders ends so. See shared_data.hpp.
+inline constexpr const char* kFoldersSuffix = "-meseta-folders";
 
 struct DataVolume {
   enum class Phase : std::uint8_t { Creating, Ready, Deleting };
 
   std::uint32_t index = 0;
-  std::string id;    // NAMESPACE.SERVICE.INDEX
+  std::string id;    // NAMESPACE.SERVICE.INDEX, and kFoldersSuffix if it has folders.
   std::string mark;  // ID/NUMBER. It tells the volume from others that had this id.
   Phase phase = Phase::Creating;
   std::string role;

@@ -71,6 +71,7 @@ struct Instance {
   bool ended = false;            // Only while the state is held. See recovery.hpp.
   bool first_on_volume = false;  // Its volume was unused, and no task of it was heard to run.
   Ip private_address = 0;
+  std::string folders_volume = {};  // For its launch: the id of the volume with its data folders.
 
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }

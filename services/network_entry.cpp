@@ -42,7 +42,8 @@ std::optional<NetworkEntry> network_entry_of(const std::string& space, const Ser
                      .address = service.address,
                      .aliases = service.terms.aliases,
                      .allowed = service.terms.allowed,
-                     .published = service.terms.published};
+                     .published = service.terms.published,
+                     .is_single = service.terms.instances == 1 && !service.terms.everywhere};
   for (const Ip address : service.index_addresses) entry.indexes.push_back({address});
   std::set<std::string> listed;
   if (!service.terms.job) {

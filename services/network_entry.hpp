@@ -42,6 +42,7 @@ struct NetworkEntry {
   std::vector<PublishedPort> published;
   std::vector<Index> indexes;
   std::vector<Member> members;  // All instances that may run.
+  bool is_single = false;       // It wants one instance.
 
   [[nodiscard]] std::string key() const { return space + "/" + service; }
 
@@ -49,7 +50,7 @@ struct NetworkEntry {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.space, self.service, self.address, self.aliases, self.allowed, self.published,
-              self.indexes, self.members);
+              self.indexes, self.members, self.is_single);
   }
 };
 

@@ -9,6 +9,7 @@ namespace meseta::services {
 // An agent can report a revision of an earlier leader.
 NetworkTables::NetworkTables(NetworkTerms terms, Time now)
     : terms_(terms),
+      awaits_agents_until_(now + kAgentsWait),
       knows_all_peers_at_(now + kPeerMemory),
       revision_(static_cast<std::uint64_t>(now.ns) >> 1U) {}
 
@@ -164,8 +165,8 @@ std::vector<NetworkTables::Delivery> NetworkTables::take_updates(Time now) {
   return all;
 }
 
-std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now) {
-  if (unrouted_.empty()) return {};
+std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now, bool lacks_agents) {
+  if (unrouted_.empty() || (lacks_agents && now < awaits_agents_until_)) return {};
   std::uint64_t applied = revision_;
   for (const auto& [link, session] : sessions_) {
     const NetworkReport& report = session.report;

@@ -7,6 +7,7 @@
 //      ports. While there is none, an agent without a router gets nothing.
 //   2. An entry is routed when each of these agents has applied it. One that reports a failure, or
 //      has let an update wait for kPatience, is a problem and holds nothing up.
+//      A new leader first waits up to kAgentsWait for its agents, which route by older tables.
 //   3. A peer is forgotten kPeerMemory after its session, as instances outlive their agent.
 #pragma once
 
@@ -26,6 +27,7 @@ namespace meseta::services {
 class NetworkTables {
  public:
   static constexpr Duration kPatience = seconds(30);
+  static constexpr Duration kAgentsWait = seconds(10);
   static constexpr Duration kPeerMemory = minutes(15);
 
   using Entry = std::shared_ptr<const NetworkEntry>;
@@ -53,8 +55,8 @@ class NetworkTables {
   void lose(Link link, Time now);
 
   [[nodiscard]] std::vector<Delivery> take_updates(Time now);
-  // The entries that have become routed.
-  [[nodiscard]] std::vector<Entry> take_routed(Time now);
+  // The entries that have become routed. `lacks_agents`: some of the registry have not reported.
+  [[nodiscard]] std::vector<Entry> take_routed(Time now, bool lacks_agents = false);
   // For users, and only the first few.
   [[nodiscard]] std::vector<std::string> problems(Time now) const;
 
@@ -84,6 +86,7 @@ class NetworkTables {
   [[nodiscard]] NetworkUpdate frame() const;
 
   NetworkTerms terms_;
+  Time awaits_agents_until_;
   Time knows_all_peers_at_;
   bool knows_all_peers_ = false;
   std::uint64_t revision_;

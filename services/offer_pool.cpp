@@ -179,7 +179,9 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
     if (first.ready.contains(offer.agent) ||
         !std::all_of(first.constraints.begin(), first.constraints.end(), holds))
       continue;
-    note_misfit(service, offer.info->hostname.str(), "has no healthy " + first.service + " yet");
+    note_misfit(service, offer.info->hostname.str(),
+                first.is_volume ? "lacks the volume of " + first.service
+                                : "has no healthy " + first.service + " yet");
     return false;
   }
   return true;

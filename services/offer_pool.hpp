@@ -36,11 +36,12 @@ class OfferPool {
 
   static constexpr Duration kKeptMin = seconds(3);  // The end of its task can be told later.
 
-  // A service with `instances: all` that must run on an agent first.
+  // A service with `instances: all` that must run on an agent first, or whose volume must be there.
   struct Prerequisite {
     std::string service;
     std::vector<Constraint> constraints;  // It is needed on the agents that meet them,
     std::set<AgentId> ready;              // and is no obstacle on these.
+    bool is_volume = false;
   };
 
   struct Placed {

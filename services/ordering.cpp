@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "services/rollout.hpp"
+#include "services/shared_data.hpp"
+
 namespace meseta::services {
 
 namespace {
@@ -35,6 +38,12 @@ std::vector<OfferPool::Prerequisite> prerequisites_of(const State& state, const 
       if (vacancy.passed) made.ready.insert(agent);
     }
   }
+  const Version* const version = launched_version(service);
+  if (version != nullptr && !version->task.container.data_of.empty()) {
+    all.push_back({.service = version->task.container.data_of, .is_volume = true});
+    if (const DataVolume* const volume = shared_volume(state, version->task))
+      all.back().ready.insert(volume->agent);
+  }
   return all;
 }
 
@@ -45,7 +54,8 @@ std::set<AgentId> agents_with_users(const State& state, const Service& service) 
   for (const Service& other : state.services) {
     const std::vector<std::string> needs = needs_of(other);
     const bool needs_it = std::find(needs.begin(), needs.end(), service.name) != needs.end();
-    const bool can_move = !other.has_slots() && !other.terms.job;
+    const bool can_move =
+        !other.has_slots() && !other.terms.job && other.target.task.container.data_of.empty();
     if (service.terms.everywhere ? other.terms.everywhere && !needs_it : !needs_it || !can_move)
       continue;
     for (const Instance& one : other.instances) {

@@ -126,7 +126,7 @@ ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
       offers_(matchers),
       owner_(host_->owner()),
       addresses_(std::make_unique<AddressBook>()),
-      rooms_(std::make_unique<RoomShapes>(owner_, matchers)),
+      rooms_(std::make_unique<RoomShapes>(*host_, matchers)),
       agents_(std::make_unique<AgentRoster>(std::move(matchers))),
       data_(std::make_unique<DataOffers>(owner_)) {
   offers_.ask(*host_);

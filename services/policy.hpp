@@ -120,8 +120,9 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Time advance_runs(Service& job, Time now);
   [[nodiscard]] Time advance_service(Service& service, Time now);
   void publish(const Service& service);
-  // Whether it or a service of `uses` has no address. That is the hindrance then.
-  [[nodiscard]] bool lacks_address(Service& service, const TaskSpec& task, Time now);
+  // Whether it or a service of `uses` has no address, or that of `data.of` no volume. That is the
+  // hindrance then.
+  [[nodiscard]] bool lacks_needs(Service& service, const TaskSpec& task, Time now);
   [[nodiscard]] AddressPool& address_pool(Time now);
   [[nodiscard]] Publication publication_of(Service& service, Time now, Time& next);
   // Whether an unknown instance of it runs, which the next one must not meet. The same.

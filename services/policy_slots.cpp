@@ -11,6 +11,7 @@
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
 #include "services/room_shapes.hpp"
+#include "services/shared_data.hpp"
 #include "services/suspicion.hpp"
 
 namespace meseta::services {
@@ -66,6 +67,13 @@ std::multimap<std::string, std::size_t> offers_by_host(const Service& service,
 std::string host_of(Service& service, const InstanceSlot& slot) {
   const Binding* const binding = binding_of(service, slot.index);
   return binding != nullptr ? binding->hostname : meseta::to_string(slot.agent);
+}
+
+// What an agent must have for the first of these slots.
+TaskSpec task_of_room(const State& state, const Service& service,
+                      const std::vector<InstanceSlot>& unbound) {
+  const TaskSpec& task = unbound.back().version->task;
+  return unbound.front().index == 0 ? with_sharers(state, service, task) : task;
 }
 
 std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
@@ -129,16 +137,27 @@ void ServicesPolicy::bind_slots(Service& service, std::vector<InstanceSlot>& unb
 void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now) {
   std::erase_if(unbound, [&](const InstanceSlot& slot) {
     const std::string index = std::to_string(slot.index);
-    const std::string host = host_->host_of_volume(owner_.name + "." + service.name + "." + index,
-                                                   slot.version->task.role);
+    const std::string id = volume_id(owner_.name, service.name, slot.version->task, slot.index);
+    const std::string& role = slot.version->task.role;
+    const std::string host = host_->host_of_volume(id, role);
     if (!host.empty()) service.hindrance = "waits for its volume " + index + " on " + host;
-    return !host.empty();
+    const bool has_folders = id.ends_with(kFoldersSuffix);
+    const std::string other = host_->host_of_volume(
+        has_folders ? volume_id(owner_.name, service.name, {}, slot.index) : id + kFoldersSuffix,
+        role);
+    if (!other.empty()) {
+      service.hindrance = "its volume " + index + " on " + other + " was made for data." +
+                          (has_folders ? "path" : "folders") +
+                          "; keep that, or use `meseta volumes destroy`";
+    }
+    return !host.empty() || !other.empty();
   });
   if (unbound.empty()) return;
   std::vector<std::uint32_t> indexes;
   indexes.reserve(unbound.size());
   for (const InstanceSlot& slot : unbound) indexes.push_back(slot.index);
-  data_->create(service, unbound.back().version->task, indexes, offers_, now,
+  if (indexes.front() == 0 && is_shared(state_, service)) indexes.resize(1);
+  data_->create(service, task_of_room(state_, service, unbound), indexes, offers_, now,
                 host_->wall_time(now));
   std::erase_if(unbound,
                 [&](const auto& slot) { return volume_of(service, slot.index) != nullptr; });
@@ -158,10 +177,14 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
   std::vector<InstanceSlot> unbound;
   std::erase_if(empty, [&](const InstanceSlot& slot) {
     const AgentId agent = agent_of(service, slot);
-    if (lacks_address(service, slot.version->task, now) || now < retry_time(service, agent))
+    const bool launches = launched_version(service) != nullptr;
+    const bool is_awaited = !agent.valid() && service.has_data() && is_shared(state_, service);
+    if ((!is_awaited && lacks_needs(service, slot.version->task, now)) ||
+        now < retry_time(service, agent))
       return true;
-    if (const auto found = volumes.find(slot.index); found != volumes.end())
-      return take_slot(service, slot, found->second.offer, found->second.volume, now);
+    if (const auto found = volumes.find(slot.index); found != volumes.end()) {
+      return !launches || take_slot(service, slot, found->second.offer, found->second.volume, now);
+    }
     if (is_blocked || has_lost_one(service, slot)) return false;
     if (!agent.valid()) unbound.push_back(slot);
     const auto [first, last] = offered.equal_range(host_of(service, slot));
@@ -186,6 +209,10 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
       service.terms.everywhere ? agents_->matching(service, now) : std::vector<AgentId>();
   std::vector<InstanceSlot> empty;
   if (now >= service.backoff.until()) empty = empty_slots(service, agents);
+  const bool only_makes_volume = service.stage == Service::Stage::Waiting && !service.stable &&
+                                 service.volumes.empty() && service.terms.instances > 0 &&
+                                 service.has_data() && is_shared(state_, service);
+  if (only_makes_volume) empty = {{.index = 0, .version = &service.target}};
   const std::vector<InstanceSlot> unbound = take_slots(service, empty, now);
   offers_.keep(service, [&](AgentId agent) {
     const std::vector<InstanceSlot> waiting = empty_slots(service, agents);
@@ -206,8 +233,9 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   if (service.unplaced == 0) service.compares_from = now + OfferRequests::kPatience;
   rooms_->add_slots(need, empty);
   if (!unbound.empty()) {
-    rooms_->add_free(need, unbound.back().version->task, static_cast<std::uint32_t>(unbound.size()),
-                     now);
+    const bool is_first_alone = unbound.front().index == 0 && is_shared(state_, service);
+    rooms_->add_free(need, task_of_room(state_, service, unbound),
+                     is_first_alone ? 1 : static_cast<std::uint32_t>(unbound.size()), now);
   }
   return need;
 }

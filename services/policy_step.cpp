@@ -8,6 +8,7 @@
 #include "services/agent_roster.hpp"
 #include "services/agent_rules.hpp"
 #include "services/bindings.hpp"
+#include "services/data_offers.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/image_pulls.hpp"
 #include "services/instance_launch.hpp"
@@ -20,6 +21,7 @@
 #include "services/port_check.hpp"
 #include "services/rollout_parts.hpp"
 #include "services/room_shapes.hpp"
+#include "services/shared_data.hpp"
 #include "services/suspicion.hpp"
 
 namespace meseta::services {
@@ -315,13 +317,18 @@ bool ServicesPolicy::awaits_stray(Service& service) const {
   return false;
 }
 
-bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task, Time now) {
+bool ServicesPolicy::lacks_needs(Service& service, const TaskSpec& task, Time now) {
   const std::size_t launches_max =
       std::size_t{service.terms.instances} + service.canaries() + service.terms.update.at_once;
   if (task.private_network &&
       !(address_pool(now).equip(service) && address_pool(now).has(launches_max))) {
     service.hindrance = "the private network has too few free addresses";
     service.due = std::min(service.due, now + kRulesReview);
+    return true;
+  }
+  if (!task.container.data_of.empty() && shared_volume(state_, task) == nullptr) {
+    service.hindrance = "waits for the volume of " + task.container.data_of;
+    service.due = std::min(service.due, now + kFollowersCheck);
     return true;
   }
   const std::string other = addresses_->lacking(task);
@@ -336,7 +343,7 @@ bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task, Time 
 OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   if (now < service.backoff.until() || awaits_starts(service)) return {&service, 0};
   const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
-  if (count == 0 || lacks_address(service, launched_version(service)->task, now) ||
+  if (count == 0 || lacks_needs(service, launched_version(service)->task, now) ||
       ((service.terms.job || service.stops_first()) && awaits_stray(service))) {
     clear_misfits(service);
     return {&service, 0};
@@ -354,8 +361,13 @@ OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
     service.compares_from = now + OfferRequests::kPatience;
   OfferRequests::Need need{&service, count - static_cast<std::uint32_t>(placed.size())};
   need.avoided = offers_.avoided_by(service);
-  if (need.missing > 0 && host_->master_preempts())
-    rooms_->add_free(need, version.task, need.missing, now);
+  if (need.missing == 0 || !host_->master_preempts()) return need;
+  TaskSpec task = version.task;
+  if (!task.container.data_of.empty()) {
+    const DataVolume& volume = *shared_volume(state_, task);
+    task.constraints.push_back({"hostname", Constraint::Kind::Equals, false, volume.hostname});
+  }
+  rooms_->add_free(need, task, need.missing, now);
   return need;
 }
 
@@ -394,6 +406,10 @@ void ServicesPolicy::launch(Service& service, const Version& version,
     instance.address = ip_text(instance.private_address);
   }
   instance.index = index;
+  if (!task.container.data_folders.empty()) {
+    instance.folders_volume =
+        task.data.empty() ? use_shared_volume(state_, task).id : volume_of(service, index)->id;
+  }
   instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
   addresses_->equip(task, instance);
   const auto checked =

@@ -155,6 +155,10 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   if (compares) need.unseen += count;
   InstanceCounts counts(service);
   std::vector<Constraint> conditions = conditions_of(service, task, counts);
+  for (const auto& [id, agent] : agents_) {
+    if (task.private_network && !host_.network_obstacle(id).empty())
+      conditions.push_back(other_than("hostname", agent->hostname.str()));
+  }
   DemandShape shape = shape_of(service.name, task, task.ports);
   shape.resources += disk_of(task.data.megabytes);
   auto groups = groups_for(need, conditions, now);

@@ -22,8 +22,9 @@ class RoomShapes {
 
   static constexpr std::size_t kHostsMax = 200;  // In the shapes of one service.
 
-  RoomShapes(Owner owner, std::shared_ptr<TextMatchers> matchers)
-      : owner_(std::move(owner)), filter_(std::move(matchers)) {}
+  // The host must outlive this.
+  RoomShapes(const Host& host, std::shared_ptr<TextMatchers> matchers)
+      : host_(host), owner_(host.owner()), filter_(std::move(matchers)) {}
 
   void obey(const AgentRules& rules) { rules_ = &rules; }
   // Without tell() it knows the agents that were offered.
@@ -48,6 +49,7 @@ class RoomShapes {
                                                  Time now);
   void add_volume(Need& need, const TaskSpec& task, const DataVolume& volume);
 
+  const Host& host_;
   Owner owner_;
   AgentFilter filter_;
   std::map<AgentId, Ref<AgentInfo>> agents_;  // Those that can be offered.

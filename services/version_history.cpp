@@ -48,7 +48,10 @@ std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b) {
   compare("spread", &TaskSpec::spread, &TaskSpec::spread_max);
   compare("stop_grace", &TaskSpec::stop_grace);
   compare("timeout", &TaskSpec::run_time_max);
-  compare("data", &TaskSpec::data);
+  if (a.data != b.data || a.container.data_folders != b.container.data_folders ||
+      a.container.data_of != b.container.data_of) {
+    keys.emplace_back("data");
+  }
   compare("uses", &TaskSpec::uses);
   compare("templates", &TaskSpec::templates);
   compare("sidecars", &TaskSpec::sidecars);

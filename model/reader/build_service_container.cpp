@@ -65,6 +65,7 @@ class ContainerSettingsBuilder {
   void build() {
     add_mounts("mounts", from_.mounts());
     add_mounts("secret_files", from_.secret_files());
+    add_data_folders();
     add_tmpfs();
     add_devices();
     add_rlimits();
@@ -97,6 +98,30 @@ class ContainerSettingsBuilder {
       if (source.empty() || target.empty()) return refuse_item(key, i, items[i], "SOURCE:PATH");
       to_.mounts.push_back({source, take_target(key, i, target), &items == &from_.secret_files()});
     }
+  }
+
+  void add_data_folders() {
+    constexpr std::size_t kNameBytesMax = 100;
+    const auto is_plain = [](unsigned char c) {
+      return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
+    };
+    const scenario::Data& data = from_.data();
+    for (int i = 0; i < data.folders_size(); ++i) {
+      auto [name, text] = around_colon(data.folders(i));
+      const bool read_only = text.ends_with(":ro");
+      if (read_only) text.resize(text.size() - 3);
+      const std::string path = container_path(text);
+      if (name.empty() || name.starts_with('.') || name.size() > kNameBytesMax ||
+          !std::ranges::all_of(name, is_plain) || path.empty() || !targets_.insert(path).second) {
+        return building_.findings.refuse(
+            building_.places.of_item(data, "folders", i),
+            "the folder is " + quote_input(data.folders(i)) +
+                "; expected a name of letters, digits and -._, a colon, and an absolute path at "
+                "which nothing else is mounted");
+      }
+      to_.data_folders.push_back({name, path, read_only});
+    }
+    to_.data_of = data.of();
   }
 
   void add_tmpfs() {
@@ -198,11 +223,12 @@ void build_service_container(const scenario::ServiceOrJob& from, bool has_namesp
   if (task.container.empty() || (has_namespace && !task.image.empty())) return;
   for (const std::string key :
        {"mounts", "secret_files", "entrypoint", "working_dir", "image_user", "memory_limit",
-        "shm_size", "tmpfs", "rlimits", "read_only", "capabilities", "devices"}) {
+        "shm_size", "tmpfs", "rlimits", "read_only", "capabilities", "devices", "data"}) {
     if (!building.places.given(from, key) && !building.places.given(from, key + ": none")) continue;
     return building.refuse(from, key,
-                           key + (has_namespace ? " is given without image; expected both"
-                                                : " needs a namespace, as in namespace: shop"));
+                           (key == "data" ? "data.folders" : key) +
+                               (has_namespace ? " is given without image; expected both"
+                                              : " needs a namespace, as in namespace: shop"));
   }
 }
 

@@ -84,6 +84,16 @@ std::vector<std::string> sorted_names(
 services::Data build_data(const scenario::ServiceOrJob& from, const Building& building) {
   if (!from.has_data()) return {};
   std::string path = from.data().path();
+  const bool is_shared = !from.data().of().empty();
+  if (path.empty() == from.data().folders().empty() || (is_shared && !path.empty())) {
+    building.refuse(from.data(), {},
+                    is_shared ? "data has of; expected folders with it, and no path"
+                              : "expected either path or folders in data");
+  }
+  if (is_shared && building.places.given(from.data(), "size"))
+    building.refuse(from.data(), "size", "size is given with of; expected it in that service");
+  if (is_shared) return {};
+  if (path.empty()) return {.path = "data", .megabytes = from.data().size()};
   if (path.starts_with("./")) path.erase(0, 2);
   if (path.ends_with('/')) path.pop_back();
   const bool absolute = path.starts_with('/');

@@ -14,6 +14,7 @@
 #include "services/dependency_graph.hpp"
 #include "services/rollout.hpp"
 #include "services/schedule.hpp"
+#include "services/shared_data.hpp"
 #include "services/state.hpp"
 #include "text/known_names.hpp"
 
@@ -36,6 +37,7 @@ void refuse_keys_of_the_other(const Definition& from, bool job, const Building& 
   const std::vector<const char*> of_jobs{"schedule", "retries", "timeout", "at_once", "time_zone"};
   for (const char* const key : job ? of_services : of_jobs) {
     if (!building.places.given(from, key)) continue;
+    if (key == std::string_view("data") && !from.data().of().empty()) continue;
     building.refuse(from, key,
                     std::string("a ") + (job ? "job" : "service") + " has no " + key +
                         "; expected it only in " + (job ? "services" : "jobs"));
@@ -106,12 +108,14 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
 void check_availability(const Definition& from, const services::ServiceSpec& spec,
                         const Building& building) {
   if (spec.terms.update.order == services::UpdateTerms::Order::StartFirst &&
-      (from.has_data() || spec.terms.everywhere)) {
+      (!spec.task.data.empty() || spec.terms.everywhere)) {
     return building.refuse(from.update(), "order",
                            std::string("order is start_first, but ") +
-                               (from.has_data() ? "a volume" : "an agent") +
+                               (spec.terms.everywhere ? "an agent" : "a volume") +
                                " has one instance at a time; expected stop_first");
   }
+  if (spec.terms.everywhere && !from.data().of().empty())
+    return building.refuse(from, "instances", "with data.of it has one agent; expected a number");
   const auto possible = services::check_updates_can_end(
       {.name = spec.name, .terms = spec.terms, .target = {.task = spec.task}});
   if (!possible) {
@@ -195,6 +199,15 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
   }
   if (!building.findings.any()) check_dependencies(definitions, stack, building);
   if (!building.findings.any()) check_uses(from, building);
+  for (const services::ServiceSpec& spec : stack.services) {
+    const std::string& owner = spec.task.container.data_of;
+    if (owner.empty() || building.findings.any()) continue;
+    const auto found = std::ranges::find(stack.services, owner, &services::ServiceSpec::name);
+    // A later file can use the data of a service that is up.
+    if (found == stack.services.end()) continue;
+    if (const auto valid = services::check_sharing(spec.name, spec.task, found->task); !valid)
+      building.refuse(definitions.at(spec.name)->data(), "of", valid.error().message);
+  }
   if (building.places.given(from, "listings")) stack.listings.emplace();
   for (const scenario::Listing& listing : from.listings()) {
     stack.listings->push_back({.file = {.name = listing.file(), .source = listing.template_()},
@@ -238,7 +251,7 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   if (made.kind == Kind::Promote && service.update().canary() == 0) {
     building.refuse(from, "kind", name + " has no canary to promote; expected update.canary");
   }
-  if (made.kind == Kind::DeleteData && !service.has_data()) {
+  if (made.kind == Kind::DeleteData && (!service.has_data() || !service.data().of().empty())) {
     building.refuse(from, "kind", name + " has nothing to delete; expected a service with data");
   }
   services::Change::Subject& subject = made.subjects.front();

@@ -43,7 +43,8 @@ std::vector<LossTrial> loss_trials(const services::State& state, const ImageDoma
       if (!one.listed() || !places.contains(one.agent)) continue;
       Stake& stake = trials[places[one.agent]].stakes[service.name];
       stake.all = ++stake.instances == healthy;
-      if (service.has_data() || service.has_bindings()) stake.data = one.hostname;
+      const bool shares = !service.target.task.container.data_of.empty();
+      if (service.has_data() || service.has_bindings() || shares) stake.data = one.hostname;
     }
   }
   std::erase_if(trials, [](const LossTrial& one) { return one.stakes.empty(); });

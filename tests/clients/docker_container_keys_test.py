@@ -7,6 +7,7 @@ from docker_case import start_engine
 from docker_engine import NO_BRIDGE, Engine
 from images import Image, layer, shell
 from joined import NO_REGISTRY, Host, JoinedCase, service
+from waiting import wait_until
 
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 REPORT = """#!/bin/sh
@@ -36,10 +37,10 @@ x-small: &small {image: box, stop_grace_period: 0s, deploy: {update_config: {mon
 services:
   the_db:
     <<: *small
-    command: sh -c 'cat /run/secrets/word > /rows/index.html; exec busybox httpd -f -p 5432 -h /rows'
+    command: sh -c 'cat /run/secrets/word > /rows/index.html; exec busybox httpd -f -p the_db:5432 -h /rows'
     volumes: ["rows:/rows"]
     secrets: [word]
-    healthcheck: {test: [CMD, busybox, test, -s, /rows/index.html], interval: 200ms}
+    healthcheck: {test: [CMD, busybox, wget, -qO-, "http://the_db:5432"], interval: 200ms}
   web:
     <<: *small
     entrypoint: [/app/start]
@@ -61,7 +62,8 @@ class ContainerKeys(JoinedCase):
     def setUpClass(cls) -> None:
         cls.engine = start_engine(*NO_BRIDGE)
         admin = cls.admin = Host(cls.addClassCleanup, "first")
-        image = Image(shell(), layer(("etc/app/old.conf", b""), *((name, None, {"mode": 0o777}) for name in ("kept", "open"))),
+        image = Image(shell(), layer(("etc/app/old.conf", b""), ("shipped/file", b"shipped\n"),
+                                     *((name, None, {"mode": 0o777}) for name in ("kept", "open"))),
                       Env=["PATH=/bin"], Cmd=["unused"],
                       Volumes={"/kept": {}})
         cls.engine.load({"box": image})
@@ -97,6 +99,28 @@ class ContainerKeys(JoinedCase):
         for flag, more in (("--privileged", {"capabilities": ["NET_RAW"]}), ("--privileged", {"rlimits": {"rtprio": 1}}),
                            ("--host-paths", {"devices": ["/dev/zero"]})):
             self.assertIn(flag, team.refusal("up", team.file({"services": [service(image="box", **more)]}), "--pull", "missing"))
+
+    def test_services_and_jobs_share_folders_that_outlast_them(self) -> None:
+        write = "echo $SERVICE_NAME >> /shared/log; touch /shared/inner/$SERVICE_NAME; "
+        for kind, more in (KINDS | {"group": {"before": [{"name": "step", "command": "true"}]}}).items():
+            keys = {"image": "box", **more, "health": {"command": "test -e /shared/inner/$SERVICE_NAME", "interval": "200ms"}}
+            folders = ["inner:/shared/inner", "files:/shared"]
+            owner = service(f"{kind}-app", **keys, image_user="web", command=write + "exec sleep 600", depends_on=[f"{kind}-job"],
+                            data={"size": "1MB", "folders": [*folders, "own:/shipped"]})
+            reader = service(f"{kind}-reader", image="box", **more, depends_on=[f"{kind}-app"],
+                             command="cat /r/log /s/file; ls /r; touch /r/new 2> /dev/null; echo $?; exec sleep 600",
+                             data={"of": f"{kind}-app", "folders": ["files:/r:ro", "own:/s"]})
+            job = {"name": f"{kind}-job", "image": "box", "image_user": "web", "command": write, "resources": "cpus:0.1;mem:32", **more,
+                   "data": {"of": f"{kind}-app", "folders": folders}}
+            file = self.admin.file({"namespace": "keys", "services": [owner, reader], "jobs": [job]})
+            for starts in (1, 2):
+                self.admin.run("up", file, "--pull", "missing")
+                expected = [f"{kind}-job", f"{kind}-app"] * starts + ["shipped", "inner", "log", "1"]
+                wait_until(lambda: self.said(f"{kind}-reader")[-1:] == ["1"])
+                self.assertEqual(self.said(f"{kind}-reader")[-len(expected):], expected)
+                self.admin.run("down", file)
+        whole = ("--role", "keys", "--persistent-volume", "keys.mesos-app.0-meseta-folders:data", "--command", "true")
+        self.assertIn("it has folders", self.admin.refusal("execute", *whole))
 
     def test_too_much_to_mount_is_refused(self) -> None:
         self.admin.file("x" * (2 ** 20 + 1), "large")

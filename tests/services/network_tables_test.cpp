@@ -47,6 +47,13 @@ TEST_F(NetworkTablesTest, ANewAgentGetsAllAndTheOthersOnlyTheChange) {
   EXPECT_EQ(all[1].update.entries.size(), 2U);
 }
 
+TEST_F(NetworkTablesTest, ANewLeaderWaitsForItsAgentsButNotForEver) {
+  put("db");
+  static_cast<void>(tables_.take_updates(now_));
+  EXPECT_TRUE(tables_.take_routed(now_, true).empty());
+  EXPECT_EQ(tables_.take_routed(now_ + NetworkTables::kAgentsWait, true).size(), 1U);
+}
+
 TEST_F(NetworkTablesTest, AnEntryIsRoutedWhenTheLastAgentHasItOrIsTooLate) {
   begin();
   put("web");

@@ -43,6 +43,7 @@ Quantities held_by(const TaskInfo& task) {
 bool can_run_anywhere(const services::Service& service, const services::TaskSpec& task) {
   const auto is_fixed = [](const services::Port& port) { return port.host != 0; };
   return !service.has_slots() && task.constraints.empty() && task.spread_max == 0 &&
+         task.container.data_of.empty() &&
          std::none_of(task.ports.begin(), task.ports.end(), is_fixed) &&
          services::resources_of(task).scalars().get(KnownName::Disk) == Quantity{};
 }

@@ -117,7 +117,8 @@ Result<void> InitStart::write_plan() {
   plan.secrets = launch.secrets.folder;
   plan.shared_sandbox = launch.container.shared_sandbox;
   plan.restarts = launch.container.restarts;
-  if (!launch.container.persistent.empty()) plan_persistent_volumes(launch.container, plan);
+  if (!launch.container.persistent.empty() || !launch.container.places.empty())
+    plan_persistent_volumes(launch.container, plan);
   hide_secrets_folder(launch.sandboxes.secrets_folder, launch.container, plan);
   if (const auto& size = launch.container.wants.terminal) {
     plan.terminal = window_size_text(size->rows, size->columns);

@@ -9,6 +9,7 @@
 #include <array>
 #include <cerrno>
 #include <climits>
+#include <cstdio>
 #include <map>
 #include <memory>
 #include <utility>
@@ -101,6 +102,28 @@ std::optional<std::vector<std::string>> names_in(int folder, const std::string& 
 bool copy_folder(int from, int to, const Ids& reader) {
   FolderCopy all{.from = from, .to = to, .reader = reader, .linked = {}};
   return all.copy(".") && (all.entries == 0 || syncfs(to) == 0);
+}
+
+// A volume that another user than root owns keeps its owner and mode.
+bool finish_copy(int folder) {
+  struct stat copy {};
+  struct stat data {};
+  if (fstatat(folder, "copy", &copy, 0) != 0) return errno == ENOENT;
+  if (fstatat(folder, "data", &data, 0) != 0) {
+    return errno == ENOENT && renameat(folder, "copy", folder, "data") == 0 && fsync(folder) == 0;
+  }
+  const auto names = names_in(folder, "copy");
+  if (!names) return false;
+  for (const std::string& name : *names) {
+    const int moved = renameat2(folder, ("copy/" + name).c_str(), folder, ("data/" + name).c_str(),
+                                RENAME_NOREPLACE);
+    if (moved != 0 && errno != EEXIST) return false;
+  }
+  if (data.st_uid == 0 && (fchmodat(folder, "data", copy.st_mode & 07777U, 0) != 0 ||
+                           fchownat(folder, "data", copy.st_uid, copy.st_gid, 0) != 0)) {
+    return false;
+  }
+  return renameat(folder, "copy", folder, "draft") == 0;
 }
 
 }  // namespace meseta::init

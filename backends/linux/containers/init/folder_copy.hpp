@@ -19,4 +19,8 @@ namespace meseta::init {
 // errno.
 [[nodiscard]] bool copy_folder(int from, int to, const Ids& reader);
 
+// Moves the entries of `copy` in `folder`, if there is one, into `data`, which containers may have
+// mounted. A crash can interrupt it. It may leave a folder `draft`. False: see errno.
+[[nodiscard]] bool finish_copy(int folder);
+
 }  // namespace meseta::init

@@ -31,28 +31,6 @@ Descriptor open_in_image(const ContainerPlan& plan, const std::string& target, c
   return Descriptor(open_beneath(root, target.c_str(), O_RDONLY | O_DIRECTORY, RESOLVE_IN_ROOT));
 }
 
-// A volume that another user than root owns keeps its owner and mode.
-bool finish_copy(int folder) {
-  struct stat copy {};
-  struct stat data {};
-  if (fstatat(folder, "copy", &copy, 0) != 0) return errno == ENOENT;
-  if (fstatat(folder, "data", &data, 0) != 0) {
-    return errno == ENOENT && renameat(folder, "copy", folder, "data") == 0 && fsync(folder) == 0;
-  }
-  const auto names = names_in(folder, "copy");
-  if (!names) return false;
-  for (const std::string& name : *names) {
-    const int moved = renameat2(folder, ("copy/" + name).c_str(), folder, ("data/" + name).c_str(),
-                                RENAME_NOREPLACE);
-    if (moved != 0 && errno != EEXIST) return false;
-  }
-  if (data.st_uid == 0 && (fchmodat(folder, "data", copy.st_mode & 07777U, 0) != 0 ||
-                           fchownat(folder, "data", copy.st_uid, copy.st_gid, 0) != 0)) {
-    return false;
-  }
-  return renameat(folder, "copy", folder, "draft") == 0;
-}
-
 void fill_volume(const ContainerPlan& plan, const ContainerPlan::Mount& mount, const Ids& owner,
                  int root, const ErrorPipe& errors) {
   const std::string path = volume_folder(mount.source);
@@ -101,7 +79,10 @@ void prepare_named_volumes(const ContainerPlan& plan, const Ids& owner, int root
     const auto among = [&](const std::vector<std::string>& sources) {
       return std::find(sources.begin(), sources.end(), mount.source) != sources.end();
     };
-    if (among(plan.local_volumes)) fill_volume(plan, mount, owner, root, errors);
+    // The reader of a data folder would keep out the files of the writer's image.
+    const auto is_mounted = [&](const PlannedVolume& one) { return one.source() == mount.source; };
+    const bool only_reads = mount.read_only && std::ranges::any_of(plan.volumes, is_mounted);
+    if (among(plan.local_volumes) && !only_reads) fill_volume(plan, mount, owner, root, errors);
     if (mount.read_only || !among(plan.given_volumes)) continue;
     const Ids user = user_of(plan, owner);
     errors.check(user.uid == 0 || chown(mount.source.c_str(), user.uid, user.gid) == 0,

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 
@@ -68,6 +69,10 @@ bool links_volumes(const ContainerPlan& plan) {
   return plan.docker.socket.empty() && (plan.namespaces & CLONE_NEWNS) == 0;
 }
 
+bool is_data_folder(const ContainerPlan& plan, const PlannedVolume& volume) {
+  return std::ranges::count(plan.local_volumes, volume.source()) > 0;
+}
+
 int open_volume(const PlannedVolume& volume) {
   return open_beneath(AT_FDCWD, volume.source().c_str(), O_PATH, RESOLVE_NO_SYMLINKS);
 }
@@ -81,7 +86,8 @@ std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volum
   const Descriptor whole(
       open_beneath(AT_FDCWD, volume.folder.c_str(), O_PATH | O_DIRECTORY, RESOLVE_NO_SYMLINKS));
   if (whole.get() < 0) return failed(volume.folder);
-  if (!open_volume_to(user, volume, whole.get())) return failed(closed);
+  if (!is_data_folder(plan, volume) && !open_volume_to(user, volume, whole.get()))
+    return failed(closed);
   Descriptor source(open_volume(volume));
   if (source.get() < 0 && errno == ENOENT && !volume.read_only) {
     const FileUser rights(user.uid, user.gid);

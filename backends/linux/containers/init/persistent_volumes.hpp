@@ -12,6 +12,8 @@ namespace meseta::init {
 
 // Whether the volumes of this container are links in its sandbox.
 [[nodiscard]] bool links_volumes(const ContainerPlan& plan);
+// See volumes/data_folders.hpp.
+[[nodiscard]] bool is_data_folder(const ContainerPlan& plan, const PlannedVolume& volume);
 
 // `sandbox`: its descriptor. Returns the error; empty: none.
 [[nodiscard]] std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volume,

@@ -10,6 +10,7 @@
 #include "backends/linux/containers/launcher/sandbox_files.hpp"
 #include "backends/linux/containers/secrets/container_secrets.hpp"
 #include "backends/linux/containers/secrets/executor_secrets.hpp"
+#include "backends/linux/containers/volumes/data_folders.hpp"
 #include "backends/linux/containers/volumes/member_paths.hpp"
 #include "backends/linux/containers/volumes/volume_places.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
@@ -62,7 +63,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                ready.container, ready.command);
   TRY(files);
   ready.secrets = *std::move(files);
-  if (!ready.container.persistent.empty()) {
+  if (!ready.container.persistent.empty() || names_data_folders(ready.container)) {
     TRY(place_persistent_volumes(ready.container));
     const std::string& parent = ready.container.parent;
     if (!parent.empty()) TRY(MemberPaths::of(ready.container).note_in(parent));

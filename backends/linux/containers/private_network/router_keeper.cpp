@@ -140,7 +140,8 @@ Result<void> RouterKeeper::rename(const RouterTable::Change& change) const {
     if (!change.whole && !change.renamed.contains(member->space)) continue;
     const auto [known, is_new] = names.try_emplace(member->space);
     if (is_new) known->second = table_.names_in(member->space);
-    Result<void> written = member->update_names(folder.path(), known->second);
+    Result<void> written =
+        member->update_names(folder.path(), table_.as_seen_by(member->address, known->second));
     if (!written && Membership::in(folder.path())) return written;  // Else it has just ended.
   }
   return {};
@@ -194,7 +195,7 @@ Result<void> RouterKeeper::admit(const std::string& folder, Ip address,
                           .address = address,
                           .gateway = table_.terms().range.gateway(),
                           .mtu = mtu_};
-  return member.store(folder, table_.names_in(member.space));
+  return member.store(folder, table_.as_seen_by(address, table_.names_in(member.space)));
 }
 
 }  // namespace meseta::private_network

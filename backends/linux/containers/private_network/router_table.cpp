@@ -10,8 +10,10 @@ namespace {
 // Only what names and their readers depend on.
 services::NetworkEntry names_of(const services::NetworkEntry* entry) {
   if (entry == nullptr || entry->address == 0) return {};
-  services::NetworkEntry names{
-      .address = entry->address, .aliases = entry->aliases, .allowed = entry->allowed};
+  services::NetworkEntry names{.address = entry->address,
+                               .aliases = entry->aliases,
+                               .allowed = entry->allowed,
+                               .is_single = entry->is_single};
   for (const auto& index : entry->indexes) names.indexes.push_back({index.address});
   return names;
 }
@@ -31,7 +33,7 @@ void RouterTable::place(const Entry& entry, bool present, Change& change) {
   for (const Entry::Member& member : entry.members) {
     if (own_agents_.contains(member.agent)) {
       own_members_.erase(member.address);
-      if (present) own_members_[member.address] = entry.space;
+      if (present) own_members_[member.address] = entry.key();
       continue;
     }
     const auto endpoint = of_agents_.find(member.agent);
@@ -184,7 +186,18 @@ std::vector<services::PublishedPort> RouterTable::published() const {
 
 std::string RouterTable::space_of(Ip address) const {
   const auto found = own_members_.find(address);
-  return found == own_members_.end() ? "" : found->second;
+  return found == own_members_.end() ? "" : entries_.at(found->second).space;
+}
+
+std::vector<std::string> RouterTable::as_seen_by(Ip member, std::vector<std::string> lines) const {
+  const auto found = own_members_.find(member);
+  if (found == own_members_.end() || !entries_.at(found->second).is_single) return lines;
+  const std::string of_service = services::ip_text(entries_.at(found->second).address) + " ";
+  for (std::string& line : lines) {
+    if (line.starts_with(of_service))
+      line.replace(0, of_service.size() - 1, services::ip_text(member));
+  }
+  return lines;
 }
 
 std::vector<std::string> RouterTable::names_in(const std::string& space) const {

@@ -48,6 +48,10 @@ class RouterTable {
   [[nodiscard]] std::string space_of(Ip address) const;
   // Lines of /etc/hosts, without their ends.
   [[nodiscard]] std::vector<std::string> names_in(const std::string& space) const;
+  // These lines for an instance of this agent. The only one of a service finds itself by its names,
+  // so it can listen on them, and check itself before it is healthy.
+  [[nodiscard]] std::vector<std::string> as_seen_by(Ip member,
+                                                    std::vector<std::string> lines) const;
 
  private:
   using Entry = services::NetworkEntry;
@@ -70,7 +74,7 @@ class RouterTable {
   std::map<std::uint64_t, Endpoint> of_agents_;
   std::set<std::uint64_t> own_agents_;
   std::map<Endpoint, Peer> others_;
-  std::map<Ip, std::string> own_members_;
+  std::map<Ip, std::string> own_members_;         // With the keys of their entries.
   std::set<std::string> publishers_;              // Keys of entries.
   std::map<std::string, std::uint32_t> numbers_;  // Of namespaces, since the latest whole script.
 };

@@ -2,6 +2,8 @@
 
 #include <openssl/evp.h>
 #include <openssl/rand.h>
+#include <sys/socket.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -9,6 +11,7 @@
 #include <memory>
 #include <utility>
 
+#include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -39,6 +42,34 @@ std::string wireguard_section(const RouterTable::Peer& peer) {
       "[Peer]\nPublicKey=" + peer.known.key + "\nEndpoint=" + peer.known.endpoint.text() + "\n";
   for (const Ip ip : peer.addresses) text += "AllowedIPs=" + services::ip_text(ip) + "/32\n";
   return text;
+}
+
+std::string socket_of_tunnel(const std::string& name) {
+  return "/var/run/wireguard/" + name + ".sock";
+}
+
+// By the protocol of wireguard.com/xplatform. An address that another peer had passes to this one.
+bool add_in_user_space(const std::string& name, const RouterTable::Peer& peer) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  constexpr std::string_view kDone = "errno=0";
+  constexpr timeval kPatience{.tv_sec = 5};
+  std::string request = "set=1\npublic_key=";
+  for (const char byte : from_base64(peer.known.key).value_or("")) {
+    const auto bits = static_cast<unsigned char>(byte);
+    request += {kDigits[bits >> 4U], kDigits[bits & 15U]};
+  }
+  request += "\n";
+  for (const Ip ip : peer.addresses) request += "allowed_ip=" + services::ip_text(ip) + "/32\n";
+  request += "\n";
+  sockaddr_un address{.sun_family = AF_UNIX};
+  socket_of_tunnel(name).copy(static_cast<char*>(address.sun_path), sizeof address.sun_path - 1);
+  const Descriptor link(socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  for (const int way : {SO_SNDTIMEO, SO_RCVTIMEO})
+    setsockopt(link.get(), SOL_SOCKET, way, &kPatience, sizeof kPatience);
+  std::string answer(kDone.size(), '\0');
+  return connect(link.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
+         send(link.get(), request.data(), request.size(), MSG_NOSIGNAL) == std::ssize(request) &&
+         recv(link.get(), answer.data(), answer.size(), MSG_WAITALL) > 0 && answer == kDone;
 }
 
 }  // namespace
@@ -128,12 +159,25 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
 }
 
 // wg empties the list of a peer before it fills it, and packets are lost meanwhile. So a peer whose
-// addresses stay is left alone.
+// addresses stay is left alone. wireguard-go takes long for that, so it is told only the new ones,
+// until most of the list is outdated.
 Result<void> Tunnel::configure_wireguard(const RouterTable& table, const std::set<Endpoint>* only) {
   std::string text;
   const auto add = [&](const RouterTable::Peer& peer) {
-    if (std::exchange(neighbours_[peer.known.endpoint], peer.addresses) != peer.addresses)
-      text += wireguard_section(peer);
+    constexpr std::size_t kOutdatedMin = 1'000;
+    std::set<Ip>& known = neighbours_[peer.known.endpoint];
+    if (known == peer.addresses) return;
+    for (const Ip ip : peer.addresses) {
+      if (only == nullptr || known.contains(ip)) continue;
+      for (auto& [endpoint, others] : neighbours_) others.erase(ip);  // It passes to this peer.
+    }
+    if (only != nullptr && is_in_user_space() &&
+        known.size() < kOutdatedMin + 2 * peer.addresses.size() && add_in_user_space(name_, peer)) {
+      known.insert(peer.addresses.begin(), peer.addresses.end());
+      return;
+    }
+    known = peer.addresses;
+    text += wireguard_section(peer);
   };
   if (only == nullptr) {
     neighbours_.clear();
@@ -210,7 +254,7 @@ Result<void> Tunnel::check() const {
 }
 
 bool Tunnel::is_in_user_space() const {
-  return !name_.empty() && access(("/var/run/wireguard/" + name_ + ".sock").c_str(), F_OK) == 0;
+  return !name_.empty() && access(socket_of_tunnel(name_).c_str(), F_OK) == 0;
 }
 
 }  // namespace meseta::private_network

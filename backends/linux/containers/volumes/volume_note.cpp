@@ -30,6 +30,7 @@ std::optional<VolumeNote> read_volume_note(const std::string& work, const Persis
   for (std::string* const line : {&source, &note.volume.root, &note.identity})
     std::getline(lines, *line);
   if (unsigned mode = 0; lines >> mode) note.mode &= mode;
+  if (std::int64_t bytes = 0; lines >> bytes) note.volume.bytes = bytes;
   const auto* const found = std::find(kNotedSources.begin(), kNotedSources.end(), source);
   if (found == kNotedSources.end()) return std::nullopt;
   note.volume.source = static_cast<DiskSource>(found - kNotedSources.begin());
@@ -59,9 +60,9 @@ Result<void> VolumeNote::write(const std::string& work) const {
   TRY(make_durable_folder(work + "/volume_notes", 0700));
   TRY(make_durable_folder(folder, 0700));
   const std::string source(kNotedSources.at(static_cast<std::size_t>(volume.source)));
-  const auto written =
-      write_durably(folder + "/note", source + "\n" + percent_encoded(volume.root, "/") + "\n" +
-                                          identity + "\n" + std::to_string(mode) + "\n");
+  const auto written = write_durably(
+      folder + "/note", source + "\n" + percent_encoded(volume.root, "/") + "\n" + identity + "\n" +
+                            std::to_string(mode) + "\n" + std::to_string(volume.bytes) + "\n");
   if (!written) return refuse(folder + "/note: " + written.error().message);
   return {};
 }

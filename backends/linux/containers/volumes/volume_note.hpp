@@ -3,7 +3,7 @@
 //
 // It tells a folder that is lost from one that was never made. It is not in the volume, whose files
 // all belong to tasks. Its lines are the type of the disk, its percent-encoded root, `identity`,
-// and `mode` as a decimal number.
+// and as decimal numbers `mode` and its bytes at the creation. Earlier agents wrote no bytes.
 #pragma once
 
 #include <optional>
@@ -17,7 +17,7 @@ namespace meseta {
 
 // `work` is the agent's folder.
 struct VolumeNote {
-  PersistentVolume volume;  // Only its role, id, source and root.
+  PersistentVolume volume;  // Only its role, id, source, root and bytes.
   std::string identity;     // One word that tells a Mount disk from others.
   unsigned mode = 0755;     // That a Mount disk gets back when the volume is destroyed.
 

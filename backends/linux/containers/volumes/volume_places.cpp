@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "backends/linux/containers/common/mounts.hpp"
+#include "backends/linux/containers/volumes/data_folders.hpp"
 #include "backends/linux/containers/volumes/volume_store.hpp"
 #include "backends/linux/io/os/access_list.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
@@ -84,7 +85,7 @@ Result<void> add_volume_place(const PlannedVolume& place, ContainerConfig& conta
   if (container.places.size() == kVolumePlacesMax) return refuse("expected at most 256 volumes");
   const bool in_docker = container.wants.type == api::Container::Type::Docker;
   // The engine opens the path as root, and by then another task could have made it a link.
-  if (in_docker && place.shared && !place.inner.empty()) {
+  if (in_docker && place.shared && !place.inner.empty() && !has_data_folders(place.id)) {
     return refuse(
         place.error("Docker mounts a shared volume only as a whole, not '" + place.inner + "'"));
   }
@@ -115,6 +116,8 @@ Result<PlannedVolume> place_of_volume(const PersistentVolume& volume, const std:
                       .read_only = volume.read_only,
                       .shared = volume.shared || volume.holder == PersistentVolume::Holder::Group};
   if (error) return refuse(place.error("its folder " + folder + ": " + error.message()));
+  if (has_data_folders(volume.id))
+    return refuse(place.error("it has folders; expected a service or a job with data.of"));
   if (place.whole_disk && volume.root.empty())
     return refuse(place.error("its MOUNT disk has no root"));
   TRY(check_volume_is_ready(work, volume));
@@ -165,6 +168,7 @@ Result<void> place_persistent_volumes(ContainerConfig& container) {
   VolumePlaces of_group;
   VolumePlaces of_tasks;
   for (const PersistentVolume& volume : container.persistent) {
+    if (has_data_folders(volume.id) && names_data_folders(container)) continue;
     auto place = place_of_volume(volume, container.work);
     if (volume.holder == Holder::Task) {  // The task is refused later, and its executor runs.
       if (place && check_passing_place(*place, container.wants)) of_tasks.push_back(*place);
@@ -180,6 +184,9 @@ Result<void> place_persistent_volumes(ContainerConfig& container) {
            (add_places_through(wanted, of_group, places) ||
             add_places_through(wanted, own, places));
   });
+  const auto folders = data_folders_of(container);
+  TRY(folders);
+  places.insert(places.end(), folders->begin(), folders->end());
   for (const PlannedVolume& place : places) TRY(add_volume_place(place, container));
   for (PlannedVolume& place : of_tasks) {
     place.state = PlannedVolume::State::Early;
@@ -190,6 +197,9 @@ Result<void> place_persistent_volumes(ContainerConfig& container) {
 
 void plan_persistent_volumes(const ContainerConfig& container, ContainerPlan& plan) {
   plan.volumes = container.places;
+  for (const PlannedVolume& place : plan.volumes) {
+    if (has_data_folders(place.id)) plan.local_volumes.push_back(place.source());
+  }
   if (!plan.docker.socket.empty() || !agent_can_mount()) return;
   plan.namespaces |= CLONE_NEWNS;
   for (const PlannedVolume& place : plan.volumes) {

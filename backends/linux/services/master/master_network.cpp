@@ -15,8 +15,6 @@ namespace {
 
 constexpr Duration kNetworkTick = seconds(1);
 constexpr Duration kRegistrationPoll = milliseconds(50);
-// The agents of the leader before route by its tables until they have come.
-constexpr Duration kRoutersWait = seconds(10);
 
 // It waits for name servers.
 std::vector<services::Endpoint> endpoints_of(const std::vector<std::string>& addresses) {
@@ -61,7 +59,6 @@ void MasterNetwork::hear(Channel channel, std::string_view report) {
 
 void MasterNetwork::begin() {
   tables_.emplace(options_.terms, now());
-  awaits_agents_until_ = now() + kRoutersWait;
   for (const auto& [link, process] : processes_) untold_.insert(link);
   flush_soon();
 }
@@ -94,7 +91,7 @@ void MasterNetwork::follow(const NamespaceViews& changed) {
     for (const auto& [service, entry] : before) tables_->remove(entry->key());
   }
   tables_->keep(kept_);
-  if (!std::exchange(follows_, true) && spaces_.empty()) awaits_agents_until_ = {};
+  if (!std::exchange(follows_, true)) has_inherited_ = !spaces_.empty();
   flush();
 }
 
@@ -182,9 +179,10 @@ void MasterNetwork::flush() {
   }
   const bool has_all =
       options_.master.agents_reached() >= options_.master.registry().agents().size();
-  if (now() < awaits_agents_until_ && !(has_all && untold_.empty())) return;
+  const bool lacks_agents = has_inherited_ && !(has_all && untold_.empty());
   const std::size_t known = news_.routed.size();
-  for (auto& entry : tables_->take_routed(now())) news_.routed.push_back(std::move(entry));
+  for (auto& entry : tables_->take_routed(now(), lacks_agents))
+    news_.routed.push_back(std::move(entry));
   if (news_.routed.size() > known && hurry_) hurry_();
 }
 

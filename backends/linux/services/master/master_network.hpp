@@ -76,7 +76,7 @@ class MasterNetwork {
   std::set<Link> untold_;
   std::optional<services::NetworkTables> tables_;
   bool follows_ = false;
-  Time awaits_agents_until_;
+  bool has_inherited_ = false;  // There were namespaces at the election.
   std::map<std::string, std::map<std::string, services::NetworkTables::Entry>> spaces_;
   std::set<std::string> kept_;
   std::map<std::uint32_t, std::set<Link>> port_users_;

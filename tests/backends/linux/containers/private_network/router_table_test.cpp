@@ -29,6 +29,18 @@ RouterTable router_table_with(std::vector<services::NetworkEntry> entries) {
   return table;
 }
 
+TEST(RouterTableTest, TheOnlyInstanceOfAServiceHasItsNames) {
+  services::NetworkEntry single = network_entry("shop", 0);
+  single.aliases = {"other"};
+  single.is_single = true;
+  const RouterTable table = router_table_with({single, network_entry("shop", 1)});
+  const std::vector<std::string> lines = table.names_in("shop");
+  EXPECT_EQ(table.as_seen_by(kFirstPrivateIp + 1, lines),
+            (std::vector<std::string>{"10.209.0.1 s0 s0.shop", "10.209.0.1 other other.shop",
+                                      "10.209.0.4 s1 s1.shop"}));
+  EXPECT_EQ(table.as_seen_by(kFirstPrivateIp + 5, lines), lines);
+}
+
 TEST(RouterTableTest, AChangeIsTheSameAmongFewAndManyServices) {
   std::vector<std::string> scripts;
   for (const std::uint32_t count : {1U, 1'000U}) {

@@ -17,6 +17,7 @@
 
 #include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/container_user.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/folder_filling.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/gpu_request.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/image_pull.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
@@ -262,6 +263,8 @@ Result<void> Launch::prepare() {
 Result<void> Launch::create() {
   const ContainerPlan::Docker& docker = plan_.docker;
   if (request_.empty()) TRY(prepare());
+  created_ = !plan_.local_volumes.empty();
+  TRY(fill_data_folders(plan_, request_, engine_));
   const bool awaits = !orders_.last(keeper_protocol::kAwaitsNetwork).empty();
   const Result<std::string> request = awaits ? with_network_wait(request_, engine_) : request_;
   TRY(request);

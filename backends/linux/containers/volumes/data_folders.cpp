@@ -1,0 +1,82 @@
+#include "backends/linux/containers/volumes/data_folders.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+
+#include "api/container_labels.hpp"
+#include "backends/linux/containers/volumes/volume_folders.hpp"
+#include "backends/linux/containers/volumes/volume_note.hpp"
+#include "backends/linux/containers/volumes/volume_store.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "services/data_volume.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kDataFoldersMax = 100;
+
+bool is_data_folder_name(const std::string& name) {
+  return !name.empty() && !name.starts_with('.') &&
+         name.find_first_of(std::string_view("/\0", 2)) == std::string::npos;
+}
+
+Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerConfig& container) {
+  const std::size_t slash = label.find('/');
+  const std::size_t colon = label.find(":/", slash);
+  const auto malformed = [&] {
+    return refuse(std::string(api::kDataFolderLabel) + " is " + quote_input(label) +
+                  "; expected VOLUME/NAME:PATH:rw, with a volume that has folders");
+  };
+  if (colon == std::string::npos || !(label.ends_with(":ro") || label.ends_with(":rw")))
+    return malformed();
+  PersistentVolume volume{.role = container.role, .id = label.substr(0, slash)};
+  const std::string name = label.substr(slash + 1, colon - slash - 1);
+  if (!has_data_folders(volume.id) || !is_data_folder_name(volume.id) ||
+      !is_data_folder_name(name) || volume.role.empty())
+    return malformed();
+  if (const auto note = VolumeNote::of(container.work, volume)) volume.bytes = note->volume.bytes;
+  for (const PersistentVolume& held : container.persistent) {
+    if (held.id == volume.id && held.role == volume.role) volume.bytes = held.bytes;
+  }
+  std::error_code error;
+  PlannedVolume place{.role = volume.role,
+                      .id = volume.id,
+                      .folder = std::filesystem::canonical(volume.folder(container.work), error),
+                      .inner = name + "/data",
+                      .target = label.substr(colon + 1, label.size() - colon - 4),
+                      .bytes = static_cast<std::uint64_t>(volume.bytes),
+                      .read_only = label.ends_with(":ro"),
+                      .shared = true};
+  if (error) return refuse(place.error("this agent does not have it: " + error.message()));
+  TRY(check_volume_is_ready(container.work, volume));
+  TRY(make_durable_folder(place.source(), 0755));
+  return place;
+}
+
+}  // namespace
+
+bool has_data_folders(const std::string& volume_id) {
+  return volume_id.ends_with(services::kFoldersSuffix);
+}
+
+bool names_data_folders(const ContainerConfig& container) {
+  return std::ranges::any_of(container.labels,
+                             [](const auto& one) { return one.first == api::kDataFolderLabel; });
+}
+
+Result<std::vector<PlannedVolume>> data_folders_of(const ContainerConfig& container) {
+  std::vector<PlannedVolume> places;
+  for (const auto& [key, value] : container.labels) {
+    if (key != api::kDataFolderLabel) continue;
+    if (places.size() == kDataFoldersMax) return refuse("expected at most 100 data folders");
+    auto place = data_folder_in(value, container);
+    TRY(place);
+    places.push_back(*std::move(place));
+  }
+  return places;
+}
+
+}  // namespace meseta

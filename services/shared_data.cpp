@@ -1,0 +1,109 @@
+#include "services/shared_data.hpp"
+
+#include <algorithm>
+
+#include "engine/base/check.hpp"
+#include "engine/resources/text_form.hpp"
+#include "services/instance_launch.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+// An update can end the sharing, and be undone.
+bool shares_with(const Service& service, const std::string& owner) {
+  return service.target.task.container.data_of == owner ||
+         (service.stable && service.stable->task.container.data_of == owner);
+}
+
+Result<void> check_owner_of(const State& state, const Service& service) {
+  const TaskSpec& task = service.target.task;
+  if (service.removed || task.container.data_of.empty()) return {};
+  const Service* const owner = state.find(task.container.data_of);
+  if (owner != nullptr && (!owner->removed || shared_volume(state, task) != nullptr))
+    return check_sharing(service.name, task, owner->target.task);
+  return refuse("'" + service.name + "' has data of '" + task.container.data_of +
+                "'; expected both services, or neither");
+}
+
+}  // namespace
+
+std::string volume_id(const std::string& space, const std::string& service, const TaskSpec& task,
+                      std::uint32_t index) {
+  return space + "." + service + "." + std::to_string(index) +
+         (task.container.data_folders.empty() ? "" : kFoldersSuffix);
+}
+
+const DataVolume* shared_volume(const State& state, const TaskSpec& task) {
+  const Service* const owner = state.find(task.container.data_of);
+  if (owner == nullptr || owner->volumes.empty()) return nullptr;
+  const DataVolume& first = owner->volumes.front();
+  const bool is_ready = first.index == 0 && first.phase == DataVolume::Phase::Ready;
+  return is_ready && first.id.ends_with(kFoldersSuffix) ? &first : nullptr;
+}
+
+const DataVolume& use_shared_volume(State& state, const TaskSpec& task) {
+  CHECK(shared_volume(state, task) != nullptr);
+  Service& owner = *state.find(task.container.data_of);
+  for (Instance& one : owner.instances) one.first_on_volume = one.first_on_volume && one.index > 0;
+  owner.volumes.front().unused = false;
+  return owner.volumes.front();
+}
+
+bool is_shared(const State& state, const Service& owner) {
+  return std::ranges::any_of(state.services, [&](const Service& one) {
+    return !one.removed && shares_with(one, owner.name);
+  });
+}
+
+// Jobs come and go, so only their constraints count.
+TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task) {
+  if (task.container.data_folders.empty()) return task;
+  Resources amounts = parse_resources(task.resources).value_or(Resources());
+  for (const Service& other : state.services) {
+    const TaskSpec& its = other.target.task;
+    if (other.removed || its.container.data_of != owner.name) continue;
+    task.constraints.insert(task.constraints.end(), its.constraints.begin(), its.constraints.end());
+    const Resources each = resources_of(its);
+    for (std::uint32_t i = 0; !other.terms.job && i < other.terms.instances; ++i) amounts += each;
+  }
+  task.resources = meseta::to_string(amounts);
+  return task;
+}
+
+Result<void> check_sharing(const std::string& name, const TaskSpec& task,
+                           const TaskSpec& of_owner) {
+  const std::string shares = "'" + name + "' has data of '" + task.container.data_of + "', which ";
+  if (of_owner.data.empty() || of_owner.container.data_folders.empty())
+    return refuse(shares + "has no volume with folders; expected a service with data.folders");
+  if (task.role == of_owner.role) return {};
+  return refuse(shares + "has the role " + of_owner.role + "; expected the same role in both");
+}
+
+// A volume can go after the change that has deleted it. That must not hold up other changes.
+Result<void> check_shared_data(const State& before, const State& state) {
+  for (const Service& service : state.services) {
+    const Result<void> valid = check_owner_of(state, service);
+    const Service* const old = before.find(service.name);
+    if (!valid && (old == nullptr || check_owner_of(before, *old))) return valid;
+  }
+  return {};
+}
+
+Result<void> check_unshared(const State& state, Change::Kind kind, const Change::Subject& subject) {
+  if (subject.index.value_or(0) != 0) return {};
+  const auto may_run = [](const Instance& one) {
+    return one.phase != Instance::Phase::Lost && one.lost_since == kTimeMax;
+  };
+  for (const Service& other : state.services) {
+    const bool wants = kind == Change::Kind::DeleteData && !other.removed;
+    if (!shares_with(other, subject.name) ||
+        !(wants || std::ranges::any_of(other.instances, may_run)))
+      continue;
+    return refuse("'" + other.name + "' has data of '" + subject.name +
+                  "'; stop it first with `meseta down " + other.name + "`");
+  }
+  return {};
+}
+
+}  // namespace meseta::services

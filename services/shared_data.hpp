@@ -1,0 +1,36 @@
+// Shared data are the folders in the first volume of one service, which others name by `data.of`.
+//
+//  1. Only the owner has the volume in its resources. The others run on its agent, and name it.
+//  2. The owner makes the volume even while it waits for others, as those may need it first. It
+//     chooses an agent that suits them all.
+//  3. The volume is not deleted while another service or job names it.
+#pragma once
+
+#include <string>
+
+#include "services/change.hpp"
+#include "services/state.hpp"
+
+namespace meseta::services {
+
+[[nodiscard]] std::string volume_id(const std::string& space, const std::string& service,
+                                    const TaskSpec& task, std::uint32_t index);
+
+// The volume of `data.of`. Null: it is not ready.
+[[nodiscard]] const DataVolume* shared_volume(const State& state, const TaskSpec& task);
+// The same for a launch, after which the volume is never given up as unused. It must be ready.
+[[nodiscard]] const DataVolume& use_shared_volume(State& state, const TaskSpec& task);
+
+[[nodiscard]] bool is_shared(const State& state, const Service& owner);
+// `task` of the owner, with the resources and constraints of the services that share its data.
+[[nodiscard]] TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task);
+
+[[nodiscard]] Result<void> check_sharing(const std::string& name, const TaskSpec& task,
+                                         const TaskSpec& of_owner);
+// After each change.
+[[nodiscard]] Result<void> check_shared_data(const State& before, const State& state);
+// Before DeleteData and ForgetData.
+[[nodiscard]] Result<void> check_unshared(const State& state, Change::Kind kind,
+                                          const Change::Subject& subject);
+
+}  // namespace meseta::services
