@@ -6,6 +6,7 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "model/convert/compose_data.hpp"
 #include "model/convert/compose_service.hpp"
 #include "model/convert/compose_variables.hpp"
 #include "services/stack.hpp"
@@ -48,6 +49,13 @@ bool names_host(const std::string& variable, const std::string& value, const std
   return false;
 }
 
+bool checks_host(const ForeignValue& service, const std::string& host) {
+  const ForeignValue test = service["healthcheck"]["test"];
+  std::string line = " " + test.peek();
+  for (const ForeignValue& word : test.items()) line += " " + word.peek();
+  return names_host("", line, host) || (line + " ").find(" -h " + host + " ") != std::string::npos;
+}
+
 // Each line is `NAME=value`, as it stands.
 Result<ComposeVariables::Values> raw_variables(const std::string& text) {
   ComposeVariables::Values values;
@@ -81,6 +89,7 @@ class ComposeProject {
       }
     }
     for (const ForeignValue& service : all) add_service(service, jobs.contains(service.key()));
+    data_.write_to(stack_);
     for (const ForeignValue& service : all) {
       ServiceDraft* const draft = stack_.find(service.key());
       if (draft == nullptr) continue;
@@ -96,6 +105,11 @@ class ComposeProject {
     for (const ForeignValue& volume : root_["volumes"].entries()) {
       if (volume.entries().empty()) volume.skip();
       volume["driver"].skip_if("local");
+      if (volume["external"].is_true() || volume["driver_opts"].given()) {
+        volume.obstruct(
+            "its files are elsewhere, and the service would start without them; mount them on the "
+            "agents, and name that absolute path");
+      }
     }
     return std::move(stack_);
   }
@@ -129,7 +143,8 @@ class ComposeProject {
     if (to.name() != from.key()) from.note("has the name " + to.name());
     if (from["build"].given()) note_build(from, to.name());
     convert_compose_service(from, to);
-    for (const ForeignValue& volume : from["volumes"].items()) add_volume(volume, to);
+    if (from["volumes_from"].given()) from["volumes_from"].obstruct("name the volumes in both");
+    for (const ForeignValue& volume : from["volumes"].items()) add_volume(volume, from, to);
     hosts_[from.key()] = from.key();
     names_.insert(to.name());
     for (const char* const key : {"container_name", "hostname"}) {
@@ -171,7 +186,16 @@ class ComposeProject {
     for (const ForeignValue& network : from["networks"].entries()) {
       for (const ForeignValue& alias : network["aliases"].items())
         add_alias(alias.peek(), alias, to);
+      const std::string& address = network["ipv4_address"].peek();
+      if (!address.empty() && file_.text.find(address) != file_.text.rfind(address))
+        network["ipv4_address"].obstruct("no address is fixed; use the name " + to.name() +
+                                         " for it");
     }
+    if (!from["hostname"].peek().empty() && !to.is_job())
+      from["hostname"].note("leads to the service, but an instance calls itself " + to.name() +
+                            "-N");
+    if (!to.has_one_instance() && checks_host(from, from.key()))
+      from["healthcheck"].obstruct("its name leads only to healthy instances; check localhost");
     for (const ForeignValue& link : from["links"].items()) {
       const std::vector<std::string> parts = parts_between(':', link.peek());
       ServiceDraft* const other = stack_.find(parts.front());
@@ -179,38 +203,47 @@ class ComposeProject {
     }
   }
 
-  void add_data(const std::string& source, const std::string& target, const ForeignValue& from,
-                ServiceDraft& to) {
-    if (to.has("data")) {
-      return from.obstruct("a service has one volume of data, so " + target +
-                           " would be lost with each instance; put both into one folder");
-    }
-    if (!to.set("data", map_node({{"path", target}, {"size", "1GB"}}), from)) return;
-    from.note("each instance gets an empty volume of 1GB; set `data.size` before the first start");
-    const auto [owner, first] = volume_owners_.emplace(source, to.name());
-    if (!first) from.obstruct("cannot be shared with " + owner->second + "; make that a sidecar");
-  }
-
   // Docker makes a folder that is missing, so that is one for data.
-  void add_bind(const std::string& source, const std::string& target, bool read_only,
-                const ForeignValue& from, ServiceDraft& to) {
-    const std::string both = path_in_result(source) + ":" + target;
-    if (!source.starts_with('/') && !source.starts_with('~')) {
-      const std::string path = (std::filesystem::path(file_.folder) / source).lexically_normal();
-      const PathContent content = file_.content_of(path);
-      if (content == PathContent::Nothing && !read_only) return add_data(path, target, from, to);
+  void add_bind(ComposeData::Use use, ServiceDraft& to) {
+    const std::string both = path_in_result(use.source) + ":" + use.target;
+    if (!use.source.starts_with('/') && !use.source.starts_with('~')) {
+      const std::filesystem::path folder = file_.folder;
+      const PathContent content = file_.content_of((folder / use.source).lexically_normal());
+      if (content == PathContent::Nothing) {
+        use.source = "./" + std::filesystem::path(use.source + "/").lexically_normal().string();
+        return data_.add(std::move(use));
+      }
       if (content == PathContent::Mountable) {
-        if (to.append("mounts", text_node(both), from) && !read_only) from.note("is read-only");
+        const std::string text = file_.files.read(folder / use.source).value_or("");
+        if (text.find("resolver 127.0.0.11") != std::string::npos) {
+          use.from.obstruct(
+              "names are in /etc/hosts, and no server is at 127.0.0.11; their addresses never "
+              "change, so write them into proxy_pass without a variable");
+        }
+        if (to.append("mounts", text_node(both), use.from) && !use.read_only)
+          use.from.note("is read-only");
         return;
       }
-      from.obstruct(source +
-                    " is empty, or above 250 files or 1MB; put it into the image, or name "
-                    "an absolute path that each agent has");
+      use.from.obstruct(use.source +
+                        " has over 250 files or 1MB; put it into the image, or name an absolute "
+                        "path that each agent has");
     }
-    to.append("volumes", text_node(both + (read_only ? ":ro" : "")), from);
+    to.append("volumes", text_node(both + (use.read_only ? ":ro" : "")), use.from);
   }
 
-  void add_volume(const ForeignValue& from, ServiceDraft& to) {
+  // Without a name it lasts as long as its container, and shows the files of the image.
+  static void add_anonymous(const std::string& target, const ForeignValue& from,
+                            const ForeignValue& service) {
+    for (const ForeignValue& other : service["volumes"].items()) {
+      const std::vector<std::string> parts = parts_between(':', other.peek());
+      const std::string above = parts.size() > 1 ? parts[1] : other["target"].peek();
+      if (above.empty() || !target.starts_with(above + "/")) continue;
+      return from.obstruct("the volume at " + above + " would hide it; give it a name");
+    }
+    from.leave_out("the volume has no name, so its files are lost with each instance");
+  }
+
+  void add_volume(const ForeignValue& from, const ForeignValue& service, ServiceDraft& to) {
     std::vector<std::string> parts = parts_between(':', from.text());
     const bool binds = from["type"].is("bind");
     if (from["type"].is("tmpfs")) {
@@ -220,23 +253,33 @@ class ComposeProject {
     }
     if (!from.is_text()) {
       if (!binds && !from["type"].is("volume")) return;
+      from["bind"]["create_host_path"].skip();
       parts = {from["source"].text(), from["target"].text(),
                from["read_only"].is_true() ? "ro" : "rw"};
     }
-    if (parts.size() == 1 || parts[0].empty()) return from.leave_out("the volume has no name");
+    if (parts.size() == 1 || parts[0].empty())
+      return add_anonymous(parts[parts.size() == 1 ? 0 : 1], from, service);
     if (parts.size() > 3 || !parts[1].starts_with('/'))
       return from.obstruct("expected SOURCE:/TARGET");
-    const bool is_path = binds || parts[0].find_first_of("./~") == 0;
-    bool read_only = false;
+    ComposeData::Use use{service.key(), parts[0], parts[1], false, from};
     for (const std::string& option : parts_between(',', parts.size() == 3 ? parts[2] : "rw")) {
-      if (option == "ro" && is_path) {
-        read_only = true;
-      } else if (option != "rw") {
+      use.read_only = use.read_only || option == "ro";
+      if (option != "ro" && option != "rw")
         from.note("the option " + quote_input(option) + " is left out");
-      }
     }
-    is_path ? add_bind(parts[0], parts[1], read_only, from, to)
-            : add_data(parts[0], parts[1], from, to);
+    binds || parts[0].find_first_of("./~") == 0 ? add_bind(std::move(use), to)
+                                                : data_.add(std::move(use));
+  }
+
+  // Compose waits only for the start. The health of that service may need this one.
+  bool may_wait_for_health(const std::string& id, const ForeignValue& service,
+                           const ForeignValue& from) {
+    const ServiceDraft* const other = stack_.find(id);
+    if (other == nullptr || other->is_job() || !other->has("health")) return true;
+    const bool is_checked = checks_host(root_["services"][id], service.key());
+    from.note(is_checked ? "left out: the health check of " + quote_input(id) + " needs it"
+                         : "waits until " + quote_input(id) + " is healthy, not only started");
+    return !is_checked;
   }
 
   void add_dependencies(const ForeignValue& from, ServiceDraft& to) {
@@ -248,6 +291,8 @@ class ComposeProject {
       const std::string id = one.key().empty() ? parts_between(':', one.text()).front() : one.key();
       one.skip();
       const bool uses = !file_.private_network;
+      if (!uses && !one["condition"].is("service_healthy") && !may_wait_for_health(id, from, one))
+        continue;
       if (!stack_.let_wait(to, id, uses, one) || !uses || stack_.find(id)->is_job()) continue;
       one.note(quote_input(id) + " is no host name; its address is " + address_of(id));
     }
@@ -347,9 +392,9 @@ class ComposeProject {
   const ForeignFile& file_;
   ComposeVariables& variables_;
   StackDraft stack_;
-  std::map<std::string, std::string> hosts_;          // The service for each host name.
-  std::set<std::string> names_;                       // In the private network.
-  std::map<std::string, std::string> volume_owners_;  // The first service of each named volume.
+  std::map<std::string, std::string> hosts_;  // The service for each host name.
+  std::set<std::string> names_;               // In the private network.
+  ComposeData data_;
 };
 
 }  // namespace

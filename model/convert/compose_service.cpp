@@ -51,7 +51,11 @@ void convert_compose_tmpfs(const ForeignValue& from, ServiceDraft& to) {
   const std::vector<std::string> parts = parts_between(':', from.text());
   std::string size;
   for (const std::string& option : parts_between(',', parts.size() > 1 ? parts[1] : "")) {
-    if (option.starts_with("size=")) size = ":" + compose_size(option.substr(5));
+    if (option.starts_with("size=")) {
+      size = ":" + compose_size(option.substr(5));
+    } else if (!option.empty() && option != "rw" && option != "exec" && option != "mode=1777") {
+      from.note("the option " + quote_input(option) + " is left out");
+    }
   }
   to.append("tmpfs", text_node(parts.front() + size), from);
 }
@@ -128,7 +132,8 @@ void publish_compose_port(const ForeignValue& from, ServiceDraft& to) {
   const auto inner = parts_between('-', from["target"].text(parts.back()));
   const auto outer =
       parts_between('-', from["published"].text(parts.size() > 1 ? parts[parts.size() - 2] : ""));
-  from["mode"].skip();
+  from["mode"].skip_if("ingress");
+  const bool keeps_client = from["mode"].is("host");
   from["name"].skip();
   const std::uint64_t first = read_number(inner.front()).value_or(0);
   const std::uint64_t more = read_number(inner.back()).value_or(0) - first;
@@ -140,7 +145,12 @@ void publish_compose_port(const ForeignValue& from, ServiceDraft& to) {
   for (std::uint64_t i = 0; i <= more; ++i) {
     const std::string text = (ip == "0.0.0.0" ? "" : ip + ":") + std::to_string(port + i) + ":" +
                              std::to_string(first + i) + (protocol == "tcp" ? "" : "/" + protocol);
-    if (!to.append("publish", text_node(text), from)) return;
+    const YamlNode in_full = map_node({{"port", std::to_string(port + i)},
+                                       {"to", std::to_string(first + i)},
+                                       {"protocol", protocol},
+                                       {"loopback", ip == "0.0.0.0" ? "" : "true"},
+                                       {"keep_client_address", "true"}});
+    if (!to.append("publish", keeps_client ? in_full : text_node(text), from)) return;
   }
 }
 

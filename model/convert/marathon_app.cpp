@@ -63,6 +63,17 @@ bool convert_app_network(const ForeignValue& from, ServiceDraft& to) {
   return false;
 }
 
+// In Marathon it is the port of the agent, which apps tell their clients.
+void note_port_variable(const ForeignValue& app, const ForeignValue& mapping, std::size_t index) {
+  const std::string name = "PORT" + std::to_string(index);
+  const std::string& line = app["cmd"].peek();
+  const bool is_used =
+      line.find("$" + name) != std::string::npos || line.find("${" + name) != std::string::npos;
+  const std::string what = name + " is this port, and not that of the agent as in Marathon";
+  if (!is_used) return mapping["containerPort"].note(what);
+  app["cmd"].obstruct(what + "; use containerPort 0, which makes both the same");
+}
+
 // Returns the names of the ports, by which health checks find them.
 std::vector<std::string> convert_app_ports(const ForeignValue& from, ServiceDraft& to) {
   const ForeignValue container = from["container"];
@@ -89,6 +100,7 @@ std::vector<std::string> convert_app_ports(const ForeignValue& from, ServiceDraf
     if (item["name"].given() || !names.empty())
       port.name = label_like(item["name"].text("port" + std::to_string(names.size())));
     if (!to.add_port(port, item)) break;  // Later ones would have other numbers.
+    if (port.inner != "0") note_port_variable(from, item, names.size());
     names.push_back(port.name);
   }
   return names;

@@ -36,6 +36,9 @@ class ServiceDraft {
   [[nodiscard]] bool is_job() const { return job_; }
   [[nodiscard]] bool is_private() const { return is_private_ && !has("network"); }
   [[nodiscard]] bool has(const std::string& key) const { return node_.find(key) != nullptr; }
+  [[nodiscard]] bool has_one_instance() const {
+    return !has("instances") || node_.find("instances")->text == "1";
+  }
 
   // `path` is a key, or two as in `health.grace`. Image or command must be first. False: left out.
   bool set(const std::string& path, YamlNode value, const ForeignValue& from);

@@ -40,12 +40,12 @@ class ConvertTest(unittest.TestCase):
         text, notes = self.sample("compose.yaml")
         self.has(text, "namespace: my-shop private_network: true", r'command: - postgres - -c - "search_path=a, \"b\""',
                  "pg_isready -d 'my shop'", "timeout: 30s, failures: 3", "memory_limit: none",
-                 "data: {path: /var/lib/postgresql/data, size: 1GB}", "secret_files: - password.txt:/run/secrets/password",
+                 "data: size: 1GB folders: - rows:/var/lib/postgresql/data - logs:/logs",
+                 "secret_files: - password.txt:/run/secrets/password",
                  "image: shop:7 instances: 3 resources: {cpus: 0.5, mem: 1024MB}", "publish: - 127.0.0.1:8080:80 - 31053:53/udp",
                  '"rack != rack-2" spread: {by: hostname, max: 1}', "update: {at_once: 2, on_failure: rollback, order: stop_first}",
                  "mounts: - www:/www", "capabilities: - NET_ADMIN", '- DB_HOST=db - DB_PORT=5432 - "URL=postgres://me@db/shop" - a.b=c',
                  "depends_on: - db - migrate jobs:", 'command: - migrate - "$ALL" entrypoint: - ./manage')
-        self.assertRegex(notes, r"^meseta: will not work: in.yaml:10: .*/logs would be lost")
         self.has(notes, "retries: left out: failures is '0'", "constraints[1]: left out", "services.debug: left out")
 
     def test_a_compose_file_for_agents_without_the_private_network(self) -> None:
@@ -60,8 +60,44 @@ class ConvertTest(unittest.TestCase):
           my_db: {image: x, container_name: pg, networks: {back: {aliases: [sql]}}, volumes: ["./rows:/rows"]}
           web: {image: x, links: ["my_db:store"], env_file: [{path: raw.env, format: raw}], user: "1:2", shm_size: 1g,
                 tmpfs: "/run:mode=755,size=2m", ulimits: {nofile: {soft: 1, hard: 2}}}"""))
-        self.has(text, "aliases: - my_db - pg - sql - store", "data: {path: /rows,", "A='b' # c", "image_user: 1:2 shm_size: 1024MB",
+        self.has(text, "aliases: - my_db - pg - sql - store", "folders: - rows:/rows", "A='b' # c", "image_user: 1:2 shm_size: 1024MB",
                  "tmpfs: - /run:2MB", "nofile: 1:2")
+
+    def test_services_with_common_volumes_have_one_with_folders(self) -> None:
+        self.write("""services:
+          job: {image: x, volumes: ["b:/b"], deploy: {mode: replicated-job}}
+          many: {image: x, volumes: ["a:/a:ro", "./a:/path:ro"], deploy: {replicas: 3}}
+          app: {image: x, volumes: ["a:/a", "b:/b", "./b/../a:/other"], ports: [{target: 1, published: 2, mode: host}]}
+          alone: {image: x, volumes: ["c:/c"]}""")
+        text, notes = self.meseta("convert", "in.yaml")
+        self.has(text, "of: app folders: - a:/a:ro - a_:/path:ro", "size: 1GB folders: - a:/a - b:/b - a_:/other",
+                 "of: app folders: - b:/b", "size: 1GB folders: - c:/c", "keep_client_address: true")
+        self.assertNotIn("will not work", notes)
+        self.has(self.meseta("convert", "in.yaml", "--no-private-network")[0], "data: {path: /c, size: 1GB}")
+
+    def test_volumes_that_cannot_work_come_first(self) -> None:
+        for text, cause in (("volumes: ['v:/v']}}\nvolumes: {v: {external: true}}", "its files are elsewhere"),
+                            ("volumes: ['v:/v'], deploy: {mode: replicated-job}}}", "a service with one instance"),
+                            ("volumes: ['v:/app', /app/modules]}}", "would hide it"), ("volumes: ['./none:/v:ro']}}", "has no files")):
+            self.assertRegex(self.meseta("convert", self.write("services: {a: {init: true, image: x, " + text))[1],
+                             f"^meseta: will not work: .*{cause}")
+
+    def test_what_needs_the_names_of_docker_is_told(self) -> None:
+        self.write("resolver 127.0.0.11;", "site.conf")
+        text, notes = self.meseta("convert", self.write("""services:
+          front: {image: x, healthcheck: {test: "curl http://back/"}, volumes: ["./site.conf:/site.conf", "conf:/etc:ro"]}
+          back: {image: x, depends_on: [front, db], environment: [DB=10.0.0.2]}
+          db: {image: x, scale: 2, healthcheck: {test: [CMD, ping, -h, db]}, networks: {a: {ipv4_address: 10.0.0.2}}}"""))
+        self.has(text, "depends_on: - db - name: db")
+        self.assertNotIn("data", text)
+        self.has(notes, "no server is at 127.0.0.11", "check localhost", "no address is fixed", "the files of the image are there",
+                 "the health check of 'front' needs it", "waits until 'db' is healthy")
+
+    def test_the_port_variables_of_marathon_are_those_of_the_agent(self) -> None:
+        app = '{"id": "a", "cmd": "%s", "networks": [{"mode": "container/bridge"}], "container": {"docker": {"image": "x"}, ' \
+              '"portMappings": [{"containerPort": 9092}]}}'
+        self.assertRegex(self.meseta("convert", self.write(app % "serve --tell $PORT0"))[1], "^meseta: will not work: .*containerPort 0")
+        self.assertRegex(self.meseta("convert", self.write(app % "serve"))[1], "^meseta: in.yaml.*PORT0 is this port")
 
     def test_a_group_of_marathon(self) -> None:
         text, notes = self.sample("marathon.json")

@@ -146,6 +146,11 @@ Result<std::string> default_namespace(const Flags& flags) {
   return mark_in(flags).value_or(std::nullopt).value_or(HandoverMark()).space;
 }
 
+std::string chosen_namespace(const Flags& flags) {
+  const std::string named = namespace_in(flags).value_or(NamedNamespace()).name;
+  return named.empty() ? namespace_of_login(flags) : named;
+}
+
 std::string namespace_of_login(const Flags& flags) {
   return follows_login(flags) ? login_text(login_in(flags), "namespace") : "";
 }

@@ -16,6 +16,8 @@ namespace meseta::cli {
 
 // The namespace for a file that names none. Empty: there is none.
 [[nodiscard]] Result<std::string> default_namespace(const Flags& flags);
+// The same if a flag, a variable or the login names it.
+[[nodiscard]] std::string chosen_namespace(const Flags& flags);
 // Empty if the flags have no login, name a folder, or the login has none.
 [[nodiscard]] std::string namespace_of_login(const Flags& flags);
 // Nothing: the command means a folder. `of_file`: the namespace of its file, or empty.

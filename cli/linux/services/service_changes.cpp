@@ -101,7 +101,7 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
                     .text = *text,
                     .overrides = flags.all("set"),
                     .default_space = *space};
-  TRY(convert_if_compose(file));
+  TRY(convert_if_compose(file, chosen_namespace(flags)));
   const auto stack = parse_stack(file);
   TRY(stack);
   const auto link = chosen_scheduler(

@@ -13,23 +13,23 @@ namespace meseta::cli {
 
 namespace fs = std::filesystem;
 
-Result<convert::Conversion> convert_if_compose(ServicesFile& file) {
+Result<convert::Conversion> convert_if_compose(ServicesFile& file, const std::string& project) {
   const auto root = parse_yaml(file.text, {.file = file.name});
   if (!root || format_of(*root) != ForeignFormat::Compose) return {};
   DiskFiles files;
   convert::ForeignFile foreign = foreign_file(file.name, file.text, file.name, files);
-  foreign.default_space = file.default_space;
+  foreign.default_space = project;
   auto made = convert::convert_file(foreign);
   if (made) file.text = made->text;
   return made;
 }
 
-Result<StackFile> read_stack_file(ServicesFile file) {
+Result<StackFile> read_stack_file(ServicesFile file, const std::string& project) {
   auto text = DiskFiles().read(file.name);
   TRY(text);
   file.text = *std::move(text);
   file.trusted = true;
-  auto converted = convert_if_compose(file);
+  auto converted = convert_if_compose(file, project);
   TRY(converted);
   if (!converted->obstacles.empty()) {
     for (const std::string& one : converted->obstacles) complain(one);

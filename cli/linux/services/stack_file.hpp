@@ -22,11 +22,13 @@ struct StackFile {
   std::vector<std::string> notes;  // Of the conversion, if it is a file of Compose.
 };
 
-// Replaces the text of a Compose file by that of a services file.
-[[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file);
+// Replaces the text of a Compose file by that of a services file. `project` is its namespace if it
+// has no name. Empty: that of its folder, so that two projects do not replace each other's `db`.
+[[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file,
+                                                             const std::string& project);
 
 // `file.name` is the path from which the text is read, once.
-[[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file);
+[[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file, const std::string& project = "");
 [[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
                                                  const std::vector<std::string>& overrides);
 // What identifies the file from one `meseta up` to the next. Empty for a pipe.

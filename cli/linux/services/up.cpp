@@ -216,7 +216,8 @@ Result<int> up_with_file(const Flags& flags) {
   const auto space = default_namespace(flags);
   TRY(space);
   auto read = read_stack_file(
-      {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space});
+      {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space},
+      chosen_namespace(flags));
   TRY(read);
   for (const std::string& note : read->notes) complain(note);
   const auto link = link_for_up(flags, read->stack.space);
