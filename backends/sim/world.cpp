@@ -7,6 +7,7 @@
 #include "backends/sim/checkers/availability_checker.hpp"
 #include "backends/sim/checkers/health_checker.hpp"
 #include "backends/sim/checkers/leadership_checker.hpp"
+#include "backends/sim/checkers/route_checker.hpp"
 #include "backends/sim/checkers/volume_checker.hpp"
 #include "backends/sim/light_agents.hpp"
 #include "backends/sim/master_totals.hpp"
@@ -15,6 +16,7 @@
 #include "backends/sim/world_host.hpp"
 #include "engine/base/check.hpp"
 #include "model/components/job_terms.hpp"
+#include "model/components/route_news.hpp"
 #include "model/components/scenario_rule_index.hpp"
 #include "model/components/simulated_team.hpp"
 #include "model/components/volume_use.hpp"
@@ -164,6 +166,11 @@ void World::begin() {
   }
   if (options_.thorough && cast_.services_index())
     checkers_.own(std::make_unique<HealthChecker>(*this));
+  if (simulates_routes(scenario_)) {
+    routers_ = std::make_shared<SimRouters>(*this, control, agenda_, choices_, network_.links(),
+                                            faults_->troubles());
+    if (options_.thorough) checkers_.own(std::make_unique<RouteChecker>(*this, *routers_));
+  }
   if (!hands_over(scenario_)) return;
   std::function<void()> check;
   if (options_.thorough) {

@@ -34,6 +34,7 @@ namespace meseta {
 class LightAgents;
 class SimHandover;
 class SimJobs;
+class SimRouters;
 class SimVolumes;
 
 class World final : private ProcessControl, private Inboxes::Gate {
@@ -159,6 +160,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   Series series_;
   std::shared_ptr<LightAgents> light_;          // Null in full detail.
   std::vector<std::shared_ptr<SimJobs>> jobs_;  // Of the frameworks whose jobs run as a whole.
+  std::shared_ptr<SimRouters> routers_;         // Null without a private network.
 };
 
 }  // namespace meseta

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "model/components/route_news.hpp"
 #include "model/components/simulated_services.hpp"
 #include "model/components/trace_jobs.hpp"
 #include "model/components/unwrap.hpp"
@@ -56,6 +57,9 @@ struct ServicesProcess final : Scheduler {
 
   void handle(const Event& event, Time now, Outbox& out) override {
     const bool was_subscribed = driver.subscribed();
+    if (event.body.is<Alarm>() &&
+        event.as<Alarm>().kind == static_cast<std::uint32_t>(Driver::AlarmKind::Policy))
+      host.hear_of_route(event.as<Alarm>().owner);
     Scheduler::handle(event, now, out);
     if (driver.subscribed() && !was_subscribed) host.note_subscribed(driver.id());
   }
@@ -270,6 +274,7 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
         const auto& runs = static_cast<const services::ServicesPolicy&>(*policy);
         auto& host = static_cast<SimulatedServices&>(runs.host());
         options.info = host.subscription_info(*info, runs.state());
+        if (simulates_routes(scenario_)) host.await_routes();
         scheduler = std::make_unique<ServicesProcess>(std::move(options), fronts_[index],
                                                       counts_[index], watches_[index], host);
       } else {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "model/components/route_news.hpp"
 #include "model/components/simulated_team.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/workload/task_script.hpp"
@@ -81,6 +82,16 @@ services::Payloads SimulatedServices::payloads(const services::InstanceFacts& fa
   made.companions.insert(made.companions.end(), facts.task.sidecars.size(),
                          encode({.runs = kLongerThanAnyRun}));
   return made;
+}
+
+bool SimulatedServices::is_routed(const services::NetworkEntry& entry) {
+  return !routed_ || routed_->contains(route_news(entry, true));
+}
+
+void SimulatedServices::hear_of_route(std::uint64_t news) {
+  if (!routed_) return;
+  routed_->erase(news | 1U);
+  if ((news & 1U) != 0) routed_->insert(news);
 }
 
 Time SimulatedServices::make_changes(services::State& state, Time now) {

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <memory>
+#include <optional>
+#include <set>
 #include <span>
 #include <string>
 
@@ -38,6 +40,11 @@ class SimulatedServices final : public services::Host {
   [[nodiscard]] services::Owner owner() const override;
   [[nodiscard]] services::Payloads payloads(const services::InstanceFacts& facts) override;
   [[nodiscard]] bool refill(const services::InstanceFacts&, std::uint64_t) override { return true; }
+  [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override;
+
+  // See route_news.hpp. The first is for each new process that will hear them.
+  void await_routes() { routed_.emplace(); }
+  void hear_of_route(std::uint64_t news);
 
  private:
   std::span<const services::Change> left_;
@@ -47,6 +54,7 @@ class SimulatedServices final : public services::Host {
   std::string space_;
   std::shared_ptr<SimulatedTeam> team_;
   std::shared_ptr<services::FrameworkSubscription> subscription_;  // It outlives the processes.
+  std::optional<std::set<std::uint64_t>> routed_;
 };
 
 }  // namespace meseta

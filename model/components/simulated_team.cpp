@@ -110,6 +110,12 @@ std::map<std::string, services::Change> SimulatedTeam::repairs(const services::S
     needed[name] = {.kind = Asked::Down, .subjects = {{name}}};
   }
   for (const services::Service& service : state.services) {
+    if (const services::Service* const job = state.awaited_by(service);
+        job != nullptr && !service.terms.job && !service.removed && !state.gaps.empty() &&
+        job->terms.job && job->stage == services::Service::Stage::Stopped &&
+        job->target.task.simulated.outcome == services::Behavior::Outcome::Works) {
+      needed[job->name] = {.kind = Asked::Restart, .subjects = {{job->name}}};
+    }
     for (const services::Instance& one : service.instances) {
       if (service.bindings.empty() || !is_out_of_reach(one)) continue;
       needed[one.task.str()] = {.kind = Asked::ForgetData,

@@ -2,8 +2,8 @@
 //
 // They remember what was acknowledged to them, for the checkers. After a fault that erases a disk
 // or the registry they do what only a user may do: they bring the file up again, and after
-// kPatience they resume it with what was stored, stop unknown instances, and forget volumes that
-// are gone.
+// kPatience they resume it with what was stored, stop unknown instances, forget volumes that are
+// gone, and repeat a job for which a service waits.
 #pragma once
 
 #include <deque>

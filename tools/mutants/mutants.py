@@ -56,7 +56,9 @@ CHECK = ["check", "scenarios/swarm.yaml", "--faults", "lose,crash,cut_off", "--f
 SWARM = ["check", "scenarios/preemption-swarm.yaml", "--seeds", "1..300", "--faults", "restart,hung_kills,decline_all",
          "--jobs", "1", "--fail-fast"]
 SHOP = ["check", "scenarios/shop.yaml", "--seeds", "1..60", "--faults", "restart,cut_off,lose_registry", "--jobs", "1", "--fail-fast"]
-CHECKS = {"meseta": SWARM, "meseta shop": SHOP}
+NETWORK = ["check", "scenarios/private-network.yaml", "--seeds", "1..100", "--faults", "clog,pause,reformat", "--jobs", "1",
+           "--fail-fast"]
+CHECKS = {"meseta": SWARM, "meseta shop": SHOP, "meseta network": NETWORK}
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
 

@@ -69,7 +69,11 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
   own(std::make_unique<RateChecker>(books, policy.rate_limits));
   own(std::make_unique<PresenceChecker>(
       dispatcher, books,
-      PresenceChecker::Options{.first = {policy.masters}, .patience = patience_with(scenario)}));
+      PresenceChecker::Options{
+          .first = {policy.masters},
+          .patience = patience_with(scenario),
+          .has_namespace = cast_.services_index() &&
+                           !scenario.frameworks.back().changes.front().stack.space.empty()}));
   if (cast_.services_index()) {
     own(std::make_unique<ServiceChecker>(cast_));
     own(std::make_unique<DataChecker>(cast_));

@@ -5,6 +5,7 @@
 
 #include "backends/sim/checkers/liveness.hpp"
 #include "engine/event/calls.hpp"
+#include "services/instance.hpp"
 
 namespace meseta {
 
@@ -100,6 +101,14 @@ void PresenceChecker::handled(const Handled& what, std::span<const Want> wants, 
       believe(name, true, now);
     });
   }
+}
+
+// A namespace that has forgotten an instance is never told that it has ended.
+void PresenceChecker::restored(std::size_t, Time) {
+  if (!options_.has_namespace) return;
+  std::erase_if(beliefs_, [&](const auto& belief) {
+    return !services::service_of(belief.first.name).empty() && !runs(belief.first);
+  });
 }
 
 void PresenceChecker::look(const Sight& sight) {

@@ -34,6 +34,7 @@ class PresenceChecker final : public Checker {
   struct Options {
     Place first;  // Of the agents.
     Duration patience;
+    bool has_namespace = false;  // Its state goes back with the registry.
   };
   // `nodes` knows which nodes are alive. `books` must be shown each event first.
   PresenceChecker(const Dispatcher& nodes, const LeaderBooks& books, Options options)
@@ -42,6 +43,7 @@ class PresenceChecker final : public Checker {
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
   void look(const Sight& sight) override;
+  void restored(std::size_t records, Time now) override;
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;

@@ -156,8 +156,12 @@ void ServiceChecker::heard(const StatusUpdate& status) {
 void ServiceChecker::launches(const TaskInfo& info, Time now) {
   const std::string name = services::service_of(info.name);
   if (name.empty()) return;  // Of a fault.
-  if (services::instance_of(info.name) != info.name) return;
   auto& tasks = tasks_[name];
+  if (const Text instance = services::instance_of(info.name); instance != info.name) {
+    // A fault has reused the name of a sidecar. The end of its task will end the instance.
+    if (info.role.empty() && tasks.contains(instance)) tasks[instance].doubled = true;
+    return;
+  }
   const bool checked = info.supervision && info.supervision->health.kind != CheckKind::None;
   const auto [task, is_new] =
       tasks.try_emplace(info.name, Task{.agent = info.agent, .checked = checked});

@@ -1,0 +1,156 @@
+#include "backends/sim/checkers/route_checker.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/sim/world.hpp"
+#include "services/host.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kRouteLook = seconds(2);
+constexpr Duration kRouteDelay = seconds(10);  // Of an update, a step and a round without faults.
+
+// Until a dead agent is missed, and until those that live and the framework have come back.
+Duration settling_time(const PolicySpec& policy) {
+  constexpr Duration kReconnection = minutes(3);
+  return std::max(policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1),
+                  services::AgentTimeouts().silence) +
+         kReconnection;
+}
+
+bool leads_to(const SimRouters::Router& router, const std::string& service, services::Ip address) {
+  const auto entry = router.table.find(service);
+  return entry != router.table.end() &&
+         std::ranges::any_of(entry->second->members,
+                             [&](const auto& one) { return one.serves && one.address == address; });
+}
+
+}  // namespace
+
+RouteChecker::RouteChecker(const World& world, SimRouters& routers)
+    : world_(world),
+      routers_(routers),
+      settles_within_(settling_time(world.scenario().policy)),
+      troubled_(world.start() - settles_within_) {
+  routers.after_each_round([this](Time now) { check_tables(now); });
+}
+
+EventFilter RouteChecker::watched() const {
+  return EventFilter::heard<Boot, Alarm>() | EventFilter::sent<Accept, Kill>();
+}
+
+const services::Instance* RouteChecker::instance_named(const Text& task) const {
+  const services::Service* const service =
+      world_.cast().services()->find(services::service_of(task));
+  if (service == nullptr) return nullptr;
+  const auto found = std::ranges::find(service->instances, task, &services::Instance::task);
+  return found == service->instances.end() ? nullptr : &*found;
+}
+
+void RouteChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
+  const Event& event = what.event;
+  if (event.body.is<Boot>() && event.as<Boot>().role == Boot::Role::Scheduler &&
+      event.as<Boot>().index == world_.cast().services_index()) {
+    node_ = what.target;
+  }
+  if (what.target != node_) return;
+  for (const Want& want : wants) {
+    if (want.verb != Want::Verb::Send) continue;
+    if (want.body.is<Kill>()) check_kill(want.body.as<Kill>().task, now);
+    if (!want.body.is<Accept>()) continue;
+    for_each_task(want.body.as<Accept>().operations,
+                  [&](const Ref<TaskInfo>& task) { check_address(task->name, now); });
+  }
+  for (const services::Service& service : world_.cast().services()->services) {
+    for (const services::Instance& one : service.instances) {
+      const auto member = members_.find(one.task);
+      if (member == members_.end()) continue;
+      Time& since = member->second.leaves_since;
+      since = one.draining ? std::min(since, now) : kTimeMax;
+    }
+  }
+}
+
+void RouteChecker::launched(const Run& run, Time) {
+  if (const auto member = members_.find(run.task.name); member != members_.end())
+    member->second.runs = true;
+}
+
+void RouteChecker::gone(const Run& run, Time) {
+  if (const auto member = members_.find(run.task.name); member != members_.end())
+    member->second.runs = false;
+}
+
+void RouteChecker::check_address(const Text& task, Time now) {
+  const services::Instance* const instance = instance_named(task);
+  if (instance == nullptr || instance->private_address == 0) return;
+  const services::Ip address = instance->private_address;
+  if (!members_.try_emplace(task, Member{.address = address}).second) return;
+  const Text before = std::exchange(holders_[address], task);
+  std::string other = !before.empty() && members_[before].runs ? before.str() : "";
+  for (const services::Service& service : world_.cast().services()->services) {
+    if (service.address == address || std::ranges::count(service.index_addresses, address) > 0)
+      other = service.name;
+  }
+  if (other.empty()) return;
+  violated(now, node_, "routes: " + task.str() + " gets the address of " + other);
+}
+
+void RouteChecker::check_kill(const Text& task, Time now) {
+  const services::Instance* const instance = instance_named(task);
+  const auto found = members_.find(task);
+  if (instance == nullptr || found == members_.end()) return;
+  Member& member = found->second;
+  const bool is_in_order =
+      instance->healthy && instance->failed_checks == 0 && !instance->end && instance->version != 0;
+  if (std::exchange(member.killed, true) || !is_in_order || !member.runs) return;
+  const std::vector<SimRouters::Router>& routers = routers_.routers();
+  for (std::uint32_t agent = 0; agent < routers.size(); ++agent) {
+    const SimRouters::Router& router = routers[agent];
+    if (router.connected_since >= std::min(member.leaves_since, now) ||
+        router.behind_since <= now - services::NetworkTables::kPatience ||
+        !leads_to(router, services::service_of(task), member.address))
+      continue;
+    return violated(now, node_,
+                    "routes: " + task.str() + " is stopped while " +
+                        world_.cast().agent(agent)->hostname.str() + " leads connections to it");
+  }
+}
+
+void RouteChecker::check_tables(Time now) {
+  const FaultPlan& faults = world_.faults();
+  if (std::exchange(faults_begun_, faults.begun()) < faults.begun() || faults.active() > 0)
+    troubled_ = now;
+  if (now < next_look_ || !node_.valid()) return;
+  next_look_ = now + kRouteLook;
+  std::set<std::string> serving;
+  for (const services::Service& service : world_.cast().services()->services) {
+    for (const services::Instance& one : service.instances) {
+      const auto member = members_.find(one.task);
+      if (member == members_.end() || !member->second.runs || !one.healthy) continue;
+      served_[one.private_address] = now;
+      if (one.listed()) serving.insert(service.name);
+    }
+  }
+  if (now - troubled_ < settles_within_) return;
+  const std::vector<SimRouters::Router>& routers = routers_.routers();
+  for (std::uint32_t agent = 0; agent < routers.size(); ++agent) {
+    if (routers[agent].connected_since > now - kRouteDelay) continue;
+    for (const auto& [name, entry] : routers[agent].table) {
+      for (const services::NetworkEntry::Member& member : entry->members) {
+        Time& served = served_.try_emplace(member.address, now).first->second;
+        if (member.serves && !serving.contains(name)) served = now;
+        if (!member.serves || now - served <= kRouteDelay) continue;
+        violated(now, node_,
+                 "routes: " + world_.cast().agent(agent)->hostname.str() + " leads " + name +
+                     " to " + holders_[member.address].str() + ", which is not healthy");
+        served = now;
+      }
+    }
+  }
+}
+
+}  // namespace meseta

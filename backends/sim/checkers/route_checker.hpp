@@ -1,0 +1,55 @@
+// RouteChecker is the check that the private network leads to the right instances.
+//
+//   1. When the faults have healed, the table of each connected agent leads a service only to
+//      instances that run and are healthy. One without any may lead to those that were;
+//   2. no address is given to an instance while a service or an instance that runs has it;
+//   3. a healthy instance is not killed while a connected agent leads new connections to it.
+//
+// Rule 3 leaves out an agent that has connected since the instance was to go, and one that has let
+// its leader wait for longer than that is patient.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "backends/sim/checkers/checker.hpp"
+#include "backends/sim/sim_routers.hpp"
+
+namespace meseta {
+
+class RouteChecker final : public Checker {
+ public:
+  // Both must outlive this.
+  RouteChecker(const World& world, SimRouters& routers);
+
+  [[nodiscard]] EventFilter watched() const override;
+  void handled(const Handled& what, std::span<const Want> wants, Time now) override;
+  void launched(const Run& run, Time now) override;
+  void gone(const Run& run, Time now) override;
+
+ private:
+  struct Member {
+    services::Ip address = 0;
+    bool runs = false;
+    bool killed = false;
+    Time leaves_since = kTimeMax;
+  };
+
+  [[nodiscard]] const services::Instance* instance_named(const Text& task) const;
+  void check_address(const Text& task, Time now);
+  void check_kill(const Text& task, Time now);
+  void check_tables(Time now);
+
+  const World& world_;
+  const SimRouters& routers_;
+  Duration settles_within_;
+  Time troubled_;  // The latest time at which a fault had not healed.
+  std::uint32_t faults_begun_ = 0;
+  Time next_look_;
+  NodeId node_;  // The framework's latest process.
+  std::map<Text, Member> members_;
+  std::map<services::Ip, Text> holders_;
+  std::map<services::Ip, Time> served_;  // When each was last that of a healthy instance that ran.
+};
+
+}  // namespace meseta
