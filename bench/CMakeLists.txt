@@ -3,7 +3,7 @@ add_custom_target(benches)
 
 set(left_out)
 if(NOT MESETA_WITH_LINUX)
-  list(APPEND left_out codecs containers daemon network pages)
+  list(APPEND left_out codecs containers daemon network pages routers)
 endif()
 if(NOT MESETA_WITH_DOCKER)
   list(APPEND left_out docker)
@@ -38,7 +38,9 @@ if(TARGET tiny_daemon)
   add_test(NAME bench.serve COMMAND "${python}" bench/serve.py --agents 20 --tasks 200 --rounds 1 --seeds 0 --load $<TARGET_FILE:tiny_daemon>
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.set_up COMMAND "${python}" bench/set_up.py --tasks 0 --rounds 1 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(bench.serve bench.services bench.set_up bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2
+  add_test(NAME bench.traffic COMMAND "${python}" bench/traffic.py --seconds 0.1 --rounds 1 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(bench.traffic PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped: ")
+  set_tests_properties(bench.serve bench.traffic bench.services bench.set_up bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2
                        ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
 endif()
 

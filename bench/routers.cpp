@@ -1,0 +1,86 @@
+// Measures what one change of a service costs a leader and a real router, by the size of the table.
+//
+//     routers [--tiny]
+//
+// Each service has ten instances on 100 agents, which are connected by VXLAN. Needs root and nft.
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <string_view>
+
+#include "backends/linux/containers/private_network/router_keeper.hpp"
+#include "backends/linux/io/os/programs.hpp"
+#include "bench/container_host.hpp"
+#include "bench/private_network.hpp"
+#include "services/network_tables.hpp"
+
+namespace meseta::bench {
+namespace {
+
+constexpr std::uint32_t kAgents = 100;
+constexpr std::uint32_t kInstances = 10;
+constexpr std::uint16_t kPort = 5051;
+
+// In each round its first instance has another address.
+services::NetworkTables::Entry entry_of(std::uint32_t number, std::uint32_t round) {
+  constexpr std::uint32_t kAddresses = 100;  // Of a service.
+  const services::Ip first = services::IpRange().first + kAddresses * (number + 1);
+  services::NetworkEntry entry{
+      .space = "shop", .service = "web" + std::to_string(number), .address = first};
+  for (std::uint32_t i = 0; i < kInstances; ++i) {
+    entry.members.push_back({first + 1 + (i == 0 ? kInstances + round : i),
+                             (number * kInstances + i) % kAgents + 1, true});
+  }
+  return std::make_shared<services::NetworkEntry>(std::move(entry));
+}
+
+// From the change until the first agent has applied it, in milliseconds.
+double deliver(services::NetworkTables& tables, private_network::RouterKeeper& keeper) {
+  const auto start = std::chrono::steady_clock::now();
+  for (const services::NetworkTables::Delivery& delivery : tables.take_updates({})) {
+    const std::string bytes = to_bytes(delivery.update);
+    if (delivery.links.front() != 0) continue;
+    const auto update = services::read_network_update(bytes);
+    keeper.apply({&*update, 1});
+    CHECK(keeper.report().failure.empty());
+  }
+  return ms_since(start);
+}
+
+void measure(const std::string& work, std::uint32_t count, std::uint32_t rounds) {
+  const PrivateNetwork network;
+  services::NetworkTables tables({.tunnel = services::NetworkTerms::Tunnel::Vxlan}, {});
+  for (std::uint32_t i = 0; i < kAgents; ++i)
+    tables.hear({.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}},
+                {});
+  for (std::uint32_t i = 0; i < count; ++i) tables.put(entry_of(i, 0));
+  private_network::RouterKeeper keeper(work, kPort);
+  const double whole = deliver(tables, keeper);
+  std::vector<double> times;
+  for (std::uint32_t round = 1; round <= rounds; ++round) {
+    tables.put(entry_of(0, round));
+    times.push_back(deliver(tables, keeper));
+  }
+  std::sort(times.begin(), times.end());
+  std::printf("%5u services: the whole table %7.1f ms; a change %6.1f ms, at most %.1f\n", count,
+              whole, times[times.size() / 2], times.back());
+  private_network::Router(work).remove();
+}
+
+}  // namespace
+}  // namespace meseta::bench
+
+int main(int argc, char** argv) {
+  if (!meseta::bench::can_make_containers() || meseta::system_program("nft").empty()) {
+    std::puts("skipped: needs nft, and root with the right to make namespaces");
+    return 0;
+  }
+  std::string work = (std::filesystem::temp_directory_path() / "meseta-XXXXXX").string();
+  CHECK(mkdtemp(work.data()) != nullptr);
+  if (argc > 1 && std::string_view(argv[1]) == "--tiny") {
+    meseta::bench::measure(work, 2, 1);
+  } else {
+    for (const std::uint32_t count : {100U, 1'000U}) meseta::bench::measure(work, count, 21);
+  }
+  std::filesystem::remove_all(work);
+}
