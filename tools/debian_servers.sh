@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Makes a Debian with nginx, PostgreSQL and a JVM in a folder. tests/clients/debian_image_test.py
-# makes images of it. It needs root, and keeps a folder that is there.
+# Makes a Debian with nginx, databases, PHP, WordPress and a JVM in a folder. tests/clients/debian_image_test.py
+# and stock_images.py make images of it. It needs root, and keeps a folder that has all of them.
 #
 # usage: tools/debian_servers.sh [FOLDER]     default: /var/cache/meseta-tests/debian-servers
 set -euo pipefail
@@ -9,13 +9,14 @@ cd "$(dirname "$0")/.."
 source tools/debian_tree.sh
 
 tree=$(realpath -m "${1:-/var/cache/meseta-tests/debian-servers}")
-if [[ -d $tree ]]; then exit; fi
+if [[ -d $tree/opt/wordpress ]]; then exit; fi
 need_root
 # All clones share it.
 mkdir -p "${tree%/*}"
 exec {lock}>"$tree.lock"
 flock "$lock"
-if [[ -d $tree ]]; then exit; fi
+if [[ -d $tree/opt/wordpress ]]; then exit; fi
+if [[ -d $tree ]]; then mv -T "$tree" "$tree.base"; fi
 make_tree bookworm "$tree.base"
 cp -L --remove-destination /etc/hosts /etc/resolv.conf "$tree.base/etc/"
 # As in images of PostgreSQL, the entrypoint makes the database.
@@ -26,7 +27,10 @@ mapfile -t proxies < <(proxy_variables)
   chroot "$tree.base" sh -ec '
     mount -t proc proc /proc
     apt-get update
-    apt-get install -y --no-install-recommends nginx postgresql default-jre-headless
+    apt-get install -y --no-install-recommends nginx postgresql default-jre-headless \
+      mariadb-server-core mariadb-client-core redis-tools php-cli php-fpm php-mysql php-pgsql php-redis
+    # Only its files, as it would bring Apache.
+    (cd /opt && apt-get download wordpress && dpkg -x wordpress_*.deb /opt/wordpress && rm wordpress_*.deb)
     apt-get clean' >"$tree.log" 2>&1 || die "cannot install the servers: $(tail -n 5 "$tree.log")"
 rm -rf "$tree.base"/var/lib/apt/lists/*
 mv "$tree.base" "$tree"

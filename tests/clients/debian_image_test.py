@@ -36,7 +36,8 @@ TREE = pathlib.Path(os.environ.get("DEBIAN_TREE", "/var/cache/meseta-tests/debia
 PROGRAMS = "bash cat chmod chown dash env id initdb locale nginx postgres psql sed setpriv sleep tee".split()
 UNUSED = ("./dev/*", "./etc/ssl/certs", "./usr/share/doc", "./usr/share/man", "./usr/share/locale", "./usr/share/i18n", "./usr/share/fonts",
           "./usr/share/zoneinfo/*/*", "./var/cache", "./var/lib/dpkg", "./usr/lib/apt", "./usr/lib/systemd", "./usr/lib/*/gconv",
-          "*-linux-gnu/security", "extension/*--*--*", "bitcode", "*perl*", "classes_nocoops.jsa", "ct.sym")
+          "*-linux-gnu/security", "extension/*--*--*", "bitcode", "*perl*", "classes_nocoops.jsa", "ct.sym",
+          "./opt/wordpress", "./usr/lib/php", "./usr/lib/mysql", "./usr/share/mysql", "./usr/share/mariadb")
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 PSQL = str(next(pathlib.Path("/usr/lib/postgresql").glob("*/bin/psql"), "psql"))  # Debian's `psql` starts Perl first.
 PORT = 8080  # In the test's own network.

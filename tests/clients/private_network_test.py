@@ -16,11 +16,16 @@ from typing import Any
 from joined import Host, JoinedCase, service
 from own_network import shell
 from routed_machines import Machine, become_router, drop_no_packets
+from sizes import sized
 from two_computers import need
 from waiting import wait_until
 
 SERVE = 'echo {0} > index.html; mkdir cgi-bin; printf "#!/bin/sh\\necho; echo \\$REMOTE_ADDR" > cgi-bin/peer; chmod +x cgi-bin/peer; ' \
         'exec busybox httpd -f -p 0.0.0.0:80'
+ECHO = """exec python3 -c 'import socket
+port = socket.socket(type=socket.SOCK_DGRAM); port.bind(("", 7))
+while True: port.sendto(*port.recvfrom(9))'"""
+OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 ASK = "while :; do busybox timeout 5 busybox wget -q -O- http://web/ 2>&1 || echo failed; sleep 0.05; done"
 
 
@@ -31,13 +36,19 @@ def setUpModule() -> None:
 
 def web(text: str, **more: object) -> dict[str, object]:
     return service(command=SERVE.format(text), **{"instances": 2, "spread": "hostname", "publish": ["8080:80"], "stop_grace": "300ms",
-                                                  "update": {"healthy_for": "10ms", "drain": "1500ms"},  # TCP repeats after 1 s.
                                                   "health": {"tcp": True, "interval": "200ms"}, **more})
 
 
-def fetch(host: Host, port: int = 8080, path: str = "") -> str:
+def echoes(client: socket.socket) -> bool:
+    with contextlib.suppress(OSError):
+        client.send(b"ping")
+        return client.recv(9) == b"ping"
+    return False
+
+
+def fetch(host: Host, port: int = 8080, path: str = "", patience: float = 5) -> str:
     try:
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{host.ip}:{port}/{path}", timeout=5) as answer:
+        with OPENER.open(f"http://{host.ip}:{port}/{path}", timeout=patience) as answer:
             return str(answer.read().decode().strip())
     except OSError as error:
         return f"failed: {error}"
@@ -48,13 +59,13 @@ def agent_pid(host: Host) -> int:
 
 
 class ThreeMachines(JoinedCase):
-    def start(self, tunnel: str) -> None:
+    def start(self, tunnel: str, more: str = "") -> None:
         self.hosts = [self.host(name, network=Machine()) for name in ("first", "second", "third")]
         self.first = self.hosts[0]
         token = self.first.init()[0]
         self.first.stop()
         with (self.first.folder / "master/master.yaml").open("a", encoding="utf-8") as settings:
-            settings.write(f"private_network_tunnel: {tunnel}\n")
+            settings.write(f"private_network_tunnel: {tunnel}\n{more}")
         self.first.start("init")
         for host in self.hosts[1:]:
             host.start("join", token)
@@ -116,6 +127,41 @@ class ThreeMachines(JoinedCase):
         self.assertEqual(set(answers), {"one", "two"})
         self.assertLessEqual(set(self.said()), {"one", "two"})
         self.assert_nothing_is_left()
+
+    def test_only_the_connections_of_a_dead_machine_fail(self) -> None:
+        self.start("vxlan", "agent_ping_timeout: 3s\nmax_agent_ping_timeouts: 3\n")
+        self.up(web("one", instances=3, publish=["8080:80", {"port": 8082, "to": 80, "keep_client_address": True}]),
+                service("echo", command=ECHO, publish=["7/udp"], constraints=["hostname == second"]))
+        with socket.socket(type=socket.SOCK_DGRAM) as client:
+            client.settimeout(0.5)
+            client.connect((self.first.ip, 7))
+            wait_until(lambda: echoes(client))
+            self.first.run("restart", "-n", "shop", "echo")
+            wait_until(lambda: echoes(client))  # The flow has moved to the new instance.
+        dead = self.hosts.pop()
+        assert dead.network
+        dead.network.run("ip link set wire down")
+        self.assertEqual([fetch(host, 8082) for host in self.hosts], ["one"] * 2)
+        wait_until(lambda: all(fetch(host, patience=1) == "one" for host in self.hosts * 15))
+        with self.load() as answers:
+            wait_until(lambda: len(answers) > 100)
+        self.assertEqual(set(answers), {"one"})
+
+    def test_nothing_is_left_after_kills_while_instances_come_and_go(self) -> None:
+        self.start("vxlan")
+        second = self.hosts[1]
+        for step in range(sized(3, 20)):
+            file = self.first.file({"namespace": "shop", "private_network": True, "services": [web(str(step), instances=3)]})
+            with self.first.popen(*(("down", "-n", "shop", "--yes") if step % 3 == 2 else ("up", file))) as command:
+                time.sleep(0.1 + step * 0.37 % 1.5)
+                os.kill(agent_pid(second), signal.SIGKILL)
+                second.stop(signal.SIGKILL)
+                second.start("join")
+                command.communicate(timeout=150)
+        self.up(web("last", instances=3))
+        self.assertEqual([fetch(host) for host in self.hosts], ["last"] * 3)
+        self.assert_nothing_is_left()
+        self.assertEqual(list(Path("/run/meseta/networks").glob("*")), [])
 
     def test_ports_and_paths_with_firewalls(self) -> None:
         self.start("vxlan")

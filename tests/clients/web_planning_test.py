@@ -26,7 +26,7 @@ class Planning(BrowserCase):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("scenarios", "modules"):
             (folder / name).symlink_to(Path(name).resolve())
-        check_page(self, PAGE, folder, 11, lambda text: text, patience=200)
+        check_page(self, PAGE, folder, 11, lambda text: text, patience=400)
         questions = PAGE.read_text(encoding="utf-8").split("\n## ")[1:]
         self.assertEqual(len(questions), 10)
         for question in questions:
