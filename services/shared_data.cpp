@@ -83,7 +83,7 @@ Result<void> check_sharing(const std::string& name, const TaskSpec& task,
 // A volume can go after the change that has deleted it. That must not hold up other changes.
 Result<void> check_shared_data(const State& before, const State& state) {
   for (const Service& service : state.services) {
-    const Result<void> valid = check_owner_of(state, service);
+    Result<void> valid = check_owner_of(state, service);
     const Service* const old = before.find(service.name);
     if (!valid && (old == nullptr || check_owner_of(before, *old))) return valid;
   }

@@ -39,6 +39,8 @@ class OneMaster(HostedCase):
     def assert_locked(self, words: str) -> None:
         self.assertIn(words, self.shown("problems")[0])
         self.refused(400, "is locked", "/shop/up", self.stack(service()))
+        publishing = json.dumps({"private_network": True, "services": [service(publish=["80"])]})
+        self.refused(400, "which may have it", "/blog/up", self.stack(file=publishing))
 
     def test_secrets_are_nowhere_to_read(self) -> None:
         self.call("/shop/up", self.with_secret())

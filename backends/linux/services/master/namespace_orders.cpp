@@ -174,7 +174,9 @@ Result<void> NamespaceScheduler::check_published(const std::string& name,
   const auto publishes = [](const auto& one) { return !one.terms.published.empty(); };
   if (std::ranges::none_of(stack.services, publishes)) return {};
   std::map<std::uint32_t, std::string> owners;
+  std::string locked;  // Agents keep its ports, which no state tells.
   for (const auto& [space, member] : members_) {
+    if (space != name && !member.space->lock().empty()) locked = space;
     for (const services::Service& service : member.space->state().services) {
       for (const services::PublishedPort& port : service.terms.published)
         owners[port.key()] = space;
@@ -189,6 +191,10 @@ Result<void> NamespaceScheduler::check_published(const std::string& name,
                       ": " + why + "; choose another one");
       };
       if (!owner.empty()) return taken("the namespace '" + owner + "' has it");
+      if (!locked.empty()) {
+        return refuse(spec.name + ": cannot publish a new port while the namespace '" + locked +
+                      "' is locked, which may have it; see `meseta ps -n " + locked + "`");
+      }
       if (const std::string host = shared_.cluster.user_of(port); !host.empty())
         return taken("a program on " + host + " uses it");
       if (const std::string host = shared_.cluster.offerer_of(port); !host.empty())
