@@ -55,7 +55,7 @@ def load(engine: Engine, apps: Iterable[str]) -> None:
 
 def answer_of(address: str) -> str:
     """The first one that is no error."""
-    deadline = time.monotonic() + 120
+    deadline = time.monotonic() + 200
     while True:
         try:
             with OPENER.open(address, timeout=60) as answer:
@@ -122,6 +122,7 @@ class Guide(Applications):
 
         def adapted(page: str) -> str:
             part = page.split("\n## ")[1].replace("node-1$", "$").replace("up compose.yaml", "up compose.yaml --pull missing")
+            part = part.replace("--retry 60", "--retry 250")  # A busy computer needs long for a new database.
             return re.sub(r"node-(\d):", lambda found: self.hosts[int(found[1]) - 1].ip + ":", part)
 
         variables = [f"{name}={value}" for name, value in first.variables.items() if name != "PATH"]
