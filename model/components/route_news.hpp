@@ -16,8 +16,8 @@ namespace meseta {
 // Otherwise each entry counts as routed at once. Without a duration, the agents' rounds would keep
 // the run from ending.
 [[nodiscard]] inline bool simulates_routes(const Scenario& scenario) {
-  if (!scenario.duration || scenario.detail == Scenario::Detail::Placement ||
-      scenario.frameworks.empty() || !scenario.frameworks.back().runs_services())
+  if (!scenario.duration || scenario.frameworks.empty() ||
+      !scenario.frameworks.back().runs_services())
     return false;
   return std::ranges::any_of(scenario.frameworks.back().changes.front().stack.services,
                              [](const auto& one) { return one.task.private_network; });
