@@ -37,7 +37,9 @@ x-small: &small {image: box, stop_grace_period: 0s, deploy: {update_config: {mon
 services:
   the_db:
     <<: *small
-    command: sh -c 'cat /run/secrets/word > /rows/index.html; exec busybox httpd -f -p the_db:5432 -h /rows'
+    command: >
+      sh -c 'cat /run/secrets/word > /rows/index.html; set -- $$(busybox grep the_db /etc/hosts)
+      && exec busybox httpd -f -p $$1:5432 -h /rows'
     volumes: ["rows:/rows"]
     secrets: [word]
     healthcheck: {test: [CMD, busybox, wget, -qO-, "http://the_db:5432"], interval: 200ms}

@@ -148,7 +148,7 @@ class BusyAgents(DrainCase):
         self.framework.until("t", "TASK_UNREACHABLE")
         self.order("DRAIN_AGENT")
         self.node.start()
-        self.assert_has(self.framework.update("t"), state="TASK_RUNNING")
+        self.framework.until("t", "TASK_RUNNING")  # The crash can come before the agent has stored the acknowledgement of the start.
         self.framework.until("t", "TASK_KILLED")
         self.drained()
         self.assert_offered_again()
