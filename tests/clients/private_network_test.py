@@ -36,6 +36,7 @@ def setUpModule() -> None:
 
 def web(text: str, **more: object) -> dict[str, object]:
     return service(command=SERVE.format(text), **{"instances": 2, "spread": "hostname", "publish": ["8080:80"], "stop_grace": "300ms",
+                                                  "update": {"healthy_for": "10ms", "drain": "2s"},  # For a busy computer.
                                                   "health": {"tcp": True, "interval": "200ms"}, **more})
 
 
