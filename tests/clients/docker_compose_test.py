@@ -54,7 +54,7 @@ def load(engine: Engine, apps: Iterable[str]) -> None:
 
 
 def answer_of(address: str) -> str:
-    """The first one that is no error."""
+    """Repeats the request until it succeeds, and returns the body."""
     deadline = time.monotonic() + 200
     while True:
         try:

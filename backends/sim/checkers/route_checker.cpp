@@ -13,7 +13,7 @@ namespace {
 constexpr Duration kRouteLook = seconds(2);
 constexpr Duration kRouteDelay = seconds(10);  // Of an update, a step and a round without faults.
 
-// Until a dead agent is missed, and until those that live and the framework have come back.
+// The time in which the master notices a dead agent, and the other processes reconnect.
 Duration settling_time(const PolicySpec& policy) {
   constexpr Duration kReconnection = minutes(3);
   return std::max(policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1),

@@ -1,12 +1,12 @@
 // RouteChecker is the check that the private network leads to the right instances.
 //
 //   1. When the faults have healed, the table of each connected agent leads a service only to
-//      instances that run and are healthy. One without any may lead to those that were;
+//      instances that run and are healthy, unless the service has no such instance;
 //   2. no address is given to an instance while a service or an instance that runs has it;
 //   3. a healthy instance is not killed while a connected agent leads new connections to it.
 //
-// Rule 3 leaves out an agent that has connected since the instance was to go, and one that has let
-// its leader wait for longer than that is patient.
+// Rule 3 ignores an agent that connected after the instance began to drain, and an agent that has
+// not confirmed its table within NetworkTables::kPatience.
 #pragma once
 
 #include <map>

@@ -8,9 +8,9 @@
 
 namespace meseta::private_network {
 
-// The container has the file mounted, and would not see another one in its place. So it is changed
-// where it is: a line that goes becomes a comment, and new ones are appended. Then a reader never
-// misses a line that stays. The file is written anew when comments fill most of it.
+// The file is mounted in the container, so it is edited in place. Removed lines become comments and
+// new lines are appended, so a program that reads it meanwhile finds all unchanged names. It is
+// rewritten when most of it is comments.
 [[nodiscard]] Result<void> update_hosts_file(const std::string& path,
                                              const std::vector<std::string>& lines);
 

@@ -1,4 +1,4 @@
-// Used ports are those that programs of this machine need. They cannot be published here.
+// Finds the ports of this machine that are taken, so that no service publishes one of them.
 #pragma once
 
 #include <cstdint>

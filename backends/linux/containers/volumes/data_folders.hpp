@@ -17,7 +17,7 @@ namespace meseta {
 [[nodiscard]] bool has_data_folders(const std::string& volume_id);
 [[nodiscard]] bool names_data_folders(const ContainerConfig& container);
 
-// It makes those that are missing.
+// The folders that the container's labels name. It creates each folder that does not exist yet.
 [[nodiscard]] Result<std::vector<PlannedVolume>> data_folders_of(const ContainerConfig& container);
 
 }  // namespace meseta
