@@ -12,6 +12,7 @@
 #include "services/dependency_graph.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
+#include "services/journal_notes.hpp"
 #include "services/listing_merge.hpp"
 #include "services/network_entry.hpp"
 #include "services/recovery.hpp"
@@ -196,6 +197,13 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
                           : "");
 }
 
+void note_change(State& state, const std::string& name, const std::string& done,
+                 const ChangeFacts& facts) {
+  Service* const service = state.find(name);
+  if (service == nullptr || done.starts_with("unchanged")) return;
+  note_event(*service, {.kind = "change", .text = done, .author = facts.author, .at = facts.at});
+}
+
 Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts& facts) {
   std::string lines;
   std::set<std::string> named;
@@ -204,6 +212,7 @@ Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts
     const auto done = update(state, spec, facts, followers);
     TRY(done);
     lines += spec.name + ": " + *done + "\n";
+    note_change(state, spec.name, *done, facts);
     named.insert(spec.name);
   }
   for (Service& other : state.services) {
@@ -362,6 +371,7 @@ Result<std::string> change_each(const Change& change, const ChangeFacts& facts, 
     const auto done = change_one(change.kind, subject, facts, state);
     TRY(done);
     lines += subject.name + ": " + *done + "\n";
+    note_change(state, subject.name, *done, facts);
   }
   return lines;
 }

@@ -26,6 +26,9 @@ struct Change {
     ForgetData,     // Gives a volume up whose agent is away, so that the instance gets a new one.
     ResumeRunning,  // These two end the hold after a restore, see recovery.hpp.
     ResumeStored,
+    MoveData,  // These three begin a DataTransfer.
+    ImportData,
+    ExportData,
   };
 
   struct Subject {
@@ -33,13 +36,18 @@ struct Change {
     std::uint32_t instances = 0;         // Of Scale.
     std::optional<Behavior> simulated;   // Of Restart: what the new version does.
     std::uint32_t version = 0;           // Of Rollback. 0: the last good one.
-    std::optional<std::uint32_t> index;  // Of DeleteData and ForgetData. Nothing: all volumes.
+    std::optional<std::uint32_t> index;  // Of a volume. Nothing: all, or the only one.
+    std::string to = {};                 // Of a move or an import: a hostname. Empty: any.
+    std::string key = {};                // Of an import or an export: see DataTransfer.
+    bool live = false;                   // Of an export: the instance runs on.
+    bool old = false;                    // Of DeleteData and ForgetData: only old copies.
 
     friend bool operator==(const Subject&, const Subject&) = default;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       visit_all(v, self.name, self.instances, self.simulated);
       visit_later(v, self.version, self.index);
+      visit_for_copies(v, self.to, self.key, self.live, self.old);
     }
   };
 
@@ -49,6 +57,7 @@ struct Change {
   Duration at;                    // In a simulation: when it is made, from the start.
 
   friend bool operator==(const Change&, const Change&) = default;
+  [[nodiscard]] bool transfers() const { return kind >= Kind::MoveData; }
   [[nodiscard]] bool resumes() const {
     return kind == Kind::ResumeRunning || kind == Kind::ResumeStored;
   }

@@ -20,12 +20,14 @@ namespace meseta::services {
 inline constexpr const char* kVolumeLabel = "meseta.volume";
 // The id of a volume with folders ends so. See shared_data.hpp.
 inline constexpr const char* kFoldersSuffix = "-meseta-folders";
+// The id of a volume that is filled by a transfer has this and a number after its index.
+inline constexpr const char* kCopyMark = "-meseta-copy-";
 
 struct DataVolume {
   enum class Phase : std::uint8_t { Creating, Ready, Deleting };
 
   std::uint32_t index = 0;
-  std::string id;    // NAMESPACE.SERVICE.INDEX, and kFoldersSuffix if it has folders.
+  std::string id;    // NAMESPACE.SERVICE.INDEX, then the marks of a copy and of folders.
   std::string mark;  // ID/NUMBER. It tells the volume from others that had this id.
   Phase phase = Phase::Creating;
   std::string role;
@@ -45,12 +47,16 @@ struct DataVolume {
   bool unused = false;
   bool abandoned = false;  // It is Deleting only because it is unused. Not stored.
   bool forbidden = false;  // The master has refused its creation. Not stored.
+  bool closed = false;     // It is a copy that its agent has not opened yet. See volume_guard.hpp.
+  Time small_since = kTimeMax;      // Since when its instance waits for it to grow. Not stored.
+  std::string growth_failure = {};  // Why it is smaller than wanted. Not stored.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.index, self.id, self.mark, self.phase, self.role, self.megabytes, self.agent,
               self.hostname, self.address, self.place, self.ports, self.proven, self.erased,
               self.leftover);
+    visit_for_copies(v, self.closed);
   }
 };
 

@@ -11,6 +11,7 @@
 namespace meseta::services {
 
 class AddressPool;
+struct DataOrder;
 struct NetworkEntry;
 
 // The framework that runs the services.
@@ -84,6 +85,15 @@ class Host {
   // Whether all connected agents route by this very entry. When that becomes true, woken() must be
   // called.
   [[nodiscard]] virtual bool is_routed(const NetworkEntry& /*entry*/) { return true; }
+  // Sends it to the agent, after the state is stored. It can be lost, as can the answer, which is
+  // for hear() of the policy.
+  virtual void send(AgentId /*agent*/, const DataOrder& /*order*/) {}
+  // As host_of_volume(), for the copies of the volume with this id that are not in `known`.
+  [[nodiscard]] virtual std::string host_of_copy(const std::string& /*id*/,
+                                                 const std::string& /*role*/,
+                                                 const std::vector<DataVolume>& /*known*/) const {
+    return "";
+  }
 };
 
 }  // namespace meseta::services

@@ -23,7 +23,7 @@ namespace meseta::services {
 struct Instance {
   enum class Phase : std::uint8_t { Launched, Running, Stopping, Lost };
   // Why it is replaced although its version is right. A later one is more urgent.
-  enum class Move : std::uint8_t { None, Maintenance, Stale, Drain };
+  enum class Move : std::uint8_t { None, Maintenance, Stale, Drain, Transfer };
 
   Text task;
   std::uint32_t version = 0;

@@ -98,6 +98,11 @@ class OfferPool {
   // Takes up to these amounts for a task that is no instance. Empty if the offer lacks the memory.
   [[nodiscard]] Resources take_some(std::size_t offer, const Service& service,
                                     const Quantities& amounts);
+  // Lets place() choose only agents for which this is true. Null: all again.
+  void confine(std::function<bool(const Offer&)> admits) { confinement_ = std::move(admits); }
+  // An offer that has all of this one, and `more` as well. It joins two of one agent if it must,
+  // and then operate() must follow.
+  [[nodiscard]] std::optional<std::size_t> joined_with(std::size_t offer, const Resources& more);
 
  private:
   struct Held {
@@ -133,6 +138,7 @@ class OfferPool {
   std::set<AgentId> failing_;
   std::vector<Prerequisite> prerequisites_;
   const Host* host_ = nullptr;
+  std::function<bool(const Offer&)> confinement_;
 };
 
 }  // namespace meseta::services

@@ -13,6 +13,7 @@
 #include "services/data_offers.hpp"
 #include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
+#include "services/journal_notes.hpp"
 #include "services/room_shapes.hpp"
 #include "services/status.hpp"
 #include "services/suspicion.hpp"
@@ -180,6 +181,8 @@ void ServicesPolicy::refilled(const Text& task, std::uint64_t ticket) {
   touch(*service);
 }
 
+void ServicesPolicy::hear(const DataAnswer&) {}
+
 void ServicesPolicy::touch(Service& service) {
   service.due = {INT64_MIN};
   service.revision = ++revisions_;
@@ -315,7 +318,13 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     on_given_up(service, status, now, calls);
   } else if (instance->task == status.task && instance->version != 0) {
     const bool was_starting = instance->phase == Instance::Phase::Launched;
+    const std::uint32_t failed_checks = instance->failed_checks;
     instance->hear(status, now);
+    if (instance->failed_checks > failed_checks && !status.message.empty()) {
+      note_event(*service, {.kind = "check",
+                            .text = status.task.str() + ": " + status.message.str(),
+                            .at = host_->wall_time(now)});
+    }
     if (was_starting && instance->phase == Instance::Phase::Running)
       note_start(*service, *instance);
     if (status.state == TaskState::Running) {
@@ -401,6 +410,12 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
     instance.unknown = false;
     if (service.terms.job || service.stops_first()) watch_silence_soon(now);
     if (!is_lost) return;
+    if (instance.phase != Instance::Phase::Lost) {
+      note_event(service,
+                 {.kind = "move",
+                  .text = "an instance is lost, as " + instance.hostname + " is unreachable",
+                  .at = host_->wall_time(now)});
+    }
     instance.phase = Instance::Phase::Lost;
     instance.draining = instance.stays = false;
     instance.kill_at = kTimeMax;
@@ -413,8 +428,20 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
 
 void ServicesPolicy::on_end(Service& service, const Instance& ended, const StatusUpdate& status,
                             Time now) {
-  if (status.reason == StatusReason::ContainerPreempted) return;
-  if (!ended.live()) return;
+  const Time wall = host_->wall_time(now);
+  const bool is_preempted = status.reason == StatusReason::ContainerPreempted;
+  if (is_preempted ||
+      (ended.move == Instance::Move::Drain || ended.move == Instance::Move::Maintenance ||
+       status.reason == StatusReason::AgentDraining)) {
+    note_event(service,
+               {.kind = "move",
+                .text = "an instance has left " + ended.hostname +
+                        (is_preempted                                ? ": " + reason_in(status)
+                         : ended.move == Instance::Move::Maintenance ? " before its maintenance"
+                                                                     : ", which is drained"),
+                .at = wall});
+  }
+  if (is_preempted || !ended.live()) return;
   if (learn_from(service, ended, status)) {
     if (DataVolume* const volume = volume_of(service, ended.index))
       volume->unused = ended.first_on_volume;
@@ -427,6 +454,10 @@ void ServicesPolicy::on_end(Service& service, const Instance& ended, const Statu
   // Only earlier releases have these words. See api/group_labels.hpp.
   if (ended.end && why.find("some files could not be fetched") != std::string::npos) {
     why = "sidecars and steps need a newer agent than that of " + ended.hostname;
+  }
+  if (status.reason != StatusReason::AgentDraining) {
+    const bool has_finished = service.terms.job && status.state == TaskState::Finished;
+    note_end(service, ended, status.reason, why, !has_finished, wall);
   }
   if (never_started(service, ended, status)) {
     if (ended.first_on_volume) {

@@ -26,8 +26,10 @@ namespace meseta::services {
 
 class AddressBook;
 class AgentRoster;
+class DataMover;
 class DataOffers;
 class RoomShapes;
+struct DataAnswer;
 struct InstanceSlot;
 
 // An agent that is connected to the master.
@@ -46,7 +48,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Host& host() const { return *host_; }
   // Only before it has started.
   void obey(std::shared_ptr<AgentRules> rules);
-  // woken() must be called after each of these four.
+  // woken() must be called after each of these five.
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
   // All agents, whenever they change. Without this call the policy knows those that it is offered.
   void set_agents(std::span<const KnownAgent> agents);
@@ -54,6 +56,8 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] bool set_ips(const std::map<AgentId, Text>& ips);
   // The answer to Host::refill().
   void refilled(const Text& task, std::uint64_t ticket);
+  // The answer to Host::send().
+  void hear(const DataAnswer& answer);
 
   void started(Time now, Calls& calls) override;
   void subscribed(FrameworkId framework, Time now, Calls& calls) override;
@@ -107,6 +111,9 @@ class ServicesPolicy final : public SchedulerPolicy {
                                                      std::vector<InstanceSlot>& empty, Time now);
   // Both take the slots that have no agent yet. Those that have got one are removed.
   void bind_slots(Service& service, std::vector<InstanceSlot>& unbound, Time now);
+  // Whether the slot waits for its volume to grow. If it has not, the instance takes it as it is.
+  [[nodiscard]] bool grows(Service& service, const InstanceSlot& slot, std::size_t offer,
+                           const Resources& volume, Time now);
   void make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now);
 
   [[nodiscard]] Time step(Time now, Calls& calls);
@@ -158,6 +165,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   Time as_stored_since_ = kTimeMax;        // A held state has shown no difference since then.
   std::map<std::string, std::string> needed_by_;  // See ordering.hpp, for this step.
   std::shared_ptr<OwnPool> own_pool_;             // If the host has none, and one was needed.
+  std::shared_ptr<DataMover> mover_;
 };
 
 }  // namespace meseta::services

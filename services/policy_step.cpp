@@ -14,6 +14,7 @@
 #include "services/instance_launch.hpp"
 #include "services/instance_slots.hpp"
 #include "services/job_runs.hpp"
+#include "services/journal_notes.hpp"
 #include "services/misfits.hpp"
 #include "services/network_entry.hpp"
 #include "services/ordering.hpp"
@@ -244,6 +245,7 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
   const Time judged = review_failures(service, now);
   const Time next = service.terms.job ? advance_runs(service, now) : advance_service(service, now);
   const Time repeat = send_kills(service, now, calls);
+  note_outcome_event(service, host_->wall_time(now));
   // A service that has had its turn may wait for this one.
   return service.stage != before ? now : std::min({judged, next, repeat});
 }
@@ -412,6 +414,7 @@ void ServicesPolicy::launch(Service& service, const Version& version,
   }
   instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
   addresses_->equip(task, instance);
+  note_launch(service, instance);
   const auto checked =
       service.terms.job ? std::nullopt : with_port_check(version, instance, owner_.in_cluster);
   if (checked) instance.checked = true;

@@ -16,10 +16,12 @@
 #include <vector>
 
 #include "services/binding.hpp"
+#include "services/data_transfer.hpp"
 #include "services/data_volume.hpp"
 #include "services/image_choice.hpp"
 #include "services/instance.hpp"
 #include "services/job_record.hpp"
+#include "services/journal.hpp"
 #include "services/progress.hpp"
 #include "services/stack.hpp"
 #include "services/suspect.hpp"
@@ -115,6 +117,13 @@ struct Service {
   Ip address = 0;
   std::vector<Ip> index_addresses;  // With data: one for each index.
 
+  std::vector<DataTransfer> transfers = {};  // At most one for each index.
+  // The volumes that no instance uses: those that transfers fill, and those that they have
+  // replaced.
+  std::vector<DataVolume> copies = {};
+  std::string transfer_failure = {};  // Of the latest transfer. Not stored.
+  Journal journal = {};
+
   [[nodiscard]] bool has_data() const { return !target.task.data.empty(); }
   [[nodiscard]] bool stops_first() const {
     return terms.update.order == UpdateTerms::Order::StopFirst;
@@ -139,6 +148,7 @@ struct Service {
     visit_later(v, self.promoted, self.history, self.volumes, self.job);
     visit_for_availability(v, self.bindings, self.scaled, self.instances_before, self.adopted);
     visit_for_network(v, self.address, self.index_addresses);
+    visit_for_copies(v, self.transfers, self.copies, self.journal);
   }
 };
 

@@ -35,6 +35,7 @@ struct LaterFieldFinder {
     }
   }
 
+  void since(std::uint32_t /*encoding*/, const char* /*name*/, const Journal& /*stored_apart*/) {}
   template <class T>
   void since(std::uint32_t encoding, const char* name, const T& value) {
     if (encoding <= kNamespacesEncoding) return (*this)(name, value);

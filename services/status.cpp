@@ -6,6 +6,7 @@
 #include "services/address_book.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
+#include "services/journal_notes.hpp"
 #include "services/misfits.hpp"
 #include "services/port_check.hpp"
 #include "services/rollout.hpp"
@@ -237,7 +238,10 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .volumes = volumes_of(service),
                        .history = history_of(service),
                        .runs = service.job.runs,
-                       .at_least = service.terms.at_least};
+                       .at_least = service.terms.at_least,
+                       .journal = shown_journal(service),
+                       .transfers = !service.transfers.empty(),
+                       .transfer_failure = service.transfer_failure};
   if (service.adopted) {
     for (const Instance& one : service.instances)
       status.version = std::max(status.version, one.version);

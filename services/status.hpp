@@ -33,7 +33,7 @@ struct InstanceStatus {
 struct VolumeStatus {
   std::uint32_t index = 0;
   std::string id;
-  std::string state;  // creating, used, kept or deleting.
+  std::string state;  // creating, used, kept, deleting, copying or old.
   std::string hostname;
   std::uint32_t megabytes = 0;
 
@@ -77,6 +77,9 @@ struct ServiceStatus {
   std::vector<VersionStatus> history;
   std::vector<JobRun> runs;  // With the missed ones.
   std::uint32_t at_least = 0;
+  Journal journal = {};               // Its events include the missed runs.
+  bool transfers = false;             // A move, an import or an export is under way.
+  std::string transfer_failure = {};  // Why the latest one has failed.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -85,6 +88,7 @@ struct ServiceStatus {
     visit_later(v, self.waiting, self.updated, self.role, self.resources, self.volumes,
                 self.history, self.runs);
     visit_for_availability(v, self.at_least);
+    visit_for_copies(v, self.journal, self.transfers, self.transfer_failure);
   }
 };
 

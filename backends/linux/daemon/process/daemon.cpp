@@ -167,7 +167,7 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
 }
 
 DaemonServices Daemon::services() {
-  return {reactor_, router_, store_, log_, options_.v0.enabled ? messenger_.get() : nullptr};
+  return {reactor_, router_, store_, log_, options_.v0.enabled ? messenger_.get() : nullptr, side_};
 }
 
 Result<void> Daemon::begin() {
@@ -267,6 +267,7 @@ Result<void> Daemon::add_master() {
       std::make_unique<RemoteMaster>(reactor_, router_, log_, *std::move(addresses),
                                      options_.security.caller, options_.master_silence_timeout);
   master_node_ = remote_master_->node();
+  remote_master_->carry(side_);
   if (!by_store) return {};
   return remote_master_->follow(options_.store, [this](const std::vector<std::string>& masters) {
     DaemonInfo info = pages_.info();

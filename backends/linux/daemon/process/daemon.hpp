@@ -93,6 +93,7 @@ class Daemon {
   std::unique_ptr<MasterStore> master_store_;  // If the master is local.
   Reactor reactor_;
   SessionRouter router_{reactor_.loop(), reactor_.clock()};
+  SideMessages side_{reactor_};
   BatchingStore store_{reactor_};
   EventLog log_{options_.log_level};
   SecurityWatch security_watch_{reactor_, log_, options_.security, options_.store.tls};

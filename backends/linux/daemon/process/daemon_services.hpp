@@ -3,6 +3,7 @@
 
 #include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/daemon/transport/session_router.hpp"
+#include "backends/linux/daemon/transport/side_messages.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/io/store/batching_store.hpp"
 
@@ -16,6 +17,7 @@ struct DaemonServices {
   BatchingStore& store;
   EventLog& log;
   Messenger* messenger = nullptr;  // Null: the v0 protocol is off.
+  SideMessages& side;
 };
 
 }  // namespace meseta

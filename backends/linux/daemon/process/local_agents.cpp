@@ -211,6 +211,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   services_.store.join(node, *std::move(log));
   services_.store.insist(node);
   health_.add(node, folder);
+  services_.side.add_local_agent(node);
   // An advertised address need not be reachable from this machine.
   const std::string endpoint = reachable_ip(options_.ip) + ":" + std::to_string(options_.port);
   const HostLauncher::Access access{

@@ -88,6 +88,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                                options.usage_queue_max});
     pages.master_history().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
   }
+  endpoints_.agents().carry(services.side);
   add_network();
   add_namespaces();
   if (services.messenger != nullptr) add_v0_schedulers();

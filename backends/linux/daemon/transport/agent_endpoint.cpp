@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "backends/linux/daemon/transport/peer_session.hpp"
+#include "backends/linux/daemon/transport/side_messages.hpp"
 
 namespace meseta {
 
@@ -43,6 +44,8 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
     remote.network = [&endpoint, own, node = node_](std::string_view message) {
       if (endpoint.network_) endpoint.network_(node, own->lock(), message);
     };
+    if (endpoint.side_ != nullptr)
+      remote.side = std::bind_front(&SideMessages::deliver_to_master, endpoint.side_, node_);
     const auto session = std::make_shared<PeerSession>(reactor_, router_, log_, std::move(stream),
                                                        std::move(remote));
     *own = session;
@@ -145,6 +148,16 @@ void AgentEndpoint::announce(const std::string& notice) {
   for (const auto& [process, agent] : agents_) {
     if (const auto session = agent->newest()) session->notify(notice);
   }
+}
+
+void AgentEndpoint::carry(SideMessages& side) {
+  side_ = &side;
+  side.reach_agents_by([this](NodeId node, std::string_view frame) {
+    for (const auto& [process, agent] : agents_) {
+      const auto session = agent->node() == node ? agent->newest() : nullptr;
+      if (session) session->send_side(frame);
+    }
+  });
 }
 
 void AgentEndpoint::disconnect(const std::string& principal) {

@@ -23,6 +23,7 @@
 namespace meseta {
 
 class PeerSession;
+class SideMessages;
 
 class AgentEndpoint {
  public:
@@ -52,6 +53,7 @@ class AgentEndpoint {
   using NetworkListener =
       std::function<void(NodeId, const std::shared_ptr<PeerSession>&, std::string_view)>;
   void on_network(NetworkListener heard) { network_ = std::move(heard); }
+  void carry(SideMessages& side);
 
   // Whether it is an agent of 0.1.0, which ignores fields that it cannot apply. The encoding does
   // not tell. Later ones add `fields=1` to their request, which older masters skip.
@@ -71,6 +73,7 @@ class AgentEndpoint {
   Login login_;
   Guard guard_;
   NetworkListener network_;
+  SideMessages* side_ = nullptr;
   std::string notice_;
   std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;  // By the name of the process.
   std::set<NodeId> older_;

@@ -17,6 +17,7 @@ constexpr char kAnswer = 'a';
 constexpr char kTrouble = 't';
 constexpr char kNotice = 'n';
 constexpr char kNetwork = 'w';
+constexpr char kSide = 's';
 constexpr std::size_t kTroubleBytesMax = 200;
 
 constexpr std::uint32_t kPreviousRelease = 7;
@@ -95,6 +96,10 @@ void PeerSession::notify(const std::string& notice) { stream_->write(kNotice + n
 
 void PeerSession::send_network(const std::string& message) { stream_->write(kNetwork + message); }
 
+void PeerSession::send_side(std::string_view frame) {
+  if (is_open()) stream_->write(kSide + std::string(frame));
+}
+
 void PeerSession::cut() {
   stream_->close();
   end();
@@ -129,6 +134,7 @@ void PeerSession::receive(std::string_view frame) {
   if (!remote_.accepts_frame()) return cut();
   if (frame.front() == kNotice && remote_.noticed) remote_.noticed(frame.substr(1));
   if (frame.front() == kNetwork && remote_.network) remote_.network(frame.substr(1));
+  if (frame.front() == kSide && remote_.side) remote_.side(frame.substr(1));
   if (frame.front() == kPing) stream_->write({&kAnswer, 1});
   if (frame.front() == kTrouble) {
     std::string trouble(frame.substr(1, kTroubleBytesMax));

@@ -53,6 +53,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     std::function<void(AgentId)> registered = {};
     // Gets the messages about the private network. Earlier releases skip them.
     std::function<void(std::string_view)> network = {};
+    std::function<void(std::string_view)> side = {};  // See side_messages.hpp.
   };
 
   PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
@@ -62,6 +63,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   void ping();
   void notify(const std::string& notice);
   void send_network(const std::string& message);
+  void send_side(std::string_view frame);
   void cut();
   [[nodiscard]] bool is_open() const { return self_ != nullptr; }
   [[nodiscard]] const Text& principal() const { return remote_.principal; }

@@ -6,6 +6,7 @@
 
 #include "backends/linux/daemon/transport/leader_search.hpp"
 #include "backends/linux/daemon/transport/peer_session.hpp"
+#include "backends/linux/daemon/transport/side_messages.hpp"
 #include "backends/linux/io/coordination/master_watch.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
@@ -120,6 +121,7 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
                              .silence_max = silence_max_,
                              .noticed = noticed_,
                              .network = network_};
+  if (side_ != nullptr) remote.side = std::bind_front(&SideMessages::deliver_to_agent, side_, from);
   if (has_choice() || noticed_) {
     remote.late = [this] { search(); };
     remote.lost = [this, &link] {
@@ -145,6 +147,13 @@ void RemoteMaster::on_network(std::function<void(std::string_view)> heard,
 void RemoteMaster::send_network_report() {
   const auto session = network_session_.lock();
   if (session && session->is_open() && network_report_) session->send_network(network_report_());
+}
+
+void RemoteMaster::carry(SideMessages& side) {
+  side_ = &side;
+  side.reach_master_by([this](NodeId agent, std::string_view frame) {
+    if (const auto session = links_[agent].session.lock()) session->send_side(frame);
+  });
 }
 
 void RemoteMaster::fail(NodeId from) {

@@ -30,6 +30,7 @@ namespace meseta {
 class LeaderSearch;
 class MasterWatch;
 class PeerSession;
+class SideMessages;
 struct ProbeAnswer;
 struct StoreAccess;
 
@@ -55,6 +56,7 @@ class RemoteMaster final : public RemotePeer {
   // `heard` gets the messages about the private network. Each session begins with `report()`.
   void on_network(std::function<void(std::string_view)> heard, std::function<std::string()> report);
   void send_network_report();
+  void carry(SideMessages& side);
 
   [[nodiscard]] NodeId node() const { return node_; }
   void dial(NodeId from) override;
@@ -67,7 +69,7 @@ class RemoteMaster final : public RemotePeer {
     std::string address;
     std::uint64_t number = 0;
     std::function<void()> give_up;  // Set while it dials.
-    std::weak_ptr<RemoteSession> session;
+    std::weak_ptr<PeerSession> session;
 
     [[nodiscard]] bool active() const { return give_up || !session.expired(); }
   };
@@ -102,6 +104,7 @@ class RemoteMaster final : public RemotePeer {
   std::function<void(std::string_view)> network_;
   std::function<std::string()> network_report_;
   std::weak_ptr<PeerSession> network_session_;
+  SideMessages* side_ = nullptr;
 };
 
 }  // namespace meseta

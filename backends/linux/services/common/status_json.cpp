@@ -80,6 +80,49 @@ void write_members(const services::JobRun& run, JsonWriter& json) {
   json.key("failure").text(run.failure);
 }
 
+void write_members(const services::InstanceEnd& end, JsonWriter& json) {
+  json.key("task").text(end.task);
+  json.key("first").number(end.first);
+  json.key("at").text(utc_text(end.at.ns));
+  json.key("hostname").text(end.hostname);
+  json.key("cause").text(end.cause);
+  json.key("failed").boolean(end.failed);
+  if (end.run != 0) json.key("run").number(end.run);
+  json.key("index").number(end.index);
+}
+
+void write_members(const services::ServiceEvent& event, JsonWriter& json) {
+  json.key("kind").text(event.kind);
+  json.key("text").text(event.text);
+  json.key("author").text(event.author);
+  json.key("first").text(utc_text(event.first.ns));
+  json.key("at").text(utc_text(event.at.ns));
+  json.key("times").number(event.times);
+}
+
+void write_members(const services::LaunchSpan& span, JsonWriter& json) {
+  json.key("run").number(span.run);
+  json.key("index").number(span.index);
+  json.key("launch").number(span.launch);
+  json.key("count").number(span.count);
+}
+
+void write_instances(const services::ServiceStatus& status, JsonWriter& json) {
+  json.open_array();
+  for (const services::InstanceStatus& one : status.instances) {
+    json.open_object(kOneLine);
+    write_members(one, json);
+    const auto* const count = status.journal.count_of(services::launch_number_of(Text(one.task)));
+    json.key("restarts").number(count == nullptr ? 0 : count->restarts);
+    if (count != nullptr) {
+      json.key("first").number(count->first);
+      json.key("last_end").text(status.journal.last_end(count->first, {utc_now()}));
+    }
+    json.close();
+  }
+  json.close();
+}
+
 template <class Item>
 void write_objects(const std::vector<Item>& items, JsonWriter& json) {
   json.open_array();
@@ -124,6 +167,36 @@ services::InstanceStatus instance_from(Json one) {
           .stays = is_set(one, "stays")};
 }
 
+services::Journal journal_from(Json service) {
+  const auto number_at = [](Json object, std::string_view key) {
+    return static_cast<std::uint64_t>(integer_in(object, key).value_or(0));
+  };
+  services::Journal journal{.restarts = number_at(service, "restarts"),
+                            .memory_kills = number_at(service, "memory_kills"),
+                            .succeeded = time_at(service, "succeeded", {})};
+  for (const Json one : list_in(service, "ends")) {
+    journal.ends.push_back({text_in(one, "task"), number_at(one, "first"), time_at(one, "at", {}),
+                            text_in(one, "hostname"), text_in(one, "cause"), is_set(one, "failed"),
+                            count_at(one, "run"), count_at(one, "index")});
+  }
+  for (const Json one : list_in(service, "events")) {
+    journal.events.push_back({text_in(one, "kind"), text_in(one, "text"), text_in(one, "author"),
+                              time_at(one, "first", {}), time_at(one, "at", {}),
+                              count_at(one, "times")});
+  }
+  for (const Json one : list_in(service, "launches")) {
+    journal.spans.push_back({count_at(one, "run"), count_at(one, "index"), number_at(one, "launch"),
+                             count_at(one, "count")});
+  }
+  for (const Json one : list_in(service, "instances")) {
+    if (count_at(one, "restarts") == 0) continue;
+    journal.counts.push_back({number_at(one, "first"),
+                              services::launch_number_of(Text(text_in(one, "task"))),
+                              count_at(one, "index"), count_at(one, "restarts")});
+  }
+  return journal;
+}
+
 }  // namespace
 
 void write_texts(const std::vector<std::string>& texts, JsonWriter& json) {
@@ -150,8 +223,17 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   json.key("role").text(status.role);
   json.key("resources").text(status.resources);
   write_objects(status.volumes, json.key("volumes"));
+  json.key("restarts").number(status.journal.restarts);
+  json.key("memory_kills").number(status.journal.memory_kills);
+  if (status.journal.succeeded != Time{})
+    json.key("succeeded").text(utc_text(status.journal.succeeded.ns));
+  json.key("transfers").boolean(status.transfers);
+  json.key("transfer_failure").text(status.transfer_failure);
   if (instances) {
-    write_objects(status.instances, json.key("instances"));
+    write_instances(status, json.key("instances"));
+    write_objects(status.journal.ends, json.key("ends"));
+    write_objects(status.journal.events, json.key("events"));
+    write_objects(status.journal.spans, json.key("launches"));
     write_objects(status.history, json.key("history"));
     const auto first_run = std::partition_point(status.runs.begin(), status.runs.end(),
                                                 [](const auto& run) { return run.missed(); });
@@ -176,7 +258,10 @@ services::ServiceStatus status_from(Json object) {
                                  .updated = count_at(object, "updated"),
                                  .role = text_in(object, "role"),
                                  .resources = text_in(object, "resources"),
-                                 .at_least = count_at(object, "at_least")};
+                                 .at_least = count_at(object, "at_least"),
+                                 .journal = journal_from(object),
+                                 .transfers = is_set(object, "transfers"),
+                                 .transfer_failure = text_in(object, "transfer_failure")};
   for (const Json one : list_in(object, "instances")) {
     status.instances.push_back(instance_from(one));
   }

@@ -35,9 +35,12 @@ constexpr ServicesFormat kServicesFormat2{"meseta services 2\n", services::kFact
 constexpr ServicesFormat kServicesFormat3{"meseta services 3\n", 12};
 constexpr ServicesFormat kServicesFormat4{"meseta services 4\n", services::kAvailabilityEncoding};
 
+constexpr ServicesFormat kJournalFormat{"meseta journal 1\n", services::kCopiesEncoding};
+
 // The latest one if the text begins with no other.
 ServicesFormat services_format_in(std::string_view text) {
-  for (const ServicesFormat& one : {kServicesFormat1, kServicesFormat2, kServicesFormat3}) {
+  for (const ServicesFormat& one :
+       {kServicesFormat1, kServicesFormat2, kServicesFormat3, kJournalFormat}) {
     if (text.starts_with(one.line)) return one;
   }
   return kServicesFormat4;
@@ -78,6 +81,27 @@ Result<void> unseal(const std::string& path, Values&... values) {
     if (decoder.done()) return {};
   }
   return refuse(path + ": the file is damaged");
+}
+
+struct NamedJournal {
+  std::string service;
+  services::Journal journal;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    services::visit_all(v, self.service, self.journal);
+  }
+};
+
+// `all`: services or their statuses, ordered by name. They do without a journal that is damaged.
+template <class Service>
+void add_journals(const std::string& folder, std::vector<Service>& all) {
+  std::vector<NamedJournal> journals;
+  if (!unseal(folder + "/journal", journals)) return;
+  for (NamedJournal& one : journals) {
+    const auto its = std::ranges::lower_bound(all, one.service, {}, &Service::name);
+    if (its != all.end() && its->name == one.service) its->journal = std::move(one.journal);
+  }
 }
 
 Result<void> write_named(const std::string& path, const std::string& bytes) {
@@ -151,6 +175,10 @@ bool StateFolder::has_older_scheduler() const {
 Result<StoredServices> StateFolder::load() const {
   StoredServices stored;
   TRY(unseal(path_ + "/state", stored.framework, stored.answers, stored.state));
+  add_journals(path_, stored.state.services);
+  for (services::Service& one : stored.state.services) {
+    std::erase_if(one.journal.events, [](const auto& event) { return event.kind == "missed"; });
+  }
   return stored;
 }
 
@@ -160,6 +188,7 @@ Result<ServicesReport> StateFolder::report() const {
   const bool is_whole = format_of_state(path_).encoding >= kServicesFormat3.encoding &&
                         access(status.c_str(), F_OK) == 0;
   TRY(unseal(is_whole ? status : path_ + "/report", report));
+  add_journals(path_, report.services);
   return report;
 }
 
@@ -178,6 +207,14 @@ Result<void> StateFolder::store(const FrameworkRegistration& framework,
 }
 
 Result<void> StateFolder::publish(const ServicesReport& report) {
+  std::vector<NamedJournal> journals;
+  journals.reserve(report.services.size());
+  for (const services::ServiceStatus& one : report.services)
+    journals.push_back({one.name, one.journal});
+  if (std::string text = sealed(kJournalFormat, journals); text != journals_) {
+    TRY(replace_report(path_ + "/journal", text));
+    journals_ = std::move(text);
+  }
   // The commands of 0.2.0 can read it, unless a service has a later key.
   const bool is_later = services::oldest_encoding_of(report) > kServicesFormat3.encoding;
   std::string bytes = sealed(is_later ? kServicesFormat4 : kServicesFormat3, report);
@@ -191,6 +228,7 @@ Result<void> StateFolder::publish(const ServicesReport& report) {
 void StateFolder::forget() {
   stored_.clear();
   published_.clear();
+  journals_.clear();
 }
 
 Result<std::string> StateFolder::submit(const ChangeRequest& request) const {

@@ -3,6 +3,7 @@
 //     state          StoredServices, replaced as a whole, and durable before the master is called
 //     status         ServicesReport, for `meseta ps` and for commands that wait
 //     report         the same in format 1, which is all that older programs write and read
+//     journal        the Journal of each service. Older programs ignore it
 //     requests/ID    a change that a command asks for, until its answer is in the state
 //     schedulers     locked for reading by each scheduler, whether it leads or waits
 //     daemon*.lock   the lease of the scheduler that leads (election/folder_election.hpp)
@@ -116,6 +117,7 @@ class StateFolder {
   std::string path_;
   std::string stored_;
   std::string published_;
+  std::string journals_;
 };
 
 }  // namespace meseta

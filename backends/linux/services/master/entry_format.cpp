@@ -40,14 +40,16 @@ Result<EntryBody> entry_body(std::string_view value) {
 }
 
 std::string namespace_of_entry(std::string_view name) {
-  if (!name.starts_with(kNamespaceEntries)) return {};
-  name.remove_prefix(kNamespaceEntries.size());
+  if (!name.starts_with(kNamespaceEntries) && !name.starts_with(kJournalEntries)) return {};
+  name.remove_prefix(name.find('/') + 1);
   return std::string(name.substr(0, name.find('/')));
 }
 
 std::set<std::string> mark_namespaces_restored(RegistryEntries& entries, bool resumes) {
   std::set<std::string> names;
-  for (const auto& [name, value] : entries) names.insert(namespace_of_entry(name));
+  for (const auto& [name, value] : entries) {
+    if (name.starts_with(kNamespaceEntries)) names.insert(namespace_of_entry(name));
+  }
   names.erase("");
   for (const std::string& name : names) {
     entries[std::string(kNamespaceEntries) + name + kRestoredEntry] =

@@ -4,8 +4,9 @@
 //     services/NAMESPACE/SERVICE       the service, with numbers in place of tasks and instances
 //     services/NAMESPACE/SERVICE/tN    the task of some versions; sealed if it has secrets
 //     services/NAMESPACE/SERVICE/iN    the instances of 64 launches in a row
-//     services/NAMESPACE/.restored     it is from a backup, and held; with the body `resume` it is
-//     not services.answer/NAMESPACE/ID     the answer to a request
+//     services/NAMESPACE/.restored     it is from a backup: held, unless the body is `resume`
+//     services.answer/NAMESPACE/ID     the answer to a request
+//     services.journal/NAMESPACE/SERVICE   its Journal, which earlier releases ignore
 //
 // A value is the line `meseta-services FORMAT ENCODING plain|sealed CRC32`, and the Encoder's
 // bytes.
@@ -24,6 +25,7 @@ namespace meseta {
 
 inline constexpr std::string_view kNamespaceEntries = "services/";
 inline constexpr std::string_view kAnswerEntries = "services.answer/";
+inline constexpr std::string_view kJournalEntries = "services.journal/";
 inline constexpr const char* kRestoredEntry = "/.restored";
 inline constexpr const char* kResumesAtOnce = "resume";
 

@@ -229,7 +229,8 @@ void MasterNamespaces::begin(RegistryContent& content, Put put, SecretsKey key) 
   ready_ = true;
   for (auto& [name, value] : content.entries) {
     const bool of_namespace = name.starts_with(kNamespaceEntries);
-    if (of_namespace || name.starts_with(kAnswerEntries)) own[name] = std::move(value);
+    if (of_namespace || name.starts_with(kAnswerEntries) || name.starts_with(kJournalEntries))
+      own[name] = std::move(value);
     if (of_namespace) ready_ = false;
   }
   tenure_ = std::make_shared<Tenure>(*this, content.identity.epoch, std::move(own), std::move(put),

@@ -126,7 +126,9 @@ Result<void> NamespaceAccess::check_subject(services::Change::Kind kind, std::ui
   const std::string& name = service.name;
   // The owner can always get rid of what it may no longer run.
   if (parties_.caller != parties_.owner) TRY(check_running(service));
-  if (kind == Asked::Down || kind == Asked::Up || kind >= Asked::ResumeRunning) return {};
+  if (kind == Asked::Down || kind == Asked::Up || kind == Asked::ResumeRunning ||
+      kind == Asked::ResumeStored)
+    return {};
   if (kind == Asked::DeleteData || kind == Asked::ForgetData) {
     TRY(need_role(name, service.target.task.role));
     TRY(need(Action::DestroyVolumes, parties_.owner, name, "destroy its volumes"));

@@ -37,6 +37,11 @@ std::string instances_entry(const std::string& service, std::uint64_t number) {
   return service + "/i" + std::to_string(number);
 }
 
+// `service`: the entry of the service.
+std::string journal_entry(const std::string& service) {
+  return std::string(kJournalEntries) + service.substr(kNamespaceEntries.size());
+}
+
 auto flawed_entry(const std::string& name,
                   const std::string& flaw = "is damaged; see `meseta registry restore`") {
   return refuse("the entry " + name + " of the registry " + flaw);
@@ -87,6 +92,7 @@ class NamespaceEntries::Writer {
     encoding_ = services::oldest_encoding_of(service);
     services::Service::visit_fields(service, *this);
     parts_[entry_] = {.bytes = bytes_, .encoding = encoding_};
+    parts_[journal_entry(entry_)] = encoded_body(service.journal, services::kCopiesEncoding);
     for (const auto& [name, body] : parts_) {
       const auto before = stored_.parts.extract(name);
       if (!before || before.mapped() != body) changes_.push_back({name, entry_value(body)});
@@ -114,6 +120,7 @@ class NamespaceEntries::Writer {
       Encoder(bytes_, encoding_).encode(value);
     }
   }
+  void put(const services::Journal& /*apart*/) {}
   void put(const std::optional<services::Version>& version) {
     encoder_.encode(version.has_value());
     if (version) put(*version);
@@ -190,6 +197,10 @@ class NamespaceEntries::Reader {
     services::Service::visit_fields(service, *this);
     TRY(result_);
     if (!decoder_.done() || !entry_.ends_with("/" + service.name)) return flawed_entry(entry_);
+    const auto journal = body_in(entries_, journal_entry(entry_));
+    if (!journal || !decode_entry(*journal, service.journal)) service.journal = {};
+    if (entries_.contains(journal_entry(entry_)))
+      stored_.parts[journal_entry(entry_)] = journal.value_or(EntryBody());
     return {};
   }
 
@@ -211,6 +222,7 @@ class NamespaceEntries::Reader {
       decoder_.decode(value);
     }
   }
+  void take(services::Journal& /*apart*/) {}
   void take(std::optional<services::Version>& version) {
     if (decoder_.get_word() != 0) take(version.emplace());
   }
@@ -275,7 +287,9 @@ Result<services::State> NamespaceEntries::load(const RegistryEntries& entries,
   head_ = *body;
   services::State state{.launches = stored.launches, .gaps = stored.gaps};
   for (const auto& [name, value] : entries) {
-    if (name.rfind('/') != root_.size() || name.ends_with(kRestoredEntry)) continue;
+    if (!name.starts_with(root_) || name.rfind('/') != root_.size() ||
+        name.ends_with(kRestoredEntry))
+      continue;
     Reader reader(name, entries, key_, services_[name.substr(root_.size() + 1)]);
     TRY(reader.read(state.services.emplace_back()));
   }
@@ -283,7 +297,11 @@ Result<services::State> NamespaceEntries::load(const RegistryEntries& entries,
     return flawed_entry(root_,
                         "counts other services than there are; see `meseta registry restore`");
   }
-  std::erase_if(others_, [](const std::string& name) { return !name.ends_with(kRestoredEntry); });
+  std::erase_if(others_, [&](const std::string& name) {
+    if (name.starts_with(kJournalEntries))
+      return services_.contains(name.substr(name.rfind('/') + 1));
+    return !name.ends_with(kRestoredEntry);
+  });
   if (restored()) {
     const auto mark = body_in(entries, root_ + kRestoredEntry);
     state.held = !mark || mark->bytes != kResumesAtOnce;

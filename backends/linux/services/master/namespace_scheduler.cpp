@@ -57,6 +57,11 @@ NamespaceScheduler::NamespaceScheduler(Reactor& reactor, Options options, Regist
   for (auto& [name, value] : entries) sorted[namespace_of_entry(name)][name] = std::move(value);
   sorted.erase("");
   for (const auto& [name, own] : sorted) {
+    // An earlier release has left the journals of a namespace that it has ended.
+    if (own.rbegin()->first.starts_with(kJournalEntries)) {
+      for (const auto& left : own) batch_.entries.push_back({left.first});
+      continue;
+    }
     Member& member = add(name);
     member.space->load(own);
     member.task_bytes = task_bytes(member.space->state());
