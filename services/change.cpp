@@ -182,6 +182,7 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
                   " already; remove it first with `meseta down " + spec.name + "`");
   }
   TRY(check_same_data(*service, spec.task));
+  TRY(check_no_shrinking(*service, spec.task));
   service->removed = false;
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
@@ -311,7 +312,7 @@ std::string take_down(Service& service) {
     return "stops; its folder stays on " + service.bindings.front().hostname +
            ", but the next `meseta up` can choose another agent";
   }
-  if (service.volumes.empty()) return "stops";
+  if (service.volumes.empty() && service.copies.empty()) return "stops";
   return "stops; its data stay until `meseta data delete " + service.name + "`";
 }
 
@@ -329,6 +330,10 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
   Service* const service = state.find(subject.name);
   if (kind == Change::Kind::Down && stop_stray(state, subject.name)) return "stops";
   const bool of_data = kind == Change::Kind::DeleteData || kind == Change::Kind::ForgetData;
+  if (service != nullptr && kind >= Change::Kind::MoveData) {
+    TRY(check_sharers_may_stop(state, subject));
+    return begin_transfer(*service, kind, subject);
+  }
   if (service != nullptr && of_data) {
     TRY(check_unshared(state, kind, subject));
     return drop_data(*service, kind, subject);

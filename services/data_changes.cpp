@@ -2,9 +2,14 @@
 
 #include <algorithm>
 
+#include "engine/base/try.hpp"
+#include "services/data_copies.hpp"
+
 namespace meseta::services {
 
 namespace {
+
+constexpr std::size_t kCopiesMax = 100;  // Of a service, besides one for each volume.
 
 Result<std::string> forget_bindings(Service& service, const Change::Subject& subject) {
   const auto is_named = [&](const auto& one) {
@@ -23,6 +28,52 @@ Result<std::string> forget_bindings(Service& service, const Change::Subject& sub
   return "forgets " + std::to_string(count) + (count == 1 ? " folder" : " folders");
 }
 
+Result<DataVolume*> volume_to_transfer(Service& service, const Change::Subject& subject) {
+  const std::string name = "'" + service.name + "'";
+  if (!service.bindings.empty()) {
+    return refuse(name + " has its data in a folder of " + service.bindings.front().hostname +
+                  "; only `data` can be copied");
+  }
+  if (!subject.index && service.volumes.size() > 1)
+    return refuse(name + " has " + std::to_string(service.volumes.size()) +
+                  " volumes; name one with --index");
+  for (DataVolume& volume : service.volumes) {
+    if (subject.index.value_or(volume.index) != volume.index) continue;
+    if (volume.phase == DataVolume::Phase::Ready) return &volume;
+    return refuse("volume " + std::to_string(volume.index) + " of " + name + " is being " +
+                  (volume.phase == DataVolume::Phase::Creating ? "made" : "deleted"));
+  }
+  const std::string& owner = service.target.task.container.data_of;
+  if (!owner.empty()) return refuse(name + " has data of '" + owner + "'; name that service");
+  return refuse(name + " has no " +
+                (subject.index ? "volume " + std::to_string(*subject.index) : "data"));
+}
+
+// Returns their number. Forgetting a volume keeps them, as they may be all that is left of its
+// data.
+Result<std::size_t> drop_copies(Service& service, bool forgets, const Change::Subject& subject) {
+  const auto is_named = [&](const auto& one) {
+    return subject.index.value_or(one.index) == one.index;
+  };
+  if (forgets && !subject.old) return 0;
+  const auto is_closed = [&](const DataVolume& one) { return one.closed && is_named(one); };
+  if (std::ranges::any_of(service.transfers, is_named) ||
+      std::ranges::any_of(service.volumes, is_closed))
+    return refuse("the data of '" + service.name +
+                  "' are being copied; wait for that, see `meseta ps " + service.name + "`");
+  if (forgets) return std::erase_if(service.copies, is_named);
+  std::size_t count = 0;
+  for (DataVolume& copy : service.copies) {
+    if (!is_named(copy)) continue;
+    copy.phase = DataVolume::Phase::Deleting;
+    copy.asked = kTimeMax;
+    copy.refusal.clear();
+    copy.leftover.clear();
+    ++count;
+  }
+  return count;
+}
+
 }  // namespace
 
 Result<void> check_same_data(const Service& service, const TaskSpec& task) {
@@ -37,18 +88,72 @@ Result<void> check_same_data(const Service& service, const TaskSpec& task) {
                   " and `meseta data delete " + service.name + "`");
   };
   if (task.data.empty()) return refusal("data");
-  if (service.volumes.empty() && !service.stable) return {};
+  if (service.volumes.empty() && service.copies.empty() && !service.stable) return {};
   if (task.role != present.role) return refusal("its data in the role " + present.role);
   const bool has_folders = !present.container.data_folders.empty();
   if (has_folders && task.container.data_folders.empty()) return refusal("its data in folders");
   if (task.data.folder() != present.data.folder() ||
       has_folders == task.container.data_folders.empty())
     return refusal("its data at " + present.data.path);
-  const auto has_size = [&](const DataVolume& one) { return one.megabytes == task.data.megabytes; };
-  if (task.data.megabytes == present.data.megabytes ||
-      std::all_of(service.volumes.begin(), service.volumes.end(), has_size))
-    return {};
-  return refusal("volumes of " + std::to_string(present.data.megabytes) + " MB");
+  return {};
+}
+
+Result<void> check_no_shrinking(const Service& service, const TaskSpec& task) {
+  if (task.data.megabytes >= service.target.task.data.megabytes) return {};
+  for (const DataVolume& one : service.volumes) {
+    if (one.megabytes <= task.data.megabytes) continue;
+    return refuse("'" + service.name + "' has volumes of " + std::to_string(one.megabytes) +
+                  " MB, which cannot shrink; keep that, or start again with `meseta down " +
+                  service.name + "` and `meseta data delete " + service.name + "`");
+  }
+  return {};
+}
+
+Result<std::string> begin_transfer(Service& service, Change::Kind kind,
+                                   const Change::Subject& subject) {
+  const auto found = volume_to_transfer(service, subject);
+  TRY(found);
+  const DataVolume& volume = **found;
+  const std::string name = "volume " + std::to_string(volume.index);
+  const bool moves = kind == Change::Kind::MoveData;
+  const bool stays = moves && subject.to == volume.hostname;
+  const auto other = std::ranges::find(service.transfers, volume.index, &DataTransfer::index);
+  if (other != service.transfers.end() && moves && other->kind == DataTransfer::Kind::Move &&
+      other->failure.empty()) {
+    const DataVolume* const copy = copy_with(service, other->copy);
+    if (subject.to.empty() || subject.to == other->to ||
+        (!stays && copy != nullptr && subject.to == copy->hostname))
+      return "moves " + name + " already";
+    if (stays) {
+      other->failure = "it was called off";
+      if (other->phase == DataTransfer::Phase::Copying)
+        other->phase = DataTransfer::Phase::Releasing;
+      return "calls off the move of " + name;
+    }
+  }
+  if (other != service.transfers.end() || volume.closed) {
+    return refuse(name + " of '" + service.name +
+                  "' is being copied; wait for that, see `meseta ps " + service.name + "`");
+  }
+  service.transfer_failure.clear();
+  if (stays) return "has " + name + " on " + volume.hostname + " already";
+  using Does = DataTransfer::Kind;
+  const Does does = moves                              ? Does::Move
+                    : kind == Change::Kind::ImportData ? Does::Import
+                    : subject.live                     ? Does::LiveExport
+                                                       : Does::Export;
+  if (does != Does::Move && subject.key.empty()) return refuse("expected the key of the client");
+  if (service.copies.size() >= kCopiesMax + service.volumes.size() &&
+      kind != Change::Kind::ExportData) {
+    return refuse("'" + service.name + "' has too many old copies; see `meseta data delete " +
+                  service.name + " --old`");
+  }
+  service.transfers.push_back(
+      {.index = volume.index, .kind = does, .to = subject.to, .key = subject.key});
+  service.asked = false;
+  if (!moves) return (does == Does::Import ? "imports " : "exports ") + name;
+  return "moves " + name + " from " + volume.hostname + " to " +
+         (subject.to.empty() ? "another agent" : subject.to);
 }
 
 Result<std::string> drop_data(Service& service, Change::Kind kind, const Change::Subject& subject) {
@@ -61,9 +166,13 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
   const auto is_named = [&](const DataVolume& one) {
     return subject.index.value_or(one.index) == one.index;
   };
-  std::size_t count = 0;
+  const auto copies = drop_copies(service, forgets, subject);
+  TRY(copies);
+  if (subject.old && *copies == 0)
+    return refuse("'" + service.name + "' has no such old copy; see `meseta data list`");
+  std::size_t count = *copies;
   for (DataVolume& volume : service.volumes) {
-    if (!is_named(volume)) continue;
+    if (!is_named(volume) || subject.old) continue;
     const bool used =
         std::any_of(service.instances.begin(), service.instances.end(),
                     [&](const Instance& one) { return one.live() && one.index == volume.index; });
@@ -89,9 +198,9 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
     return refuse("'" + service.name + "' has no " +
                   (subject.index ? "volume " + std::to_string(*subject.index) : "data"));
   }
-  if (forgets) std::erase_if(service.volumes, is_named);
+  if (forgets && !subject.old) std::erase_if(service.volumes, is_named);
   service.asked = false;
-  return (forgets ? "forgets " : "deletes ") + std::to_string(count) +
+  return (forgets ? "forgets " : "deletes ") + std::to_string(count) + (subject.old ? " old" : "") +
          (count == 1 ? " volume" : " volumes");
 }
 

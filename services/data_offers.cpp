@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "services/data_copies.hpp"
 #include "services/shared_data.hpp"
 #include "services/suspicion.hpp"
 
@@ -36,8 +37,30 @@ void locate(DataVolume& volume, const Offer& offer) {
 
 // As the name of a task, so that the answer shows the service and the index.
 Text operation_id(const Service& service, const DataVolume& volume, const char* verb, Time now) {
+  const bool has_others = !service.copies.empty() || !service.transfers.empty();
   return Text(task_name(service.name, volume.index).str() + "." + verb + "." +
-              std::to_string(now.ns));
+              std::to_string(now.ns) + (has_others ? "." + volume.id : ""));
+}
+
+DataVolume* volume_of_operation(Service& service, const Text& operation) {
+  for (DataVolume& copy : service.copies) {
+    if (operation.view().ends_with("." + copy.id)) return &copy;
+  }
+  DataVolume* const volume =
+      volume_of(service, static_cast<std::uint32_t>(launch_number_of(operation)));
+  const bool names_one = std::ranges::count(operation.view(), '.') > 3;
+  return volume != nullptr && (!names_one || operation.view().ends_with("." + volume->id))
+             ? volume
+             : nullptr;
+}
+
+// A copy that was given up before its agent had made it may never be offered.
+void forget_unmade_copies(Service& service, Time now) {
+  std::erase_if(service.copies, [&](DataVolume& copy) {
+    if (copy.phase != DataVolume::Phase::Deleting || copy.proven) return false;
+    copy.asked = std::min(copy.asked, now);
+    return now - copy.asked >= DataOffers::kCreationPatience;
+  });
 }
 
 // The record of an offered volume. Null if it is none of this state.
@@ -108,19 +131,18 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
       }
       std::uint32_t index = UINT32_MAX;
       std::from_chars(mark.data() + prefix.size(), mark.data() + mark.size(), index);
-      DataVolume* const volume = recognize(service, index, offer, disk);
+      DataVolume* const copy = copy_with(service, mark);
+      if (copy != nullptr) locate(*copy, offer);
+      DataVolume* const volume = copy != nullptr ? copy : recognize(service, index, offer, disk);
       if (volume == nullptr) continue;
-      if (volume->phase == DataVolume::Phase::Ready) {
+      if (volume->phase == DataVolume::Phase::Deleting) {
+        destroy(service, *volume, {i, alone(disk)}, offers, now);
+      } else if (copy == nullptr) {
         usable[index] = {i, alone(disk)};
-      } else if (volume->asked == kTimeMax || now - volume->asked >= kDestroyRepeat) {
-        volume->asked = now;
-        volume->leftover.clear();
-        offers.operate(
-            i, {operation_id(service, *volume, "destroy", now), Operation::Destroy{alone(disk)}},
-            alone(disk));
       }
     }
   }
+  forget_unmade_copies(service, now);
   for (DataVolume& volume : service.volumes) {
     if (volume.phase == DataVolume::Phase::Creating) {
       volume.asked = std::min(volume.asked, now);
@@ -137,6 +159,35 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
     return in_vain || is_over;
   });
   return usable;
+}
+
+void DataOffers::destroy(const Service& service, DataVolume& volume, const Offered& offered,
+                         OfferPool& offers, Time now) const {
+  if (volume.asked != kTimeMax && now - volume.asked < kDestroyRepeat) return;
+  volume.asked = now;
+  volume.leftover.clear();
+  offers.operate(
+      offered.offer,
+      {operation_id(service, volume, "destroy", now), Operation::Destroy{offered.volume}},
+      offered.volume);
+}
+
+void DataOffers::grow(const Service& service, const DataVolume& volume, const Offered& offered,
+                      std::uint32_t megabytes, OfferPool& offers, Time now) const {
+  DataVolume addition = volume;
+  addition.megabytes = megabytes - volume.megabytes;
+  const Resources plain = disk_of(addition.megabytes);
+  const auto offer = offers.joined_with(offered.offer, plain);
+  if (!offer) return;
+  const Resources reserved = reserved_disk(owner_, addition);
+  offers.operate(
+      *offer,
+      {operation_id(service, volume, "add", now), Operation::Reserve{.resources = reserved}},
+      plain);
+  offers.operate(
+      *offer,
+      {operation_id(service, volume, "grow", now), Operation::GrowVolume{offered.volume, reserved}},
+      offered.volume);
 }
 
 void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool& offers,
@@ -175,16 +226,26 @@ void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
   const auto is_whole = [&](const DataVolume& one) {
     return one.mark == mark && disk.scalar.milli / 1'000 >= one.megabytes;
   };
-  const auto volume = std::find_if(service.volumes.begin(), service.volumes.end(), is_whole);
-  if (volume != service.volumes.end() && volume->phase == DataVolume::Phase::Ready) {
+  std::vector<DataVolume>& all =
+      copy_with(service, mark) != nullptr ? service.copies : service.volumes;
+  const auto volume = std::find_if(all.begin(), all.end(), is_whole);
+  const auto has_not_grown = [&](const DataVolume& one) {
+    return one.mark == mark && !one.growth_failure.empty() && one.phase == DataVolume::Phase::Ready;
+  };
+  if (std::ranges::any_of(service.volumes, has_not_grown)) {  // This disk was to be added to it.
+    return offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
+  }
+  if (volume != all.end() && volume->phase == DataVolume::Phase::Ready) {
     if (volume->proven) volume->refusal = "it was destroyed from outside";
     return;
   }
-  if (volume != service.volumes.end() && volume->phase == DataVolume::Phase::Deleting) {
+  if (volume != all.end() && volume->phase == DataVolume::Phase::Deleting) {
     volume->asked = std::min(volume->asked, now);
     const bool has_failed = !volume->leftover.empty();
-    if (!volume->erased && !has_failed && now - volume->asked < kRemovalPatience) return;
-    if (!has_failed) service.volumes.erase(volume);
+    const bool was_never_made = &all == &service.copies && !volume->proven;
+    if (!volume->erased && !has_failed && !was_never_made && now - volume->asked < kRemovalPatience)
+      return;
+    if (!has_failed) all.erase(volume);
   }
   if (released_.size() == kReleasedMax) released_.clear();
   if (!released_.insert(mark).second) return;
@@ -197,34 +258,52 @@ void DataOffers::create(Service& service, const TaskSpec& task,
   const auto places =
       offers.place(service, task, static_cast<std::uint32_t>(indexes.size()), 0, now);
   for (std::size_t i = 0; i < places.size(); ++i) {
-    const std::string id = volume_id(owner_.name, service.name, task, indexes[i]);
-    DataVolume volume{.index = indexes[i],
-                      .id = id,
-                      .mark = id + "/" + std::to_string(wall.ns),
-                      .role = task.role,
-                      .megabytes = task.data.megabytes,
-                      .place = places[i].place,
-                      .asked = now,
-                      .unused = true};
-    locate(volume, offers.offer(places[i]));
-    const Resources reserved = reserved_disk(owner_, volume);
-    offers.operate(places[i].offer, {operation_id(service, volume, "reserve", now),
-                                     Operation::Reserve{.resources = reserved}});
-    offers.operate(places[i].offer, {operation_id(service, volume, "create", now),
-                                     Operation::Create{disk_with_volume(owner_, task, volume)}});
+    // An agent cannot have two volumes with one id.
+    const bool has_old = std::ranges::count(service.copies, indexes[i], &DataVolume::index) > 0;
+    const std::string addition = has_old ? "-" + std::to_string(wall.ns / seconds(1).ns) : "";
+    DataVolume volume =
+        begin_volume(service, task, indexes[i], addition, places[i], offers, now, wall);
     service.volumes.insert(place_of(service, indexes[i]), std::move(volume));
   }
+}
+
+DataVolume DataOffers::begin_volume(const Service& service, const TaskSpec& task,
+                                    std::uint32_t index, const std::string& addition,
+                                    const OfferPool::Placed& placed, OfferPool& offers, Time now,
+                                    Time wall) const {
+  const std::string id = volume_id(owner_.name, service.name, task, index, addition);
+  DataVolume volume{.index = index,
+                    .id = id,
+                    .mark = id + "/" + std::to_string(wall.ns),
+                    .role = task.role,
+                    .megabytes = task.data.megabytes,
+                    .place = placed.place,
+                    .asked = now,
+                    .unused = true};
+  locate(volume, offers.offer(placed));
+  const Resources reserved = reserved_disk(owner_, volume);
+  offers.operate(placed.offer, {operation_id(service, volume, "reserve", now),
+                                Operation::Reserve{.resources = reserved}});
+  offers.operate(placed.offer, {operation_id(service, volume, "create", now),
+                                Operation::Create{disk_with_volume(owner_, task, volume)}});
+  return volume;
 }
 
 Service* DataOffers::hear(State& state, const OperationStatus& status) {
   Service* const service = state.find(service_of(status.operation));
   if (service == nullptr) return nullptr;
-  DataVolume* const volume =
-      volume_of(*service, static_cast<std::uint32_t>(launch_number_of(status.operation)));
+  DataVolume* const volume = volume_of_operation(*service, status.operation);
   if (volume == nullptr) return nullptr;
-  const auto is = [&](const char* verb) {
-    return status.operation.view().find(verb) != std::string_view::npos;
-  };
+  const std::string_view rest =
+      status.operation.view().substr(instance_of(status.operation).size());
+  const auto is = [&](const char* verb) { return rest.starts_with(verb); };
+  const bool failed =
+      status.state == OperationState::Error || status.state == OperationState::Failed;
+  if (is(".add.") || is(".grow.")) {
+    if (failed && volume->growth_failure.empty())
+      volume->growth_failure = status.message.view().substr(0, kRefusalSizeMax);
+    return service;
+  }
   if (status.state == OperationState::Finished && status.agent == volume->agent) {
     if (is(".create.") || is(".destroy.")) volume->proven = true;
     if (is(".destroy.")) {
@@ -245,8 +324,6 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
     }
     if (volume->refusal.empty()) volume->forbidden = true;
   }
-  const bool failed =
-      status.state == OperationState::Error || status.state == OperationState::Failed;
   // The first refusal is the cause of the others.
   if (failed && volume->refusal.empty()) {
     volume->refusal = status.message.view().substr(0, kRefusalSizeMax);

@@ -45,11 +45,21 @@ class DataOffers {
   // Begins to make volumes, as far as there is room. `wall` makes their marks.
   void create(Service& service, const TaskSpec& task, std::span<const std::uint32_t> indexes,
               OfferPool& offers, Time now, Time wall) const;
+  // Begins to make one. `addition` follows the index in its id.
+  [[nodiscard]] DataVolume begin_volume(const Service& service, const TaskSpec& task,
+                                        std::uint32_t index, const std::string& addition,
+                                        const OfferPool::Placed& placed, OfferPool& offers,
+                                        Time now, Time wall) const;
+  // Begins to add disk to an offered volume, if its agent is offered with enough.
+  void grow(const Service& service, const DataVolume& volume, const Offered& offered,
+            std::uint32_t megabytes, OfferPool& offers, Time now) const;
   // Returns the service whose volume the operation was for, or null.
   static Service* hear(State& state, const OperationStatus& status);
 
  private:
   void repeat_creation(Service& service, DataVolume& volume, OfferPool& offers, Time now) const;
+  void destroy(const Service& service, DataVolume& volume, const Offered& offered,
+               OfferPool& offers, Time now) const;
   void release(Service& service, OfferPool& offers, std::size_t offer, const Resource& disk,
                Time now);
 

@@ -150,6 +150,25 @@ Resources OfferPool::take_some(std::size_t offer, const Service& service,
   return taken;
 }
 
+std::optional<std::size_t> OfferPool::joined_with(std::size_t offer, const Resources& more) {
+  Held& from = held_[offer];
+  if (!from.keeper.empty() && from.kept.empty()) return std::nullopt;
+  if (from.offer.resources.contains(more)) return offer;
+  for (std::size_t i = 0; i < held_.size(); ++i) {
+    Held& to = held_[i];
+    if (!to.keeper.empty() || !to.offer.shape.empty() || to.offer.agent != from.offer.agent ||
+        to.offer.role != from.offer.role || !from.operations.empty() || !from.tasks.empty() ||
+        !to.offer.resources.contains(more))
+      continue;
+    if (from.keeper.empty()) to.kept.push_back(from.offer);
+    to.offer.resources += std::exchange(from.offer.resources, {});
+    for (Offer& part : std::exchange(from.kept, {})) to.kept.push_back(std::move(part));
+    if (from.keeper.empty()) from.keeper = "-";  // As kept room without parts it is not answered.
+    return i;
+  }
+  return std::nullopt;
+}
+
 void OfferPool::clear() { held_.clear(); }
 
 bool OfferPool::has_copies() const {
@@ -199,7 +218,7 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
   std::vector<Candidate> found;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     const Offer& offer = held_[i].offer;
-    if (offer.role.view() != task.role) continue;
+    if (offer.role.view() != task.role || (confinement_ && !confinement_(offer))) continue;
     if (!offer.shape.empty() && offer.shape.view() != service.name) continue;
     const std::string& keeper = held_[i].keeper;
     if (!keeper.empty() && (keeper != service.name || held_[i].kept.empty())) continue;

@@ -10,11 +10,14 @@
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
 #include "services/agent_rules.hpp"
+#include "services/data_copies.hpp"
+#include "services/data_mover.hpp"
 #include "services/data_offers.hpp"
 #include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
 #include "services/journal_notes.hpp"
 #include "services/room_shapes.hpp"
+#include "services/shared_data.hpp"
 #include "services/status.hpp"
 #include "services/suspicion.hpp"
 
@@ -129,7 +132,8 @@ ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
       addresses_(std::make_unique<AddressBook>()),
       rooms_(std::make_unique<RoomShapes>(*host_, matchers)),
       agents_(std::make_unique<AgentRoster>(std::move(matchers))),
-      data_(std::make_unique<DataOffers>(owner_)) {
+      data_(std::make_unique<DataOffers>(owner_)),
+      mover_(std::make_shared<DataMover>(*host_)) {
   offers_.ask(*host_);
   touch_all();
 }
@@ -181,7 +185,13 @@ void ServicesPolicy::refilled(const Text& task, std::uint64_t ticket) {
   touch(*service);
 }
 
-void ServicesPolicy::hear(const DataAnswer&) {}
+void ServicesPolicy::hear(const DataAnswer& answer) {
+  Service* const service = mover_->hear(state_, answer);
+  if (service == nullptr) return;
+  for (Service& one : state_.services) {
+    if (&one == service || shares_with(one, service->name)) touch(one);
+  }
+}
 
 void ServicesPolicy::touch(Service& service) {
   service.due = {INT64_MIN};
@@ -214,6 +224,7 @@ void ServicesPolicy::started(Time now, Calls& calls) {
 void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
   requests_.forget();
   agents_->reset();
+  mover_->reset();
   touch_all();
   const bool preempts = host_->master_preempts();
   offers_.set_preemption(preempts);
@@ -466,6 +477,9 @@ void ServicesPolicy::on_end(Service& service, const Instance& ended, const Statu
           service, ended,
           !agents_->told() || std::ranges::any_of(agents_->matching(service, now), is_other));
     }
+    const DataVolume* const volume = volume_of(service, ended.index);
+    if (volume != nullptr && owner_.in_cluster && transfer_of(service, ended.index) == nullptr)
+      mover_->inquire(*volume, now);
     return note_failed_launch(service, ended, std::move(why), now);
   }
   if (is_failure(status) && !(service.terms.job && status.state == TaskState::Finished)) {
@@ -508,7 +522,8 @@ void ServicesPolicy::woken(Time now, Calls& calls) {
   next_change_ = host_->make_changes(state_, now);
   const Time next = std::min(next_change_, calls.subscribed() ? step(now, calls) : kTimeMax);
   std::erase_if(state_.services, [&](const Service& one) {
-    const bool gone = one.removed && one.instances.empty() && one.volumes.empty() && !state_.held;
+    const bool gone = one.removed && one.instances.empty() && one.volumes.empty() &&
+                      one.copies.empty() && one.transfers.empty() && !state_.held;
     if (gone && rules_) rules_->recount(one);
     return gone;
   });

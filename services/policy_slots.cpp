@@ -6,6 +6,7 @@
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
 #include "services/bindings.hpp"
+#include "services/data_copies.hpp"
 #include "services/data_offers.hpp"
 #include "services/instance_slots.hpp"
 #include "services/misfits.hpp"
@@ -18,6 +19,7 @@ namespace meseta::services {
 
 namespace {
 
+constexpr Duration kGrowthPatience = seconds(6);  // For an offer of the free disk of its agent.
 constexpr Duration kSlotReview = seconds(5);  // Waits for volumes and agents end without an event.
 
 std::string wait_for(const DataVolume& volume, const AgentRoster& agents) {
@@ -98,7 +100,41 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
   return volume == nullptr ? "" : wait_for(*volume, agents) + more;
 }
 
+// Whether it waits for something that only all offers show: room for a copy or for a volume that
+// grows, the agent of a volume, or a copy that is to be deleted.
+bool looks_for_disks(const Service& service, const AgentRoster& agents) {
+  const auto is_due = [&](const DataVolume& copy) {
+    return copy.phase == DataVolume::Phase::Deleting && copy.leftover.empty() &&
+           (!copy.proven || agents.absence(copy.agent).empty());
+  };
+  return has_transfers(service) || std::ranges::any_of(service.copies, is_due) ||
+         std::ranges::any_of(service.volumes,
+                             [](auto& one) { return one.small_since != kTimeMax; });
+}
+
 }  // namespace
+
+bool ServicesPolicy::grows(Service& service, const InstanceSlot& slot, std::size_t offer,
+                           const Resources& volume, Time now) {
+  DataVolume& own = *volume_of(service, slot.index);
+  const std::uint32_t wanted = slot.version->task.data.megabytes;
+  if (own.megabytes >= wanted) own.growth_failure.clear();
+  if (own.megabytes < wanted && own.small_since == kTimeMax) {
+    own.small_since = now;
+    own.growth_failure.clear();
+    service.asked = false;  // The offer with the free disk may have been declined.
+  }
+  if (own.megabytes < wanted && own.growth_failure.empty()) {
+    service.due = std::min(service.due, own.small_since + kGrowthPatience);
+    if (now < own.small_since + kGrowthPatience) {
+      data_->grow(service, own, {offer, volume}, wanted, offers_, now);
+      return true;
+    }
+    own.growth_failure = own.hostname + " lacks free disk; see `meseta data move`";
+  }
+  own.small_since = kTimeMax;
+  return false;
+}
 
 bool ServicesPolicy::take_slot(Service& service, const InstanceSlot& slot, std::size_t offer,
                                const Resources& volume, Time now) {
@@ -139,7 +175,11 @@ void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& u
     const std::string index = std::to_string(slot.index);
     const std::string id = volume_id(owner_.name, service.name, slot.version->task, slot.index);
     const std::string& role = slot.version->task.role;
-    const std::string host = host_->host_of_volume(id, role);
+    const bool is_old = std::ranges::count(service.copies, id, &DataVolume::id) > 0;
+    std::string host = is_old ? "" : host_->host_of_volume(id, role);
+    if (host.empty())
+      host = host_->host_of_copy(volume_id(owner_.name, service.name, {}, slot.index), role,
+                                 service.copies);
     if (!host.empty()) service.hindrance = "waits for its volume " + index + " on " + host;
     const bool has_folders = id.ends_with(kFoldersSuffix);
     const std::string other = host_->host_of_volume(
@@ -176,6 +216,7 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
       (service.has_bindings() && std::ranges::any_of(service.instances, is_given_up));
   std::vector<InstanceSlot> unbound;
   std::erase_if(empty, [&](const InstanceSlot& slot) {
+    if (is_paused(service, slot.index)) return true;
     const AgentId agent = agent_of(service, slot);
     const bool launches = launched_version(service) != nullptr;
     const bool is_awaited = !agent.valid() && service.has_data() && is_shared(state_, service);
@@ -183,7 +224,9 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
         now < retry_time(service, agent))
       return true;
     if (const auto found = volumes.find(slot.index); found != volumes.end()) {
-      return !launches || take_slot(service, slot, found->second.offer, found->second.volume, now);
+      const auto& [offer, volume] = found->second;
+      return !launches || (!grows(service, slot, offer, volume, now) &&
+                           take_slot(service, slot, offer, volume, now));
     }
     if (is_blocked || has_lost_one(service, slot)) return false;
     if (!agent.valid()) unbound.push_back(slot);
@@ -225,13 +268,16 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
 
   OfferRequests::Need need{&service, static_cast<std::uint32_t>(empty.size())};
   const bool searches = service.terms.everywhere && !service.removed && !agents_->told();
-  if (wait.empty() && empty.empty() && !searches) return need;
+  const bool looks = looks_for_disks(service, *agents_);
+  if (wait.empty() && empty.empty() && !searches && !looks) return need;
   need.whole = {service.target.task.role};
   if (service.stable && !service.has_data()) need.whole.push_back(service.stable->task.role);
   service.due = std::min(service.due, now + kSlotReview);
   if (!host_->master_preempts()) return need;
   if (service.unplaced == 0) service.compares_from = now + OfferRequests::kPatience;
   rooms_->add_slots(need, empty);
+  need.unseen += looks ? 1 : 0;
+  need.reviews = need.reviews || looks;
   if (!unbound.empty()) {
     const bool is_first_alone = unbound.front().index == 0 && is_shared(state_, service);
     rooms_->add_free(need, task_of_room(state_, service, unbound),

@@ -8,6 +8,8 @@
 #include "services/agent_roster.hpp"
 #include "services/agent_rules.hpp"
 #include "services/bindings.hpp"
+#include "services/data_copies.hpp"
+#include "services/data_mover.hpp"
 #include "services/data_offers.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/image_pulls.hpp"
@@ -80,6 +82,16 @@ Time watch_stall(Service& service, Time now) {
   // A service that has had its turn may wait for this one.
   if (!std::exchange(progress.stalled, now >= due) && progress.stalled) return now;
   return progress.stalled ? kTimeMax : due;
+}
+
+void mark_transfers(Service& service) {
+  for (const DataTransfer& transfer : service.transfers) {
+    if (transfer.phase != DataTransfer::Phase::Copying || !transfer.stops_instance()) continue;
+    for (Instance& one : service.instances) {
+      if (one.index == transfer.index && one.move != Instance::Move::Drain)
+        one.move = Instance::Move::Transfer;
+    }
+  }
 }
 
 bool awaits_listings(const Service& service) {
@@ -180,6 +192,11 @@ void ServicesPolicy::kill_unwanted_strays(Calls& calls) {
 OfferRequests::Need ServicesPolicy::use_offers(Service& service, Time now, Calls& calls) {
   offers_.require(offers_.size() == 0 ? std::vector<OfferPool::Prerequisite>()
                                       : prerequisites_of(state_, service));
+  if (has_transfers(service) && mover_->advance(state_, service, *data_, offers_, now)) {
+    for (Service& one : state_.services) {
+      if (&one == &service || shares_with(one, service.name)) touch(one);
+    }
+  }
   OfferRequests::Need need =
       service.has_slots() ? fill_slots(service, now) : launch_missing(service, now);
   if (!service.has_slots() && service.stops_first())
@@ -292,9 +309,17 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   }
   if (service.stops_first() || !service.bindings.empty()) review_bindings(service);
   const Time moves = agents_->mark_moves(service, wall, ends_drains_);
+  mark_transfers(service);
   Time next = moves == kTimeMax ? kTimeMax : now + std::min(moves - wall, days(1));
   next = std::min(next, addresses_->follow(service, *host_, now));
   const Publication publication = publication_of(service, now, next);
+  if (const Service* const owner = paused_owner(state_, service)) {
+    service.hindrance = "waits while the data of " + owner->name + " are copied";
+    for (Instance& one : service.instances) {
+      if (one.live()) next = std::min(next, dismiss(one, service.terms, publication, now));
+    }
+    return std::min(next, now + kFollowersCheck);
+  }
   if (!service.has_slots())
     return std::min(next, advance_rollout(service, publication, now, owner_.in_cluster));
   if (!service.terms.everywhere)
@@ -328,7 +353,8 @@ bool ServicesPolicy::lacks_needs(Service& service, const TaskSpec& task, Time no
     service.due = std::min(service.due, now + kRulesReview);
     return true;
   }
-  if (!task.container.data_of.empty() && shared_volume(state_, task) == nullptr) {
+  if (!task.container.data_of.empty() &&
+      (shared_volume(state_, task) == nullptr || paused_owner(state_, service) != nullptr)) {
     service.hindrance = "waits for the volume of " + task.container.data_of;
     service.due = std::min(service.due, now + kFollowersCheck);
     return true;

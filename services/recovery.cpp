@@ -8,6 +8,7 @@
 
 #include "services/agent_filter.hpp"
 #include "services/bindings.hpp"
+#include "services/data_copies.hpp"
 #include "services/data_offers.hpp"
 #include "services/ip_range.hpp"
 #include "services/job_runs.hpp"
@@ -54,6 +55,9 @@ bool adopt_volume(Service& service, const std::string& mark, Instance& instance)
   const auto read = std::from_chars(id.data() + dot + 1, id.data() + id.size(), instance.index);
   if (read.ec != std::errc() || instance.index >= kInstancesMax) return false;
   DataVolume* volume = volume_of(service, instance.index);
+  // Data that have moved since the backup leave an old copy.
+  if (volume != nullptr && volume->mark != mark && id.find(kCopyMark) != std::string::npos)
+    replace_volume(service, instance.index, mark);
   if (volume == nullptr) {
     const auto place =
         std::partition_point(service.volumes.begin(), service.volumes.end(),

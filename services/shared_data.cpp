@@ -4,17 +4,12 @@
 
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
+#include "services/data_copies.hpp"
 #include "services/instance_launch.hpp"
 
 namespace meseta::services {
 
 namespace {
-
-// An update can end the sharing, and be undone.
-bool shares_with(const Service& service, const std::string& owner) {
-  return service.target.task.container.data_of == owner ||
-         (service.stable && service.stable->task.container.data_of == owner);
-}
 
 Result<void> check_owner_of(const State& state, const Service& service) {
   const TaskSpec& task = service.target.task;
@@ -29,8 +24,8 @@ Result<void> check_owner_of(const State& state, const Service& service) {
 }  // namespace
 
 std::string volume_id(const std::string& space, const std::string& service, const TaskSpec& task,
-                      std::uint32_t index) {
-  return space + "." + service + "." + std::to_string(index) +
+                      std::uint32_t index, const std::string& addition) {
+  return space + "." + service + "." + std::to_string(index) + addition +
          (task.container.data_folders.empty() ? "" : kFoldersSuffix);
 }
 
@@ -48,6 +43,22 @@ const DataVolume& use_shared_volume(State& state, const TaskSpec& task) {
   for (Instance& one : owner.instances) one.first_on_volume = one.first_on_volume && one.index > 0;
   owner.volumes.front().unused = false;
   return owner.volumes.front();
+}
+
+// An update can end the sharing, and be undone.
+bool shares_with(const Service& service, const std::string& owner) {
+  return service.target.task.container.data_of == owner ||
+         (service.stable && service.stable->task.container.data_of == owner);
+}
+
+const Service* paused_owner(const State& state, const Service& service) {
+  for (const Version* const version :
+       {&service.target, service.stable ? &*service.stable : nullptr}) {
+    if (version == nullptr || version->task.container.data_of.empty()) continue;
+    const Service* const owner = state.find(version->task.container.data_of);
+    if (owner != nullptr && is_paused(*owner, 0)) return owner;
+  }
+  return nullptr;
 }
 
 bool is_shared(const State& state, const Service& owner) {
@@ -90,8 +101,18 @@ Result<void> check_shared_data(const State& before, const State& state) {
   return {};
 }
 
+Result<void> check_sharers_may_stop(const State& state, const Change::Subject& subject) {
+  if (subject.index.value_or(0) != 0 || subject.live) return {};
+  for (const Service& other : state.services) {
+    if (other.removed || other.terms.at_least == 0 || !shares_with(other, subject.name)) continue;
+    return refuse("'" + other.name + "' has data of '" + subject.name +
+                  "', and would have to stop; take its at_least away first");
+  }
+  return {};
+}
+
 Result<void> check_unshared(const State& state, Change::Kind kind, const Change::Subject& subject) {
-  if (subject.index.value_or(0) != 0) return {};
+  if (subject.index.value_or(0) != 0 || subject.old) return {};
   const auto may_run = [](const Instance& one) {
     return one.phase != Instance::Phase::Lost && one.lost_since == kTimeMax;
   };

@@ -14,13 +14,17 @@
 namespace meseta::services {
 
 [[nodiscard]] std::string volume_id(const std::string& space, const std::string& service,
-                                    const TaskSpec& task, std::uint32_t index);
+                                    const TaskSpec& task, std::uint32_t index,
+                                    const std::string& addition = "");
 
 // The volume of `data.of`. Null: it is not ready.
 [[nodiscard]] const DataVolume* shared_volume(const State& state, const TaskSpec& task);
 // The same for a launch, after which the volume is never given up as unused. It must be ready.
 [[nodiscard]] const DataVolume& use_shared_volume(State& state, const TaskSpec& task);
 
+[[nodiscard]] bool shares_with(const Service& service, const std::string& owner);
+// The owner whose volume the service cannot use now, as it is being copied. Null: there is none.
+[[nodiscard]] const Service* paused_owner(const State& state, const Service& service);
 [[nodiscard]] bool is_shared(const State& state, const Service& owner);
 // `task` of the owner, with the resources and constraints of the services that share its data.
 [[nodiscard]] TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task);
@@ -29,6 +33,9 @@ namespace meseta::services {
                                          const TaskSpec& of_owner);
 // After each change.
 [[nodiscard]] Result<void> check_shared_data(const State& before, const State& state);
+// Before a transfer.
+[[nodiscard]] Result<void> check_sharers_may_stop(const State& state,
+                                                  const Change::Subject& subject);
 // Before DeleteData and ForgetData.
 [[nodiscard]] Result<void> check_unshared(const State& state, Change::Kind kind,
                                           const Change::Subject& subject);

@@ -140,6 +140,7 @@ std::vector<Text> State::roles() const {
   std::set<Text> roles;
   for (const Service& service : services) {
     for (const DataVolume& volume : service.volumes) roles.emplace(volume.role);
+    for (const DataVolume& copy : service.copies) roles.emplace(copy.role);
     if (service.removed) continue;
     roles.emplace(service.target.task.role);
     if (service.stable) roles.emplace(service.stable->task.role);

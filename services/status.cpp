@@ -4,6 +4,7 @@
 
 #include "engine/resources/text_form.hpp"
 #include "services/address_book.hpp"
+#include "services/data_copies.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
 #include "services/journal_notes.hpp"
@@ -65,8 +66,10 @@ const char* service_state(const Service& service) {
 // It is down, and only its volumes are left.
 bool keeps_data(const Service& service) {
   const auto is_kept = [](const DataVolume& one) { return one.phase == DataVolume::Phase::Ready; };
-  return service.removed && service.instances.empty() && !service.volumes.empty() &&
-         std::all_of(service.volumes.begin(), service.volumes.end(), is_kept);
+  return service.removed && service.instances.empty() &&
+         !(service.volumes.empty() && service.copies.empty()) &&
+         std::all_of(service.volumes.begin(), service.volumes.end(), is_kept) &&
+         (!service.transfers.empty() || std::ranges::all_of(service.copies, is_kept));
 }
 
 const char* state_word(const State& state, const Service& service) {
@@ -103,6 +106,7 @@ std::string moves_of(const Service& service) {
     if (is_awaited)
       return "waits for " + one.task.str() + " on " + one.hostname + ", which is away";
     if (!one.live() || one.move == Instance::Move::None || service.terms.job) continue;
+    if (one.move == Instance::Move::Transfer) continue;
     if (one.move == Instance::Move::Stale) return "restarts for new addresses";
     if (one.move == Instance::Move::Drain)
       return "leaves " + one.hostname + ", which is being drained";
@@ -123,7 +127,25 @@ std::vector<VolumeStatus> volumes_of(const Service& service) {
     if (volume.phase == DataVolume::Phase::Deleting) state = "deleting";
     all.push_back({volume.index, volume.id, state, volume.hostname, volume.megabytes});
   }
+  for (const DataVolume& copy : service.copies) {
+    const char* state = is_being_filled(service, copy) ? "copying" : "old";
+    if (copy.phase == DataVolume::Phase::Deleting) state = "deleting";
+    all.push_back({copy.index, copy.id, state, copy.hostname, copy.megabytes});
+  }
   return all;
+}
+
+std::string trouble_of_volumes(const Service& service) {
+  for (const DataVolume& one : service.volumes) {
+    if (one.growth_failure.empty() || one.megabytes >= service.target.task.data.megabytes) continue;
+    return "volume " + std::to_string(one.index) + " has not grown: " + one.growth_failure;
+  }
+  for (const DataVolume& copy : service.copies) {
+    if (copy.phase != DataVolume::Phase::Deleting) continue;
+    const std::string& why = copy.leftover.empty() ? copy.refusal : copy.leftover;
+    return "deletes a copy on " + copy.hostname + (why.empty() ? "" : ": " + why);
+  }
+  return "";
 }
 
 InstanceStatus instance_status(const Service& service, const Instance& instance) {
@@ -165,7 +187,8 @@ std::string unconfirmed_text(const Service& service) {
 std::string detail_of(const State& state, const Service& service) {
   if (state.held) return service.hindrance.empty() ? "as stored" : service.hindrance;
   if (service.adopted) return "keeps what ran at a restore, and launches nothing until `meseta up`";
-  if (keeps_data(service)) return "its data stay until `meseta data delete " + service.name + "`";
+  if (keeps_data(service) && !has_transfers(service))
+    return "its data stay until `meseta data delete " + service.name + "`";
   if (service.removed) return service.hindrance;
   const Service* const awaited = state.awaited_by(service);
   if (service.stage == Service::Stage::Waiting && awaited != nullptr) {
@@ -209,6 +232,7 @@ bool is_blocked(const State& state, const Service& service) {
 }  // namespace
 
 bool is_settled(const State& state, const Service& service) {
+  if (has_transfers(service)) return false;
   if (service.removed) return keeps_data(service);
   if (service.stage == Service::Stage::Waiting) {
     return is_blocked(state, service) && (!service.stable || is_complete(service));
@@ -240,13 +264,14 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .runs = service.job.runs,
                        .at_least = service.terms.at_least,
                        .journal = shown_journal(service),
-                       .transfers = !service.transfers.empty(),
+                       .transfers = has_transfers(service),
                        .transfer_failure = service.transfer_failure};
   if (service.adopted) {
     for (const Instance& one : service.instances)
       status.version = std::max(status.version, one.version);
   }
   if (status.detail.empty() && !service.removed) status.detail = service.pull_warning;
+  if (!state.held) status.detail = joined(status.detail, trouble_of_volumes(service));
   if (!service.removed && !state.held) {
     status.detail =
         joined(status.detail, joined(missed_run_of(service), unconfirmed_text(service)));

@@ -133,6 +133,7 @@ void SimLauncher::launch_at(NodeId node, const RunTask& run, Time arrival) {
     if (fails(agent.place, agent.launches, *info)) script.outcome = ScriptedEnd::LaunchFail;
     started = delayed_start(agent.place, started);
   }
+  if (refuses_ && refuses_(node, *info)) script.outcome = ScriptedEnd::LaunchFail;
 
   const Slot slot = make_slot();
   Task& task = tasks_[slot];

@@ -72,6 +72,10 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   void find_images_with(std::function<bool(const TaskInfo&)> has_image) {
     has_image_ = std::move(has_image);
   }
+  // The launch of a task fails if this is true of it.
+  void refuse_if(std::function<bool(NodeId, const TaskInfo&)> refuses) {
+    refuses_ = std::move(refuses);
+  }
   // Each task of the agent fails with this probability. `strike` names the choices.
   void strike(NodeId agent, std::uint32_t per_million, std::uint64_t strike);
 
@@ -170,6 +174,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   GuestLauncher* guest_ = nullptr;
   std::function<bool(const TaskInfo&)> has_image_;
   LightAgents* light_ = nullptr;
+  std::function<bool(NodeId, const TaskInfo&)> refuses_;
 };
 
 }  // namespace meseta

@@ -13,6 +13,7 @@
 #include "backends/sim/master_totals.hpp"
 #include "backends/sim/sim_handover.hpp"
 #include "backends/sim/sim_jobs.hpp"
+#include "backends/sim/sim_transfers.hpp"
 #include "backends/sim/world_host.hpp"
 #include "engine/base/check.hpp"
 #include "model/components/job_terms.hpp"
@@ -166,6 +167,12 @@ void World::begin() {
   }
   if (options_.thorough && cast_.services_index())
     checkers_.own(std::make_unique<HealthChecker>(*this));
+  if (moves_data(scenario_)) {
+    auto transfers = std::make_unique<SimTransfers>(*this, control, *volumes_, agenda_, choices_,
+                                                    faults_->troubles());
+    launcher_.refuse_if(std::bind_front(&SimTransfers::refuses, transfers.get()));
+    checkers_.own(std::move(transfers));
+  }
   if (simulates_routes(scenario_)) {
     routers_ = std::make_shared<SimRouters>(*this, control, agenda_, choices_, network_.links(),
                                             faults_->troubles());

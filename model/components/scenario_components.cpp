@@ -16,6 +16,7 @@
 #include "model/workload/rule_book.hpp"
 #include "modules/loader/modules.hpp"
 #include "services/policy.hpp"
+#include "services/volume_guard.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {
@@ -50,12 +51,19 @@ struct Scheduler : Component {
 struct ServicesProcess final : Scheduler {
   ServicesProcess(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
                   std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch,
-                  SimulatedServices& its_host)
+                  services::ServicesPolicy& its_services)
       : Scheduler(std::move(options), std::move(its_policy), std::move(its_count),
                   std::move(its_watch)),
-        host(its_host) {}
+        runs(its_services),
+        host(static_cast<SimulatedServices&>(its_services.host())) {}
 
   void handle(const Event& event, Time now, Outbox& out) override {
+    if (event.body.is<MessageToFramework>() &&
+        event.as<MessageToFramework>().executor.view() == SimulatedServices::kDataAnswer) {
+      const auto answer = services::from_data_bytes<services::DataAnswer>(
+          event.as<MessageToFramework>().data.view());
+      return answer ? runs.hear(*answer) : void();
+    }
     const bool was_subscribed = driver.subscribed();
     if (event.body.is<Alarm>() &&
         event.as<Alarm>().kind == static_cast<std::uint32_t>(Driver::AlarmKind::Policy))
@@ -64,6 +72,7 @@ struct ServicesProcess final : Scheduler {
     if (driver.subscribed() && !was_subscribed) host.note_subscribed(driver.id());
   }
 
+  services::ServicesPolicy& runs;
   SimulatedServices& host;
 };
 
@@ -271,12 +280,12 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
                               .reconciliation_interval = spec->reconciliation_interval};
       std::unique_ptr<Scheduler> scheduler;
       if (spec->runs_services()) {
-        const auto& runs = static_cast<const services::ServicesPolicy&>(*policy);
+        auto& runs = static_cast<services::ServicesPolicy&>(*policy);
         auto& host = static_cast<SimulatedServices&>(runs.host());
         options.info = host.subscription_info(*info, runs.state());
         if (simulates_routes(scenario_)) host.await_routes();
         scheduler = std::make_unique<ServicesProcess>(std::move(options), fronts_[index],
-                                                      counts_[index], watches_[index], host);
+                                                      counts_[index], watches_[index], runs);
       } else {
         scheduler = std::make_unique<Scheduler>(std::move(options), fronts_[index], counts_[index],
                                                 watches_[index]);

@@ -4,10 +4,12 @@
 
 #include "engine/base/check.hpp"
 #include "model/components/route_news.hpp"
+#include "model/components/scenario_components.hpp"
 #include "model/components/simulated_team.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/workload/task_script.hpp"
 #include "services/framework_subscription.hpp"
+#include "services/policy.hpp"
 
 namespace meseta {
 
@@ -34,6 +36,12 @@ SimulatedServices::SimulatedServices(std::span<const services::Change> changes, 
       timeouts_(timeouts),
       space_(changes.empty() ? "" : changes.front().stack.space),
       team_(std::make_shared<SimulatedTeam>()) {}
+
+SimulatedServices& SimulatedServices::of(const ScenarioComponents& cast) {
+  const auto& policy =
+      static_cast<const services::ServicesPolicy&>(*cast.policy(*cast.services_index()));
+  return static_cast<SimulatedServices&>(policy.host());
+}
 
 // A simulated process stays ended after a refusal, so no pause depends on the time.
 Ref<FrameworkInfo> SimulatedServices::subscription_info(const FrameworkInfo& terms,

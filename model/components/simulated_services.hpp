@@ -2,6 +2,7 @@
 // the changes of the scenario take the place of a user.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -16,6 +17,7 @@ namespace services {
 class FrameworkSubscription;
 }
 
+class ScenarioComponents;
 class SimulatedTeam;
 
 class SimulatedServices final : public services::Host {
@@ -24,6 +26,12 @@ class SimulatedServices final : public services::Host {
   explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false,
                              services::AgentTimeouts timeouts = {});
 
+  // A DataAnswer reaches the scheduler as a framework message of this executor, so a history has
+  // it.
+  static constexpr const char* kDataAnswer = "meseta.data";
+
+  // The framework of the services must have run.
+  [[nodiscard]] static SimulatedServices& of(const ScenarioComponents& cast);
   [[nodiscard]] SimulatedTeam& team() { return *team_; }
 
   // The info with which a new process of the framework subscribes: `terms`, with the roles and the
@@ -46,6 +54,12 @@ class SimulatedServices final : public services::Host {
   void await_routes() { routed_.emplace(); }
   void hear_of_route(std::uint64_t news);
 
+  using Orders = std::function<void(AgentId, const services::DataOrder&)>;
+  void on_order(Orders send) { orders_ = std::move(send); }
+  void send(AgentId agent, const services::DataOrder& order) override {
+    if (orders_) orders_(agent, order);
+  }
+
  private:
   std::span<const services::Change> left_;
   bool preemption_;
@@ -55,6 +69,7 @@ class SimulatedServices final : public services::Host {
   std::shared_ptr<SimulatedTeam> team_;
   std::shared_ptr<services::FrameworkSubscription> subscription_;  // It outlives the processes.
   std::optional<std::set<std::uint64_t>> routed_;
+  Orders orders_;
 };
 
 }  // namespace meseta

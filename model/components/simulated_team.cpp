@@ -36,10 +36,7 @@ SimulatedTeam::Receipt SimulatedTeam::Receipt::of(const services::Service& servi
 }
 
 SimulatedTeam* SimulatedTeam::of(const ScenarioComponents& cast) {
-  if (cast.services() == nullptr) return nullptr;
-  const auto& policy =
-      static_cast<const services::ServicesPolicy&>(*cast.policy(*cast.services_index()));
-  return &static_cast<SimulatedServices&>(policy.host()).team();
+  return cast.services() == nullptr ? nullptr : &SimulatedServices::of(cast).team();
 }
 
 void SimulatedTeam::take_receipts(const services::State& state) {
@@ -57,7 +54,12 @@ void SimulatedTeam::ask(const services::Change& change, services::State& state) 
     const services::Service* const service = state.find(subject.name);
     if (service == nullptr) continue;
     for (const services::DataVolume& volume : service->volumes) {
-      if (subject.index.value_or(volume.index) == volume.index) marks.insert(volume.mark);
+      if (subject.index.value_or(volume.index) == volume.index && !subject.old)
+        marks.insert(volume.mark);
+    }
+    for (const services::DataVolume& copy : service->copies) {
+      if (change.kind == Asked::DeleteData && subject.index.value_or(copy.index) == copy.index)
+        marks.insert(copy.mark);
     }
     for (const services::Instance& one : service->instances) {
       if (!service->bindings.empty() && subject.index == one.index) marks.insert(one.task.str());
@@ -120,6 +122,13 @@ std::map<std::string, services::Change> SimulatedTeam::repairs(const services::S
       if (service.bindings.empty() || !is_out_of_reach(one)) continue;
       needed[one.task.str()] = {.kind = Asked::ForgetData,
                                 .subjects = {{.name = service.name, .index = one.index}}};
+    }
+    for (const services::DataVolume& copy : service.copies) {
+      const bool is_restored =
+          !state.gaps.empty() && copy.phase == services::DataVolume::Phase::Deleting;
+      if (!erased_.contains(copy.hostname) && !is_restored && copy.leftover.empty()) continue;
+      needed[copy.mark] = {.kind = Asked::ForgetData,
+                           .subjects = {{.name = service.name, .index = copy.index, .old = true}}};
     }
     for (const services::DataVolume& volume : service.volumes) {
       const bool is_restored = !state.gaps.empty() && deleted_.contains(volume.mark);

@@ -20,4 +20,10 @@ namespace meseta {
                      [](const FrameworkSpec& one) { return one.policy == VolumeChurn::kName; });
 }
 
+// Only then do simulated agents have guards of volumes, and answer orders about them.
+[[nodiscard]] inline bool moves_data(const Scenario& scenario) {
+  return !scenario.frameworks.empty() &&
+         std::ranges::any_of(scenario.frameworks.back().changes, &services::Change::transfers);
+}
+
 }  // namespace meseta

@@ -224,7 +224,8 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
                                   {scenario::Change::ROLLBACK, Kind::Rollback},
                                   {scenario::Change::DOWN, Kind::Down},
                                   {scenario::Change::PROMOTE, Kind::Promote},
-                                  {scenario::Change::DELETE_DATA, Kind::DeleteData}};
+                                  {scenario::Change::DELETE_DATA, Kind::DeleteData},
+                                  {scenario::Change::MOVE_DATA, Kind::MoveData}};
   services::Change made{.kind = kinds.at(from.kind()),
                         .subjects = {{.name = from.service(), .instances = from.instances()}},
                         .at = nanoseconds(from.at())};
@@ -242,8 +243,12 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   if (from.has_version() && made.kind != Kind::Rollback) {
     building.refuse(from, "version", "expected version only if the kind is rollback");
   }
-  if (from.has_index() && made.kind != Kind::DeleteData) {
-    building.refuse(from, "index", "expected index only if the kind is delete_data");
+  const bool of_data = made.kind == Kind::DeleteData || made.kind == Kind::MoveData;
+  if (from.has_index() && !of_data) {
+    building.refuse(from, "index", "expected index only if the kind is delete_data or move_data");
+  }
+  if (!from.to().empty() && made.kind != Kind::MoveData) {
+    building.refuse(from, "to", "expected to only if the kind is move_data");
   }
   if (building.findings.any()) return made;
   const Definition& service = *definitions.at(from.service());
@@ -251,11 +256,17 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   if (made.kind == Kind::Promote && service.update().canary() == 0) {
     building.refuse(from, "kind", name + " has no canary to promote; expected update.canary");
   }
-  if (made.kind == Kind::DeleteData && (!service.has_data() || !service.data().of().empty())) {
-    building.refuse(from, "kind", name + " has nothing to delete; expected a service with data");
+  if (of_data && (!service.has_data() || !service.data().of().empty())) {
+    building.refuse(from, "kind",
+                    name + " has nothing to " + (made.transfers() ? "move" : "delete") +
+                        "; expected a service with data");
+  }
+  if (made.transfers() && !from.has_index() && service.instances() > 1) {
+    building.refuse(from, "kind", name + " has several volumes; expected an index");
   }
   services::Change::Subject& subject = made.subjects.front();
   subject.version = from.version();
+  subject.to = from.to();
   if (from.has_index()) subject.index = from.index();
   if (from.has_simulate()) subject.simulated = build_behavior(from.simulate(), service, building);
   return made;
@@ -272,7 +283,10 @@ void add_changes(const scenario::Scenario& from, const Definitions& definitions,
   static_cast<void>(services::make_change(changes.front(), state));
   for (const scenario::Change* const change : ordered) {
     changes.push_back(build_change(*change, definitions, building));
-    if (change->kind() == scenario::Change::ROLLBACK ||
+    if (changes.back().transfers() && changes.front().stack.space.empty())
+      return building.refuse(*change, "kind",
+                             "only a namespace moves data; expected `namespace` in the file");
+    if (changes.back().transfers() || change->kind() == scenario::Change::ROLLBACK ||
         change->kind() == scenario::Change::PROMOTE ||
         change->kind() == scenario::Change::DELETE_DATA) {
       continue;

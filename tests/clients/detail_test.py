@@ -20,7 +20,7 @@ LIGHT = "--set", "detail=placement"
 HINT = "meseta: hint: this scenario can run faster with --set detail=placement\n"
 # The scenarios that come with Meseta and need the full detail, with a word of the refusal.
 REFUSED = {"failover-40k": "crash of a master", "partition": "cut_off", "noisy-neighbour": "costs.receive", "services": "services",
-           "shop": "services", "private-network": "services", "swarm": "", "preemption-swarm": ""}
+           "shop": "services", "private-network": "services", "moves": "services", "swarm": "", "preemption-swarm": ""}
 SMALLER = {"c2m": ["--set", "cluster.agent.count=31", "--set", "frameworks.batch.count=5"],
            "policy-shootout": ["--set", "policy.compare_with=[]"], "gpu-fragmentation": ["--set", "policy.compare_with=[]"]}
 FIGURES = [("waiting_ms", name, 20) for name in ("mean", "p50", "p90", "p99")] + [("launch_latency_ms", "mean", 20)] + [

@@ -58,7 +58,8 @@ SWARM = ["check", "scenarios/preemption-swarm.yaml", "--seeds", "1..300", "--fau
 SHOP = ["check", "scenarios/shop.yaml", "--seeds", "1..60", "--faults", "restart,cut_off,lose_registry", "--jobs", "1", "--fail-fast"]
 NETWORK = ["check", "scenarios/private-network.yaml", "--seeds", "1..100", "--faults", "clog,pause,reformat", "--jobs", "1",
            "--fail-fast"]
-CHECKS = {"meseta": SWARM, "meseta shop": SHOP, "meseta network": NETWORK}
+MOVES = ["check", "scenarios/moves.yaml", "--seeds", "1..100", "--faults", "restart,restore_registry", "--jobs", "1", "--fail-fast"]
+CHECKS = {"meseta": SWARM, "meseta shop": SHOP, "meseta network": NETWORK, "meseta moves": MOVES}
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
 

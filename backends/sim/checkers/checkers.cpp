@@ -25,6 +25,7 @@
 #include "backends/sim/checkers/succession_checker.hpp"
 #include "backends/sim/checkers/update_checker.hpp"
 #include "backends/sim/checkers/victim_checker.hpp"
+#include "model/components/volume_use.hpp"
 #include "modules/loader/modules.hpp"
 
 namespace meseta {
@@ -76,7 +77,7 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
                            !scenario.frameworks.back().changes.front().stack.space.empty()}));
   if (cast_.services_index()) {
     own(std::make_unique<ServiceChecker>(cast_));
-    own(std::make_unique<DataChecker>(cast_));
+    own(std::make_unique<DataChecker>(cast_, moves_data(scenario)));
     own(std::make_unique<DrainChecker>());
     own(std::make_unique<MinimumChecker>(cast_));
     own(std::make_unique<JobChecker>(cast_, policy.agent_reregister_timeout));

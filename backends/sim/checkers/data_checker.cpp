@@ -90,6 +90,7 @@ void DataChecker::check_operation(const Operation& operation, Time now) {
   if (destroy == nullptr) return;
   for (const std::string& mark : marks_in(destroy->volumes)) {
     if (SimulatedTeam::of(cast_)->has_deleted(mark)) continue;
+    if (!writers_.contains(mark) && mark.find(services::kCopyMark) != std::string::npos) continue;
     if (const auto writer = writers_.find(mark);
         writer != writers_.end() && !writer->second.has_written) {
       const auto latest = latest_.find(mark.substr(0, mark.find('/')));
@@ -101,6 +102,7 @@ void DataChecker::check_operation(const Operation& operation, Time now) {
 }
 
 void DataChecker::check_succession(const Resources& resources, Time now) {
+  if (moves_) return;
   const SimulatedTeam& team = *SimulatedTeam::of(cast_);
   for (const std::string& mark : marks_in(resources)) {
     const std::string before = std::exchange(latest_[mark.substr(0, mark.find('/'))], mark);

@@ -21,7 +21,9 @@ namespace meseta {
 class DataChecker final : public Checker {
  public:
   // The cast must have services, and outlive this.
-  explicit DataChecker(const ScenarioComponents& cast) : cast_(cast) {}
+  // `moves`: data move in the scenario, so rule 3 is left to SimTransfers.
+  explicit DataChecker(const ScenarioComponents& cast, bool moves = false)
+      : cast_(cast), moves_(moves) {}
 
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
@@ -40,6 +42,7 @@ class DataChecker final : public Checker {
   void check_succession(const Resources& resources, Time now);
 
   const ScenarioComponents& cast_;
+  bool moves_;
   NodeId node_;                                // The framework's latest process.
   std::map<std::string, Writer> writers_;      // By mark.
   std::map<std::string, std::string> latest_;  // The mark that was last launched on, by id.

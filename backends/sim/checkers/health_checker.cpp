@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "backends/sim/world.hpp"
+#include "services/data_copies.hpp"
 #include "services/host.hpp"
+#include "services/shared_data.hpp"
 
 namespace meseta {
 
@@ -75,7 +77,8 @@ void HealthChecker::check_listed(const services::Service& service, Time now) {
 }
 
 void HealthChecker::check_kills(const services::Service& service, Time now) {
-  if (service.stage != services::Service::Stage::Done ||
+  if (service.stage != services::Service::Stage::Done || services::has_transfers(service) ||
+      services::paused_owner(*world_.cast().services(), service) != nullptr ||
       service.target.task.simulated.outcome != services::Behavior::Outcome::Works) {
     complete_.erase(service.name);
     return;

@@ -6,6 +6,7 @@
 #include "model/components/simulated_team.hpp"
 #include "services/host.hpp"
 #include "services/job_runs.hpp"
+#include "services/shared_data.hpp"
 
 namespace meseta {
 
@@ -201,6 +202,7 @@ void ServiceChecker::kills(const Text& name, Time now) {
   if (std::exchange(task.killed, true) || !task.healthy || task.written_off || task.doubled) return;
   const services::Service* const service = cast_.services()->find(services::service_of(name));
   if (service == nullptr || service->terms.job || is_surplus(*service, name)) return;
+  if (services::paused_owner(*cast_.services(), *service) != nullptr) return;  // All of them stop.
   const std::int64_t least = fewest_healthy(*service, name);
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
     const Task& other = one.second;
