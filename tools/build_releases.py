@@ -62,7 +62,7 @@ def pack(build: Path, archive: Path, headers: Path) -> None:
         included = prefix / "include/meseta"
         headers.write_text("".join(sorted(f"{file.relative_to(included)}\n" for file in included.rglob("*") if file.is_file())))
 
-        for name in ("meseta", "meseta-init", "meseta-fetch", "meseta-pull", "meseta-docker", "modules/lib*.so"):
+        for name in ("meseta", "meseta-init", "meseta-fetch", "meseta-pull", "meseta-archive", "meseta-docker", "modules/lib*.so"):
             for file in build.glob(name):
                 copy = programs / file.relative_to(build)
                 copy.parent.mkdir(exist_ok=True)

@@ -19,7 +19,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                EXCEPTIONS io/net/* io/reactor/* io/coordination/etcd/* daemon/log/event_log
                COLD accounts/* !accounts/account_policy !accounts/task_limits !accounts/routes daemon/accounts/* !daemon/accounts/gate !daemon/accounts/open_streams
                     io/client/* io/coordination/* io/store/* !io/store/batching_store !io/store/record_log !io/store/registry_bytes
-                    io/net/*probe* io/net/address io/net/async_request io/net/http_call io/net/plain_query io/net/port_check io/net/redirect
+                    io/net/*probe* io/net/address io/net/async_* io/net/http_call io/net/plain_query io/net/port_check io/net/redirect
                     io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/programs io/os/signal_name io/os/temporary_folder
                     services/* !services/folder/services_scheduler !services/folder/state_folder
@@ -63,10 +63,11 @@ else()
   meseta_embed(backends_linux embedded_web_files)
 endif()
 
+add_subdirectory(containers/archive)
 add_subdirectory(containers/fetch)
 add_subdirectory(containers/init)
 add_subdirectory(containers/pull)
-set(helpers meseta_init meseta_fetch meseta_pull)
+set(helpers meseta_init meseta_fetch meseta_pull meseta_archive)
 if(MESETA_WITH_DOCKER)
   add_subdirectory(containers/containerizers/docker/keeper)
   list(APPEND helpers meseta_docker)

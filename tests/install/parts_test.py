@@ -22,7 +22,7 @@ DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
 QUICK = ("-DCMAKE_UNITY_BUILD=ON", "-DCMAKE_SUPPRESS_REGENERATION=ON")  # CMake has far fewer rules to write.
 ONLY_LINUX = "-DMESETA_PARTS=linux"  # Quick. Other runs show that the rest is built without the Linux backend.
 SIMULATOR = {"meseta", "cli", "backends_sim"}
-DAEMONS = {"api", "backends_linux", "cli_linux", "meseta_init", "meseta_fetch", "meseta_pull"}
+DAEMONS = {"api", "backends_linux", "cli_linux", "meseta_init", "meseta_fetch", "meseta_pull", "meseta_archive"}
 TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}, "LIBMESOS": {"libmesos"}}
 # The targets and tests that need a part, by example.
 DEVELOPER_TARGETS = {"LINUX": {"backends_linux_test", "api_test", "fuzzers", "bench_daemon", "bench_pages"},

@@ -21,8 +21,8 @@ _BELOW_PLANNING = _SIM + ["api", "backends"]
 # The rooms of larger folders, the lowest first: each may include those before it.
 _MODEL = ["traces", "workload", "scenario", "components"]
 _IO = [f"io/{room}" for room in ("os", "reactor", "net", "coordination", "client", "store")]
-_CONTAINERS = [f"containers/{room}" for room in ("netlink", "common", "fetch", "pull", "volumes", "secrets", "devices", "private_network",
-                                                 "isolators", "init", "containerizers", "hooks", "launcher")]
+_CONTAINERS = [f"containers/{room}" for room in ("netlink", "common", "fetch", "pull", "archive", "volumes", "secrets", "devices",
+                                                 "private_network", "isolators", "init", "containerizers", "hooks", "launcher")]
 _DAEMON = [f"daemon/{room}" for room in ("log", "election", "metrics", "pages", "why", "transport", "libprocess", "endpoints", "web",
                                          "usage", "accounts")]
 # The last two put all parts together, those of services too.

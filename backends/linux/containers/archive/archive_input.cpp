@@ -1,0 +1,102 @@
+#include "backends/linux/containers/archive/archive_input.hpp"
+
+#include <archive.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <utility>
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kInputBytes = 256U << 10U;
+constexpr std::size_t kEdgeBytes = 128;
+
+// A filter that libarchive was built without would run a program, and only warns about that.
+void support_own_filters(::archive* reader) {
+  for (const auto support : {archive_read_support_filter_bzip2, archive_read_support_filter_xz,
+                             archive_read_support_filter_lzma, archive_read_support_filter_lzip,
+                             archive_read_support_filter_zstd, archive_read_support_filter_lz4,
+                             archive_read_support_filter_compress}) {
+    const LibraryReader trial(archive_read_new(), archive_read_free);
+    if (support(trial.get()) == ARCHIVE_OK) support(reader);
+  }
+}
+
+}  // namespace
+
+ArchiveInput::ArchiveInput(bool may_be_compressed)
+    : buffer_(kInputBytes), others_(nullptr, archive_read_free) {
+  if (!may_be_compressed) return;
+  gzip_ = gzdopen(STDIN_FILENO, "r");
+  gzbuffer(gzip_, kInputBytes / 4);
+  others_.reset(archive_read_new());
+  support_own_filters(others_.get());
+  archive_read_support_format_raw(others_.get());
+  archive_read_support_format_empty(others_.get());
+}
+
+ArchiveInput::~ArchiveInput() {
+  others_.reset();
+  if (gzip_ != nullptr) gzclose_r(gzip_);
+}
+
+std::string_view ArchiveInput::next() {
+  if (ended_) return {};
+  const std::string_view part = others_ ? decompress() : read_stdin();
+  ended_ = part.empty();
+  if (const std::size_t last = part.find_last_not_of('\0'); last != std::string_view::npos)
+    bytes_before_zeros_ = bytes_ + last + 1;
+  bytes_ += part.size();
+  head_ += part.substr(0, kEdgeBytes - head_.size());
+  tail_ += part.substr(part.size() - std::min(part.size(), kEdgeBytes));
+  tail_.erase(0, tail_.size() - std::min(tail_.size(), kEdgeBytes));
+  return part;
+}
+
+std::string_view ArchiveInput::read_stdin() {
+  const ssize_t size = gzip_ == nullptr ? ::read(STDIN_FILENO, buffer_.data(), buffer_.size())
+                                        : gzread(gzip_, buffer_.data(), kInputBytes);
+  if (size > 0) return {buffer_.data(), static_cast<std::size_t>(size)};
+  int error = size < 0 ? Z_ERRNO : Z_OK;
+  if (gzip_ != nullptr) gzerror(gzip_, &error);
+  if (error == Z_ERRNO) {
+    failure_ = std::string("cannot read the archive: ") + strerror(errno);
+  } else if (error == Z_BUF_ERROR) {
+    failure_ = "the archive is cut: its gzip has no end";
+  } else if (error != Z_OK) {
+    failure_ = "the archive is damaged: its gzip is invalid";
+  }
+  return {};
+}
+
+std::string_view ArchiveInput::decompress() {
+  int status = ARCHIVE_OK;
+  if (!std::exchange(begun_, true)) {
+    const auto read = [](::archive*, void* self, const void** data) {
+      const std::string_view part = static_cast<ArchiveInput*>(self)->read_stdin();
+      *data = part.data();
+      return static_cast<la_ssize_t>(part.size());
+    };
+    status = archive_read_open(others_.get(), this, nullptr, read, nullptr);
+    archive_entry* entry = nullptr;
+    if (status == ARCHIVE_OK) status = archive_read_next_header(others_.get(), &entry);
+  }
+  const void* data = nullptr;
+  std::size_t size = 0;
+  la_int64_t offset = 0;
+  while (status == ARCHIVE_OK && size == 0)
+    status = archive_read_data_block(others_.get(), &data, &size, &offset);
+  if (status == ARCHIVE_OK) return {static_cast<const char*>(data), size};
+  if (status != ARCHIVE_EOF && !failure_) {
+    const char* const why = archive_error_string(others_.get());
+    failure_ = std::string("the archive is cut or damaged: ") +
+               (why != nullptr ? why : "it cannot be decompressed");
+  }
+  return {};
+}
+
+}  // namespace meseta

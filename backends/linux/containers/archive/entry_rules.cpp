@@ -1,0 +1,72 @@
+#include "backends/linux/containers/archive/entry_rules.hpp"
+
+#include <unistd.h>
+
+namespace meseta {
+
+namespace {
+
+constexpr mode_t kSetIdBits = S_ISUID | S_ISGID;
+
+// With this file the agent would take the data for those of another volume.
+bool is_adoption(std::string_view path) {
+  return path.substr(0, path.find('/')) == ".meseta-adopt";
+}
+
+bool is_device(const TreeEntry& entry) { return S_ISCHR(entry.mode) || S_ISBLK(entry.mode); }
+
+// `draft` and `copy` are there while the files of an image are copied (init/folder_copy.hpp).
+bool has_form_of_folders(const TreeEntry& entry) {
+  const std::vector<std::string> names = names_of_path(entry.path);
+  if (names.size() <= 2 && !entry.is_folder()) return false;
+  if (!names.empty() && names[0].starts_with('.')) return false;
+  return names.size() < 2 || names[1] == "data" || names[1] == "draft" || names[1] == "copy";
+}
+
+// Others, such as `com.apple.quarantine`, cannot be stored and mean nothing here.
+bool is_of_linux(std::string_view attribute) {
+  const std::string_view space = attribute.substr(0, attribute.find('.'));
+  return space == "user" || space == "system" || space == "security" || space == "trusted";
+}
+
+}  // namespace
+
+bool EntryRules::fit(TreeEntry& entry) const {
+  if (S_ISSOCK(entry.mode) || is_device(entry) || is_adoption(entry.path)) return false;
+  if (is_move) return true;
+  if (!entry.is_folder()) entry.mode &= ~kSetIdBits;
+  std::erase_if(entry.attributes, [](const auto& one) { return !is_owners_attribute(one.first); });
+  return !has_folders || has_form_of_folders(entry);
+}
+
+Result<bool> EntryRules::check(TreeEntry& entry) const {
+  if (S_ISSOCK(entry.mode) || is_adoption(entry.path)) return false;
+  if (is_device(entry)) return refuse_at(entry.path, "a device is not allowed");
+  if (entry.path.empty() && !entry.is_folder()) return refuse_at(entry.path, "expected a folder");
+  if (is_move) return true;
+  if (has_folders && !has_form_of_folders(entry)) {
+    return refuse_at(entry.path,
+                     "the volume has folders; expected only NAME/data/..., where NAME and data are "
+                     "folders and NAME does not begin with a dot");
+  }
+  if (is_agents(entry.path)) {
+    entry.mode = S_IFDIR | 0755;
+    entry.uid = geteuid();
+    entry.gid = getegid();
+    entry.attributes.clear();
+  }
+  if (!entry.is_folder() && (entry.mode & kSetIdBits) != 0)
+    return refuse_at(entry.path, "a setuid or setgid file is not allowed");
+  std::erase_if(entry.attributes, [](const auto& one) { return !is_of_linux(one.first); });
+  for (const auto& [name, value] : entry.attributes) {
+    if (!is_owners_attribute(name))
+      return refuse_at(entry.path, "the attribute " + name + " is not allowed");
+  }
+  return true;
+}
+
+bool EntryRules::is_agents(std::string_view path) const {
+  return !is_move && has_folders && path.find('/') == std::string_view::npos;
+}
+
+}  // namespace meseta

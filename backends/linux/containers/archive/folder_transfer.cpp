@@ -1,0 +1,112 @@
+#include "backends/linux/containers/archive/folder_transfer.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include <cerrno>
+
+#include "backends/linux/containers/archive/confinement.hpp"
+#include "backends/linux/containers/archive/tar_reader.hpp"
+#include "backends/linux/containers/archive/tar_writer.hpp"
+#include "backends/linux/containers/archive/tree_digest.hpp"
+#include "backends/linux/containers/archive/tree_reader.hpp"
+#include "backends/linux/containers/archive/tree_writer.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+Result<void> make_empty(int top) {
+  struct statx about {};
+  if (statx(top, "", AT_EMPTY_PATH, STATX_MODE, &about) != 0) return refuse_by_errno("", "read it");
+  if ((about.stx_mode & S_IRWXU) != S_IRWXU) fchmod(top, about.stx_mode | S_IRWXU);
+  if (fchdir(top) != 0) return refuse_by_errno("", "enter it");
+  const bool is_disk = (about.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
+  Result<void> emptied;
+  const auto remove = [&](const std::string& path) {
+    errno = remove_tree(path);
+    if (errno != 0) emptied = refuse_by_errno(path, "remove it");
+  };
+  for_each_entry(".", [&](const std::string& path) {
+    struct stat found {};
+    const bool stays = is_disk && path.substr(2) == kLostAndFoundName &&
+                       lstat(path.c_str(), &found) == 0 && S_ISDIR(found.st_mode);
+    stays ? for_each_entry(path, remove) : remove(path);
+  });
+  return emptied;
+}
+
+Result<void> add_data_to(TreeDigest& digest, const FileData& data) {
+  return data.read([&](std::uint64_t offset, std::string_view part) {
+    digest.add(offset, part);
+    return Result<void>();
+  });
+}
+
+Result<void> verify(int top, const EntryRules& rules, const std::string& seal) {
+  TreeDigest digest;
+  const auto found = [&](const TreeEntry& entry, const FileData& data) {
+    digest.add(entry);
+    return add_data_to(digest, data);
+  };
+  TRY(read_tree(top, {.rules = rules, .from_disk = true, .found = found}));
+  if (digest.matches(seal, geteuid() == 0)) return {};
+  return refuse("the verification has failed: the disk does not have what the sender has read");
+}
+
+}  // namespace
+
+Result<void> FolderTransfer::pack() const {
+  Descriptor top(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (top.get() < 0) return refuse_by_errno(folder, "open it");
+  if (is_live) top = without_devices(std::move(top));
+  confine_to(top.get(), rules.is_move);
+  TarWriter writer(!rules.is_move);
+  TreeDigest digest;
+  const auto found = [&](const TreeEntry& entry, const FileData& data) -> Result<void> {
+    TRY(writer.begin(entry, data));
+    if (rules.is_move) digest.add(entry);
+    return data.read([&](std::uint64_t offset, std::string_view part) {
+      if (rules.is_move) digest.add(offset, part);
+      return writer.write(part);
+    });
+  };
+  TRY(read_tree(top.get(), {.rules = rules, .is_live = is_live, .found = found}));
+  return writer.finish(rules.is_move ? digest.seal() : "");
+}
+
+Result<void> FolderTransfer::unpack() const {
+  const Descriptor top(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (top.get() < 0) return refuse_by_errno(folder, "open it");
+  if (flock(top.get(), LOCK_EX) != 0) return refuse_by_errno(folder, "lock it");
+  TRY(make_empty(top.get()));
+  TarReader reader(rules.is_move, rules.is_move ? KnownNames() : KnownNames::of_this_machine());
+  if (!rules.is_move) limit_memory();
+  confine_to(top.get(), rules.is_move);
+  TreeWriter writer(bytes_max);
+  TRY(writer.begin(top.get()));
+  const TreeWriter::ReadData read = [&](const FileData::Take& take) {
+    return reader.read_data(take);
+  };
+  std::optional<TreeEntry> entry;
+  if (rules.is_agents(""))  // The archive need not name it.
+    entry = {.mode = S_IFDIR, .modified = {0, UTIME_OMIT}, .accessed = {0, UTIME_OMIT}};
+  do {
+    if (entry) {
+      const auto wanted = rules.check(*entry);
+      TRY(wanted);
+      TRY(*wanted ? writer.add(*std::move(entry), read) : writer.skip(*entry, read));
+    }
+    auto next = reader.next();
+    TRY(next);
+    entry = *std::move(next);
+  } while (entry);
+  const auto seal = reader.finish();
+  TRY(seal);
+  TRY(writer.finish());
+  return rules.is_move ? verify(top.get(), rules, *seal) : Result<void>();
+}
+
+}  // namespace meseta

@@ -1,0 +1,88 @@
+// meseta-archive writes the folder of a volume to stdout as a tar, or fills it from stdin.
+//
+//     meseta-archive pack   [--move | --live] [--folders] [--parent PID] FOLDER
+//     meseta-archive unpack [--move] [--folders] [--bytes-max N] [--parent PID] FOLDER
+//
+// It ends with the thread that has started it, which belongs to the process PID. With status 1 the
+// reason is one line on stderr. Status 2: the arguments are wrong.
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <charconv>
+#include <csignal>
+#include <cstdio>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "backends/linux/containers/archive/folder_transfer.hpp"
+
+namespace meseta {
+
+namespace {
+
+struct TransferArguments {
+  bool packs = false;
+  FolderTransfer transfer;
+  pid_t parent = 0;
+};
+
+template <class Number>
+bool read_number(std::string_view text, Number& number) {
+  const auto [end, error] = std::from_chars(text.begin(), text.end(), number);
+  return error == std::errc() && end == text.end();
+}
+
+std::optional<TransferArguments> read_arguments(const std::vector<std::string_view>& words) {
+  if (words.size() < 2 || (words[0] != "pack" && words[0] != "unpack")) return std::nullopt;
+  TransferArguments given;
+  given.packs = words[0] == "pack";
+  FolderTransfer& transfer = given.transfer;
+  transfer.folder = words.back();
+  for (std::size_t i = 1; i + 1 < words.size(); ++i) {
+    const bool has_value = i + 2 < words.size();
+    if (words[i] == "--move") {
+      transfer.rules.is_move = true;
+    } else if (words[i] == "--folders") {
+      transfer.rules.has_folders = true;
+    } else if (words[i] == "--live" && given.packs) {
+      transfer.is_live = true;
+    } else if (words[i] == "--bytes-max" && has_value && !given.packs) {
+      if (!read_number(words[++i], transfer.bytes_max)) return std::nullopt;
+    } else if (words[i] != "--parent" || !has_value || !read_number(words[++i], given.parent)) {
+      return std::nullopt;
+    }
+  }
+  if (transfer.is_live && transfer.rules.is_move) return std::nullopt;
+  return given;
+}
+
+void prepare_process() {
+  closefrom(STDERR_FILENO + 1);
+  umask(077);
+  std::signal(SIGXFSZ, SIG_IGN);  // Then it is an error with the name of the file.
+  if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0) {
+    files.rlim_cur = files.rlim_max;
+    setrlimit(RLIMIT_NOFILE, &files);
+  }
+}
+
+}  // namespace
+
+}  // namespace meseta
+
+int main(int count, char** words) {
+  const auto given = meseta::read_arguments({words + 1, words + count});
+  if (!given) {
+    std::fputs("meseta-archive is started by an agent; use `meseta data`\n", stderr);
+    return 2;
+  }
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (given->parent != 0 && getppid() != given->parent) return 1;  // It has ended already.
+  meseta::prepare_process();
+  const auto done = given->packs ? given->transfer.pack() : given->transfer.unpack();
+  if (!done) std::fprintf(stderr, "%s\n", done.error().message.c_str());
+  _exit(done ? 0 : 1);  // The checks of sanitizers at the exit need /proc.
+}

@@ -1,0 +1,79 @@
+#include "backends/linux/containers/archive/tree_digest.hpp"
+
+#include <endian.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <cstring>
+
+namespace meseta {
+
+namespace {
+
+void fold_text(Digest& digest, std::string_view text) {
+  digest.fold_bytes(text.data(), text.size());
+}
+
+bool has_only_zeros(std::string_view block) {
+  static constexpr std::array<char, kTreeBlockBytes> kZeros{};
+  return std::memcmp(block.data(), kZeros.data(), block.size()) == 0;
+}
+
+// The lanes do not wait for each other, which is several times faster than one digest. As in
+// Digest, each step is a bijection, so it loses no difference.
+void fold_block(Digest& digest, std::string_view block) {
+  std::array<std::uint64_t, 8> lanes{1, 2, 3, 4, 5, 6, 7, 8};
+  const char* at = block.data();
+  for (std::size_t rounds = block.size() / sizeof lanes; rounds > 0; --rounds) {
+    for (std::uint64_t& lane : lanes) {
+      std::uint64_t word = 0;
+      std::memcpy(&word, at, sizeof word);
+      at += sizeof word;
+      lane = std::rotl((lane ^ le64toh(word)) * 0x9e3779b97f4a7c15U, 31);
+    }
+  }
+  for (const std::uint64_t lane : lanes) digest.fold(lane);
+  digest.fold_bytes(at, block.size() % sizeof lanes);
+}
+
+}  // namespace
+
+void TreeDigest::add(const TreeEntry& entry) {
+  if (entry.path == kLostAndFoundName && entry.is_folder()) return;  // One side alone may have it.
+  fold_text(common_, entry.path);
+  fold_text(common_, entry.target);
+  common_.fold(entry.is_hard_link ? 0 : entry.mode);
+  if (entry.is_hard_link) return;
+  common_.fold(entry.size);
+  // Some disks store no other times.
+  common_.fold(static_cast<std::uint64_t>(std::clamp<time_t>(entry.modified.tv_sec, 0, INT32_MAX)));
+  of_root_.fold(entry.uid);
+  of_root_.fold(entry.gid);
+  for (const auto& [name, value] : entry.attributes) {
+    if (name == "security.selinux") continue;
+    Digest& digest = is_owners_attribute(name) ? common_ : of_root_;
+    fold_text(digest, name);
+    fold_text(digest, value);
+  }
+}
+
+void TreeDigest::add(std::uint64_t offset, std::string_view data) {
+  for (std::size_t at = 0; at < data.size(); at += kTreeBlockBytes) {
+    const std::string_view block = data.substr(at, kTreeBlockBytes);
+    if (has_only_zeros(block)) continue;
+    common_.fold(offset + at);
+    fold_block(common_, block);
+  }
+}
+
+std::string TreeDigest::seal() const {
+  return std::string(kSealStart) + common_.hex() + " " + of_root_.hex() + "\n";
+}
+
+bool TreeDigest::matches(std::string_view seal, bool as_root) const {
+  const std::size_t compared = as_root ? kSealBytes : kSealStart.size() + 32;
+  return seal.substr(0, compared) == this->seal().substr(0, compared);
+}
+
+}  // namespace meseta

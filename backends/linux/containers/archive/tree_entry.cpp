@@ -1,0 +1,43 @@
+#include "backends/linux/containers/archive/tree_entry.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+
+#include "backends/linux/containers/fetch/shown_text.hpp"
+
+namespace meseta {
+
+std::vector<std::string> names_of_path(std::string_view path) {
+  std::vector<std::string> names;
+  // One more than is allowed is enough to refuse the path.
+  while (!path.empty() && names.size() <= kTreeDepthMax) {
+    const std::string_view name = path.substr(0, path.find('/'));
+    if (!name.empty() && name != ".") names.emplace_back(name);
+    path.remove_prefix(std::min(name.size() + 1, path.size()));
+  }
+  return names;
+}
+
+bool is_access_list(std::string_view attribute) {
+  return attribute == kAccessListName || attribute == kDefaultListName;
+}
+
+bool is_owners_attribute(std::string_view attribute) {
+  return attribute.starts_with("user.") || is_access_list(attribute);
+}
+
+tl::unexpected<Refusal> refuse_at(std::string_view path, std::string_view why) {
+  constexpr std::size_t kShownMax = 300;
+  return refuse("'" + shown_line(path.empty() ? "." : path, kShownMax) +
+                "': " + shown_line(why, kShownMax));
+}
+
+tl::unexpected<Refusal> refuse_by_errno(std::string_view path, const char* action) {
+  const int error = errno;
+  auto refusal = refuse_at(path, std::string("cannot ") + action + ": " + strerror(error));
+  if (error != ENOSPC && error != EDQUOT) return refusal;
+  return refuse("the disk is full: " + refusal.value().message);
+}
+
+}  // namespace meseta
