@@ -4,6 +4,7 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <optional>
+#include <utility>
 
 #include "api/record_io.hpp"
 #include "backends/linux/io/net/address.hpp"
@@ -39,8 +40,8 @@ class Records final : public RecordStream {
       connection_->send(host_header(address), request, next != nullptr, done);
     };
     auto asked = connect(address).and_then([&] { return wait_for(send); });
-    if (asked && next) asked = send_parts(next);
-    if (asked) asked = wait_for([&](const Done& done) { connection_->read_head(done); });
+    const auto read_head = [&](const Done& done) { connection_->read_head(done); };
+    if (asked) asked = next ? send_until_answered(next) : wait_for(read_head);
     if (asked) head_ = connection_->head();
     return asked;
   }
@@ -63,6 +64,17 @@ class Records final : public RecordStream {
     while (connection_->body().size() < kRecordMax && read_some()) continue;
     return std::move(connection_->body());
   }
+  Result<void> pass_on(const HttpClient::TakePart& take) {
+    while (!whole()) {
+      if (const auto read = read_some(); !read) {
+        return refuse(address_ + ": the connection was lost before the end of the answer: " +
+                      read.error().message);
+      }
+      const std::string part = std::exchange(connection_->body(), {});
+      if (!part.empty()) TRY(take(part));
+    }
+    return {};
+  }
   void read_body() { head_.body = rest(); }
   [[nodiscard]] bool whole() const override { return connection_->whole(); }
 
@@ -79,14 +91,22 @@ class Records final : public RecordStream {
     return ready.value_or(refuse("timed out"));
   }
 
-  Result<void> send_parts(const HttpClient::NextPart& next) {
+  // It reads meanwhile: a server that has refused the request may not read the rest, or may close.
+  Result<void> send_until_answered(const HttpClient::NextPart& next) {
     boost::system::error_code ignored;  // A socket file has no delay.
     connection_->socket()->native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-    for (;;) {
+    connection_->socket()->probe_peer();
+    connection_->read_head([this](const Result<void>& head) { answered_ = head; });
+    io_.restart();
+    for (bool more = true; more && !answered_;) {
       const std::string part = next();
-      auto sent = wait_for([&](const Done& done) { connection_->send_chunk(part, done); });
-      if (!sent || part.empty()) return sent;
+      sent_.reset();
+      connection_->send_chunk(part, [this](const Result<void>& sent) { sent_ = sent.has_value(); });
+      while (!sent_ && !answered_) io_.run_one();
+      more = !part.empty() && sent_.value_or(false);
     }
+    while (!answered_) io_.run_one();
+    return *answered_;
   }
 
   Result<void> read_some() {
@@ -131,6 +151,9 @@ class Records final : public RecordStream {
   HttpClient::IsReplaced is_replaced_;
   std::string address_;
   HttpResponse head_;
+  // Of an upload. A write can still be under way after the answer.
+  std::optional<bool> sent_;
+  std::optional<Result<void>> answered_;
 };
 
 // The answer of the server at `address`, or of the one that it redirects to.
@@ -198,6 +221,19 @@ Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPa
   HttpResponse response = answer.head();
   response.body = answer.rest();
   return response;
+}
+
+Result<HttpResponse> HttpClient::download(const HttpRequest& request, const TakePart& take) const {
+  const auto asked = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
+  TRY(asked);
+  Records& answer = **asked;
+  answer.set_timeout(timeouts_.record);
+  if (answer.head().status == 200) {
+    TRY(answer.pass_on(take));
+  } else {
+    answer.read_body();
+  }
+  return answer.head();
 }
 
 Result<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {

@@ -69,9 +69,15 @@ class HttpClient {
   // With any status but 200 an error, which is the body of the response.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request) const;
   // Sends a body in parts, until `next` returns an empty one. The server can take any time to read
-  // them. Only the first address is tried, and redirects are not followed.
+  // them. Only the first address is tried, and redirects are not followed. An answer that comes
+  // before the end of the body ends the sending, and is the result.
   using NextPart = std::function<std::string()>;
   [[nodiscard]] Result<HttpResponse> upload(const HttpRequest& request, const NextPart& next) const;
+  // With status 200 `take` gets the body in parts, and the response has none. It is an error if the
+  // body is not whole, or if `take` refuses a part. With another status the response has the body.
+  using TakePart = std::function<Result<void>(const std::string& part)>;
+  [[nodiscard]] Result<HttpResponse> download(const HttpRequest& request,
+                                              const TakePart& take) const;
 
  private:
   std::vector<std::string> addresses_;

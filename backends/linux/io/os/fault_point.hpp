@@ -35,6 +35,12 @@ inline constexpr const char* kMountFaultPoints[]{
     "unmount: noted", "unmount: detached", "unmount: done",
 };
 
+// Those of a copy of a volume (containers/volumes/archive_streams.hpp), on its two sides.
+inline constexpr const char* kArchiveFaultPoints[]{
+    "send: process started", "send: part sent",      "send: all sent",  "unpack: process started",
+    "unpack: part received", "unpack: all received", "unpack: durable",
+};
+
 // Marks the place of a fault point.
 void fault_point(std::string_view name);
 

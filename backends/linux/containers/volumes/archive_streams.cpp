@@ -1,0 +1,265 @@
+#include "backends/linux/containers/volumes/archive_streams.hpp"
+
+#include <utility>
+
+#include "backends/linux/containers/volumes/archive_process.hpp"
+#include "backends/linux/io/net/async_download.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+
+namespace meseta {
+
+namespace {
+
+// What the three streams share: the process, the first failure, and the one call of `done`.
+class ArchiveStream : public ArchiveCopy {
+ public:
+  ArchiveStream(Reactor& reactor, ArchiveTerms terms, ArchiveDone done)
+      : reactor_(reactor), terms_(std::move(terms)), done_(std::move(done)) {}
+
+  [[nodiscard]] std::uint64_t bytes() const final { return bytes_; }
+
+ protected:
+  // The callback does nothing once the copy has failed, is done, or is destroyed.
+  template <class Callback>
+  auto while_going(Callback callback) {
+    return [going = std::weak_ptr(going_), callback](auto&&... values) {
+      if (!going.expired()) callback(std::forward<decltype(values)>(values)...);
+    };
+  }
+
+  void start(ArchiveProcess::Job job) {
+    runs_ = true;
+    process_.emplace(reactor_, terms_, job, [this](const Result<void>& outcome) {
+      runs_ = false;
+      if (!outcome && !failure_) failure_ = {.why = outcome.error().message};
+      failure_ ? finish() : process_succeeded();
+    });
+  }
+
+  void break_off(const std::string& why) {
+    failure_ = {.why = why, .of_network = true};
+    going_ = nullptr;
+    runs_ ? process_->kill() : finish();
+  }
+
+  // The last step of its caller, as `done` may destroy this.
+  void finish() {
+    going_ = nullptr;
+    process_.reset();
+    end_connection(failure_);
+    std::exchange(done_, nullptr)(std::move(failure_));
+  }
+
+  virtual void process_succeeded() = 0;
+  virtual void end_connection(const std::optional<ArchiveFailure>& failure) = 0;
+
+  Reactor& reactor_;
+  ArchiveTerms terms_;
+  std::optional<ArchiveProcess> process_;
+  bool runs_ = false;
+  std::uint64_t bytes_ = 0;
+
+ private:
+  ArchiveDone done_;
+  std::optional<ArchiveFailure> failure_;
+  std::shared_ptr<bool> going_ = std::make_shared<bool>();
+};
+
+class ArchiveSending final : public ArchiveStream {
+ public:
+  ArchiveSending(Reactor& reactor, ArchiveTerms terms, std::shared_ptr<HttpExchange> exchange,
+                 ArchiveDone done)
+      : ArchiveStream(reactor, std::move(terms), std::move(done)), exchange_(std::move(exchange)) {
+    start(ArchiveProcess::Job::Pack);
+    fault_point("send: process started");
+    send_next();
+    watch();
+  }
+  ~ArchiveSending() override { end_connection(ArchiveFailure{.why = "The copy was stopped"}); }
+
+ private:
+  static constexpr int kLooksAtSilence = 4;
+
+  void send_next() {
+    process_->read([this](std::optional<std::string> part) {
+      if (!part) {
+        all_sent_ = true;
+        if (!runs_) process_succeeded();
+        return;
+      }
+      if (!stream_) begin_answer();
+      bytes_ += part->size();
+      stream_->write(*std::move(part));
+      silent_looks_ = 0;
+      stream_->when_sent(while_going([this] {
+        silent_looks_.reset();
+        fault_point("send: part sent");
+        send_next();
+      }));
+    });
+  }
+
+  // It waits for the first bytes, so that an early failure has a status and a reason.
+  void begin_answer() {
+    stream_ = std::exchange(exchange_, nullptr)
+                  ->stream({.headers = {{"Content-Type", "application/x-tar"}}});
+    stream_->on_closed(while_going([this] { break_off("the receiver has disconnected"); }));
+  }
+
+  // It counts looks and not time, so a pause of this process is not taken for one of the peer.
+  void watch() {
+    reactor_.after(Duration{terms_.silence_max.ns / kLooksAtSilence}, while_going([this] {
+                     if (silent_looks_ && ++*silent_looks_ > kLooksAtSilence)
+                       return break_off("the receiver takes no more data: timed out");
+                     watch();
+                   }));
+  }
+
+  void process_succeeded() override {
+    if (!all_sent_) return;
+    fault_point("send: all sent");
+    finish();
+  }
+
+  void end_connection(const std::optional<ArchiveFailure>& failure) override {
+    if (const auto stream = std::exchange(stream_, nullptr))
+      failure ? stream->cut() : stream->close();
+    if (const auto exchange = std::exchange(exchange_, nullptr))
+      exchange->answer(refused(500, failure ? failure->why : "The archive is empty"));
+  }
+
+  std::shared_ptr<HttpExchange> exchange_;  // Until the stream begins.
+  std::shared_ptr<HttpStream> stream_;
+  std::optional<int> silent_looks_;  // While a part waits for the peer.
+  bool all_sent_ = false;
+};
+
+// It waits for the peer only between two parts. So a slow disk, the sync and the verification are
+// never taken for silence.
+class ArchiveUnpacking : public ArchiveStream {
+ public:
+  using ArchiveStream::ArchiveStream;
+
+ protected:
+  void begin_unpacking() {
+    start(ArchiveProcess::Job::Unpack);
+    fault_point("unpack: process started");
+  }
+
+  void unpack(std::string part, bool is_last) {
+    bytes_ += part.size();
+    process_->write(std::move(part), [this, is_last] {
+      fault_point("unpack: part received");
+      if (!is_last) return receive_next();
+      process_->end_input();
+      fault_point("unpack: all received");
+    });
+  }
+
+  virtual void receive_next() = 0;
+
+ private:
+  void process_succeeded() final {
+    fault_point("unpack: durable");
+    finish();
+  }
+};
+
+class ArchiveReceiving final : public ArchiveUnpacking {
+ public:
+  ArchiveReceiving(Reactor& reactor, ArchiveTerms terms, std::shared_ptr<HttpExchange> exchange,
+                   ArchiveDone done)
+      : ArchiveUnpacking(reactor, std::move(terms), std::move(done)),
+        exchange_(std::move(exchange)) {
+    begin_unpacking();
+    reactor.post(while_going([this] { receive_next(); }));
+  }
+  ~ArchiveReceiving() override {
+    if (exchange_) exchange_->answer(refused(503, "The copy was stopped"));
+  }
+
+ private:
+  void receive_next() override {
+    exchange_->receive(
+        terms_.silence_max, while_going([this](const std::string& text, HttpPart part) {
+          if (part == HttpPart::Broken)
+            return break_off("the archive is cut: the sender has disconnected or is silent");
+          unpack(text, part == HttpPart::Last);
+        }));
+  }
+
+  void end_connection(const std::optional<ArchiveFailure>& failure) override {
+    std::exchange(exchange_, nullptr)
+        ->answer(failure ? refused(400, failure->why) : HttpResponse());
+  }
+
+  std::shared_ptr<HttpExchange> exchange_;
+};
+
+class ArchiveFetching final : public ArchiveUnpacking {
+ public:
+  ArchiveFetching(Reactor& reactor, ArchiveTerms terms, const std::string& address,
+                  const std::string& target, const Caller& caller, ArchiveDone done)
+      : ArchiveUnpacking(reactor, std::move(terms), std::move(done)),
+        address_(address),
+        download_(std::in_place, reactor, caller, terms_.silence_max) {
+    download_->begin(address, target, [this](const Result<unsigned>& status) {
+      if (!status) return break_off(address_ + ": " + status.error().message);
+      if (*status != 200) return read_refusal(*status, "");
+      begin_unpacking();
+      receive_next();
+    });
+  }
+
+ private:
+  static constexpr std::size_t kRefusalBytesMax = 2'000;
+
+  void read_refusal(unsigned status, const std::string& begun) {
+    download_->read([this, status, begun](const Result<std::string>& part) {
+      std::string text = (begun + part.value_or("")).substr(0, kRefusalBytesMax);
+      if (part && !download_->whole() && text.size() < kRefusalBytesMax)
+        return read_refusal(status, text);
+      while (text.ends_with('\n')) text.pop_back();
+      break_off(text.empty() ? address_ + ": status " + std::to_string(status) : text);
+    });
+  }
+
+  void receive_next() override {
+    download_->read([this](Result<std::string> part) {
+      if (!part) return break_off(address_ + ": " + part.error().message);
+      unpack(*std::move(part), download_->whole());
+    });
+  }
+
+  void end_connection(const std::optional<ArchiveFailure>& /*failure*/) override {
+    download_.reset();
+  }
+
+  std::string address_;
+  std::optional<AsyncDownload> download_;
+};
+
+}  // namespace
+
+std::unique_ptr<ArchiveCopy> send_archive(Reactor& reactor, ArchiveTerms terms,
+                                          std::shared_ptr<HttpExchange> exchange,
+                                          ArchiveDone done) {
+  return std::make_unique<ArchiveSending>(reactor, std::move(terms), std::move(exchange),
+                                          std::move(done));
+}
+
+std::unique_ptr<ArchiveCopy> receive_archive(Reactor& reactor, ArchiveTerms terms,
+                                             std::shared_ptr<HttpExchange> exchange,
+                                             ArchiveDone done) {
+  return std::make_unique<ArchiveReceiving>(reactor, std::move(terms), std::move(exchange),
+                                            std::move(done));
+}
+
+std::unique_ptr<ArchiveCopy> fetch_archive(Reactor& reactor, ArchiveTerms terms,
+                                           const std::string& address, const std::string& target,
+                                           const Caller& caller, ArchiveDone done) {
+  return std::make_unique<ArchiveFetching>(reactor, std::move(terms), address, target, caller,
+                                           std::move(done));
+}
+
+}  // namespace meseta

@@ -1,0 +1,53 @@
+#include "backends/linux/io/net/async_download.hpp"
+
+#include <utility>
+
+#include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/client_connection.hpp"
+
+namespace meseta {
+
+AsyncDownload::AsyncDownload(Reactor& reactor, const Caller& caller, Duration silence_max)
+    : reactor_(reactor),
+      silence_max_(silence_max),
+      connection_(std::make_shared<ClientConnection>(reactor.io(), caller)) {}
+
+AsyncDownload::~AsyncDownload() {
+  *wanted_ = false;
+  connection_->socket()->cut();
+}
+
+void AsyncDownload::begin(const std::string& address, const std::string& target,
+                          std::function<void(Result<unsigned>)> answered) {
+  const auto finish = [connection = connection_, wanted = wanted_,
+                       answered = std::move(answered)](const Result<void>& head) {
+    if (!*wanted) return;
+    connection->socket()->expires_never();
+    answered(head.map([&] { return connection->status(); }));
+  };
+  const HttpRequest request{.method = "GET", .path = target, .headers = {{"Connection", "close"}}};
+  connection_->socket()->expires_after(silence_max_);
+  connection_->socket()->connect(address, [this, connection = connection_, wanted = wanted_,
+                                           address, request, finish](const Result<void>& ready) {
+    if (!*wanted) return connection->socket()->cut();
+    if (!ready) return finish(ready);
+    connection->socket()->expires_after(silence_max_);
+    connection->ask(host_header(address), request, finish);
+  });
+}
+
+void AsyncDownload::read(std::function<void(Result<std::string>)> done) {
+  auto finish = [connection = connection_, wanted = wanted_,
+                 done = std::move(done)](const Result<void>& got) {
+    if (!*wanted) return;
+    connection->socket()->expires_never();
+    done(got.map([&] { return std::exchange(connection->body(), {}); }));
+  };
+  if (whole()) return reactor_.post([finish] { finish({}); });
+  connection_->socket()->expires_after(silence_max_);
+  connection_->read_body(1, std::move(finish));
+}
+
+bool AsyncDownload::whole() const { return connection_->whole(); }
+
+}  // namespace meseta
