@@ -437,7 +437,8 @@ class Processes(Case):
         held = os.open(self.copy, os.O_RDONLY)
         fcntl.flock(held, fcntl.LOCK_EX)
         later = self.start(ARCHIVE, "unpack", self.copy)
-        wait_until(lambda: not (self.copy / "first").exists() or f"-> FLOCK  ADVISORY  WRITE {later.pid} " in Path("/proc/locks").read_text())
+        waits = f"-> FLOCK  ADVISORY  WRITE {later.pid} "
+        wait_until(lambda: not (self.copy / "first").exists() or waits in Path("/proc/locks").read_text())
         self.assertEqual(os.listdir(self.copy), ["first"])
         os.close(held)
         wait_until(lambda: os.readlink(f"/proc/{later.pid}/root") == str(self.copy))
