@@ -243,7 +243,7 @@ Result<void> TreeWriter::fill(int file, const TreeEntry& entry, const ReadData& 
   const auto blocks_to = [](std::uint64_t at) {
     return (at + kTreeBlockBytes - 1) / kTreeBlockBytes;
   };
-  TRY(read([&](std::uint64_t offset, std::string_view part) -> Result<void> {
+  const auto take = [&](std::uint64_t offset, std::string_view part) -> Result<void> {
     if (offset < end || offset + part.size() > entry.size)
       return refuse_at(path_, "the archive is damaged: the map of its holes is invalid");
     const std::uint64_t first = std::max(blocks_to(end), offset / kTreeBlockBytes);
@@ -260,7 +260,8 @@ Result<void> TreeWriter::fill(int file, const TreeEntry& entry, const ReadData& 
       flushed = whole;
     }
     return {};
-  }));
+  };
+  TRY(read(take));
   if (end < entry.size && ftruncate(file, static_cast<off_t>(entry.size)) != 0)
     return refuse_by_errno(path_, "set its size");
   return {};
