@@ -4,6 +4,7 @@
 
 #include "backends/linux/io/os/percent.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/drain_data.hpp"
 #include "cli/linux/cluster/drain_effects.hpp"
 #include "cli/linux/cluster/drain_progress.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
@@ -78,6 +79,17 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
     return refuse("--max-grace-period could take " + effects.guarded() +
                   " below its at_least; leave it out, or add --force");
   }
+  if (flags.has("move-data")) {
+    // Before the drain, so that an instance whose move fails can start again.
+    const auto failure = move_data_away(master, agent->hostname);
+    TRY(failure);
+    if (!failure->empty()) {
+      complain(without_controls(*failure + "; the agent is not drained"));
+      return Missed;
+    }
+  } else {
+    name_instances_that_stay_down(master, agent->hostname);
+  }
   // For a master, a drain with a bound is a forced one.
   if (flags.has("max-grace-period") || flags.has("force")) {
     fields.emplace_back("max_grace_period",
@@ -131,6 +143,9 @@ std::vector<Command> drain_commands() {
                       .range = "0s to 7d",
                       .standard = "the grace period of each task"},
                      {.name = "force", .help = "Also take services below their at_least."},
+                     {.name = "move-data",
+                      .help = "First move the data of services to other agents, as `meseta data "
+                              "move` does. Neither --detach nor --timeout counts for that."},
                      {.name = "mark-gone",
                       .help = "Remove the agent when it is drained. This cannot be undone."},
                      {.name = "detach", .help = "Do not wait."},

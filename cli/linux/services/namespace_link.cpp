@@ -21,8 +21,9 @@ namespace meseta::cli {
 namespace {
 
 // In the order of Change::Kind.
-constexpr std::array kChangeRoutes{"up",      "scale",       "restart",     "rollback", "down",
-                                   "promote", "delete-data", "forget-data", "resume",   "resume"};
+constexpr std::array kChangeRoutes{"up",        "scale",       "restart",     "rollback", "down",
+                                   "promote",   "delete-data", "forget-data", "resume",   "resume",
+                                   "move-data", "import-data", "export-data"};
 constexpr std::chrono::milliseconds kWatchPause{25};
 constexpr std::chrono::microseconds kWatchPausePerService{200};  // Each answer has all of them.
 
@@ -51,6 +52,10 @@ void write_asked_subjects(const services::Change& change, JsonWriter& json) {
       json.key("instances").number(subject.instances);
     if (subject.version != 0) json.key("version").number(subject.version);
     if (subject.index) json.key("index").number(*subject.index);
+    if (!subject.to.empty()) json.key("to").text(subject.to);
+    if (!subject.key.empty()) json.key("key").text(subject.key);
+    if (subject.live) json.key("live").boolean(true);
+    if (subject.old) json.key("old").boolean(true);
     json.close();
   }
   json.close();
@@ -117,6 +122,7 @@ class NamespaceLink final : public SchedulerLink {
   std::string shown() override {
     return "the namespace " + client_.space() + " at " + client_.master().finder()->shown();
   }
+  MasterQuery* masters() override { return &client_.master(); }
 
   Result<ServicesView> look(Detail detail, const std::string& service) override {
     const auto page = client_.get(service, detail == Detail::Brief ? "instances=false" : "");

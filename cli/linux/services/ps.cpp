@@ -128,7 +128,8 @@ Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
   const services::ServiceStatus* const service = views->front().find(flags.argument());
   if (service == nullptr)
     return refuse("the answer of the master lacks '" + flags.argument() + "'");
-  return table == ServiceTable::History ? history_table(*service) : instances_table(*service);
+  return table == ServiceTable::History ? history_table(*service)
+                                        : instances_table(*service) + past_tables(*service);
 }
 
 template <ServiceTable Table>

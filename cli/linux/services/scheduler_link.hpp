@@ -47,6 +47,7 @@ class SchedulerLink {
 
   // For questions, as `the namespace shop at HOST:PORT`.
   [[nodiscard]] virtual std::string shown() = 0;
+  [[nodiscard]] virtual MasterQuery* masters() { return nullptr; }  // Null for a folder.
   // Only `service`, which must exist, or all. A namespace that does not exist has no services.
   [[nodiscard]] virtual Result<ServicesView> look(Detail detail, const std::string& service) = 0;
   // A brief view. Each call but the first waits a moment for news.

@@ -72,7 +72,8 @@ Result<void> confirm_removal_of_all(SchedulerLink& link) {
 
 Result<void> confirm_loss_of_data(const Flags& flags, SchedulerLink& link, ChangeKind kind) {
   const auto index = flags.get("index");
-  const std::string what = (index ? "volume " + *index : "all volumes") + " of " +
+  const std::string what = (flags.has("old") ? "the old copies of " : "") +
+                           (index ? "volume " + *index : "all volumes") + " of " +
                            flags.argument() + " in " + link.shown();
   const bool deletes = kind == ChangeKind::DeleteData;
   if (!can_ask()) {
@@ -133,6 +134,9 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   for (const auto& subject : change->subjects) sought.services.push_back(subject.name);
   const auto link = chosen_scheduler(flags, sought);
   TRY(link);
+  for (auto& subject : change->subjects) subject.old = of_data && flags.has("old");
+  if (of_data && flags.has("old") && (*link)->masters() == nullptr)
+    return refuse("only a namespace has old copies; name one with --namespace");
   if (of_data && !flags.has("yes")) TRY(confirm_loss_of_data(flags, **link, kind));
   if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(**link));
   AskedChange asked{*std::move(change)};
@@ -175,6 +179,7 @@ std::vector<Flag> data_change_flags() {
            .value = "N",
            .help = "Number of the volume, as in `meseta data list`.",
            .standard = "all volumes of the service"},
+          {.name = "old", .help = "Only the old copies that moves and imports have left."},
           {.name = "yes",
            .help = "Do it without a question. Required if this is no terminal.",
            .letter = "y"}};
@@ -237,11 +242,15 @@ std::vector<Command> service_change_commands() {
                       .repeatable = true}}}),
       resume_command(),
       data_command(),
+      data_move_command(),
+      data_export_command(),
+      data_import_command(),
       change_command<ChangeKind::DeleteData>(
           {.command = "data delete",
            .argument = "SERVICE",
            .summary = "Delete the data of a service for good.",
-           .about = "Stop its instances first, with `meseta down` or `meseta scale`.",
+           .about = "Stop its instances first, with `meseta down` or `meseta scale`. With --old "
+                    "they run on.",
            .flags = data_change_flags()}),
       change_command<ChangeKind::ForgetData>(
           {.command = "data forget",

@@ -1,5 +1,6 @@
 #include "cli/linux/services/service_tables.hpp"
 
+#include "text/readable.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta::cli {
@@ -105,6 +106,45 @@ TableRows missed_run_rows(const services::ServiceStatus& job) {
   return rows;
 }
 
+std::string age_cell(Time time) {
+  return readable_age(static_cast<double>(std::max<std::int64_t>(utc_now() - time.ns, 0)) / 1e9) +
+         " ago";
+}
+
+TableRows end_rows(const services::ServiceStatus& service) {
+  constexpr std::size_t kShownMax = 5;  // --json has all.
+  TableRows rows{{"ENDED", "WHEN", "AGENT", "CAUSE"}};
+  const std::vector<services::InstanceEnd>& ends = service.journal.ends;
+  for (auto end = ends.rbegin(); end != ends.rend() && rows.size() <= kShownMax; ++end) {
+    if (!end->failed) continue;
+    const std::string of_run =
+        end->run == 0
+            ? ""
+            : "run " + std::to_string(end->run) +
+                  (service.wanted > 1 ? ", index " + std::to_string(end->index) : "") + ": ";
+    const bool sums_up = rows.size() == 1 && !service.job;
+    rows.insert(rows.begin() + 1,
+                {end->task, age_cell(end->at), end->hostname,
+                 of_run + (sums_up ? service.journal.last_end(0, {utc_now()}) : end->cause)});
+  }
+  return rows;
+}
+
+TableRows event_rows(const services::ServiceStatus& service) {
+  constexpr std::size_t kShownMax = 10;
+  TableRows rows{{"EVENT", "WHEN", "WHAT"}};
+  const std::vector<services::ServiceEvent>& events = service.journal.events;
+  for (auto event = events.rbegin(); event != events.rend() && rows.size() <= kShownMax; ++event) {
+    rows.insert(rows.begin() + 1,
+                {event->kind, age_cell(event->at),
+                 event->text + (event->author.empty() ? "" : " (by " + event->author + ")") +
+                     (event->times > 1 ? " (" + std::to_string(event->times) + " times since " +
+                                             age_cell(event->first) + ")"
+                                       : "")});
+  }
+  return rows;
+}
+
 }  // namespace
 
 std::string services_table(const std::vector<ServicesView>& views, bool name_spaces) {
@@ -126,8 +166,22 @@ std::string instances_table(const services::ServiceStatus& service) {
       rows[i + 1].push_back(index ? std::to_string(*index) : "-");
     }
   }
-  return left_table(std::move(rows)) + further_table(data_rows({.services = {service}})) +
-         further_table(job_run_rows(service)) + further_table(missed_run_rows(service));
+  rows.front().insert(rows.front().end(), {"RESTARTS", "LAST END"});
+  for (std::size_t i = 0; i < service.instances.size(); ++i) {
+    const auto* const count =
+        service.journal.count_of(services::launch_number_of(Text(service.instances[i].task)));
+    const std::string end =
+        count == nullptr ? "" : service.journal.last_end(count->first, {utc_now()});
+    rows[i + 1].insert(rows[i + 1].end(), {std::to_string(count == nullptr ? 0 : count->restarts),
+                                           end.empty() ? "-" : end});
+  }
+  return left_table(std::move(rows));
+}
+
+std::string past_tables(const services::ServiceStatus& service) {
+  return further_table(data_rows({.services = {service}})) + further_table(job_run_rows(service)) +
+         further_table(missed_run_rows(service)) + further_table(end_rows(service)) +
+         further_table(event_rows(service));
 }
 
 std::string history_table(const services::ServiceStatus& service) {

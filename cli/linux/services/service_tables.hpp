@@ -13,8 +13,9 @@ namespace meseta::cli {
 [[nodiscard]] std::string services_table(const std::vector<ServicesView>& views, bool name_spaces);
 // With the unknown ones.
 [[nodiscard]] std::string data_table(const std::vector<ServicesView>& views, bool name_spaces);
-// It is followed by the tables of its volumes and of its runs, if it has any.
 [[nodiscard]] std::string instances_table(const services::ServiceStatus& service);
+// Those of its volumes, runs, failed instances and events, if it has any.
+[[nodiscard]] std::string past_tables(const services::ServiceStatus& service);
 [[nodiscard]] std::string history_table(const services::ServiceStatus& service);
 
 }  // namespace meseta::cli

@@ -8,6 +8,9 @@
 namespace meseta::cli {
 
 Command data_command();
+Command data_export_command();
+Command data_import_command();
+Command data_move_command();
 Command exec_command();
 Command logs_command();
 Command why_command();

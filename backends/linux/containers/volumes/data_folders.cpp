@@ -5,9 +5,9 @@
 #include <system_error>
 
 #include "api/container_labels.hpp"
+#include "backends/linux/containers/volumes/guard_file.hpp"
 #include "backends/linux/containers/volumes/volume_folders.hpp"
 #include "backends/linux/containers/volumes/volume_note.hpp"
-#include "backends/linux/containers/volumes/volume_store.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "services/data_volume.hpp"
@@ -37,10 +37,13 @@ Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerCo
   if (!has_data_folders(volume.id) || !is_data_folder_name(volume.id) ||
       !is_data_folder_name(name) || volume.role.empty())
     return malformed();
-  if (const auto note = VolumeNote::of(container.work, volume)) volume.bytes = note->volume.bytes;
+  auto note = VolumeNote::of(container.work, volume);
+  if (note) volume.bytes = note->volume.bytes;
   for (const PersistentVolume& held : container.persistent) {
     if (held.id == volume.id && held.role == volume.role) volume.bytes = held.bytes;
   }
+  if (note && std::exchange(note->volume.bytes, volume.bytes) != volume.bytes)
+    TRY(note->write(container.work));  // It has grown.
   std::error_code error;
   PlannedVolume place{.role = volume.role,
                       .id = volume.id,
@@ -51,7 +54,7 @@ Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerCo
                       .read_only = label.ends_with(":ro"),
                       .shared = true};
   if (error) return refuse(place.error("this agent does not have it: " + error.message()));
-  TRY(check_volume_is_ready(container.work, volume));
+  TRY(check_volume_is_usable(container.work, volume));
   TRY(make_durable_folder(place.source(), 0755));
   return place;
 }

@@ -55,6 +55,10 @@ std::vector<VolumeNote> VolumeNote::all(const std::string& work) {
   return notes;
 }
 
+std::string VolumeNote::folder(const std::string& work, const PersistentVolume& volume) {
+  return note_folder(work, volume);
+}
+
 Result<void> VolumeNote::write(const std::string& work) const {
   const std::string folder = note_folder(work, volume);
   TRY(make_durable_folder(work + "/volume_notes", 0700));

@@ -3,7 +3,7 @@
 //
 // It tells a folder that is lost from one that was never made. It is not in the volume, whose files
 // all belong to tasks. Its lines are the type of the disk, its percent-encoded root, `identity`,
-// and as decimal numbers `mode` and its bytes at the creation. Earlier agents wrote no bytes.
+// and as decimal numbers `mode` and its bytes. Earlier agents wrote no bytes.
 #pragma once
 
 #include <optional>
@@ -25,6 +25,7 @@ struct VolumeNote {
   [[nodiscard]] static std::optional<VolumeNote> of(const std::string& work,
                                                     const PersistentVolume& volume);
   [[nodiscard]] static std::vector<VolumeNote> all(const std::string& work);
+  [[nodiscard]] static std::string folder(const std::string& work, const PersistentVolume& volume);
 
   [[nodiscard]] Result<void> write(const std::string& work) const;
   void remove(const std::string& work) const;

@@ -15,7 +15,7 @@
 
 #include "backends/linux/containers/common/mounts.hpp"
 #include "backends/linux/containers/volumes/data_folders.hpp"
-#include "backends/linux/containers/volumes/volume_store.hpp"
+#include "backends/linux/containers/volumes/guard_file.hpp"
 #include "backends/linux/io/os/access_list.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/try.hpp"
@@ -120,7 +120,7 @@ Result<PlannedVolume> place_of_volume(const PersistentVolume& volume, const std:
     return refuse(place.error("it has folders; expected a service or a job with data.of"));
   if (place.whole_disk && volume.root.empty())
     return refuse(place.error("its MOUNT disk has no root"));
-  TRY(check_volume_is_ready(work, volume));
+  TRY(check_volume_is_usable(work, volume));
   TRY(check_place_paths(place));
   return place;
 }

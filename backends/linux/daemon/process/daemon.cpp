@@ -18,6 +18,7 @@
 #include "backends/linux/daemon/process/departure.hpp"
 #include "backends/linux/daemon/process/network_link.hpp"
 #include "backends/linux/daemon/process/request_path.hpp"
+#include "backends/linux/daemon/process/volume_transfers.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/secret.hpp"
@@ -310,6 +311,12 @@ Result<void> Daemon::add_agents() {
     TRY(folder);
     pages_.add_agent(*folder, agents_.nodes().back());
     agent_api_.add(agents_.nodes().back(), *agents_.agents().back(), *folder);
+    if (!transfers_) {
+      transfers_ = std::make_unique<VolumeTransfers>(
+          services(), std::filesystem::path(options_.init).replace_filename("meseta-archive"),
+          options_.security.caller.tls);
+    }
+    transfers_->add(agents_.nodes().back(), *agents_.agents().back(), *folder);
     folders.push_back(*folder);
   }
   if (!folders.empty()) {
@@ -376,6 +383,8 @@ void Daemon::authenticate(HttpRequest& head,
   if (const auto refusal = sites_.refusal(head))
     return admit(head, tl::unexpected(*refusal), decided);
   if (const auto message = MessageHead::of(head)) return decided(messenger_->admit(*message, head));
+  if (transfers_ && head.path == VolumeTransfers::kRoute)
+    return decided(transfers_->admission(head));
   head.from_known_page = sites_.knows_page(head);
   if (gate_ != nullptr) {
     const std::string_view path = route_of(head.path);
@@ -434,6 +443,8 @@ HttpServer::Admission Daemon::admission(const HttpRequest& head) {
 }
 
 void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
+  if (transfers_ && request.path == VolumeTransfers::kRoute)
+    return transfers_->handle(request, exchange);
   if (local_master_ && local_master_->redirect(request, exchange)) return;
   const std::string_view path = route_of(request.path);
   if (path == "/api/v1/executor") return agents_.executors().handle(request, exchange);

@@ -35,6 +35,7 @@ namespace meseta {
 
 class HttpMessenger;
 class NetworkLink;
+class VolumeTransfers;
 namespace accounts {
 class AgentGate;
 class Gate;
@@ -111,7 +112,8 @@ class Daemon {
   std::unique_ptr<accounts::AgentGate> agent_gate_;
   accounts::Gate* gate_ = nullptr;  // That, or the one of the master. Null without accounts.
   LocalAgents agents_;
-  std::unique_ptr<NetworkLink> network_link_;  // Null without agents.
+  std::unique_ptr<NetworkLink> network_link_;   // Null without agents.
+  std::unique_ptr<VolumeTransfers> transfers_;  // The same.
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
   Login readers_;

@@ -191,7 +191,8 @@ void LocalMaster::add_namespaces() {
                                 .drain_timeout = options_.services_drain_timeout,
                                 .record_writes = [this] { return services_.store.writes(node_); },
                                 .goes_on = std::bind_front(&LocalMaster::goes_on, this),
-                                .network = *network_});
+                                .network = *network_,
+                                .side = services_.side});
   services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, master_,
                                                      options_.security);
 }

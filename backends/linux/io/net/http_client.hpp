@@ -56,6 +56,7 @@ class HttpClient {
                                              Timeouts timeouts);
 
   [[nodiscard]] const Caller& caller() const { return caller_; }
+  void call_as(Caller caller) { caller_ = std::move(caller); }
   [[nodiscard]] const Timeouts& timeouts() const { return timeouts_; }
 
   // It is asked again and again while a master is silent. True ends the request or the stream.

@@ -21,6 +21,7 @@ void fault_point(std::string_view name) {
   // Tests go through the list, so a name that is missing there would be untested.
   CHECK(std::count(std::begin(kMountFaultPoints), std::end(kMountFaultPoints), name) +
             std::count(std::begin(kArchiveFaultPoints), std::end(kArchiveFaultPoints), name) +
+            std::count(std::begin(kTransferFaultPoints), std::end(kTransferFaultPoints), name) +
             std::count(std::begin(kFaultPoints), std::end(kFaultPoints), name) +
             std::count(std::begin(kVolumeFaultPoints), std::end(kVolumeFaultPoints), name) ==
         1);

@@ -35,6 +35,12 @@ inline constexpr const char* kMountFaultPoints[]{
     "unmount: noted", "unmount: detached", "unmount: done",
 };
 
+// Those of a move, after each change of a guard (services/volume_guard.hpp) and before one.
+inline constexpr const char* kTransferFaultPoints[]{
+    "transfer: sealed",   "transfer: incomplete", "transfer: filled",
+    "transfer: complete", "transfer: retired",    "transfer: open",
+};
+
 // Those of a copy of a volume (containers/volumes/archive_streams.hpp), on its two sides.
 inline constexpr const char* kArchiveFaultPoints[]{
     "send: process started", "send: part sent",      "send: all sent",  "unpack: process started",

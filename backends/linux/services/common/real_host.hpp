@@ -24,6 +24,10 @@ class RealHost final : public services::Host {
     services::AddressPool* address_pool = nullptr;
     std::function<std::string(AgentId)> network_obstacle = {};
     std::function<bool(const services::NetworkEntry&)> is_routed = {};
+    std::function<void(AgentId, const services::DataOrder&)> send_order = {};
+    std::function<std::string(const std::string&, const std::string&,
+                              const std::vector<services::DataVolume>&)>
+        host_of_copy = {};
   };
 
   explicit RealHost(Options options) : options_(std::move(options)) {}
@@ -55,6 +59,14 @@ class RealHost final : public services::Host {
   }
   [[nodiscard]] bool is_routed(const services::NetworkEntry& entry) override {
     return !options_.is_routed || options_.is_routed(entry);
+  }
+  void send(AgentId agent, const services::DataOrder& order) override {
+    if (options_.send_order) options_.send_order(agent, order);
+  }
+  [[nodiscard]] std::string host_of_copy(
+      const std::string& id, const std::string& role,
+      const std::vector<services::DataVolume>& known) const override {
+    return options_.host_of_copy ? options_.host_of_copy(id, role, known) : "";
   }
 
  private:

@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "api/codec/ids.hpp"
+#include "backends/linux/services/master/disk_checks.hpp"
 #include "backends/linux/services/master/dry_run.hpp"
 #include "engine/base/try.hpp"
 #include "engine/master/master.hpp"
@@ -138,6 +139,8 @@ void ChangeRequests::change(const Job& job) {
   if (const auto allowed = access.check(request.change, copy.state); !allowed) {
     return finish(job, refused(403, allowed.error().message));
   }
+  if (const auto fits = check_disks(request.change, copy.state, master_); !fits)
+    return finish(job, refused(400, fits.error().message));
   complete_images(request, copy.state);
   request.facts.author = caller.principal.empty() ? request.user : caller.principal;
   request.facts.at = {utc_now()};

@@ -8,6 +8,7 @@
 #include "backends/linux/services/common/real_host.hpp"
 #include "services/network_entry.hpp"
 #include "services/recovery.hpp"
+#include "services/volume_guard.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {
@@ -86,7 +87,9 @@ void HostedNamespace::run(services::State state) {
             const bool is_routed = views_.is_routed(entry);
             awaits_routes_ = awaits_routes_ || !is_routed;
             return is_routed;
-          }};
+          },
+      .send_order = std::bind_front(&HostedNamespace::send_order, this),
+      .host_of_copy = std::bind_front(&HostedNamespace::host_of_copy, this)};
   policy_ = std::make_unique<services::ServicesPolicy>(std::move(state),
                                                        std::make_shared<RealHost>(std::move(host)),
                                                        std::make_shared<Re2Matchers>());
@@ -102,6 +105,42 @@ std::string HostedNamespace::host_of_volume(const std::string& id, const std::st
       return one->shown.hostname;
   }
   return "";
+}
+
+std::string HostedNamespace::host_of_copy(const std::string& id, const std::string& role,
+                                          const std::vector<services::DataVolume>& known) const {
+  for (const SeenVolume* const one : shared_.cluster.volumes(head_.volume_name)) {
+    if (one->shown.id.starts_with(id + "-") && one->shown.id != id + services::kFoldersSuffix &&
+        one->principal == head_.principal && one->role == role && one->offered &&
+        std::ranges::count(known, one->mark, &services::DataVolume::mark) == 0)
+      return one->shown.hostname;
+  }
+  return "";
+}
+
+// A state that was handed over can name any volume.
+void HostedNamespace::send_order(AgentId agent, const services::DataOrder& order) {
+  constexpr std::size_t kOrdersMax = 10'000;  // They pile up while the registry cannot be written.
+  std::string id = shared_.cluster.id_text(agent);
+  if (id.empty() || !order.mark.starts_with(head_.volume_name + ".") ||
+      orders_.size() == kOrdersMax)
+    return;
+  orders_.push_back({std::move(id), services::data_bytes(order)});
+}
+
+void HostedNamespace::hear(AgentId agent, const services::DataAnswer& answer) {
+  const auto is_it = [&](const services::DataVolume& one) {
+    return one.mark == answer.mark && one.agent == agent;
+  };
+  const auto has_it = [&](const services::Service& one) {
+    return std::ranges::any_of(one.volumes, is_it) || std::ranges::any_of(one.copies, is_it);
+  };
+  if (!answer.mark.starts_with(head_.volume_name + ".") ||
+      std::ranges::none_of(state().services, has_it))
+    return;
+  policy_->hear(answer);
+  touched_ = true;
+  framework_.wake();
 }
 
 // Only services with slots ask for more than the addresses of agents.
@@ -235,6 +274,7 @@ bool HostedNamespace::collect(NamespaceBatch& batch) {
     head_.has_listing_clients = listings_.has_clients || clients_awaited_until_ != Time{};
     entries_.store(head_, state(), renewed_, batch.entries);
     views_.follow(name_, state(), std::exchange(renewed_, false));
+    for (DataMessage& order : std::exchange(orders_, {})) batch.orders.push_back(std::move(order));
   }
   NamespaceView next = frame();
   if (next.listed && std::exchange(holds_back_, false)) framework_.wake();
@@ -256,10 +296,12 @@ void HostedNamespace::end(NamespaceBatch& batch) {
 std::vector<UnknownVolume> HostedNamespace::unknown_volumes() {
   std::set<std::string_view> marks;
   for (const services::Service& service : state().services) {
-    for (const services::DataVolume& volume : service.volumes) {
-      marks.insert(volume.mark);
-      if (volume.phase == services::DataVolume::Phase::Deleting)
-        shared_.cluster.note_leaving(volume.mark, now());
+    for (const auto* const volumes : {&service.volumes, &service.copies}) {
+      for (const services::DataVolume& volume : *volumes) {
+        marks.insert(volume.mark);
+        if (volume.phase == services::DataVolume::Phase::Deleting)
+          shared_.cluster.note_leaving(volume.mark, now());
+      }
     }
   }
   std::vector<UnknownVolume> unknown;

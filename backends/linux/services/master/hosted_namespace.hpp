@@ -46,6 +46,8 @@ class HostedNamespace {
                                            services::ChangeFacts facts);
   void set_listings(ListingProgress progress);
   void hear(const ClusterNews& news);
+  // It counts only if that agent has the volume.
+  void hear(AgentId agent, const services::DataAnswer& answer);
   // An operator has removed its framework. That is `down` for all its services.
   void note_teardown();
   void tick();  // Each second.
@@ -58,6 +60,9 @@ class HostedNamespace {
  private:
   void run(services::State state);
   [[nodiscard]] std::string host_of_volume(const std::string& id, const std::string& role) const;
+  [[nodiscard]] std::string host_of_copy(const std::string& id, const std::string& role,
+                                         const std::vector<services::DataVolume>& known) const;
+  void send_order(AgentId agent, const services::DataOrder& order);
   void tell_agents();
   void subscribe();
   void follow_refusal();
@@ -80,9 +85,10 @@ class HostedNamespace {
   RemoteFramework framework_;
   services::FrameworkSubscription subscription_;  // It has the id and the roles for head_.
   ListingProgress listings_;
-  Time clients_awaited_until_;  // 0: none are.
-  bool holds_back_ = false;     // The policy was told that the listings are not current.
-  bool awaits_routes_ = false;  // The same for the tables of the agents.
+  std::vector<DataMessage> orders_;  // Since collect().
+  Time clients_awaited_until_;       // 0: none are.
+  bool holds_back_ = false;          // The policy was told that the listings are not current.
+  bool awaits_routes_ = false;       // The same for the tables of the agents.
   std::uint64_t agents_revision_ = 0;
   std::uint64_t ips_revision_ = 0;
   std::uint64_t ticks_ = 0;

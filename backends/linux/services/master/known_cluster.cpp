@@ -42,6 +42,13 @@ std::vector<services::KnownAgent> KnownCluster::agents() const {
   return all;
 }
 
+std::string KnownCluster::id_text(AgentId agent) const {
+  for (const auto& [id, known] : agents_) {
+    if (known.id == agent) return id;
+  }
+  return "";
+}
+
 std::string KnownCluster::network_obstacle(AgentId agent) const {
   const auto found = obstacles_.find(agent);
   return found != obstacles_.end() ? found->second

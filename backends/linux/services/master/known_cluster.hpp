@@ -18,6 +18,7 @@ class KnownCluster {
   void note_leaving(const std::string& id, Time now) { leaving_[id] = now; }
 
   [[nodiscard]] std::vector<services::KnownAgent> agents() const;
+  [[nodiscard]] std::string id_text(AgentId agent) const;  // Empty: it is not connected.
   [[nodiscard]] const std::map<AgentId, Text>& ips() const { return ips_; }
   [[nodiscard]] std::uint64_t agents_revision() const { return agents_revision_; }
   // Of frameworks and of volumes.

@@ -6,6 +6,7 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
+#include "backends/linux/daemon/transport/side_messages.hpp"
 #include "backends/linux/services/master/cluster_survey.hpp"
 #include "backends/linux/services/master/local_subscriptions.hpp"
 #include "backends/linux/services/master/master_network.hpp"
@@ -90,6 +91,14 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     if (!thread_) return;
     thread_->post([news = ClusterNews{.network = options_.network.take_news()}](
                       NamespaceScheduler& all) { all.hear(news); });
+  }
+
+  void pass_answer(NodeId from, std::string_view bytes) {
+    const Slot* const agent = options_.master.agents().by_node.find(from);
+    if (!thread_ || agent == nullptr) return;
+    thread_->post(
+        [answer = DataMessage{to_string(options_.master.agents()[*agent].id), std::string(bytes)}](
+            NamespaceScheduler& all) { all.hear(answer); });
   }
 
   void end() {
@@ -178,6 +187,12 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     trouble_.clear();
     batch.views.merge(std::exchange(untroubled_, {}));
     options_.network.follow(batch.views);  // Before the launches, which need their addresses.
+    for (const DataMessage& order : batch.orders) {
+      const Slot slot = options_.master.agents().find(api::agent_id(order.agent));
+      if (slot != kNoSlot)
+        options_.side.to_agent(options_.master.agents()[slot].node, SideMessages::Topic::Data,
+                               order.bytes);
+    }
     for (SubscriptionCall& call : batch.calls) subscriptions_.send(std::move(call));
     for (const std::string& id : batch.teardowns) tear_down(api::framework_id(id), milliseconds(1));
     if (!std::exchange(owner_.ready_, true) || !batch.views.empty()) owner_.publish(batch.views);
@@ -210,6 +225,9 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
 MasterNamespaces::MasterNamespaces(Options options) : options_(std::move(options)) {
   options_.network.on_routed([this] {
     if (tenure_) tenure_->pass_network_news();
+  });
+  options_.side.on_master(SideMessages::Topic::Data, [this](NodeId agent, std::string_view bytes) {
+    if (tenure_) tenure_->pass_answer(agent, bytes);
   });
 }
 

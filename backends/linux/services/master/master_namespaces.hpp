@@ -17,6 +17,7 @@
 namespace meseta {
 
 class MasterNetwork;
+class SideMessages;
 
 class MasterNamespaces final : public ClusterServices {
  public:
@@ -33,6 +34,7 @@ class MasterNamespaces final : public ClusterServices {
     // After each write. If it is false, the master has resigned.
     std::function<bool(bool written)> goes_on;
     MasterNetwork& network;
+    SideMessages& side;
   };
   // It is called in another thread, also after end().
   using Put = std::function<Result<void>(std::span<const EntryChange>)>;

@@ -129,7 +129,11 @@ Result<void> NamespaceAccess::check_subject(services::Change::Kind kind, std::ui
   if (kind == Asked::Down || kind == Asked::Up || kind == Asked::ResumeRunning ||
       kind == Asked::ResumeStored)
     return {};
-  if (kind == Asked::DeleteData || kind == Asked::ForgetData) {
+  if (kind == Asked::MoveData || kind == Asked::ImportData)
+    TRY(check_task(name, service.target.task));
+  // A copy that has failed is destroyed.
+  if (kind == Asked::DeleteData || kind == Asked::ForgetData || kind == Asked::MoveData ||
+      kind == Asked::ImportData) {
     TRY(need_role(name, service.target.task.role));
     TRY(need(Action::DestroyVolumes, parties_.owner, name, "destroy its volumes"));
     return need(Action::UnreserveResources, parties_.owner, name, "unreserve its disk");
@@ -149,6 +153,11 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   std::vector<services::Change::Subject> subjects = change.subjects;
   for (const services::ServiceSpec& spec : change.stack.services) {
     TRY(check_task(spec.name, spec.task));
+    const services::Service* const known = state.find(spec.name);
+    if (known != nullptr && !known->volumes.empty() &&
+        known->target.task.data.megabytes < spec.task.data.megabytes)
+      TRY(need(Action::ResizeVolumes, spec.task.role, spec.name,
+               "resize volumes of the role '" + spec.task.role + "'"));
     const auto granted =
         parties_.rights ? accounts::check_published(*parties_.rights, spec.terms) : Result<void>();
     if (!granted) return refuse(spec.name + ": " + granted.error().message);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/reader/services_file.hpp"
+#include "services/volume_guard.hpp"
 
 namespace meseta {
 
@@ -101,6 +102,13 @@ void NamespaceScheduler::hear(const std::vector<SubscriptionEvent>& events) {
         event.ends ? found->second.ended : found->second.received;  // It can erase it.
     tell(event.text);
   }
+}
+
+void NamespaceScheduler::hear(const DataMessage& answer) {
+  const auto read = services::from_data_bytes<services::DataAnswer>(answer.bytes);
+  if (!read) return;
+  const AgentId agent = api::FrameworkCodec::agent_id_of(answer.agent);
+  for (const auto& [name, member] : members_) member.space->hear(agent, *read);
 }
 
 void NamespaceScheduler::set_listings(const std::string& name, ListingProgress progress) {

@@ -39,6 +39,7 @@ class NamespaceScheduler final : private services::AddressPool::Users {
 
   void hear(const ClusterNews& news);
   void hear(const std::vector<SubscriptionEvent>& events);
+  void hear(const DataMessage& answer);
   void order(NamespaceOrder order);
   void set_listings(const std::string& name, ListingProgress progress);
   [[nodiscard]] NamespaceCopy copy(const std::string& name,

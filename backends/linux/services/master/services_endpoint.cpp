@@ -43,10 +43,10 @@ std::optional<HttpResponse> refusal_of_route(const ServicesRoute& route, const H
   if (head.method == "GET") return std::nullopt;
   const bool has_verb = route.last == "listings" || is_services_verb(route.last);
   if (head.method != "POST" || !has_verb) {
-    HttpResponse response =
-        refused(405,
-                "expected GET, or POST to /services/NAMESPACE/ and up, scale, "
-                "restart, rollback, promote, down, delete-data, forget-data or resume");
+    HttpResponse response = refused(405,
+                                    "expected GET, or POST to /services/NAMESPACE/ and up, scale, "
+                                    "restart, rollback, promote, down, delete-data, forget-data, "
+                                    "move-data, import-data, export-data or resume");
     response.headers.emplace_back("Allow", has_verb ? "GET, POST" : "GET");
     return response;
   }

@@ -22,6 +22,7 @@ using AskedKind = services::Change::Kind;
 using PullKind = services::ImageChoice::Kind;
 
 constexpr std::size_t kRequestWordMax = 128;
+constexpr std::size_t kHostnameSizeMax = 255;
 constexpr std::size_t kRequestTextMax = 4096;
 constexpr std::size_t kRequestItemsMax = 10'000;
 
@@ -34,6 +35,9 @@ std::optional<AskedKind> kind_of_verb(std::string_view verb) {
                                                             {"down", AskedKind::Down},
                                                             {"delete-data", AskedKind::DeleteData},
                                                             {"forget-data", AskedKind::ForgetData},
+                                                            {"move-data", AskedKind::MoveData},
+                                                            {"import-data", AskedKind::ImportData},
+                                                            {"export-data", AskedKind::ExportData},
                                                             {"resume", AskedKind::ResumeStored}};
   const auto found = kKinds.find(verb);
   return found == kKinds.end() ? std::nullopt : std::optional(found->second);
@@ -127,6 +131,12 @@ Result<services::Change::Subject> read_change_subject(Json item, AskedKind kind)
     subject.version = keys.number("version", UINT32_MAX).value_or(0);
   } else if (kind == AskedKind::DeleteData || kind == AskedKind::ForgetData) {
     subject.index = keys.number("index", services::kInstancesMax);
+    subject.old = keys.flag("old");
+  } else if (kind >= AskedKind::MoveData) {
+    subject.index = keys.number("index", services::kInstancesMax);
+    if (kind == AskedKind::MoveData) subject.to = keys.text("to", kHostnameSizeMax);
+    if (kind != AskedKind::MoveData) subject.key = keys.word("key");
+    if (kind == AskedKind::ExportData) subject.live = keys.flag("live");
   }
   TRY(keys.finish());
   return subject;

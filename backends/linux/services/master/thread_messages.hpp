@@ -85,6 +85,12 @@ struct SubscriptionEvent {
   bool ends = false;
 };
 
+// An encoded services::DataOrder or DataAnswer.
+struct DataMessage {
+  std::string agent;  // Its id.
+  std::string bytes;
+};
+
 // All the rest has its effect only after the entries are durable.
 struct NamespaceBatch {
   std::vector<EntryChange> entries;
@@ -92,10 +98,11 @@ struct NamespaceBatch {
   NamespaceViews views;  // Those that have changed. Null: it has ended.
   std::vector<std::pair<std::uint64_t, ChangeOutcome>> answers;  // By ticket.
   std::vector<std::string> teardowns;                            // Ids of frameworks.
+  std::vector<DataMessage> orders;
 
   [[nodiscard]] bool empty() const {
     return entries.empty() && calls.empty() && views.empty() && answers.empty() &&
-           teardowns.empty();
+           teardowns.empty() && orders.empty();
   }
 };
 

@@ -1,0 +1,286 @@
+#include "backends/linux/daemon/process/volume_transfers.hpp"
+
+#include <algorithm>
+
+#include "backends/linux/accounts/accounts.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/containers/volumes/data_folders.hpp"
+#include "backends/linux/containers/volumes/guard_file.hpp"
+#include "backends/linux/containers/volumes/volume_store.hpp"
+#include "backends/linux/io/net/secret_hash.hpp"
+#include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "engine/base/try.hpp"
+#include "services/offer_share.hpp"
+
+namespace meseta {
+namespace {
+
+using Ordered = services::DataOrder::Kind;
+using WorkState = services::DataAnswer::Work;
+using GuardState = services::VolumeGuard::Phase;
+
+constexpr Duration kForsakenAfter = minutes(15);  // A copy goes on while the masters are away.
+constexpr std::uint32_t kOrdersAtDiskMax = 4;     // Of one volume. The others are repeated.
+constexpr std::size_t kFailureSizeMax = 500;
+
+std::optional<PersistentVolume> volume_named_by(const services::DataOrder& order,
+                                                const Agent& agent) {
+  for (const Resource& one : agent.total().persistent_volumes().list()) {
+    if (order.mark.empty() || services::volume_mark(one) != order.mark ||
+        one.reservations->back().principal.view() != order.principal)
+      continue;
+    return persistent_volumes_in(Resources(one)).front();
+  }
+  return std::nullopt;
+}
+
+// It also knows those whose containers have no plan yet. One with data folders names the volume.
+bool has_task_with(const Agent& agent, const PersistentVolume& volume) {
+  return std::ranges::any_of(agent.launched(), [&](const RunTask& run) {
+    const TaskInfo& task = *run.task;
+    const auto is_it = [&](const PersistentVolume& one) {
+      return one.id == volume.id && one.role == volume.role;
+    };
+    return std::ranges::any_of(persistent_volumes_of_container(task), is_it) ||
+           (task.role.view() == volume.role && has_data_folders(volume.id) &&
+            task.payload.view().find(volume.id + "/") != std::string_view::npos);
+  });
+}
+
+// It also knows those that the agent has given up, and that are still ending.
+bool has_container_with(const std::string& work, const PersistentVolume& volume) {
+  for (const TaskFolder& task : TaskFolder::leftovers(work, true)) {
+    const InitFolder folder(task.path());
+    for (const PlannedVolume& one : folder.plan().volumes) {
+      if (one.id == volume.id && one.role == volume.role && folder.attended()) return true;
+    }
+  }
+  return false;
+}
+
+// A launch that comes later meets the guard, so the tasks are sought after it is stored.
+Result<void> obey_on_disk(const services::DataOrder& order, const std::string& work,
+                          const PersistentVolume& volume, services::DataAnswer& answer) {
+  TRY(check_volume_is_ready(work, volume));
+  const auto before = read_guard(work, volume);
+  TRY(before);
+  answer.guard = *before;
+  answer.guard.obey(order);
+  if (answer.guard != *before) {
+    constexpr std::array kPoints{"transfer: open", "transfer: sealed", "transfer: retired",
+                                 "transfer: incomplete"};
+    if (const auto written = write_guard(work, volume, answer.guard); !written) {
+      answer.guard = *before;
+      return written;
+    }
+    fault_point(kPoints.at(static_cast<std::size_t>(answer.guard.phase)));
+  }
+  answer.in_use = answer.guard.phase == GuardState::Sealed && has_container_with(work, volume);
+  return {};
+}
+
+}  // namespace
+
+VolumeTransfers::VolumeTransfers(const DaemonServices& services, std::string program,
+                                 const std::shared_ptr<const Tls>& tls)
+    : services_(services), program_(std::move(program)), tls_(tls) {
+  services_.side.on_agents(SideMessages::Topic::Data,
+                           std::bind_front(&VolumeTransfers::hear, this));
+  drop_forsaken();
+}
+
+void VolumeTransfers::add(NodeId node, const Agent& agent, std::string work) {
+  members_[node] = {&agent, std::move(work)};
+}
+
+void VolumeTransfers::drop_forsaken() {
+  const Time now = services_.reactor.clock().now();
+  std::erase_if(works_, [&](const auto& one) { return now - one.second.renewed > kForsakenAfter; });
+  services_.reactor.after(minutes(1), [this] { drop_forsaken(); });
+}
+
+void VolumeTransfers::hear(NodeId node, std::string_view bytes) {
+  auto order = services::from_data_bytes<services::DataOrder>(bytes);
+  const auto member = members_.find(node);
+  if (!order || member == members_.end() || !member->second.agent->registered()) return;
+  const auto volume = volume_named_by(*order, *member->second.agent);
+  const auto asked = std::make_shared<const Asked>(
+      Asked{node, *std::move(order), volume.value_or(PersistentVolume()), member->second.work});
+  if (!volume) return answer(*asked, {.failure = "the agent does not have the volume"});
+  std::uint32_t& waiting = at_disk_[asked->order.mark];
+  if (waiting == kOrdersAtDiskMax) return;
+  ++waiting;
+  const auto made = std::make_shared<services::DataAnswer>();
+  services_.reactor.run_in_background(
+      Reactor::BackgroundQueue::Ordered,
+      [asked, made] {
+        const auto obeyed = obey_on_disk(asked->order, asked->work, asked->volume, *made);
+        made->found = obeyed.has_value();
+        if (!obeyed) made->failure = obeyed.error().message;
+      },
+      [this, asked, made] {
+        if (--at_disk_[asked->order.mark] == 0) at_disk_.erase(asked->order.mark);
+        made->found ? go_on(*asked, *made) : answer(*asked, *made);
+      });
+}
+
+void VolumeTransfers::go_on(const Asked& asked, services::DataAnswer made) {
+  const services::DataOrder& order = asked.order;
+  const services::VolumeGuard& guard = made.guard;
+  const bool is_sealed = guard.phase == GuardState::Sealed;
+  made.in_use =
+      is_sealed && (made.in_use || has_task_with(*members_.at(asked.node).agent, asked.volume));
+  std::erase_if(works_, [&](const auto& one) {
+    const services::VolumeGuard& its = one.second.guard;
+    const bool is_over = order.kind == Ordered::Release || its.seal != guard.seal ||
+                         (its.phase != guard.phase && guard.phase != GuardState::Complete);
+    return one.first.first == order.mark && is_over;
+  });
+  const bool is_readable = is_sealed && !made.in_use;
+  if (order.kind == Ordered::Seal && is_readable && !order.successor.empty()) {
+    Work& work = work_for(asked, guard);
+    if (work.secret.empty()) work.key = accounts::hash_of(work.secret = new_secret());
+    made.secret = work.secret;
+  }
+  const bool fills = (order.kind == Ordered::Fetch || order.kind == Ordered::Receive) &&
+                     guard.may_be_filled(order.seal);
+  if (!fills && !(order.kind == Ordered::Send && (is_readable || order.live)))
+    return answer(asked, std::move(made));
+  Work& work = work_for(asked, guard);
+  if (order.kind != Ordered::Fetch) work.key = order.key;
+  if (order.kind == Ordered::Fetch &&
+      (work.state == WorkState::Waiting || work.state == WorkState::Broken))
+    fetch(work);
+  tell(work);
+}
+
+VolumeTransfers::Work& VolumeTransfers::work_for(const Asked& asked,
+                                                 const services::VolumeGuard& guard) {
+  Work& work = works_[{asked.order.mark, asked.order.kind}];
+  if (asked.order.kind == Ordered::Send && work.key != asked.order.key) work = {};
+  work.asked = asked;
+  work.guard = guard;
+  work.renewed = services_.reactor.clock().now();
+  return work;
+}
+
+ArchiveTerms VolumeTransfers::terms_of(const Work& work) const {
+  const auto& [node, order, volume, folder] = work.asked;
+  const bool moves = order.kind == Ordered::Seal || order.kind == Ordered::Fetch;
+  return {.program = program_,
+          .folder = volume.folder(folder),
+          .use = moves        ? ArchiveTerms::Use::Move
+                 : order.live ? ArchiveTerms::Use::LiveClient
+                              : ArchiveTerms::Use::Client,
+          .bytes_max = moves ? 0 : static_cast<std::uint64_t>(volume.bytes),
+          .has_folders = has_data_folders(volume.id)};
+}
+
+void VolumeTransfers::fetch(Work& work) {
+  const services::DataOrder& order = work.asked.order;
+  work.state = WorkState::Running;
+  work.copy = fetch_archive(
+      services_.reactor, terms_of(work), order.source, std::string(kRoute),
+      {.authorization = "Bearer " + order.key, .tls = tls_ ? tls_->without_server_name() : nullptr},
+      ending(work));
+}
+
+// The work exists for as long as its copy does.
+ArchiveDone VolumeTransfers::ending(const Work& work) {
+  return [this, name = WorkName(work.asked.order.mark, work.asked.order.kind)](
+             const std::optional<ArchiveFailure>& failure) {
+    Work& its = works_.at(name);
+    its.bytes = its.copy->bytes();
+    const auto ended = std::move(its.copy);
+    const Ordered kind = name.second;
+    if (failure) {
+      its.failure = failure->why.substr(0, kFailureSizeMax);
+      its.state =
+          failure->of_network && kind == Ordered::Fetch ? WorkState::Broken : WorkState::Failed;
+      services_.log.write(LogLevel::Warning, "volume_not_copied",
+                          {{"id", its.asked.volume.id}, {"why", its.failure}});
+    } else if (kind == Ordered::Fetch || kind == Ordered::Receive) {
+      return note_filled(its);
+    } else {
+      its.state = WorkState::Done;
+    }
+    if (kind != Ordered::Seal) tell(its);
+  };
+}
+
+void VolumeTransfers::note_filled(Work& work) {
+  const auto asked = std::make_shared<const Asked>(work.asked);
+  const auto stored = std::make_shared<Result<services::VolumeGuard>>();
+  services_.reactor.run_in_background(
+      Reactor::BackgroundQueue::Ordered,
+      [asked, stored] {
+        fault_point("transfer: filled");
+        *stored = read_guard(asked->work, asked->volume);
+        if (!*stored || !(*stored)->may_be_filled(asked->order.seal)) return;
+        (*stored)->phase = GuardState::Complete;
+        if (const auto written = write_guard(asked->work, asked->volume, **stored); !written)
+          *stored = refuse(written.error().message);
+        fault_point("transfer: complete");
+      },
+      [this, asked, stored] {
+        const auto found = works_.find({asked->order.mark, asked->order.kind});
+        if (found == works_.end() || found->second.guard.seal != asked->order.seal) return;
+        Work& its = found->second;
+        its.state = *stored ? WorkState::Done : WorkState::Failed;
+        *stored ? void(its.guard = **stored) : void(its.failure = stored->error().message);
+        tell(its);
+      });
+}
+
+void VolumeTransfers::tell(Work& work) {
+  if (work.copy) work.bytes = work.copy->bytes();
+  answer(work.asked, {.found = true,
+                      .guard = work.guard,
+                      .work = work.state,
+                      .bytes = work.bytes,
+                      .failure = work.failure});
+}
+
+void VolumeTransfers::answer(const Asked& asked, services::DataAnswer made) {
+  const AgentInfo& agent = *members_.at(asked.node).agent->info();
+  made.ticket = asked.order.ticket;
+  made.mark = asked.order.mark;
+  made.address =
+      (agent.ip.view() == "0.0.0.0" ? agent.hostname : agent.ip).str() + ":" + agent.port.str();
+  services_.side.to_master(asked.node, SideMessages::Topic::Data, services::data_bytes(made));
+}
+
+VolumeTransfers::Work* VolumeTransfers::awaiting(const HttpRequest& request) {
+  const std::string key = accounts::hash_of(request.credentials("Bearer"));
+  const bool probes = request.parameter("probe") == "true";
+  for (auto& [name, work] : works_) {
+    if (work.key.empty() || !same_secret(work.key, key)) continue;
+    const bool fits =
+        probes || request.method == (name.second == Ordered::Receive ? "POST" : "GET");
+    if (fits && (name.second == Ordered::Seal || work.state == WorkState::Waiting)) return &work;
+  }
+  return nullptr;
+}
+
+HttpServer::Admission VolumeTransfers::admission(const HttpRequest& head) {
+  if (awaiting(head) == nullptr)
+    return {.refusal = refused(404, "No copy of a volume waits for this request")};
+  const bool uploads = head.method == "POST" && head.parameter("probe") != "true";
+  return {.refusal = {}, .body = uploads ? SIZE_MAX : 0, .streamed = uploads};
+}
+
+void VolumeTransfers::handle(const HttpRequest& request,
+                             const std::shared_ptr<HttpExchange>& exchange) {
+  Work* const work = awaiting(request);
+  if (work == nullptr)
+    return exchange->answer(refused(404, "No copy of a volume waits for this request"));
+  if (request.parameter("probe") == "true") return exchange->answer({.status = 204});
+  work->state = WorkState::Running;
+  work->copy = nullptr;
+  const auto begin = work->asked.order.kind == Ordered::Receive ? receive_archive : send_archive;
+  work->copy = begin(services_.reactor, terms_of(*work), exchange, ending(*work));
+}
+
+}  // namespace meseta

@@ -1,0 +1,17 @@
+// The checks of disks refuse a change of data at once if the master's tables show that it cannot
+// succeed. The scheduler would find that out only later, and after it has stopped an instance.
+#pragma once
+
+#include "engine/base/result.hpp"
+#include "services/change.hpp"
+#include "services/state.hpp"
+
+namespace meseta {
+
+class Master;
+
+// For volumes that are to grow, and for the agents that moves name. `state` is that before it.
+[[nodiscard]] Result<void> check_disks(const services::Change& change, const services::State& state,
+                                       const Master& master);
+
+}  // namespace meseta

@@ -1,0 +1,116 @@
+#include "cli/linux/cluster/drain_data.hpp"
+
+#include <algorithm>
+#include <set>
+#include <thread>
+
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/secret.hpp"
+#include "backends/linux/services/common/status_json.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/drain_progress.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+namespace {
+
+struct HostedVolume {
+  std::string space;
+  std::string service;
+  services::VolumeStatus volume;
+  bool has_others = false;
+};
+
+Result<std::vector<HostedVolume>> volumes_on(MasterQuery& master, const std::string& hostname) {
+  const auto page = master.get("/services", "instances=false");
+  TRY(page);
+  std::vector<HostedVolume> all;
+  for (const Json space : list_in(*page, "namespaces")) {
+    for (const Json entry : list_in(space, "services")) {
+      const services::ServiceStatus service = status_from(entry);
+      for (const services::VolumeStatus& one : service.volumes) {
+        if (one.hostname != hostname || (one.state != "used" && one.state != "kept")) continue;
+        all.push_back({text_in(space, "namespace"), service.name, one, service.volumes.size() > 1});
+      }
+    }
+  }
+  return all;
+}
+
+// The next one must not begin while the instance is down. But one that never starts holds up none.
+Result<std::string> await_move(MasterQuery& master, const HostedVolume& moved) {
+  constexpr Duration kStartPatience = minutes(10);
+  std::string said;
+  Duration due;
+  Duration copied;
+  for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
+    const auto page =
+        master.get("/services/" + moved.space + "/" + moved.service, "instances=false");
+    if (!page && master.status() == 0) continue;  // The next leader goes on with it.
+    TRY(page);
+    const std::vector<Json> found = list_in(*page, "services");
+    if (found.empty()) return "";
+    const services::ServiceStatus service = status_from(found.front());
+    const bool stays = std::ranges::any_of(service.volumes, [&](const auto& one) {
+      return one.id == moved.volume.id && one.state != "old";
+    });
+    if (!service.transfers && stays) {
+      return moved.space + "/" + moved.service + ": " +
+             (service.transfer_failure.empty() ? "the move has failed" : service.transfer_failure);
+    }
+    if (service.transfers) copied = watch.elapsed();
+    const bool is_over = !service.transfers && (service.settled || service.failed ||
+                                                watch.elapsed() - copied > kStartPatience);
+    if ((is_over || watch.elapsed() >= due) &&
+        std::exchange(said, to_string(service)) != to_string(service)) {
+      if (print_out(report_line(moved.space + "/" + said), Met) != Met)
+        return refuse("cannot write the output");
+      due = watch.elapsed() + std::min(watch.elapsed() / 4, seconds(30));
+    }
+    if (is_over) return "";
+  }
+}
+
+}  // namespace
+
+Result<std::string> move_data_away(const MasterQuery& master, const std::string& hostname) {
+  MasterQuery own = master.copy();
+  std::set<std::string> tried;  // Agents can share a hostname.
+  for (;;) {
+    auto left = volumes_on(own, hostname);
+    TRY(left);
+    const auto name_of = [](const HostedVolume& one) {
+      return one.space + "/" + one.service + "/" + std::to_string(one.volume.index);
+    };
+    const auto next = std::ranges::find_if(
+        *left, [&](const HostedVolume& one) { return tried.insert(name_of(one)).second; });
+    if (next == left->end()) return "";
+    const std::string subject = json_object(
+        {{"name", json_quoted(next->service)}, {"index", std::to_string(next->volume.index)}});
+    const auto asked = own.call("/services/" + next->space + "/move-data",
+                                json_object({{"request_id", json_quoted(new_secret())},
+                                             {"user", json_quoted(own_user())},
+                                             {"services", "[" + subject + "]"}}));
+    if (!asked) return next->space + "/" + next->service + ": " + asked.error().message;
+    auto failure = await_move(own, *next);
+    if (!failure || !failure->empty()) return failure;
+  }
+}
+
+void name_instances_that_stay_down(const MasterQuery& master, const std::string& hostname) {
+  MasterQuery own = master.copy();
+  for (const HostedVolume& one : volumes_on(own, hostname).value_or(std::vector<HostedVolume>())) {
+    const std::string index = std::to_string(one.volume.index);
+    complain(without_controls(
+        "warning: " + one.space + "/" + one.service +
+        (one.volume.state == "used" ? " stays down, as its" : " is down, and its") + " volume " +
+        index + " is on " + hostname + "; `meseta data move " + one.service +
+        (one.has_others ? " --index " + index : "") + " -n " + one.space + "` moves it"));
+  }
+}
+
+}  // namespace meseta::cli

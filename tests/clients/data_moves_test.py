@@ -1,0 +1,223 @@
+#!/usr/bin/env python3
+"""Tests how the data of services grow, move, and pass through archives."""
+
+import contextlib
+import glob
+import io
+import os
+import signal
+import subprocess
+import sys
+import tarfile
+import threading
+import unittest
+import urllib.error
+import urllib.request
+from collections.abc import Iterator
+from pathlib import Path
+
+sys.path.insert(0, os.path.dirname(__file__))
+
+from cluster import MESETA, Daemon, free_port, started
+from disk import Disk, alone
+from docs_test import check_page
+from fault_points import arm
+from namespace_case import NamespaceCase
+from service_case import Json, service
+
+# Each with the agent that reaches it: the source, or the one of the copy.
+STEPS = (("transfer: sealed", 0), ("transfer: incomplete", 1), ("send: part sent", 0), ("unpack: part received", 1), ("transfer: filled", 1),
+         ("transfer: complete", 1), ("transfer: retired", 0), ("transfer: open", 1))
+POSTGRES = """set -e; PATH={programs}:$PATH
+if [ ! -d rows/pg ]; then initdb rows/pg --username shop --no-sync --wal-segsize 1 > /dev/null; fi
+exec postgres -D rows/pg -h 127.0.0.1 -p {port} -k ''"""
+
+
+def counter(size: str = "50MB", **more: object) -> Json:
+    """It prints how often it has started on its data."""
+    return service("db", 'echo >> rows/log; wc -l < rows/log; exec sleep 600', data={"path": "rows", "size": size}, **more)
+
+
+class DataCase(NamespaceCase):
+    def start_cluster(self, *hostnames: str) -> None:
+        self.master, = self.start_masters()
+        self.agents: dict[str, Daemon] = {}
+        for hostname in hostnames:
+            self.add_agent(hostname)
+
+    def add_agent(self, hostname: str, disk: str | None = None, megabytes: int = 2000) -> None:
+        agent = started(self, Daemon("agent", "--master", self.masters, "--hostname", hostname, "--resources",
+                                     f"cpus:2;mem:1024;disk:{megabytes}", disk=disk))
+        os.chmod(agent.folder.name, 0o755)
+        self.addCleanup(self.take_down, self.space)
+        self.agents[hostname] = agent
+        self.until(lambda: any(one["hostname"] == hostname and one["active"] for one in self.master.page("/slaves")["slaves"]))
+
+    def volumes(self) -> list[str]:
+        return [f"{one['state']} {one['hostname']} {one['megabytes']}" for one in self.ps("db")["volumes"]]
+
+    def folder_of_data(self) -> Path:
+        volume = self.ps("db")["volumes"][0]
+        return Path(self.agents[volume["hostname"]].folder.name, "volumes/roles/shop", volume["id"])
+
+    def starts(self) -> str:
+        return self.output("db")[-1]
+
+
+class Commands(DataCase):
+    def test_a_volume_grows_in_place_or_says_where_there_is_room(self) -> None:
+        self.start_cluster()
+        self.add_agent("small", megabytes=200)
+        self.up(counter())
+        self.up(counter("150MB"))
+        self.assertEqual((self.volumes(), self.starts()), (["used small 150"], "2"))
+        self.assertIn("cannot shrink", self.up(counter("100MB"), status=2))
+        self.assertIn("small has 50 MB free; no other agent has 500 MB", self.up(counter("500MB"), status=2))
+        self.add_agent("large")
+        self.assertIn("large has room: `meseta data move db --to large`", self.up(counter("500MB"), status=2))
+        self.assertIn("did you mean 'large'?", self.meseta("data", "move", "db", "--to", "larg", status=2))
+        self.meseta("data", "move", "db", "--to", "large")
+        self.up(counter("500MB"))
+        self.assertEqual((self.volumes(), self.starts()), (["used large 500", "old small 150"], "4"))
+        self.meseta("data", "delete", "db", "--old", "--yes")
+        self.assertEqual(self.volumes(), ["used large 500"])
+        self.assertEqual(os.listdir(Path(self.agents["small"].folder.name, "volumes/roles/shop")), [])
+
+    def test_a_plain_drain_names_what_stays_down_and_its_data_can_still_move(self) -> None:
+        self.start_cluster("a")
+        self.up(counter())
+        self.add_agent("b")
+        self.assertIn("shop/db stays down, as its volume 0 is on a; `meseta data move db -n shop`", self.meseta("drain", "a"))
+        self.meseta("data", "move", "db")
+        self.assertEqual((self.volumes(), self.starts()), (["used b 50", "old a 50"], "2"))
+
+    def test_the_page_retires_a_machine(self) -> None:
+        self.start_cluster("node-1")
+        self.up(counter("1GB"))
+        self.add_agent("node-2")
+        check_page(self, "docs/operators/retire.md", self.folder, 6, lambda text: text.replace("127.0.0.1:5050", self.masters))
+        self.assertEqual((self.volumes(), self.starts()), (["used node-2 1024"], "3"))
+
+    def test_an_export_is_imported_again(self) -> None:
+        self.start_cluster("a")
+        self.up(counter())
+        archive = str(self.folder / "db.tar")
+        self.meseta("data", "export", "db", "--file", archive)
+        self.assertEqual((subprocess.check_output(["tar", "-xOf", archive, "--wildcards", "*log"]), self.starts()), (b"\n", "2"))
+        live = subprocess.run([MESETA, "data", "export", "db", "--live"], env=self.environment(), capture_output=True, check=True)
+        self.assertEqual((len(tarfile.open(fileobj=io.BytesIO(live.stdout)).getnames()), self.starts()), (2, "2"))
+        self.meseta("restart", "db")
+        self.meseta("data", "import", "db", "--file", archive)
+        self.assertEqual((self.volumes(), self.starts()), (["used a 50", "old a 50"], "2"))
+
+    def test_a_bad_archive_changes_nothing(self) -> None:
+        self.start_cluster("a")
+        self.up(counter())
+        with tarfile.open(self.folder / "bad.tar", "w") as archive:
+            archive.addfile(tarfile.TarInfo("../outside"))
+        self.assertIn("outside", self.meseta("data", "import", "db", "--file", str(self.folder / "bad.tar"), status=1))
+        self.until(lambda: self.volumes() == ["used a 50"])
+        self.assertEqual(self.starts(), "2")
+        self.assertEqual(os.listdir(self.folder_of_data().parent), ["shop.db.0"])
+        for method in ("GET", "POST"):
+            with self.assertRaisesRegex(urllib.error.HTTPError, "404"):
+                urllib.request.urlopen(urllib.request.Request(f"http://127.0.0.1:{self.agents['a'].port}/data/archive", method=method,
+                                                              headers={"Authorization": "Bearer guess"}), timeout=30)
+
+
+class Ledger(DataCase):
+    """PostgreSQL keeps each row that it has acknowledged."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        found = glob.glob("/usr/lib/postgresql/*/bin")
+        if not found:
+            self.skipTest("needs the package postgresql")
+        self.programs, self.port = max(found), free_port()
+        self.acknowledged: list[str] = []
+        self.rows = 0
+        self.start_cluster("a")
+        check = {"command": f"{self.programs}/pg_isready -h 127.0.0.1 -p {self.port}", "interval": "200ms", "grace": "1m"}
+        self.up(service("db", POSTGRES.format(programs=self.programs, port=self.port), data={"path": "rows", "size": "200MB"},
+                        resources="cpus:0.5;mem:256", health=check, **({"user": "nobody"} if os.geteuid() == 0 else {})))
+        self.sql("create table ledger(id int primary key)")
+
+    def sql(self, query: str) -> str | None:
+        ran = subprocess.run([f"{self.programs}/psql", "-h", "127.0.0.1", "-p", str(self.port), "-U", "shop", "postgres", "-qAtc", query],
+                             capture_output=True, text=True, check=False)
+        return ran.stdout if ran.returncode == 0 else None
+
+    def book(self) -> bool:
+        self.rows += 1
+        if self.sql(f"insert into ledger values ({self.rows})") is None:
+            return False
+        self.acknowledged.append(str(self.rows))
+        return True
+
+    @contextlib.contextmanager
+    def booking(self, host: str) -> Iterator[None]:
+        """In the end the database must run on this host, with all its rows."""
+        self.until(self.book)
+        over = threading.Event()
+
+        def book_on() -> None:
+            while not over.wait(0.1):
+                self.book()
+
+        writer = threading.Thread(target=book_on)
+        writer.start()
+        try:
+            yield
+            self.until(lambda: (db := self.ps("db"))["settled"] and [one["hostname"] for one in db["instances"]] == [host])
+        finally:
+            over.set()
+            writer.join()
+        self.until(self.book)
+        self.assertLessEqual(set(self.acknowledged), set((self.sql("select id from ledger") or "").split()))
+
+    def test_a_move_goes_on_after_a_kill_of_each_party_at_each_step(self) -> None:
+        self.add_agent("b")
+        hosts = ["a", "b"]
+        for step, party in STEPS:
+            with self.subTest(step), self.booking(hosts[1]):
+                first = self.agents[hosts[party]]
+                arm(first, step)
+                self.meseta("data", "move", "db", "--to", hosts[1], "--wait", "0s")
+                first.process.wait(timeout=90)
+                parties = (self.master, *self.agents.values())
+                for daemon in parties:
+                    daemon.stop(signal.SIGKILL)
+                for daemon in parties:
+                    daemon.start()
+            hosts.reverse()
+            self.meseta("data", "delete", "db", "--old", "--yes")
+
+    def test_a_full_disk_leaves_it_where_it_was(self) -> None:
+        alone()
+        disk = Disk(megabytes=16)
+        self.addCleanup(disk.close)
+        self.add_agent("b", disk=disk.folder)
+        with self.booking("a"):
+            self.assertIn("No space left on device", self.meseta("data", "move", "db", "--to", "b", status=1))
+        self.until(lambda: self.volumes() == ["used a 200"])
+
+    def test_a_registry_from_before_the_move_does_not_start_the_old_copy(self) -> None:
+        self.add_agent("b")
+        backup = str(self.folder / "backup")
+        self.meseta("registry", "backup", self.master.folder.name, backup)
+        with self.booking("b"):
+            self.meseta("data", "move", "db", "--to", "b")
+        for runs in (True, False):
+            with self.subTest(runs=runs), self.booking("b"):
+                if not runs:
+                    self.meseta("scale", "db=0")
+                self.master.stop()
+                self.meseta("registry", "restore", backup, self.master.folder.name, "--replace")
+                self.master.start()
+                self.until(lambda: "stored, but ended" in (detail := self.ps("db")["detail"]) and ("not stored" in detail) == runs)  # noqa: B023
+                self.meseta("resume", "--with", "stored")
+            self.assertEqual(self.volumes(), ["used b 200", "old a 200"])
+
+
+if __name__ == "__main__":
+    unittest.main()
