@@ -337,6 +337,13 @@ class FrameworkCodec::Writer {
     } else if (const auto* const destroy = std::get_if<Operation::Destroy>(&from.content)) {
       to.set_type(WireOperation::DESTROY);
       api::write(destroy->volumes, form, *to.mutable_destroy()->mutable_volumes());
+    } else if (const auto* const grow = std::get_if<Operation::GrowVolume>(&from.content)) {
+      to.set_type(WireOperation::GROW_VOLUME);
+      google::protobuf::RepeatedPtrField<mesos::v1::Resource> both;
+      api::write(grow->volume, form, both);
+      api::write(grow->addition, form, both);
+      *to.mutable_grow_volume()->mutable_volume() = both[0];
+      *to.mutable_grow_volume()->mutable_addition() = both[1];
     }
   }
 

@@ -131,6 +131,7 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
       return "calls off the move of " + name;
     }
   }
+  if (moves && volume.closed && (stays || subject.to.empty())) return "moves " + name + " already";
   if (other != service.transfers.end() || volume.closed) {
     return refuse(name + " of '" + service.name +
                   "' is being copied; wait for that, see `meseta ps " + service.name + "`");

@@ -45,7 +45,8 @@ std::string copied_text(const std::optional<DataAnswer>& answer) {
 bool tells_the_same(const std::optional<DataAnswer>& before, const DataAnswer& answer) {
   return before && before->found == answer.found && before->guard == answer.guard &&
          before->in_use == answer.in_use &&
-         (before->work == answer.work || answer.work == DataWork::Broken);
+         (before->work == answer.work || before->work == DataWork::Broken ||
+          answer.work == DataWork::Broken);
 }
 
 }  // namespace
@@ -73,7 +74,10 @@ struct DataMover::Step {
   }
   // For one that has sealed nothing. Only a state from a backup has a copy that may be in use.
   void drop(const std::string& why) const {
-    end_transfer(service, transfer.index, why, copy() != nullptr && copy()->unused, wall);
+    const bool is_open = progress.source && progress.source->found &&
+                         progress.source->guard.phase == GuardPhase::Open;
+    end_transfer(service, transfer.index, why, is_open || (copy() != nullptr && copy()->unused),
+                 wall);
   }
 };
 
@@ -85,7 +89,7 @@ DataMover::Progress& DataMover::progress_of(const DataVolume& volume,
   // The clock keeps them apart from those of earlier leaders.
   tickets_ = std::max(
       tickets_ + 1, static_cast<std::uint64_t>(std::max<std::int64_t>(host_.wall_time(now).ns, 0)));
-  return progress = {.ticket = tickets_, .phase = phase, .since = now};
+  return progress = {.ticket = tickets_, .phase = phase, .since = now, .began = now};
 }
 
 void DataMover::send(const DataVolume& volume, const Progress& progress, DataOrder order) {
@@ -177,8 +181,10 @@ void DataMover::copy(Step& step) {
   if (step.transfer.kind == DataTransfer::Kind::LiveExport) return let_client_read(step);
   if (const Instance* const user = user_of(step.state, step.service, volume.index, false)) {
     step.tell("stops " + user->task.str() + " to copy " + step.name());
-    if (step.transfer.kind == DataTransfer::Kind::Move) progress.since = step.now;
-    if (step.is_late(kStopPatience)) step.give_up(user->task.str() + " has not stopped");
+    progress.since = step.now;
+    if (step.transfer.kind != DataTransfer::Kind::Move &&
+        step.now - progress.began >= kStopPatience)
+      step.give_up(user->task.str() + " has not stopped");
     progress.next_orders = {INT64_MIN};
     return;
   }
@@ -209,7 +215,11 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
   step.tell((moves ? "copies " + step.name() + " to " + copy.hostname : "imports " + step.name()) +
             copied_text(answer));
   if (is_current && answer->guard.phase == GuardPhase::Complete) {
-    if (step.orders) {
+    // The source is retired for good, so the agent of the copy must still be there.
+    const Duration silence = step.now - progress.copy_heard;
+    if (silence >= kSilencePatience) return step.give_up(copy.hostname + " does not answer");
+    if (step.orders) send(copy, progress, {});
+    if (step.orders && silence <= kOrdersPause * 3) {
       send(step.volume(), progress,
            {.kind = OrderKind::Retire, .seal = source.guard.seal, .successor = copy.mark});
     }
@@ -269,6 +279,8 @@ void DataMover::open(Service& service, DataVolume& volume, Time now) {
   if (service.hindrance.empty()) {
     service.hindrance = "waits for its volume " + std::to_string(volume.index) + " on " +
                         volume.hostname + (volume.refusal.empty() ? "" : ": " + volume.refusal);
+    if (now - progress.began >= kPreparationPatience)
+      service.hindrance += "; if that is lost, see `meseta data forget`";
   }
   if (now < progress.next_orders) return;
   progress.next_orders = now + kOrdersPause;
@@ -377,7 +389,9 @@ Service* DataMover::hear(State& state, const DataAnswer& answer) {
     if (progress.phase != TransferPhase::Preparing) progress.since = now;
   }
   if (answer.work == DataWork::Running) progress.since = now;
-  if (answer.work == DataWork::Broken) ++progress.breaks;
+  if (answer.work == DataWork::Broken)
+    progress.next_orders = now + kOrdersPause * ++progress.breaks;
+  if (copy != nullptr) progress.copy_heard = now;
   if (copy != nullptr && answer.found && copy->phase == DataVolume::Phase::Creating) {
     copy->phase = DataVolume::Phase::Ready;
     copy->proven = true;

@@ -47,7 +47,9 @@ class DataMover {
   struct Progress {
     std::uint64_t ticket = 0;
     std::optional<DataTransfer::Phase> phase;
-    Time since;  // It has begun, or has last got on.
+    Time since;  // It has last got on.
+    Time began;
+    Time copy_heard;
     Time next_orders{INT64_MIN};
     std::optional<DataAnswer> source;  // The latest answers.
     std::optional<DataAnswer> copy;

@@ -88,7 +88,8 @@ void FrameworkSubscription::forget() {
 State FrameworkSubscription::after_removal(State state) {
   for (Service& service : state.services) service.instances.clear();
   if (removal_holds_) {
-    std::erase_if(state.services, [](const Service& one) { return one.volumes.empty(); });
+    std::erase_if(state.services,
+                  [](const Service& one) { return one.volumes.empty() && one.copies.empty(); });
     for (Service& with_data : state.services) {
       with_data.removed = true;
       with_data.terms.instances = 0;

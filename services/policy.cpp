@@ -422,10 +422,12 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
     if (service.terms.job || service.stops_first()) watch_silence_soon(now);
     if (!is_lost) return;
     if (instance.phase != Instance::Phase::Lost) {
-      note_event(service,
-                 {.kind = "move",
-                  .text = "an instance is lost, as " + instance.hostname + " is unreachable",
-                  .at = host_->wall_time(now)});
+      note_event(service, {.kind = "move",
+                           .text = "an instance on " + instance.hostname +
+                                   (status.state == TaskState::Unreachable
+                                        ? " is lost, as its agent is unreachable"
+                                        : " is lost"),
+                           .at = host_->wall_time(now)});
     }
     instance.phase = Instance::Phase::Lost;
     instance.draining = instance.stays = false;

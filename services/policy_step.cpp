@@ -313,6 +313,8 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   Time next = moves == kTimeMax ? kTimeMax : now + std::min(moves - wall, days(1));
   next = std::min(next, addresses_->follow(service, *host_, now));
   const Publication publication = publication_of(service, now, next);
+  const Service* const sharing = state_.find(service.target.task.container.data_of);
+  if (sharing != nullptr && has_transfers(*sharing)) next = std::min(next, now + kFollowersCheck);
   if (const Service* const owner = paused_owner(state_, service)) {
     service.hindrance = "waits while the data of " + owner->name + " are copied";
     for (Instance& one : service.instances) {

@@ -56,7 +56,12 @@ const Service* paused_owner(const State& state, const Service& service) {
        {&service.target, service.stable ? &*service.stable : nullptr}) {
     if (version == nullptr || version->task.container.data_of.empty()) continue;
     const Service* const owner = state.find(version->task.container.data_of);
-    if (owner != nullptr && is_paused(*owner, 0)) return owner;
+    if (owner == nullptr || !is_paused(*owner, 0)) continue;
+    // Services run on for as long as the owner's instance must.
+    const auto stays = [](const Instance& one) {
+      return one.index == 0 && one.live() && !one.draining;
+    };
+    if (service.terms.job || std::ranges::none_of(owner->instances, stays)) return owner;
   }
   return nullptr;
 }

@@ -5,7 +5,9 @@
 namespace meseta::services {
 
 VolumeGuard VolumeGuard::of_new(std::string_view id) {
-  return {.phase = id.find(kCopyMark) == std::string_view::npos ? Phase::Open : Phase::Incomplete};
+  // The name of a service comes before the last dot, and can have the mark too.
+  const bool is_copy = id.find(kCopyMark, id.rfind('.')) != std::string_view::npos;
+  return {.phase = is_copy ? Phase::Incomplete : Phase::Open};
 }
 
 void VolumeGuard::obey(const DataOrder& order) {

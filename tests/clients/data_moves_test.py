@@ -214,7 +214,9 @@ class Ledger(DataCase):
                 self.master.stop()
                 self.meseta("registry", "restore", backup, self.master.folder.name, "--replace")
                 self.master.start()
-                self.until(lambda: "stored, but ended" in (detail := self.ps("db")["detail"]) and ("not stored" in detail) == runs)  # noqa: B023
+                self.until(lambda: "held" in self.meseta("ps", status=None) and len(self.master.page("/slaves")["slaves"]) == 2)
+                if runs:
+                    self.until(lambda: "running, but not stored" in self.ps("db")["detail"])
                 self.meseta("resume", "--with", "stored")
             self.assertEqual(self.volumes(), ["used b 200", "old a 200"])
 

@@ -63,6 +63,22 @@ Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) 
                 "', and --mark-gone cannot be undone; use an id from `meseta agents`");
 }
 
+// Data move before the drain, so that an instance whose move fails can start again. Returns why the
+// drain must not follow, or nothing.
+Result<std::string> see_to_data(const MasterQuery& master, const KnownAgent& agent,
+                                const Flags& flags) {
+  if (!flags.has("move-data")) return name_instances_that_stay_down(master, agent), "";
+  auto failure = move_data_away(master, agent);
+  if (!failure || !failure->empty()) return failure;
+  auto left = volume_left_on(master, agent);
+  if (!left || left->empty()) return left;
+  const std::string text = "the volume " + *left +
+                           " is of no namespace that you may see, and stays on " + agent.hostname;
+  if (flags.has("mark-gone")) return text;
+  complain(without_controls("warning: " + text));
+  return "";
+}
+
 Result<int> drain(MasterQuery& master, const Flags& flags) {
   const auto timeout = duration_in(flags, "timeout", kDrainTimeout, {"1s", "7d"});
   TRY(timeout);
@@ -79,16 +95,11 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
     return refuse("--max-grace-period could take " + effects.guarded() +
                   " below its at_least; leave it out, or add --force");
   }
-  if (flags.has("move-data")) {
-    // Before the drain, so that an instance whose move fails can start again.
-    const auto failure = move_data_away(master, agent->hostname);
-    TRY(failure);
-    if (!failure->empty()) {
-      complain(without_controls(*failure + "; the agent is not drained"));
-      return Missed;
-    }
-  } else {
-    name_instances_that_stay_down(master, agent->hostname);
+  const auto held_up = see_to_data(master, *agent, flags);
+  TRY(held_up);
+  if (!held_up->empty()) {
+    complain(without_controls(*held_up + "; the agent is not drained"));
+    return Missed;
   }
   // For a master, a drain with a bound is a forced one.
   if (flags.has("max-grace-period") || flags.has("force")) {

@@ -8,6 +8,7 @@
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/services/common/status_json.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/agent_resources.hpp"
 #include "cli/linux/cluster/drain_progress.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
@@ -25,7 +26,22 @@ struct HostedVolume {
   bool has_others = false;
 };
 
-Result<std::vector<HostedVolume>> volumes_on(MasterQuery& master, const std::string& hostname) {
+// Agents can share a hostname, so only its own entry tells which volumes it has.
+Result<std::set<std::string>> volume_ids_of(MasterQuery& master, const KnownAgent& agent) {
+  const auto now = find_agent(master, agent.id);
+  TRY(now);
+  const auto volumes = volumes_on(*now);
+  TRY(volumes);
+  std::set<std::string> ids;
+  for (const KnownVolume& one : *volumes) ids.insert(one.id());
+  return ids;
+}
+
+Result<std::vector<HostedVolume>> hosted_on(MasterQuery& master, const KnownAgent& agent,
+                                            bool old) {
+  const auto ids = volume_ids_of(master, agent);
+  TRY(ids);
+  if (ids->empty()) return std::vector<HostedVolume>();
   const auto page = master.get("/services", "instances=false");
   TRY(page);
   std::vector<HostedVolume> all;
@@ -33,7 +49,9 @@ Result<std::vector<HostedVolume>> volumes_on(MasterQuery& master, const std::str
     for (const Json entry : list_in(space, "services")) {
       const services::ServiceStatus service = status_from(entry);
       for (const services::VolumeStatus& one : service.volumes) {
-        if (one.hostname != hostname || (one.state != "used" && one.state != "kept")) continue;
+        const bool is_meant = old ? one.state == "old" || one.state == "deleting"
+                                  : one.state == "used" || one.state == "kept";
+        if (!is_meant || one.hostname != agent.hostname || !ids->contains(one.id)) continue;
         all.push_back({text_in(space, "namespace"), service.name, one, service.volumes.size() > 1});
       }
     }
@@ -77,11 +95,11 @@ Result<std::string> await_move(MasterQuery& master, const HostedVolume& moved) {
 
 }  // namespace
 
-Result<std::string> move_data_away(const MasterQuery& master, const std::string& hostname) {
+Result<std::string> move_data_away(const MasterQuery& master, const KnownAgent& agent) {
   MasterQuery own = master.copy();
-  std::set<std::string> tried;  // Agents can share a hostname.
+  std::set<std::string> tried;
   for (;;) {
-    auto left = volumes_on(own, hostname);
+    auto left = hosted_on(own, agent, false);
     TRY(left);
     const auto name_of = [](const HostedVolume& one) {
       return one.space + "/" + one.service + "/" + std::to_string(one.volume.index);
@@ -101,14 +119,25 @@ Result<std::string> move_data_away(const MasterQuery& master, const std::string&
   }
 }
 
-void name_instances_that_stay_down(const MasterQuery& master, const std::string& hostname) {
+Result<std::string> volume_left_on(const MasterQuery& master, const KnownAgent& agent) {
   MasterQuery own = master.copy();
-  for (const HostedVolume& one : volumes_on(own, hostname).value_or(std::vector<HostedVolume>())) {
+  auto ids = volume_ids_of(own, agent);
+  TRY(ids);
+  const auto old = hosted_on(own, agent, true);
+  TRY(old);
+  for (const HostedVolume& one : *old) ids->erase(one.volume.id);
+  return ids->empty() ? "" : *ids->begin();
+}
+
+void name_instances_that_stay_down(const MasterQuery& master, const KnownAgent& agent) {
+  MasterQuery own = master.copy();
+  for (const HostedVolume& one :
+       hosted_on(own, agent, false).value_or(std::vector<HostedVolume>())) {
     const std::string index = std::to_string(one.volume.index);
     complain(without_controls(
         "warning: " + one.space + "/" + one.service +
         (one.volume.state == "used" ? " stays down, as its" : " is down, and its") + " volume " +
-        index + " is on " + hostname + "; `meseta data move " + one.service +
+        index + " is on " + agent.hostname + "; `meseta data move " + one.service +
         (one.has_others ? " --index " + index : "") + " -n " + one.space + "` moves it"));
   }
 }

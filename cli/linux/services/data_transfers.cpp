@@ -76,6 +76,8 @@ class FollowedTransfer {
     const auto view = made.link_->look(Detail::Brief, subject.name);
     TRY(view);
     for (const services::ServiceStatus& service : view->services) {
+      made.healthy_before_ = service.settled || service.transfers ? UINT32_MAX : service.healthy;
+      made.joins_ = service.transfers;
       for (const services::VolumeStatus& one : service.volumes) {
         if (is_in_place(one) && subject.index.value_or(one.index) == one.index) made.before_ = one;
       }
@@ -88,6 +90,10 @@ class FollowedTransfer {
     const auto answer = made.link_->submit({{.kind = kind, .subjects = {subject}}});
     TRY(answer);
     made.say(*answer);
+    made.to_ = subject.to;
+    made.exports_ = kind == TransferKind::ExportData;
+    made.live_ = subject.live;
+    made.joins_ = made.joins_ && answer->find(" already") != std::string::npos;
     return made;
   }
 
@@ -117,7 +123,8 @@ class FollowedTransfer {
     const auto is_over = [&] {
       const bool starts_no_more =
           status_.state == "failing" || status_.state == "paused" || status_.state == "canary";
-      return !status_.transfers && (status_.settled || starts_no_more);
+      return !status_.transfers &&
+             (status_.settled || starts_no_more || live_ || status_.healthy >= healthy_before_);
     };
     TRY(look(false));
     while (!is_over() && watch_.elapsed() < wait_) TRY(look(true));
@@ -125,10 +132,14 @@ class FollowedTransfer {
     const auto is_new = [&](const auto& one) {
       return is_in_place(one) && one.index == before_.index && one.id != before_.id;
     };
-    const bool has_failed =
-        !status_.transfers && replaces_ && std::ranges::none_of(status_.volumes, is_new);
+    const bool is_replaced = std::ranges::any_of(status_.volumes, is_new);
+    // A move that was under way may have replaced the volume before this command has looked.
+    const bool has_failed = !status_.transfers && replaces_ && !is_replaced &&
+                            !(joins_ && to_.empty() && status_.transfer_failure.empty());
     if (!broken.empty()) return missed(broken);
+    if (exports_) return Met;
     if (has_failed) return missed(failure());
+    if (!replaces_ && is_replaced) return missed("it was too late to call the move off");
     if (!is_over())
       return missed("not complete within --wait; the scheduler goes on, see `meseta ps`");
     if (replaces_)
@@ -190,7 +201,12 @@ class FollowedTransfer {
   std::string name_;
   std::string secret_;
   services::VolumeStatus before_;
+  std::uint32_t healthy_before_ = UINT32_MAX;  // If it was not settled anyway.
+  std::string to_;
   bool replaces_ = false;
+  bool exports_ = false;
+  bool live_ = false;
+  bool joins_ = false;
   services::ServiceStatus status_{.transfers = true};
   std::string unreachable_;
   Duration wait_;
@@ -223,18 +239,17 @@ std::string download_archive(const HttpClient& agent, int file) {
 
 // A file gets its name when it is complete.
 Result<int> export_data(const Flags& flags) {
-  const std::string path = flags.get("file").value_or("");
+  std::string path = flags.get("file").value_or("");
   if (path.empty() && isatty(STDOUT_FILENO) != 0)
     return refuse("expected --file, or an output that is no terminal");
   std::error_code ignored;
-  const bool replaces =
-      !path.empty() &&
-      (!std::filesystem::exists(path, ignored) ||
-       std::filesystem::is_regular_file(std::filesystem::symlink_status(path, ignored)));
+  const bool is_file = std::filesystem::is_regular_file(path, ignored);
+  if (is_file) path = std::filesystem::canonical(path, ignored);  // A link stays one.
+  const bool replaces = is_file || (!path.empty() && !std::filesystem::exists(path, ignored));
   std::string draft = path + ".XXXXXX";
   const Descriptor file(path.empty() ? dup(STDOUT_FILENO)
                         : replaces   ? mkostemp(draft.data(), O_CLOEXEC)
-                                     : open(path.c_str(), O_WRONLY | O_TRUNC | O_CLOEXEC));
+                                     : open(path.c_str(), O_WRONLY | O_CLOEXEC));
   if (file.get() < 0) return refuse(path + ": " + strerror(errno));
   const auto write = [&]() -> Result<int> {
     auto transfer = FollowedTransfer::begin(flags, TransferKind::ExportData, stderr);

@@ -1,7 +1,10 @@
 #include "backends/linux/containers/volumes/guard_file.hpp"
 
+#include <unistd.h>
+
 #include <cerrno>
 #include <cstring>
+#include <fstream>
 
 #include "backends/linux/containers/volumes/volume_note.hpp"
 #include "backends/linux/containers/volumes/volume_store.hpp"
@@ -16,6 +19,12 @@ constexpr std::string_view kGuardFormat = "meseta guard 1\n";
 
 std::string guard_path(const std::string& work, const PersistentVolume& volume) {
   return VolumeNote::folder(work, volume) + "/guard";
+}
+
+// A disk that is full is a reason to move its data, and that needs a block for the guard.
+void keep_block_for(const std::string& guard) {
+  const std::string path = guard + ".spare";
+  if (access(path.c_str(), F_OK) != 0) std::ofstream(path) << std::string(1'024, ' ');
 }
 
 }  // namespace
@@ -36,12 +45,24 @@ Result<services::VolumeGuard> read_guard(const std::string& work, const Persiste
 Result<void> write_guard(const std::string& work, const PersistentVolume& volume,
                          const services::VolumeGuard& guard) {
   const std::string path = guard_path(work, volume);
+  ::unlink((path + ".spare").c_str());
   const auto written = write_durably(path, std::string(kGuardFormat) + services::data_bytes(guard));
+  keep_block_for(path);
   return written ? written : refuse(path + ": " + written.error().message);
+}
+
+Result<void> begin_guard(const std::string& work, const PersistentVolume& volume, bool adopted) {
+  const std::string path = guard_path(work, volume);
+  if (!adopted) ::unlink(path.c_str());  // A removal that has failed can leave one.
+  if (!adopted || access(path.c_str(), F_OK) == 0 ||
+      services::VolumeGuard::of_new(volume.id).obstacle().empty())
+    return {};
+  return write_guard(work, volume, {});
 }
 
 Result<void> check_volume_is_usable(const std::string& work, const PersistentVolume& volume) {
   TRY(check_volume_is_ready(work, volume));
+  keep_block_for(guard_path(work, volume));
   const auto guard = read_guard(work, volume);
   const std::string why = guard ? guard->obstacle() : guard.error().message;
   if (why.empty()) return {};

@@ -15,6 +15,9 @@ namespace meseta {
                                                        const PersistentVolume& volume);
 [[nodiscard]] Result<void> write_guard(const std::string& work, const PersistentVolume& volume,
                                        const services::VolumeGuard& guard);
+// For a volume that was just made. One that is `adopted` keeps its guard, or else is open.
+[[nodiscard]] Result<void> begin_guard(const std::string& work, const PersistentVolume& volume,
+                                       bool adopted);
 // Whether a task may have the volume: it is ready, and its guard is open.
 [[nodiscard]] Result<void> check_volume_is_usable(const std::string& work,
                                                   const PersistentVolume& volume);

@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "backends/linux/containers/volumes/guard_file.hpp"
 #include "backends/linux/containers/volumes/volume_folders.hpp"
 #include "backends/linux/containers/volumes/volume_note.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
@@ -101,6 +102,7 @@ class VolumeData {
       return written;
     }
     fault_point("create: note written");
+    TRY(begin_guard(work_, volume_, to_adopt()));
     if (to_adopt() && ::unlink((folder_ + kAdoptionFile).c_str()) != 0) {
       return refuse(folder_ + kAdoptionFile + ": " + strerror(errno));
     }

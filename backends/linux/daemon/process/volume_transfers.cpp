@@ -10,6 +10,7 @@
 #include "backends/linux/containers/volumes/volume_store.hpp"
 #include "backends/linux/io/net/secret_hash.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
 #include "services/offer_share.hpp"
@@ -72,8 +73,9 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
     constexpr std::array kPoints{"transfer: open", "transfer: sealed", "transfer: retired",
                                  "transfer: incomplete"};
     if (const auto written = write_guard(work, volume, answer.guard); !written) {
-      answer.guard = *before;
-      return written;
+      if (order.kind != Ordered::Release) return written;
+      answer.guard = *before;  // The order is repeated until there is room.
+      return {};
     }
     fault_point(kPoints.at(static_cast<std::size_t>(answer.guard.phase)));
   }
@@ -201,6 +203,8 @@ ArchiveDone VolumeTransfers::ending(const Work& work) {
           failure->of_network && kind == Ordered::Fetch ? WorkState::Broken : WorkState::Failed;
       services_.log.write(LogLevel::Warning, "volume_not_copied",
                           {{"id", its.asked.volume.id}, {"why", its.failure}});
+      if (its.state == WorkState::Failed && (kind == Ordered::Fetch || kind == Ordered::Receive))
+        empty_copy(its.asked);
     } else if (kind == Ordered::Fetch || kind == Ordered::Receive) {
       return note_filled(its);
     } else {
@@ -208,6 +212,17 @@ ArchiveDone VolumeTransfers::ending(const Work& work) {
     }
     if (kind != Ordered::Seal) tell(its);
   };
+}
+
+// What has filled the disk would keep its source from being released. The folder itself stays.
+void VolumeTransfers::empty_copy(const Asked& asked) const {
+  services_.reactor.run_in_background(
+      Reactor::BackgroundQueue::Ordered,
+      [volume = asked.volume, work = asked.work, seal = asked.order.seal] {
+        const auto guard = read_guard(work, volume);
+        if (guard && guard->may_be_filled(seal)) remove_tree(volume.folder(work) + "/.");
+      },
+      [] {});
 }
 
 void VolumeTransfers::note_filled(Work& work) {

@@ -68,6 +68,7 @@ class VolumeTransfers {
   void fetch(Work& work);
   [[nodiscard]] ArchiveTerms terms_of(const Work& work) const;
   [[nodiscard]] ArchiveDone ending(const Work& work);
+  void empty_copy(const Asked& asked) const;
   void note_filled(Work& work);
   void tell(Work& work);
   void answer(const Asked& asked, services::DataAnswer answer);
