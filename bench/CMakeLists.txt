@@ -3,7 +3,7 @@ add_custom_target(benches)
 
 set(left_out)
 if(NOT MESETA_WITH_LINUX)
-  list(APPEND left_out archive codecs containers daemon network pages routers)
+  list(APPEND left_out archive codecs containers daemon network pages routers use_history)
 endif()
 if(NOT MESETA_WITH_DOCKER)
   list(APPEND left_out docker)

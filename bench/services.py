@@ -179,7 +179,28 @@ def measure_many_services(flags: argparse.Namespace) -> None:
         print(f"  {case:20} n {len(values):5}   p50 {statistics.median(values):6.2f}   p99 {p99[case]:6.2f}   x {ratio:.2f}")
 
 
-PARTS = {"start": measure_start, "one": measure_one_service, "many": measure_many_services}
+def measure_use(flags: argparse.Namespace) -> None:
+    """The figure has all that the master does at rest, also the pings of its agents."""
+    flags = argparse.Namespace(**{**vars(flags), "agents": flags.use_agents})
+    for services in (1, flags.services, flags.instances):
+        each = flags.instances // services
+        with probed_master(flags) as (master, _):
+            timed(master, MESETA, "up", lasting_services(master, services, each), *NAMESPACE)
+            next(_ for _ in attempts("reports", pause_max=2)
+                 if sum(one["measured"] for one in master.page("/services/-/use?instances=false")["services"]) == services * each)
+            print(f"reports of {services:,} x {each:,} instances, from {flags.agents:,} agents", flush=True)
+            figures: Figures = defaultdict(list)
+            for _ in range(flags.rounds):
+                before = processor_ms(master)
+                time.sleep(flags.use_span / 1000)
+                figures["master at rest, % of a core; goal: 5"].append(100 * (processor_ms(master) - before) / flags.use_span)
+            before = processor_ms(master)
+            figures["top --services, ms"].append(timed(master, MESETA, "top", "--services"))
+            figures["top --services, ms of the master's processor time"].append(processor_ms(master) - before)
+            show(figures)
+
+
+PARTS = {"start": measure_start, "one": measure_one_service, "many": measure_many_services, "use": measure_use}
 
 
 def main() -> None:
@@ -189,6 +210,8 @@ def main() -> None:
     parser.add_argument("--folder-program", default=MESETA, help="the meseta that runs the scheduler with a folder")
     parser.add_argument("--processes", type=int, default=100, help="instances of `start`, up to 128")
     parser.add_argument("--agents", type=int, default=200, help="simulated agents")
+    parser.add_argument("--use-agents", type=int, default=1_000, help="simulated agents of `use`")
+    parser.add_argument("--use-span", type=int, default=10_000, help="milliseconds at rest, for each round of `use`")
     parser.add_argument("--instances", type=int, default=10_000, help="instances on them")
     parser.add_argument("--services", type=int, default=1_000, help="services of `many`")
     parser.add_argument("--updated", type=int, default=5, help="services that get a new version each second")
@@ -197,9 +220,9 @@ def main() -> None:
     parser.add_argument("--pin", action="store_true", help="launches have a processor of their own, as on a machine with many")
     parser.add_argument("--tiny", action="store_true", help="small numbers, as a test")
     if parser.parse_args().tiny:
-        parser.set_defaults(processes=2, agents=2, instances=6, services=3, updated=1, span=100, rounds=1)
+        parser.set_defaults(processes=2, agents=2, instances=6, services=3, updated=1, span=100, rounds=1, use_agents=2, use_span=100)
     flags = parser.parse_args()
-    if min(flags.processes, flags.agents, flags.updated, flags.span, flags.rounds) < 1:
+    if min(flags.processes, flags.agents, flags.updated, flags.span, flags.rounds, flags.use_agents, flags.use_span) < 1:
         parser.error("expected positive numbers")
     if not flags.updated <= flags.services <= flags.instances or flags.processes > 128:
         parser.error("expected --updated <= --services <= --instances, and --processes <= 128")

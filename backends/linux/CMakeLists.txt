@@ -23,6 +23,8 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     io/net/request_pipeline io/net/socket_file io/net/tls
                     io/os/access_list io/os/machine io/os/network_namespace io/os/programs io/os/signal_name io/os/temporary_folder
                     services/* !services/folder/services_scheduler !services/folder/state_folder
+                    !services/use/master_use !services/use/use_figures !services/use/use_history !services/use/use_ledger
+                    !services/use/use_report !services/use/use_snapshot
                     daemon/election/* daemon/scenario/* daemon/web/* daemon/why/* daemon/usage/usage_folder daemon/usage/usage_writer
                     daemon/process/* !daemon/process/daemon !daemon/process/local_master !daemon/process/agent_transport
                     !daemon/process/task_changes !daemon/process/master_endpoints !daemon/process/request_path

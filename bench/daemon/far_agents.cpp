@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/daemon/process/agent_transport.hpp"
 #include "backends/linux/daemon/transport/remote_master.hpp"
+#include "backends/linux/services/use/use_reporter.hpp"
 #include "bench/daemon/idle_launcher.hpp"
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"
@@ -32,22 +34,30 @@ class NoStore final : public Store {
 
 // An agent with a connection to the master of its own.
 struct FarPair {
-  FarPair(Reactor& reactor, SessionRouter& router, EventLog& log, const std::string& address,
-          std::uint32_t index, const char* resources)
+  FarPair(Reactor& reactor, SessionRouter& router, EventLog& log, HostLauncher& launcher,
+          const std::string& address, std::uint32_t index, const char* resources)
       : master(reactor, router, log, {address}, {}),
         agent({.info = make_ref(AgentInfo{.hostname = Text("agent-" + std::to_string(index)),
                                           .resources = *parse_resources(resources),
                                           .ip = Text("127.0.0.1"),
                                           .port = Text("5051")}),
-               .reports_transitions = true}) {
+               .reports_transitions = true}),
+        side(reactor) {
     const NodeId node = reactor.loop().add(agent);
     const Time now = reactor.clock().now();
     reactor.loop().post(node, Boot{Boot::Role::Agent, index, 0, {}}, now);
     reactor.loop().post(node, LeaderIs{master.node(), Epoch{1}}, now);
+    master.carry(side);
+    // Real agents do not start at the same time, so their reports do not come together.
+    reactor.after(milliseconds(index * 7 % 10'000), [this, &reactor, &launcher, node] {
+      use.emplace(UseReporter::Options{reactor, side, launcher, agent, node, ""});
+    });
   }
 
   RemoteMaster master;
   Agent agent;
+  SideMessages side;
+  std::optional<UseReporter> use;
 };
 
 }  // namespace
@@ -64,7 +74,8 @@ void run_agents(std::uint16_t master, std::uint32_t number, const std::function<
   const std::string address = "127.0.0.1:" + std::to_string(master);
   std::vector<std::unique_ptr<FarPair>> pairs;
   for (std::uint32_t i = 0; i < number; ++i) {
-    pairs.push_back(std::make_unique<FarPair>(reactor, router, log, address, i, resources));
+    pairs.push_back(
+        std::make_unique<FarPair>(reactor, router, log, launcher, address, i, resources));
   }
   while (!std::all_of(pairs.begin(), pairs.end(),
                       [](const auto& pair) { return pair->agent.registered(); })) {

@@ -31,6 +31,19 @@ class IdleLauncher final : public HostLauncher {
   void reap(NodeId, FrameworkId, const Text&) override {}
   void resize(NodeId, FrameworkId, const Text&, const Resources&) override {}
 
+  // Each task uses a varying part of a processor, and of its memory.
+  void describe(NodeId, const std::vector<TaskId>& tasks,
+                std::function<void(RunningContainers)> done) override {
+    const auto now = static_cast<std::uint64_t>(reactor_.clock().now().ns);
+    const ContainerUsage usage{.cpus_user_time_secs = static_cast<double>(now) / 2e11,
+                               .cpus_limit = 0.01,
+                               .cpus_nr_periods = now >> 27U,
+                               .cpus_nr_throttled = now >> 31U,
+                               .mem_limit_bytes = 8U << 20U,
+                               .mem_rss_bytes = now % (8U << 20U)};
+    done(RunningContainers(tasks.size(), RunningContainer{.usage = usage}));
+  }
+
   // So that pages are as long as with real tasks.
   [[nodiscard]] std::optional<api::ContainerFacts> find_container(
       NodeId, const TaskId& task, const std::string&) const override {

@@ -229,3 +229,58 @@ groups:
         annotations:
           summary: "Writes of the registry take more than half a second"
           description: "Check ZooKeeper or etcd, or the disk of the work folder."
+
+  # Only the leader has these series. The rules drop its `instance`, so that a failover does not make them other alerts.
+  - name: meseta-services
+    rules:
+      - alert: MesetaServiceBelowCount
+        expr: max by (namespace, service) (meseta_service_instances_wanted - meseta_service_instances_healthy) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.service }} lacks {{ $value }} healthy instances"
+          description: "`meseta ps {{ $labels.service }} -n {{ $labels.namespace }}` says what they wait for, or how they have ended."
+
+      # The loss of an agent restarts many instances once. That has left the window before the alert fires.
+      - alert: MesetaServiceCrashLoop
+        expr: >-
+          sum by (namespace, service) (increase(meseta_service_restarts_total[5m])) >= 2
+          and on (namespace, service) meseta_service_instances_wanted
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.service }} restarts again and again"
+          description: "`meseta ps {{ $labels.service }} -n {{ $labels.namespace }}` says how its instances have ended."
+
+      - alert: MesetaUpdatePaused
+        expr: max by (namespace, service) (meseta_service_update_paused) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.service }} has an update that is paused"
+          description: "`meseta ps {{ $labels.service }} -n {{ $labels.namespace }}` says why. Run `meseta up` with a repaired file, or `meseta rollback`."
+
+      - alert: MesetaJobFailed
+        expr: max by (namespace, service) (meseta_service_failed and meseta_job_waiting) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.service }} has failed in its latest run"
+          description: "`meseta logs {{ $labels.service }} -n {{ $labels.namespace }}` shows what has failed."
+
+      - alert: MesetaJobDidNotRun
+        expr: >-
+          max by (namespace, service) (meseta_job_missed_timestamp_seconds > meseta_job_success_timestamp_seconds)
+          or max by (namespace, service) (meseta_job_waiting) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.service }} has missed a run, or cannot begin one"
+          description: "`meseta ps {{ $labels.service }} -n {{ $labels.namespace }}` says why."
+
+      - alert: MesetaVolumeFilling
+        expr: max by (namespace, service) (meseta_service_volume_fill_ratio) > 0.85
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.service }} has a volume that is {{ $value | humanizePercentage }} full"
+          description: "Raise the `size` of its `data`, or delete files."

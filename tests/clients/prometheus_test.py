@@ -6,7 +6,6 @@ import json
 import os
 import pathlib
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -19,10 +18,14 @@ sys.path.insert(0, os.path.dirname(__file__))
 import tools
 from busy_cluster import ODD, BusyCluster, get
 from cluster import Daemon, free_port, started, wait_until
+from namespace_case import NamespaceCase
 from renewal_case import RenewalCase, curl, tls_flags
+from rights import can_make_containers
+from service_case import service
 from two_computers import need
 
 MONITORING = pathlib.Path("packaging/monitoring")
+QUOTA = ("--isolation", "cgroups/cpu", "--cgroups-enable-cfs", "--cgroups-root", "meseta-alerts")
 SECURITY_METRIC = re.compile(r"meseta_((?:certificate|reload)\w+)")
 START, END = "meseta_certificate_start_timestamp_seconds", "meseta_certificate_end_timestamp_seconds"
 # For each alert the series with which it fires within an hour: a first value, and what is added each minute.
@@ -59,6 +62,17 @@ TROUBLE = {
     "QuotaReached": {"meseta_quota_consumed": "8+0x60", "meseta_quota_limit": "8+0x60"},
     "CallsQueued": {"meseta_principal_calls_received_total": "0+600x60", "meseta_principal_calls_processed_total": "0+60x60"},
     "RegistrySlow": {"meseta_registry_write_seconds_sum": "0+1x60", "meseta_registry_write_seconds_count": "0+1x60"},
+    "ServiceBelowCount": {"meseta_service_instances_wanted": "3+0x60", "meseta_service_instances_healthy": "2+0x60"},
+    "ServiceCrashLoop": {"meseta_service_restarts_total": "0+1x60", "meseta_service_instances_wanted": "1+0x60",
+                         'meseta_service_restarts_total{service="lost-an-agent"}': "0+0x56 40+0x4",
+                         'meseta_service_instances_wanted{service="lost-an-agent"}': "100+0x60",
+                         'meseta_service_restarts_total{service="job"}': "0+1x60"},
+    "UpdatePaused": {"meseta_service_update_paused": "1+0x60", "meseta_service_failed": "1+0x60"},
+    "JobFailed": {"meseta_service_failed": "1+0x60", "meseta_job_waiting": "0+0x60"},
+    "JobDidNotRun": {"meseta_job_missed_timestamp_seconds": "600+0x60", "meseta_job_success_timestamp_seconds": "60+0x60",
+                     'meseta_job_missed_timestamp_seconds{service="ran-since"}': "600+0x60",
+                     'meseta_job_success_timestamp_seconds{service="ran-since"}': "900+0x60"},
+    "VolumeFilling": {"meseta_service_volume_fill_ratio": "0.9+0x60"},
 }
 
 
@@ -71,10 +85,12 @@ def promtool(*arguments: str, page: bytes = b"") -> None:
 class Prometheus:
     """It runs with the files of packaging/monitoring/, but for the ports and the intervals."""
 
-    def __init__(self, test: unittest.TestCase, cluster: BusyCluster) -> None:
+    def __init__(self, test: unittest.TestCase, masters: list[Daemon], agent: Daemon, patient: bool = True) -> None:
         folder = test.enterContext(tempfile.TemporaryDirectory())
-        shutil.copy(MONITORING / "alerts.yml", folder)
-        ports = {"5050": f'{cluster.master.port}", "127.0.0.1:{cluster.standby.port}', "5051": str(cluster.agent.port)}
+        rules = (MONITORING / "alerts.yml").read_text()
+        pathlib.Path(folder, "alerts.yml").write_text(rules if patient else re.sub(r"for: \w+", "for: 2s", rules))
+        self.targets = len(masters) + 1
+        ports = {"5050": '", "127.0.0.1:'.join(str(master.port) for master in masters), "5051": str(agent.port)}
         config = re.sub("505[01]", lambda port: ports[port[0]], (MONITORING / "prometheus.yml").read_text())
         pathlib.Path(folder, "prometheus.yml").write_text(config.replace("15s", "1s"))
         self.address = f"127.0.0.1:{free_port()}"
@@ -86,7 +102,7 @@ class Prometheus:
 
     def has_scraped(self) -> bool:
         with contextlib.suppress(OSError):
-            return len(self.query("sum_over_time(up[5m]) >= 3")) == 3
+            return len(self.query("sum_over_time(up[5m]) >= 3")) == self.targets
         return False
 
     def query(self, expression: str) -> list[dict[str, Any]]:
@@ -107,7 +123,7 @@ class Monitoring(unittest.TestCase):
             page = get(daemon, "/metrics").body
             promtool("check", "metrics", page=page)
             self.assertEqual([name for name in re.findall(r"# TYPE meseta_(\w+)", page.decode()) if f"`{name}`" not in manual], [])
-        prometheus = Prometheus(self, cluster)
+        prometheus = Prometheus(self, [cluster.master, cluster.standby], cluster.agent)
         running, = prometheus.query('last_over_time(meseta_framework_tasks{state="running"}[5m])')
         self.assertEqual((running["metric"]["framework"], running["value"][1]), (ODD, "1"))
         panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
@@ -149,6 +165,36 @@ class Monitoring(unittest.TestCase):
         with tempfile.NamedTemporaryFile("w") as file:
             print(json.dumps({"rule_files": [str(rules)], "tests": tests}), file=file, flush=True)
             promtool("test", "rules", file.name)
+
+
+class Services(NamespaceCase):
+    def test_each_alert_fires_for_a_real_fault_and_each_panel_has_series(self) -> None:
+        need("prometheus", root=False)
+        masters, agent = self.start_masters(), self.agent(*(QUOTA if can_make_containers() else ()))
+        data = {"path": "data", "size": "8MB"}
+        self.up(service("fine", data=data), service("paused"), service("gone", data=data),
+                service("full", 'head -c 7M /dev/urandom > "$DATA_DIR/file"; exec sleep 600', data=data),
+                jobs=[{"name": "done", "command": "true"}])
+        self.meseta("down", "gone")
+        self.start("up", self.file(
+            service("paused", "exit 1", update={"failures": 1, "healthy_for": "5m"}), service("big", resources="cpus:0.1;mem:50000"),
+            service("loop", "sleep 1; exit 1", backoff_max="100ms", update={"failures": 100}),
+            jobs=[{"name": "failed", "command": "false"}, {"name": "stuck", "command": "true", "resources": "cpus:0.1;mem:50000"}]))
+        prometheus = Prometheus(self, masters, agent, patient=False)
+        expected = {("ServiceBelowCount", "big"), ("ServiceCrashLoop", "loop"), ("UpdatePaused", "paused"), ("JobFailed", "failed"),
+                    ("JobDidNotRun", "stuck"), ("VolumeFilling", "full")}
+
+        def firing() -> set[tuple[str, str]]:
+            alerts = [one["metric"] for one in prometheus.query('ALERTS{alertstate="firing", namespace="shop"}')]
+            return {(one["alertname"].removeprefix("Meseta"), one["service"]) for one in alerts} - {("ServiceBelowCount", "loop")}
+
+        with contextlib.suppress(AssertionError):
+            self.until(lambda: firing() == expected)
+        self.assertEqual(firing(), expected)
+        for panel in json.loads((MONITORING / "services_dashboard.json").read_text())["panels"]:
+            for query in (re.sub(r"\$\w+", ".*", target["expr"]) for target in panel["targets"]):
+                with self.subTest(query):
+                    wait_until(lambda query=query: prometheus.query(query) or ("throttled" in query and not can_make_containers()), 30)
 
 
 class Certificates(RenewalCase):

@@ -31,7 +31,9 @@ class ServiceMetrics(ServiceCase):
         self.start("up", self.file(service(instances=3, resources="cpus:3;mem:32")))
         self.until(lambda: metrics(alice).get("web service_instances_healthy"))
         ended = datetime.datetime.fromisoformat(self.ps("once")["runs"][0]["ended"]).timestamp()
-        self.assertEqual(metrics(alice), {
+        self.assertEqual({key: value for key, value in metrics(alice).items() if not re.search("_used|_requested|_ratio", key)}, {
+            **{f"{name} service_{what}_total": 0 for name in ("web", "once") for what in ("restarts", "memory_kills")},
+            "web service_update_paused": 0, "once job_waiting": 0,
             "web service_instances_wanted": 3, "web service_instances_healthy": 1, "web service_instances_waiting": 2,
             "web service_failed": 0, "once service_instances_waiting": 0, "once service_failed": 0,
             "once job_success_timestamp_seconds": int(ended), "once job_missed_timestamp_seconds": 0})

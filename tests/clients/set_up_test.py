@@ -51,7 +51,8 @@ class SetUp(JoinedCase):
         token, = first.init()
         second.start("join", token)
         first.run("up", first.file({"services": [service(instances="all")]}))
-        before = (files_of(first), files_of(second), first.run("account"), first.run("machine", "--json"), first.run("ps", "web"))
+        before = (files_of(first), files_of(second), first.run("account"), first.run("machine", "--json"),
+                  first.run("ps", "web").partition("USE OF")[0])
         self.assertNotIn("meseta1_", first.run("init", *first.flags))
         self.assertIn("second runs an agent", second.run("join", token, *second.flags))
         self.assertIn("--attributes: the agent has others", second.refusal("join", "--attributes", "rack:b", *second.flags))
@@ -61,7 +62,7 @@ class SetUp(JoinedCase):
         second.begin("join")
         first.start("init")
         second.report()
-        wait_until(lambda: first.run("ps", "web") == before[-1])
+        wait_until(lambda: first.run("ps", "web").partition("USE OF")[0] == before[-1])
         self.assertEqual((files_of(first), files_of(second), first.run("account"), first.run("machine", "--json")), before[:-1])
 
     def test_a_failure_names_its_cause_and_leaves_nothing(self) -> None:

@@ -2,6 +2,7 @@
 """The services on the web page, against `meseta ps --json`. SCREENSHOTS=1 fills build/screenshots/."""
 
 import json
+import re
 
 import browser
 from browser import DESKTOP, PHONE, BrowserCase
@@ -12,6 +13,7 @@ from service_case import QUICK_MASTER, ServiceCase, service
 MARKUP = "<img src=x onerror=alert(1)>"
 TROUBLED = (service("big", resources="cpus:0.1;mem:50000", instances=2), service("ssd", constraints=["disk == ssd"]),
             service("crash", f"echo '{MARKUP}' >&2; exit 3", backoff="1h", update={"failures": 1, "healthy_for": "5m"}), service("web"))
+ENTER = "\ue007"
 OTHERS = "Services of other schedulers"
 
 
@@ -59,6 +61,7 @@ class Services(BrowserCase, ServiceCase):
         self.click("crash")
         self.until(lambda: self.text("[role=log]"), MARKUP + "\n")
         self.assertEqual(self.rows("Ended tasks", "Why"), [[self.ps("crash")["detail"]]])
+        self.assertEqual(self.rows("Ends", "Task", "Cause"), [[one["task"], one["cause"]] for one in self.ps("crash")["ends"]])
         self.go("services/shop/once")
         self.until(lambda: self.rows("Runs", "Outcome", "Finished", "Failure"), [["failed", "1/2", self.ps("once")["runs"][0]["failure"]]])
         self.confirm("Run")
@@ -82,7 +85,8 @@ class Services(BrowserCase, ServiceCase):
         self.confirm("Scale", "-1")
         self.shows("dialog", "expected a whole number")
         self.click("Cancel", "dialog")
-        self.confirm("Scale", "2")
+        self.click("Scale")
+        self.press("2", ENTER)
         self.settles(1, 1)
         self.confirm("Restart")
         self.settles(1, 1, 2)
@@ -99,6 +103,23 @@ class Services(BrowserCase, ServiceCase):
             list.value = 'stderr';
             list.dispatchEvent(new Event('change'))""")
         self.until(lambda: self.text("[role=log]"), "aside\n")
+
+    def test_a_service_has_its_use_ends_and_events(self) -> None:
+        master = self.pair()
+        command = 'cd "$DATA_DIR"; test -e file && exec sleep 600; head -c 4M /dev/urandom > file; sleep 2; exit 3'
+        self.up(service("db", command, data={"path": "data", "size": "8MB"}))
+        self.open(master, "services/shop/db")
+        self.until(lambda: self.rows("Instances", "Restarts", "Volume"), [["1", "4 MB / 8 MB"]])
+        self.until(lambda: [bool(re.match(r"[\d.]+ / 0.1\D.* [KM]B / 32 MB", "".join(row)))
+                            for row in self.rows("Instances", "CPUs / request", "Memory / request")], [True])
+        status = self.ps("db")
+        self.assertEqual(self.rows("Instances", "Throttled", "Last end"), [["-", status["instances"][0]["last_end"]]])
+        self.assertEqual(self.rows("Ends", "Task", "Cause"), [["db.1", status["ends"][0]["cause"]]])
+        self.assertEqual(self.rows("Events", "Kind"), [[one["kind"]] for one in reversed(status["events"])])
+        self.shows(".legend", "Requested 32 MB")
+        self.shows("main", "after a failover")
+        self.until(lambda: 0 < self.script("return document.querySelector('[role=log]')?.offsetHeight ?? 0") < 60, True)
+        self.fits("use")
 
     def test_only_those_who_may_see_and_change_a_namespace(self) -> None:
         acls = {"view_namespaces": [{"principals": {"values": ["ops"]}, "namespaces": {"type": "ANY"}}]}

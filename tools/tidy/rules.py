@@ -26,8 +26,8 @@ _CONTAINERS = [f"containers/{room}" for room in ("netlink", "common", "fetch", "
 _DAEMON = [f"daemon/{room}" for room in ("log", "election", "metrics", "pages", "why", "transport", "libprocess", "endpoints", "web",
                                          "usage", "accounts")]
 # The last two put all parts together, those of services too.
-_LINUX = _IO + _CONTAINERS + ["accounts"] + _DAEMON + ["services/common", "services/folder", "services/master", "daemon/process",
-                                                       "daemon/scenario"]
+_LINUX = _IO + _CONTAINERS + ["accounts"] + _DAEMON + ["services/common", "services/use", "services/folder", "services/master",
+                                                       "daemon/process", "daemon/scenario"]
 _LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "check", "sweep", "import", "manifests", "questions", "moves", "search", "answers",
              "dry_run", "calibrate"]

@@ -172,6 +172,14 @@ MasterQuery MasterQuery::copy() const {
   return other;
 }
 
+MasterQuery MasterQuery::hurried(Duration timeout) const {
+  MasterFinder::Options options = finder_->options();
+  options.timeout = std::min(options.timeout, timeout);
+  MasterQuery other = copy();
+  other.finder_ = std::make_shared<MasterFinder>(std::move(options));
+  return other;
+}
+
 HttpClient MasterQuery::client() const { return finder_->leader_client(leader_); }
 
 Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {

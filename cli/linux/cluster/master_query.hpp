@@ -48,6 +48,8 @@ class MasterQuery {
                                       Duration timeout);
   // Another connection to the same masters, for another thread.
   [[nodiscard]] MasterQuery copy() const;
+  // The same, but it waits at most so long for an answer.
+  [[nodiscard]] MasterQuery hurried(Duration timeout) const;
 
   // Gets a page.
   [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");

@@ -1,4 +1,5 @@
-// `meseta top`: the frameworks and agents that have the most resources allocated.
+// `meseta top`: the frameworks and agents that have the most resources allocated, or the
+// services that use the most.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -9,6 +10,7 @@
 #include "cli/linux/cluster/framework_state.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/refresh.hpp"
+#include "cli/linux/cluster/top_services.hpp"
 #include "engine/base/try.hpp"
 #include "text/readable.hpp"
 
@@ -79,16 +81,18 @@ int show_top(const Flags& flags) {
   if (!interval) return bad_input(interval.error().message);
   auto master = MasterQuery::of(flags);
   if (!master) return bad_input(master.error().message);
-  const auto first = master->get("/state-summary");
+  const auto text = [&]() -> Result<ScreenText> {
+    if (flags.has("services"))
+      return top_services_text(*master).map(
+          [](std::string table) { return ScreenText{std::move(table)}; });
+    const auto page = master->get("/state-summary");
+    TRY(page);
+    return ScreenText{top_text(*page, refreshes(flags) ? kTopFrameworksMax : SIZE_MAX)};
+  };
+  const auto first = text();
   if (!first) return bad_input(first.error().message);
   if (flags.has("json")) return print_out(shown_json(master->body()), Met);
-  if (!refreshes(flags)) return print_out(top_text(*first, SIZE_MAX), Met);
-  return keep_refreshing({top_text(*first, kTopFrameworksMax)}, *interval,
-                         [&]() -> Result<ScreenText> {
-                           const auto page = master->get("/state-summary");
-                           TRY(page);
-                           return ScreenText{top_text(*page, kTopFrameworksMax)};
-                         });
+  return refreshes(flags) ? keep_refreshing(*first, *interval, text) : print_out(first->body, Met);
 }
 
 }  // namespace
@@ -96,11 +100,16 @@ int show_top(const Flags& flags) {
 Command top_command() {
   static const CommandLine kLine = MasterQuery::line(
       {.command = "top",
-       .summary = "Show the busiest frameworks and agents.",
-       .about = "The amounts are those allocated to tasks; `meseta containers` shows measured "
+       .summary = "Show the busiest frameworks and agents, or services.",
+       .about = "The amounts are those allocated to tasks; --services and `meseta containers` show "
+                "measured "
                 "ones. SHARE is the largest part of any resource: of the cluster for a framework, "
                 "and of its own for an agent. On a terminal the tables are refreshed until Ctrl-C.",
-       .flags = {interval_flag(), once_flag()}});
+       .flags = {
+           {.name = "services",
+            .help = "Rank services and jobs by the processors that they use, and then by memory."},
+           interval_flag(),
+           once_flag()}});
   return {Purpose::Inspect, &kLine, show_top};
 }
 

@@ -70,7 +70,7 @@ class FollowedTransfer {
     auto link = chosen_scheduler(flags, {.services = {subject.name}, .changes = true});
     TRY(link);
     made.link_ = *std::move(link);
-    if (made.link_->masters() == nullptr)
+    if (made.link_->own_masters() == nullptr)
       return refuse(
           "only a namespace copies data; name one with --namespace, or see `meseta handover`");
     const auto view = made.link_->look(Detail::Brief, subject.name);
@@ -100,7 +100,7 @@ class FollowedTransfer {
   // The agent, as soon as it waits for the request. Nothing: the transfer has ended before that.
   [[nodiscard]] Result<std::optional<HttpClient>> await_agent() {
     for (;; std::this_thread::sleep_for(kProbePause)) {
-      MasterQuery& masters = *link_->masters();
+      MasterQuery& masters = *link_->own_masters();
       MasterQuery reader = masters.copy();
       const auto page = reader.get("/slaves");
       for (const KnownAgent& known :
@@ -165,7 +165,7 @@ class FollowedTransfer {
 
   // It can be the id of an agent.
   [[nodiscard]] std::string hostname_in(const std::string& name) const {
-    MasterQuery masters = link_->masters()->copy();
+    MasterQuery masters = link_->own_masters()->copy();
     if (name.empty()) return name;
     const auto agent = find_agent(masters, name);
     return agent ? agent->hostname : name;

@@ -35,6 +35,13 @@ class FolderLink final : public SchedulerLink {
     return "the cluster at " + stored().value_or(StoredServices()).framework.masters;
   }
 
+  Result<MasterQuery> masters(const Flags& flags) override {
+    TRY(folder_);
+    const auto report = folder_->report();
+    TRY(report);
+    return MasterQuery::of(flags, report->framework.masters);
+  }
+
   Result<ServicesView> look(Detail, const std::string& service) override {
     auto view = read();
     TRY(view);

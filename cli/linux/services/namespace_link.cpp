@@ -122,7 +122,9 @@ class NamespaceLink final : public SchedulerLink {
   std::string shown() override {
     return "the namespace " + client_.space() + " at " + client_.master().finder()->shown();
   }
-  MasterQuery* masters() override { return &client_.master(); }
+  MasterQuery* own_masters() override { return &client_.master(); }
+
+  Result<MasterQuery> masters(const Flags&) override { return client_.master().copy(); }
 
   Result<ServicesView> look(Detail detail, const std::string& service) override {
     const auto page = client_.get(service, detail == Detail::Brief ? "instances=false" : "");

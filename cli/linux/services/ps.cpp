@@ -8,6 +8,7 @@
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/service_tables.hpp"
 #include "cli/linux/services/services.hpp"
+#include "cli/linux/services/use_tables.hpp"
 #include "engine/base/try.hpp"
 #include "services/instance.hpp"
 #include "text/screen.hpp"
@@ -18,10 +19,34 @@ namespace {
 
 enum class ServiceTable : std::uint8_t { Services, History, Data };
 
-Result<std::vector<ServicesView>> views_to_show(const Flags& flags, bool of_cluster) {
+// Only advice needs the use. All else is worth showing without it.
+Result<std::vector<ServicesView>> with_use(std::vector<ServicesView> views, const Flags& flags,
+                                           const Result<MasterQuery>& masters) {
+  const bool advises = flags.has("advise");
+  const auto added = masters.and_then([&](const MasterQuery& found) {
+    return add_use_to(views, found, flags.argument(), advises ? Detail::Brief : Detail::Full);
+  });
+  for (ServicesView& view : views) {
+    if (added || view.services.empty()) continue;
+    if (advises) return tl::unexpected(added.error());
+    view.use_problem = added.error().message;
+  }
+  return views;
+}
+
+Result<std::vector<ServicesView>> views_to_show(const Flags& flags, ServiceTable table,
+                                                bool of_cluster) {
   const std::string& name = flags.argument();
-  const Detail detail = flags.has("json") || !name.empty() ? Detail::Full : Detail::Brief;
-  if (of_cluster) return views_of_cluster(flags, detail);
+  const bool is_ps = table == ServiceTable::Services;
+  const Detail detail = flags.has("json") || !name.empty() || (is_ps && flags.has("advise"))
+                            ? Detail::Full
+                            : Detail::Brief;
+  const bool shows_use = is_ps && detail == Detail::Full;
+  if (of_cluster) {
+    auto views = views_of_cluster(flags, detail);
+    if (!views || !shows_use) return views;
+    return with_use(*std::move(views), flags, MasterQuery::of(flags));
+  }
   SoughtScheduler sought{.may_be_empty = name.empty(),
                          .lists_all = name.empty() && !flags.has("json")};
   if (!name.empty()) sought.services.push_back(name);
@@ -31,7 +56,8 @@ Result<std::vector<ServicesView>> views_to_show(const Flags& flags, bool of_clus
   TRY(view);
   std::vector<ServicesView> views;
   views.push_back(*std::move(view));
-  return views;
+  if (!shows_use) return views;
+  return with_use(std::move(views), flags, (*link)->masters(flags));
 }
 
 std::string views_json(const std::vector<ServicesView>& views, bool of_cluster) {
@@ -107,9 +133,10 @@ bool mention_unwatched_instances(MasterQuery master, const std::vector<ServicesV
 Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
   const bool of_all = flags.argument().empty();
   const bool of_cluster = of_all && means_whole_cluster(flags);
-  const auto views = views_to_show(flags, of_cluster);
+  const auto views = views_to_show(flags, table, of_cluster);
   TRY(views);
-  if (flags.has("json")) return views_json(*views, of_cluster);
+  const bool advises = table == ServiceTable::Services && flags.has("advise");
+  if (flags.has("json")) return advises ? advice_json(*views) : views_json(*views, of_cluster);
   if (of_cluster) {
     const auto master = MasterQuery::of(flags);
     TRY(master);
@@ -123,13 +150,14 @@ Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
     const std::string prefix = of_cluster && !view.space.empty() ? view.space + ": " : "";
     for (const std::string& problem : view.problems) complain(without_controls(prefix + problem));
   }
+  if (advises) return advice_text(*views, of_cluster);
   if (table == ServiceTable::Data) return data_table(*views, of_cluster);
   if (of_all) return services_table(*views, of_cluster);
   const services::ServiceStatus* const service = views->front().find(flags.argument());
   if (service == nullptr)
     return refuse("the answer of the master lacks '" + flags.argument() + "'");
-  return table == ServiceTable::History ? history_table(*service)
-                                        : instances_table(*service) + past_tables(*service);
+  if (table == ServiceTable::History) return history_table(*service);
+  return instances_table(*service) + use_table(views->front(), *service) + past_tables(*service);
 }
 
 template <ServiceTable Table>
@@ -150,11 +178,14 @@ Command ps_command() {
       {.command = "ps",
        .argument = "SERVICE",
        .argument_optional = true,
-       .summary = "List the services and jobs, or the instances and runs of one.",
+       .summary = "List the services and jobs, or the instances, runs and use of one.",
        .about =
            "Without a namespace it lists the state folder. If the default folder has no services, "
            "it takes the only namespace that you may see. A SERVICE that the default folder lacks "
-           "is sought in the namespaces. With --master it lists all namespaces that you may see."});
+           "is sought in the namespaces. With --master it lists all namespaces that you may see.",
+       .flags = {{.name = "advise",
+                  .help = "List the requests of processors and memory that are far above or too "
+                          "near what was used in the last day."}}});
 }
 
 Command history_command() {

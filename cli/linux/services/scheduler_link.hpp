@@ -47,7 +47,8 @@ class SchedulerLink {
 
   // For questions, as `the namespace shop at HOST:PORT`.
   [[nodiscard]] virtual std::string shown() = 0;
-  [[nodiscard]] virtual MasterQuery* masters() { return nullptr; }  // Null for a folder.
+  [[nodiscard]] virtual MasterQuery* own_masters() { return nullptr; }  // Null for a folder.
+  [[nodiscard]] virtual Result<MasterQuery> masters(const Flags& flags) = 0;
   // Only `service`, which must exist, or all. A namespace that does not exist has no services.
   [[nodiscard]] virtual Result<ServicesView> look(Detail detail, const std::string& service) = 0;
   // A brief view. Each call but the first waits a moment for news.

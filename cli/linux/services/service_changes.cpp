@@ -135,7 +135,7 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   const auto link = chosen_scheduler(flags, sought);
   TRY(link);
   for (auto& subject : change->subjects) subject.old = of_data && flags.has("old");
-  if (of_data && flags.has("old") && (*link)->masters() == nullptr)
+  if (of_data && flags.has("old") && (*link)->own_masters() == nullptr)
     return refuse("only a namespace has old copies; name one with --namespace");
   if (of_data && !flags.has("yes")) TRY(confirm_loss_of_data(flags, **link, kind));
   if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(**link));

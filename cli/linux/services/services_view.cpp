@@ -59,6 +59,12 @@ void write_view(const ServicesView& view, JsonWriter& json) {
   json.key("services").open_array();
   for (const services::ServiceStatus& one : view.services) write_status(one, json);
   json.close();
+  if (!view.use_problem.empty()) json.key("use_problem").text(view.use_problem);
+  if (!view.use.empty()) {
+    json.key("use").open_array();
+    for (const ServiceUse& one : view.use) write_use(one, json);
+    json.close();
+  }
   json.close();
 }
 

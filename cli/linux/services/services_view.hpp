@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/services/use/service_use.hpp"
 #include "cli/linux/cluster/master_query.hpp"
 #include "engine/base/error.hpp"
 #include "services/status.hpp"
@@ -27,6 +28,8 @@ struct ServicesView {
   std::vector<Unknown> unknown_instances;
   std::vector<Unknown> unknown_volumes;
   std::vector<services::ServiceStatus> services;  // Ordered by name.
+  std::vector<ServiceUse> use = {};               // Likewise. Only `ps` asks for it.
+  std::string use_problem = {};                   // Why that has failed.
 
   // Null if there is none of this name.
   [[nodiscard]] const services::ServiceStatus* find(const std::string& name) const;

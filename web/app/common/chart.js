@@ -14,8 +14,9 @@ const highest = (top, [, ...values]) => Math.max(top, ...values.filter(Number.is
 
 export class Chart {
   // `series`: their names. `format` turns a value into text. The axis ends at `max`, or else at `maxAtLeast` or higher.
-  constructor({title, series, format, max = 0, maxAtLeast = 1}) {
-    Object.assign(this, {series, format, max, maxAtLeast, rows: [], hovered: -1, drawn: '', graph: null});
+  // `dots`: a value between two gaps is seen, too.
+  constructor({title, series, format, max = 0, maxAtLeast = 1, dots = false}) {
+    Object.assign(this, {series, format, max, maxAtLeast, dots, rows: [], hovered: -1, drawn: '', graph: null});
     this.legend = element('div', {class: 'row legend'});
     this.plot = element('div', {class: 'plot', role: 'img', 'aria-label': `Chart: ${title}`});
     this.node = element('section', {class: 'card stack'},
@@ -53,6 +54,8 @@ export class Chart {
       highlightCallback: (_event, _x, _points, row) => hover(row),
       unhighlightCallback: () => hover(-1),
       strokeWidth: 2,
+      drawGapEdgePoints: this.dots,
+      pointSize: 2,
       yRangePad: 4,
       axes: {
         x: {drawGrid: false, pixelsPerLabel: 90, axisLabelFormatter: date => date % 1000 === 0 ? time(date / 1000).slice(11) : ''},

@@ -5,6 +5,7 @@
 //   cell(row)    what is shown instead of the value; called only for rows of the page
 //   number       true: aligned to the right
 //   minor        true: hidden on narrow screens
+//   optional     true: hidden while it is empty in all rows of the page
 import {element, fill} from './dom.js';
 import {number} from './format.js';
 
@@ -42,6 +43,7 @@ export class Table {
     const first = page * this.pageSize;
     const visible = matching.slice(first, first + this.pageSize);
     this.showRows(visible);
+    this.hideEmptyColumns();
     this.table.hidden = visible.length === 0;
     this.note.hidden = visible.length > 0;
     fill(this.note, rows.length === 0 ? this.empty : 'Nothing matches the filter.');
@@ -95,6 +97,15 @@ export class Table {
     });
     this.shown = shown;
     if (focused !== document.activeElement && this.body.contains(focused)) focused.focus({preventScroll: true});
+  }
+
+  hideEmptyColumns() {
+    this.columns.forEach((column, index) => {
+      if (!column.optional) return;
+      const cells = [...this.body.children].map(row => row.children[index]);
+      const empty = cells.every(cell => !cell.firstChild);
+      for (const cell of [this.heads[index], ...cells]) cell.hidden = empty;
+    });
   }
 
   rowOf(row) {

@@ -48,6 +48,11 @@ export class Namespaces {
     return this.page(route(namespace, name));
   }
 
+  // What it uses, with its history.
+  async useOf(namespace, service) {
+    return (await this.page(route('-', 'use'), {namespace, service, history: true})).services[0] || {};
+  }
+
   // Returns the lines of the answer. A repetition with the same `id` changes nothing.
   async change(namespace, verb, subject, id) {
     const response = await request(route(namespace, verb), {method: 'POST', headers: {...this.headers, 'Content-Type': 'application/json'},

@@ -2,7 +2,7 @@
 import {element, fill} from '../common/dom.js';
 import {notice, stack} from './widgets.js';
 
-// The focus begins on the button that closes it, so that Enter changes nothing.
+// The focus begins on the button that closes it, so that Enter changes nothing, unless a field has `autofocus`.
 export function showDialog(title, content, {close = 'Close', buttons = []} = {}) {
   const dialog = element('dialog', {'aria-label': title, onclose: () => dialog.remove()}, stack(
     element('h2', {}, title), content,
@@ -12,7 +12,7 @@ export function showDialog(title, content, {close = 'Close', buttons = []} = {})
   return dialog;
 }
 
-// Calls `change` if the reader confirms. If that throws, the dialog stays open with the reason.
+// Calls `change` if the reader confirms, or presses Enter in a field. If that throws, the dialog stays open with the reason.
 export function confirmChange(title, content, action, change) {
   const problem = notice();
   const button = element('button', {class: 'danger', onclick: async () => {
@@ -26,4 +26,9 @@ export function confirmChange(title, content, action, change) {
     }
   }}, action);
   const dialog = showDialog(title, [content, problem], {close: 'Cancel', buttons: [button]});
+  dialog.addEventListener('keydown', event => {
+    if (event.key !== 'Enter' || !event.target.matches('input') || event.isComposing) return;
+    event.preventDefault();
+    if (!event.repeat) button.click(); // The key that has opened the dialog can still be down.
+  });
 }

@@ -19,7 +19,8 @@ export function serviceActions({namespaces}, namespace, name) {
   }
 
   function askToScale() {
-    const count = element('input', {type: 'number', required: true, min: 0, max: INSTANCES_MAX, value: service.wanted});
+    const count = element('input', {type: 'number', required: true, min: 0, max: INSTANCES_MAX, value: service.wanted,
+      autofocus: true, onfocus: () => count.select()});
     ask('Scale', 'scale', element('label', {}, 'Instances', count), () => {
       if (!count.validity.valid) throw new Error(`Instances: expected a whole number from 0 to ${INSTANCES_MAX}`);
       return {instances: Number(count.value)};

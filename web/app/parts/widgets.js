@@ -8,8 +8,9 @@ export const RESOURCE_TITLES = {cpus: 'CPUs', mem: 'Memory', disk: 'Disk', gpus:
 const TONES = {
   good: ['active', 'running', 'live', 'healthy', 'good', 'used'],
   warn: ['staging', 'starting', 'killing', 'draining', 'drained', 'deactivated', 'inactive', 'scheduled', 'connecting',
-    'not reregistered', 'degraded', 'being preempted', 'preempted', 'stopping', 'creating', 'deleting', 'under way'],
-  muted: ['finished', 'killed', 'completed', 'kept', 'unproven'],
+    'not reregistered', 'degraded', 'being preempted', 'preempted', 'stopping', 'creating', 'deleting', 'under way',
+    'copying'],
+  muted: ['finished', 'killed', 'completed', 'kept', 'old', 'unproven'],
 };
 const tableStates = new Map();
 

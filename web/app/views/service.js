@@ -7,11 +7,13 @@ import {repeat} from '../data/repeat.js';
 import {serviceActions} from '../parts/service_actions.js';
 import {serviceLog} from '../parts/service_log.js';
 import {healthText, isUpdating, localTime, progress, serviceBadge} from '../parts/service_table.js';
+import {fillCell, USE_COLUMNS, useCharts, withUse} from '../parts/service_use.js';
 import {signInButton} from '../parts/sign_in.js';
 import {taskTable, taskTables} from '../parts/task_table.js';
 import {badge, heading, link, notice, showFacts, stack, table} from '../parts/widgets.js';
 
 const POLL_MIN_MS = 1000; // Or a millisecond for each instance.
+const USE_POLL_MIN_MS = 2000; // Likewise.
 
 const numberColumn = (title, key, minor = false) => ({title, number: true, minor, value: row => row[key]});
 const stateColumn = (title, value) => ({title, value, cell: row => badge(value(row))});
@@ -19,22 +21,41 @@ const portsOf = ({address, ports, port_details: details}) =>
   ports.map((port, at) => `${address}:${port}${details[at].udp ? '/udp' : ''}`).join(', ');
 
 // By the keys of a service that have their rows.
-function tablesOf(framework) {
+function tablesOf(framework, hasData) {
   return {
     instances: table({title: 'Instances', key: one => one.task, pageSize: 20, columns: [
       {title: 'Task', value: one => one.task, cell: one => link(one.task, 'tasks', framework(), one.task)},
       stateColumn('State', one => one.state),
-      numberColumn('Version', 'version'),
-      {title: 'Index', number: true, minor: true, value: one => one.index === undefined ? '' : `${one.index}`},
-      {title: 'Agent', value: one => one.hostname},
-      {title: 'Ports', minor: true, value: portsOf},
+      numberColumn('Version', 'version', true),
+      {title: 'Index', number: true, minor: true, optional: true, value: one => one.index === undefined ? '' : `${one.index}`},
+      {title: 'Agent', minor: true, value: one => one.hostname},
+      {title: 'Ports', minor: true, optional: true, value: portsOf},
+      ...USE_COLUMNS,
+      {title: 'Volume', number: true, minor: true, optional: true, cell: one => hasData() ? fillCell(one.fill) : ''},
+      numberColumn('Restarts', 'restarts', true),
+      {title: 'Last end', minor: true, optional: true, value: one => one.last_end || ''},
     ]}),
-    volumes: table({title: 'Volumes', key: one => one.id, pageSize: 10, filtered: false, columns: [
+    ends: table({title: 'Ends', key: one => `${one.task} ${one.at}`, sort: '-Time', pageSize: 5, filtered: false, columns: [
+      {title: 'Time', value: one => localTime(one.at)},
+      {title: 'Task', value: one => one.task},
+      {title: 'Run', number: true, minor: true, optional: true, value: one => one.run ? `${one.run}` : ''},
+      {title: 'Index', number: true, minor: true, optional: true, value: one => one.run || hasData() ? `${one.index}` : ''},
+      {title: 'Agent', minor: true, value: one => one.hostname},
+      {title: 'Cause', value: one => one.cause},
+    ]}),
+    events: table({title: 'Events', key: one => one.number, sort: '-Time', pageSize: 5, filtered: false, columns: [
+      {title: 'Time', value: one => localTime(one.at)},
+      {title: 'Kind', minor: true, value: one => one.kind},
+      {title: 'Event', value: one => one.text + (one.times > 1 ? ` (${one.times} times since ${localTime(one.first)})` : '')},
+      {title: 'Author', minor: true, optional: true, value: one => one.author},
+    ]}),
+    volumes: table({title: 'Volumes', key: one => `${one.id} ${one.hostname}`, pageSize: 10, filtered: false, columns: [
       {title: 'Volume', minor: true, value: one => one.id},
       numberColumn('Index', 'index'),
       stateColumn('State', one => one.state),
       {title: 'Agent', value: one => one.hostname},
       {...numberColumn('Size', 'megabytes'), cell: one => megabytes(one.megabytes)},
+      {title: 'Fill', number: true, cell: one => fillCell(one.fill)},
     ]}),
     runs: table({title: 'Runs', key: run => run.number, sort: '-Run', pageSize: 10, filtered: false, columns: [
       {title: 'Run', value: run => run.number},
@@ -65,6 +86,9 @@ function factsOf(space, found) {
     Version: `${found.version}`,
     Healthy: !found.job && healthText(found),
     Waiting: found.waiting,
+    [found.job ? 'Failures' : 'Restarts']: found.restarts,
+    'Kills for memory': found.memory_kills,
+    'Last success': localTime(found.succeeded),
     Progress: run ? progress(run.finished, run.instances, 'finished') :
       isUpdating(found) && progress(found.updated, found.wanted, 'updated'),
     'Next run': localTime(found.next_run),
@@ -78,15 +102,18 @@ function factsOf(space, found) {
 function ofNamespace(app, namespace, name) {
   const {cluster, namespaces} = app;
   let space = null;
+  let use = {};
   let error = '';
   const signIn = signInButton(app);
   const actions = serviceActions(app, namespace, name);
   const problem = notice('warn');
   const facts = element('dl', {class: 'card'});
-  const tables = tablesOf(() => space.framework_id);
+  const tables = tablesOf(() => space.framework_id, () => space.services[0].volumes.length > 0);
+  const charts = useCharts(app.signal);
   const log = serviceLog(app.signal);
   const ended = taskTable(app, {title: 'Ended tasks', pageSize: 10, without: ['Name', 'Framework', 'CPUs', 'Memory']});
-  const details = stack(facts, tables.instances.node, tables.volumes.node, tables.runs.node, log.node, tables.history.node, ended.node);
+  const details = stack(facts, ['instances', 'runs', 'ends', 'events'].map(key => tables[key].node), charts.node, tables.volumes.node,
+    log.node, tables.history.node, ended.node);
 
   function update() {
     const exists = namespaces.find(namespace, name);
@@ -101,7 +128,11 @@ function ofNamespace(app, namespace, name) {
     const tasks = cluster.tasksWhere(task => task.framework === space.framework_id && task.id.startsWith(`${name}.`));
     log.update(tasks);
     ended.show(tasks.filter(hasEnded));
-    for (const [key, one] of Object.entries(tables)) one.show(found[key]);
+    // Of two rows with the same second, the later one is first.
+    const rows = {...withUse(found, use), ends: found.ends.filter(one => one.failed).reverse(),
+      events: found.events.map((one, number) => ({...one, number})).reverse()};
+    for (const [key, one] of Object.entries(tables)) one.show(rows[key]);
+    charts.show(use);
     for (const one of [ended, ...Object.values(tables)]) one.node.hidden = one.rows.length === 0;
   }
 
@@ -114,6 +145,11 @@ function ofNamespace(app, namespace, name) {
     } catch ({message}) {
       error = message;
     }
+    if (!app.signal.aborted) update();
+  });
+  repeat(app.signal, () => space ? Math.max(USE_POLL_MIN_MS, tables.instances.rows.length) : 100, async () => {
+    if (!space || !namespaces.find(namespace, name)) return;
+    use = await namespaces.useOf(namespace, name).catch(() => ({}));
     if (!app.signal.aborted) update();
   });
   return {title: `${namespace}/${name}`, update,

@@ -71,6 +71,11 @@ class Containerizer {
   virtual void update(const std::string& id, const ContainerConfig& resources) = 0;
   // For each id. None: the container is unknown, or there is no process of it yet.
   virtual void usage(const Ids& ids, Callback<std::vector<std::optional<ContainerUsage>>> done) = 0;
+  // The same, but it need not measure disks and networks, which cost the most.
+  virtual void cheap_usage(const Ids& ids,
+                           Callback<std::vector<std::optional<ContainerUsage>>> done) {
+    usage(ids, std::move(done));
+  }
   virtual void status(const Ids& ids,
                       Callback<std::vector<std::optional<ContainerStatus>>> done) = 0;
   // Of status(), if it is known at once.

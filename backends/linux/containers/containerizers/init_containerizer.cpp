@@ -324,11 +324,22 @@ void InitContainerizer::update_cards(const std::string& id, const ContainerConfi
 
 void InitContainerizer::usage(const Ids& ids,
                               Callback<std::vector<std::optional<ContainerUsage>>> done) {
+  measure(ids, false, std::move(done));
+}
+
+void InitContainerizer::cheap_usage(const Ids& ids,
+                                    Callback<std::vector<std::optional<ContainerUsage>>> done) {
+  measure(ids, true, std::move(done));
+}
+
+void InitContainerizer::measure(const Ids& ids, bool cheap,
+                                Callback<std::vector<std::optional<ContainerUsage>>> done) {
   std::vector<std::optional<MeasuredContainer>> running(ids.size());
   for (std::size_t i = 0; i < ids.size(); ++i) {
     const auto found = containers_.find(ids[i]);
     if (found == containers_.end() || found->second.pid == 0) continue;
-    running[i] = {found->second.folder, found->second.pid, found->second.network};
+    running[i] = {found->second.folder, found->second.pid, cheap ? "" : found->second.network,
+                  !cheap};
   }
   measure_containers(reactor_, isolation_, std::move(running), std::move(done));
 }

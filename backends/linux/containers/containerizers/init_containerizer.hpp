@@ -39,6 +39,8 @@ class InitContainerizer : public Containerizer {
   void wait(const std::string& id, Callback<const ContainerEnd&> ended) override;
   void update(const std::string& id, const ContainerConfig& resources) override;
   void usage(const Ids& ids, Callback<std::vector<std::optional<ContainerUsage>>> done) override;
+  void cheap_usage(const Ids& ids,
+                   Callback<std::vector<std::optional<ContainerUsage>>> done) override;
   void status(const Ids& ids, Callback<std::vector<std::optional<ContainerStatus>>> done) override;
   [[nodiscard]] std::optional<ContainerStatus> known_status(const std::string& id) const override;
   void check(const std::string& id, const api::Check& check, Duration timeout,
@@ -53,6 +55,8 @@ class InitContainerizer : public Containerizer {
   void update_cards(const std::string& id, const ContainerConfig& resources);
 
  private:
+  void measure(const Ids& ids, bool cheap,
+               Callback<std::vector<std::optional<ContainerUsage>>> done);
   using Found = Result<InitStart::Process>;
 
   struct Container {

@@ -54,7 +54,11 @@ class Measurement {
       if (!containers_[i]) continue;
       ContainerUsage& usage = usages_[i].emplace();
       usage.network = std::move(networks[i - begin]);
-      const ContainerPlan plan = containers_[i]->folder.plan();
+      ContainerPlan plan = containers_[i]->folder.plan();
+      if (!containers_[i]->with_disks) {
+        plan.volumes.clear();
+        plan.disk_folder.clear();
+      }
       if (usage.network) usage.network->shared = !plan.network.member.empty();
       isolation_->measure(plan, usage);
       if (lacks_cgroups(usage) && !reads_processes_.exchange(true)) {

@@ -17,6 +17,7 @@ struct MeasuredContainer {
   InitFolder folder;
   int init = 0;         // Its process id.
   std::string network;  // See ContainerStatus.
+  bool with_disks = true;
 };
 
 // Calls `done` on the reactor's thread, with a usage in the place of each container.

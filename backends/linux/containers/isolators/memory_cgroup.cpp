@@ -142,6 +142,7 @@ void MemoryCgroup::measure(const ContainerPlan& plan, ContainerUsage& usage) con
   usage.mem_total_bytes = Cgroups::read_number(folder + files.used);
   usage.mem_rss_bytes = usage.mem_anon_bytes = of_all("total_rss", "anon");
   usage.mem_file_bytes = usage.mem_cache_bytes = of_all("total_cache", "file");
+  usage.mem_shared_bytes = of_all("total_shmem", "shmem");
   usage.mem_mapped_file_bytes = of_all("total_mapped_file", "file_mapped");
   usage.mem_unevictable_bytes = of_all("total_unevictable", "unevictable");
   usage.mem_swap_bytes = controller_.version == 1

@@ -73,6 +73,8 @@ class ContainerLauncher final : public HostLauncher {
   [[nodiscard]] std::map<std::string, std::string> networks(NodeId agent) const override;
   void describe(NodeId agent, const std::vector<TaskId>& tasks,
                 std::function<void(RunningContainers)> done) override;
+  void describe_cheaply(NodeId agent, const std::vector<TaskId>& tasks,
+                        std::function<void(RunningContainers)> done) override;
   [[nodiscard]] std::optional<api::ContainerFacts> find_container(
       NodeId agent, const TaskId& task, const std::string& executor) const override;
   [[nodiscard]] std::optional<StartedContainer> find_started(NodeId agent,
@@ -143,6 +145,8 @@ class ContainerLauncher final : public HostLauncher {
                     const ContainerSteps& steps) const;
   // Null: the task is unknown, or has another container.
   [[nodiscard]] Task* find(const Key& key, const std::string& container);
+  [[nodiscard]] std::vector<std::pair<Containerizer*, std::string>> containers_of(
+      NodeId agent, const std::vector<TaskId>& tasks) const;
 
   Reactor& reactor_;
   Duration recovery_timeout_;

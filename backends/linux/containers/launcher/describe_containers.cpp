@@ -11,6 +11,7 @@ namespace {
 struct Description {
   HostLauncher::RunningContainers containers;
   std::size_t awaited = 0;  // Containerizers that have not answered.
+  UsageQuestion question;
   std::function<void(HostLauncher::RunningContainers)> done;
 };
 
@@ -19,7 +20,7 @@ void add_containers(Containerizer& containerizer, const Containerizer::Ids& ids,
                     const std::vector<std::size_t>& places,
                     const std::shared_ptr<Description>& to) {
   containerizer.status(ids, [&containerizer, ids, places, to](const auto& statuses) {
-    containerizer.usage(ids, [ids, places, to, statuses](auto usages) {
+    (containerizer.*to->question)(ids, [ids, places, to, statuses](auto usages) {
       for (std::size_t i = 0; i < ids.size(); ++i) {
         if (!statuses[i] || !usages[i]) continue;
         to->containers[places[i]] = {ids[i], *statuses[i], *std::move(usages[i])};
@@ -33,6 +34,7 @@ void add_containers(Containerizer& containerizer, const Containerizer::Ids& ids,
 
 void describe_containers(Reactor& reactor,
                          const std::vector<std::pair<Containerizer*, std::string>>& containers,
+                         UsageQuestion question,
                          std::function<void(HostLauncher::RunningContainers)> done) {
   struct Asked {
     Containerizer::Ids ids;
@@ -46,7 +48,7 @@ void describe_containers(Reactor& reactor,
     asked[containerizer].places.push_back(i);
   }
   const auto all = std::make_shared<Description>(Description{
-      HostLauncher::RunningContainers(containers.size()), asked.size(), std::move(done)});
+      HostLauncher::RunningContainers(containers.size()), asked.size(), question, std::move(done)});
   if (asked.empty()) return reactor.after({}, [all] { all->done(std::move(all->containers)); });
   for (const auto& [containerizer, its] : asked) {
     add_containers(*containerizer, its.ids, its.places, all);

@@ -11,10 +11,13 @@
 
 namespace meseta {
 
+using UsageQuestion = decltype(&Containerizer::usage);
+
 // Each container with its id and its containerizer, which is null if there is no container. Calls
 // `done` later, with an answer for each.
 void describe_containers(Reactor& reactor,
                          const std::vector<std::pair<Containerizer*, std::string>>& containers,
+                         UsageQuestion question,
                          std::function<void(HostLauncher::RunningContainers)> done);
 
 }  // namespace meseta

@@ -62,6 +62,11 @@ class HostLauncher : public Launcher {
                         std::function<void(RunningContainers)> done) {
     done(RunningContainers(tasks.size()));
   }
+  // The same, but it need not measure disks and networks.
+  virtual void describe_cheaply(NodeId agent, const std::vector<TaskId>& tasks,
+                                std::function<void(RunningContainers)> done) {
+    describe(agent, tasks, std::move(done));
+  }
   // The paths of the network namespaces of containers that have their own, by container id.
   [[nodiscard]] virtual std::map<std::string, std::string> networks(NodeId /*agent*/) const {
     return {};

@@ -63,15 +63,27 @@ std::map<std::string, std::string> ContainerLauncher::networks(NodeId agent) con
   return all;
 }
 
-void ContainerLauncher::describe(NodeId agent, const std::vector<TaskId>& tasks,
-                                 std::function<void(RunningContainers)> done) {
+std::vector<std::pair<Containerizer*, std::string>> ContainerLauncher::containers_of(
+    NodeId agent, const std::vector<TaskId>& tasks) const {
   std::vector<std::pair<Containerizer*, std::string>> containers(tasks.size());
   for (std::size_t i = 0; i < tasks.size(); ++i) {
     const auto found = tasks_.find({agent, tasks[i].framework, tasks[i].name});
     if (found != tasks_.end())
       containers[i] = {found->second.containerizer, found->second.container};
   }
-  describe_containers(reactor_, containers, std::move(done));
+  return containers;
+}
+
+void ContainerLauncher::describe(NodeId agent, const std::vector<TaskId>& tasks,
+                                 std::function<void(RunningContainers)> done) {
+  describe_containers(reactor_, containers_of(agent, tasks), &Containerizer::usage,
+                      std::move(done));
+}
+
+void ContainerLauncher::describe_cheaply(NodeId agent, const std::vector<TaskId>& tasks,
+                                         std::function<void(RunningContainers)> done) {
+  describe_containers(reactor_, containers_of(agent, tasks), &Containerizer::cheap_usage,
+                      std::move(done));
 }
 
 }  // namespace meseta

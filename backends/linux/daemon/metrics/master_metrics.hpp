@@ -25,6 +25,7 @@ struct MasterMetrics {
   std::uint64_t v0_authentications = 0;
   std::function<void(MetricWriter&)> security = [](MetricWriter&) {};
   ServiceSource::Statuses statuses{};  // That the reader may see. write() leaves them to the page.
+  ServiceSource::Measurements measurements{};
 
   void write(MetricWriter& out) const;
 };

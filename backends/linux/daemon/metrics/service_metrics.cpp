@@ -1,5 +1,6 @@
 #include "backends/linux/daemon/metrics/service_metrics.hpp"
 
+#include <algorithm>
 #include <array>
 #include <optional>
 
@@ -7,36 +8,99 @@
 
 namespace meseta {
 
-void write_service_metric(std::size_t number, const std::string& space,
-                          const services::ServiceStatus& service, MetricWriter& out) {
-  using Value = std::optional<std::uint64_t>;
-  struct Row {
-    const char* name;
-    const char* help;
-    Value value;
-  };
-  std::uint64_t success = 0;
-  std::uint64_t missed = 0;
-  for (const services::JobRun& run : service.runs) {
-    if (run.missed()) missed = (run.ended - Time{}) / seconds(1);
-    if (run.ended != kTimeMax && run.failure.empty()) success = (run.ended - Time{}) / seconds(1);
+namespace {
+
+using MetricValue = MeasuredService::Number;
+using MetricStatus = services::ServiceStatus;
+
+struct StatusMetric {
+  const char* name;
+  const char* help;
+  MetricValue (*value)(const MetricStatus&);
+};
+
+struct MeasuredMetric {
+  const char* name;
+  const char* help;
+  MetricValue MeasuredService::*value;
+  bool in_thousandths;
+};
+
+MetricValue metric_if(bool applies, std::uint64_t value) {
+  return applies ? MetricValue(value) : std::nullopt;
+}
+
+// The journal of a job from an earlier release lacks the runs before it.
+MetricValue latest_success_of(const MetricStatus& job) {
+  Time latest = job.journal.succeeded;
+  for (const services::JobRun& run : job.runs) {
+    if (run.ended != kTimeMax && run.failure.empty()) latest = std::max(latest, run.ended);
   }
-  const std::array<Row, kServiceMetrics> rows{{
-      {"service_instances_wanted", "Instances that the service should have.",
-       service.job ? Value() : service.wanted},
-      {"service_instances_healthy", "Healthy instances of the service.",
-       service.job ? Value() : service.healthy},
-      {"service_instances_waiting", "Instances that have no place.", service.waiting},
-      {"service_failed", "1 if the latest update or run has failed, else 0.",
-       service.failed ? 1 : 0},
-      {"job_success_timestamp_seconds", "End of the latest successful run, or 0.",
-       service.job ? success : Value()},
-      {"job_missed_timestamp_seconds", "The latest time of the schedule without a run, or 0.",
-       service.job ? missed : Value()},
-  }};
-  const Row& row = rows.at(number);
-  if (row.value)
-    out.add({"{namespace}/{service}", row.name, row.help}, {space, service.name}, *row.value);
+  return metric_if(job.job, (latest - Time{}) / seconds(1));
+}
+
+MetricValue latest_miss_of(const MetricStatus& job) {
+  Time latest;
+  for (const services::JobRun& run : job.runs) {
+    if (run.missed()) latest = run.ended;
+  }
+  return metric_if(job.job, (latest - Time{}) / seconds(1));
+}
+
+constexpr std::array<StatusMetric, 10> kStatusMetrics{{
+    {"service_instances_wanted", "Instances that the service should have.",
+     [](const MetricStatus& its) { return metric_if(!its.job, its.wanted); }},
+    {"service_instances_healthy", "Healthy instances of the service.",
+     [](const MetricStatus& its) { return metric_if(!its.job, its.healthy); }},
+    {"service_instances_waiting", "Instances that have no place.",
+     [](const MetricStatus& its) { return MetricValue(its.waiting); }},
+    {"service_failed", "1 if the latest update or run has failed, else 0.",
+     [](const MetricStatus& its) { return MetricValue(its.failed ? 1 : 0); }},
+    {"service_update_paused", "1 if an update has failed and waits for a user, else 0.",
+     [](const MetricStatus& its) { return metric_if(!its.job, its.state == "paused" ? 1 : 0); }},
+    {"service_restarts_total", "Instances that have failed.",
+     [](const MetricStatus& its) { return MetricValue(its.journal.restarts); }},
+    {"service_memory_kills_total", "Instances that were killed for their use of memory.",
+     [](const MetricStatus& its) { return MetricValue(its.journal.memory_kills); }},
+    {"job_success_timestamp_seconds", "End of the latest successful run, or 0.", latest_success_of},
+    {"job_missed_timestamp_seconds", "The latest time of the schedule without a run, or 0.",
+     latest_miss_of},
+    {"job_waiting", "1 if a run is due but has no instance, else 0.",
+     [](const MetricStatus& its) { return metric_if(its.job, its.state == "waiting" ? 1 : 0); }},
+}};
+
+constexpr std::array<MeasuredMetric, kServiceMetrics - kStatusMetrics.size()> kMeasuredMetrics{{
+    {"service_cpus_used", "Processors that its instances use.", &MeasuredService::cpus, true},
+    {"service_cpus_requested", "Processors that its measured instances have asked for.",
+     &MeasuredService::cpus_request, true},
+    {"service_throttled_ratio", "Share of the periods in which its worst container was throttled.",
+     &MeasuredService::throttled, true},
+    {"service_memory_used_bytes", "Memory that its instances use, without the cache of files.",
+     &MeasuredService::memory, false},
+    {"service_memory_requested_bytes", "Memory that its measured instances have asked for.",
+     &MeasuredService::memory_request, false},
+    {"service_volume_fill_ratio", "Share of its size that the fullest volume has used.",
+     &MeasuredService::fill, true},
+}};
+
+}  // namespace
+
+void write_service_metric(std::size_t number, const std::string& space,
+                          const services::ServiceStatus& service,
+                          const ServiceSource::Measurements& measurements, MetricWriter& out) {
+  const auto add = [&](const auto& metric, auto value) {
+    out.add({"{namespace}/{service}", metric.name, metric.help}, {space, service.name}, value);
+  };
+  if (number < kStatusMetrics.size()) {
+    const StatusMetric& metric = kStatusMetrics.at(number);
+    if (const MetricValue value = metric.value(service)) add(metric, *value);
+    return;
+  }
+  const MeasuredMetric& metric = kMeasuredMetrics.at(number - kStatusMetrics.size());
+  const MetricValue value = measurements(space, service).*metric.value;
+  if (!value) return;
+  metric.in_thousandths ? add(metric, Quantity{static_cast<std::int64_t>(*value)})
+                        : add(metric, *value);
 }
 
 }  // namespace meseta

@@ -54,7 +54,8 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .reaches_store = status.reaches_store,
                          .v0_authentications = status.v0_authentications,
                          .security = info_.security_metrics,
-                         .statuses = std::move(statuses)},
+                         .statuses = std::move(statuses),
+                         .measurements = source_.measured()},
                         master_history_, *format, reader, clock_);
   }
   if (path == "/readyz" || path == "/leaderz") {

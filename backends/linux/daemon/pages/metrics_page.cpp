@@ -21,6 +21,7 @@ class MetricsPageWriter {
         counters_(metrics.counters.frameworks()),
         history_(history),
         statuses_(metrics.statuses),
+        measurements_(metrics.measurements),
         out_(format) {
     metrics.write(out_);
     write_preemption_metrics(master_, out_);
@@ -85,7 +86,7 @@ class MetricsPageWriter {
       for (const auto& space : statuses_) {
         steps_.add([this, metric, &space, next = space.second.begin()]() mutable {
           if (next == space.second.end()) return false;
-          write_service_metric(metric, space.first.first, **next++, out_);
+          write_service_metric(metric, space.first.first, **next++, measurements_, out_);
           out_.flush(text_);
           return true;
         });
@@ -107,6 +108,7 @@ class MetricsPageWriter {
   const FrameworkCounters& counters_;
   const MasterHistory& history_;
   ServiceSource::Statuses statuses_;
+  ServiceSource::Measurements measurements_;
   MetricWriter out_;
   std::optional<View> view_;  // With the ACLs at the time of the request.
   std::vector<FrameworkId> frameworks_;

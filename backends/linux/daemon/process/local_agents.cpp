@@ -17,6 +17,7 @@
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/store/cluster_identity.hpp"
+#include "backends/linux/services/use/use_reporter.hpp"
 #include "engine/agent/checkpoint.hpp"
 #include "engine/base/try.hpp"
 
@@ -233,6 +234,8 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       node,
       Boot{Boot::Role::Agent, static_cast<std::uint32_t>(index), openings, *std::move(records)},
       services_.reactor.clock().now());
+  use_reporters_.push_back(std::make_unique<UseReporter>(
+      UseReporter::Options{services_.reactor, services_.side, *launcher_, agent, node, folder}));
   return oversubscriptions_
       .emplace_back(services_, *launcher_, agent, node, options_.oversubscription)
       .start()

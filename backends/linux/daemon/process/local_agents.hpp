@@ -26,6 +26,7 @@
 namespace meseta {
 
 class ExecutorReceiver;
+class UseReporter;
 
 class LocalAgents {
  public:
@@ -76,6 +77,7 @@ class LocalAgents {
   std::vector<NodeId> nodes_;
   std::vector<std::unique_ptr<ExecutorReceiver>> v0_executors_;
   std::deque<Oversubscription> oversubscriptions_;
+  std::vector<std::unique_ptr<UseReporter>> use_reporters_;
   std::shared_ptr<LocalVolumes> volumes_;
 };
 

@@ -18,6 +18,7 @@
 #include "backends/linux/services/master/master_network.hpp"
 #include "backends/linux/services/master/service_source.hpp"
 #include "backends/linux/services/master/services_endpoint.hpp"
+#include "backends/linux/services/use/master_use.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -92,7 +93,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
   add_network();
   add_namespaces();
   if (services.messenger != nullptr) add_v0_schedulers();
-  pages.follow_services(service_source_of(*namespaces_, master));
+  pages.follow_services(service_source_of(*namespaces_, *use_, master));
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
   services_.reactor.before_turns([this] {
     if (!election_.holds()) election_.resign();
@@ -193,8 +194,9 @@ void LocalMaster::add_namespaces() {
                                 .goes_on = std::bind_front(&LocalMaster::goes_on, this),
                                 .network = *network_,
                                 .side = services_.side});
-  services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, master_,
-                                                     options_.security);
+  use_ = std::make_unique<MasterUse>(services_.reactor, services_.side, master_);
+  services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, *use_,
+                                                     master_, options_.security);
 }
 
 void LocalMaster::add_v0_schedulers() {

@@ -25,6 +25,7 @@ namespace meseta {
 class MasterCandidate;
 class MasterNamespaces;
 class MasterNetwork;
+class MasterUse;
 class MetricWriter;
 class ReadinessWatch;
 class ServicesEndpoint;
@@ -98,6 +99,7 @@ class LocalMaster {
   MasterEndpoints endpoints_;
   std::unique_ptr<MasterNetwork> network_;
   std::unique_ptr<MasterNamespaces> namespaces_;
+  std::unique_ptr<MasterUse> use_;
   std::unique_ptr<ServicesEndpoint> services_api_;
   std::unique_ptr<accounts::MasterGate> gate_;
   std::unique_ptr<ReadinessWatch> readiness_;

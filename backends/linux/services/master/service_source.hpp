@@ -7,7 +7,10 @@
 
 namespace meseta {
 
+class MasterUse;
+
 // Both must outlive its last use.
-[[nodiscard]] ServiceSource service_source_of(const ClusterServices& cluster, const Master& master);
+[[nodiscard]] ServiceSource service_source_of(const ClusterServices& cluster, const MasterUse& use,
+                                              const Master& master);
 
 }  // namespace meseta

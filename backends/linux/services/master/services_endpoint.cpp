@@ -6,6 +6,8 @@
 #include "backends/linux/services/master/change_requests.hpp"
 #include "backends/linux/services/master/listing_clients.hpp"
 #include "backends/linux/services/master/read_requests.hpp"
+#include "backends/linux/services/master/use_requests.hpp"
+#include "backends/linux/services/use/service_use.hpp"
 #include "engine/master/master.hpp"
 #include "model/reader/services_file.hpp"
 
@@ -70,9 +72,10 @@ std::optional<accounts::Rights> rights_of_caller(const Security& security,
 
 }  // namespace
 
-ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, const Master& master,
-                                   const Security& security)
+ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, MasterUse& use,
+                                   const Master& master, const Security& security)
     : cluster_(cluster),
+      use_(use),
       master_(master),
       security_(security),
       requests_(new Requests{{reactor, cluster}, {reactor, cluster, master}, {reactor, cluster}}) {
@@ -94,6 +97,7 @@ HttpServer::Admission ServicesEndpoint::admission(std::string_view path,
       .realm = reads ? "mesos-master-readonly" : "mesos-master-readwrite",
       .required = tries || (reads ? security_.readers : security_.writers || security_.frameworks)};
   if (const auto identity = login.authenticate(head); !identity) return {identity.error()};
+  if (reads && path == kUseRoute) return {std::nullopt, kServicesOtherBodyMax};
   const ServicesRoute route = services_route(path);
   const bool is_long = !reads && (route.last == "up" || route.last == "handover");
   return {refusal_of_route(route, head), is_long ? kServicesFileBodyMax : kServicesOtherBodyMax};
@@ -108,6 +112,8 @@ void ServicesEndpoint::handle(std::string_view path, const HttpRequest& request,
                               .must_log_in = security_.writers || security_.frameworks,
                               .unverified = !security_.can_authenticate(),
                               .rights = rights_of_caller(security_, request)};
+  if (path == kUseRoute)
+    return answer_use_request({master_, cluster_, use_}, caller, request, exchange);
   if (request.method == "GET")
     return requests_->reads.add({caller, space, last, exchange}, request);
   if (last == "listings") return requests_->listings.renew(caller, space, request.body, exchange);

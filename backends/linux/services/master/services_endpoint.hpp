@@ -12,11 +12,12 @@ namespace meseta {
 
 class ClusterServices;
 class Master;
+class MasterUse;
 
 class ServicesEndpoint {
  public:
   // All arguments must outlive it.
-  ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, const Master& master,
+  ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, MasterUse& use, const Master& master,
                    const Security& security);
   ~ServicesEndpoint();
   ServicesEndpoint(const ServicesEndpoint&) = delete;
@@ -35,6 +36,7 @@ class ServicesEndpoint {
   struct Requests;
 
   ClusterServices& cluster_;
+  MasterUse& use_;
   const Master& master_;
   const Security& security_;
   std::unique_ptr<Requests> requests_;

@@ -1,0 +1,170 @@
+#include "backends/linux/services/use/use_advice.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+
+#include "backends/linux/services/use/use_history.hpp"
+#include "text/readable.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Use is sampled, so the true peak is higher than the one that was seen: 90 % is too near.
+constexpr std::int64_t kTooNearPercent = 90;
+// Advice leaves half of the peak as room, so that the next day's peak can be a third higher before
+// it is too near again.
+constexpr std::int64_t kAdvisedPercent = 150;
+// A request is far above the use if it is twice the advice. Then advice does not go back and forth.
+constexpr std::int64_t kFarAboveFactor = 2;
+// A program that is stopped in each fourth period answers visibly later, even with a low mean.
+constexpr std::uint64_t kThrottledTooMuch = 250;
+// With any more throttling than this, a lower limit would cut into its bursts.
+constexpr std::uint64_t kThrottledHardly = 10;
+
+struct AdvisedResource {
+  const char* key;
+  std::int64_t step;        // Advice is a multiple of it,
+  std::int64_t least;       // and at least this, which a shell and its children need.
+  std::int64_t worthwhile;  // To free less than the default request is not worth an update.
+};
+constexpr AdvisedResource kAdvisedCpus{"cpus", 50, 50, 100};
+constexpr AdvisedResource kAdvisedMemory{"mem", 16, 32, 128};
+
+struct MemoryKills {
+  std::uint64_t count = 0;
+  Time first;
+};
+
+std::int64_t whole_megabytes(std::uint64_t bytes) {
+  return static_cast<std::int64_t>((bytes + (1U << 20U) - 1) >> 20U);
+}
+
+std::int64_t with_room(std::int64_t peak, const AdvisedResource& resource) {
+  const std::int64_t steps = (peak * kAdvisedPercent / 100 + resource.step - 1) / resource.step;
+  return std::max(steps * resource.step, resource.least);
+}
+
+// By the limit in MB at which they were killed, or 0 if that is unknown.
+std::map<std::int64_t, MemoryKills> memory_kills_since(const services::Journal& journal,
+                                                       Time since) {
+  constexpr std::string_view kCause = "killed for memory";
+  std::map<std::int64_t, MemoryKills> kills;
+  for (const services::InstanceEnd& end : journal.ends) {
+    if (end.at < since || !end.cause.starts_with(kCause)) continue;
+    const std::size_t digits = std::min(end.cause.find_first_of("0123456789"), end.cause.size());
+    std::uint32_t limit = 0;
+    std::from_chars(end.cause.data() + digits, end.cause.data() + end.cause.size(), limit);
+    ++kills.try_emplace(limit, MemoryKills{0, end.at}).first->second.count;
+  }
+  return kills;
+}
+
+class UseAdviser {
+ public:
+  UseAdviser(const services::ServiceStatus& service, std::vector<UsePeaks> peaks, Time now)
+      : service_(service), peaks_(std::move(peaks)), now_(now) {
+    for (const services::VersionStatus& one : service.history) {
+      if (one.version == service.version) deployed_ = one.at;
+    }
+    // The present version may have other requests.
+    std::erase_if(peaks_, [&](const UsePeaks& one) { return one.latest < deployed_; });
+  }
+
+  std::vector<UseAdvice> all() {
+    judge_kills();
+    for (const UsePeaks& one : peaks_) {
+      judge_cpus(one);
+      judge_memory(one);
+    }
+    return std::move(advice_);
+  }
+
+ private:
+  // A kill counts if its limit is still there, or if it has hit the present version.
+  void judge_kills() {
+    const Time day = now_ - UseHistory::kLength;
+    const auto present = memory_kills_since(service_.journal, std::max(day, deployed_));
+    const auto of_day = memory_kills_since(service_.journal, day);
+    killed_ = !of_day.empty();
+    for (const auto& [limit, kills] : of_day) {
+      const auto hit = std::ranges::find(peaks_, limit, [](const UsePeaks& one) {
+        return whole_megabytes(one.figures.memory_limit.value_or(0));
+      });
+      if (limit == 0 || (hit == peaks_.end() && !present.contains(limit))) continue;
+      const UsePeaks of = hit == peaks_.end() ? UsePeaks() : *hit;
+      const bool is_request =
+          hit == peaks_.end() || whole_megabytes(of.figures.memory_request) >= limit;
+      const std::int64_t advised = with_room(limit, kAdvisedMemory);
+      advice_.push_back({of.companion, is_request ? "mem" : "memory_limit", limit, advised,
+                         is_request ? (limit - advised) * service_.wanted : 0,
+                         std::max(of.known, now_ - kills.first),
+                         "killed for memory, " + counted(kills.count, "time")});
+    }
+  }
+
+  void judge_cpus(const UsePeaks& of) {
+    if (!of.figures.cpus) return;
+    const auto request = static_cast<std::int64_t>(of.figures.cpus_request);
+    const auto peak = static_cast<std::int64_t>(*of.figures.cpus);
+    const std::uint64_t throttled = of.figures.throttled.value_or(0);
+    if (throttled >= kThrottledTooMuch) {
+      return add(of, kAdvisedCpus, request, std::max(request, peak),
+                 "throttled in " + std::to_string(throttled / 10) + "% of its worst 5 minutes");
+    }
+    judge(
+        of, kAdvisedCpus, {request, peak, throttled <= kThrottledHardly},
+        "used " + readable_number(static_cast<double>(peak) / 1000) + " in its busiest 5 minutes");
+  }
+
+  // What a service with data does not use itself is the cache of its files.
+  void judge_memory(const UsePeaks& of) {
+    const auto is_said = [&](const UseAdvice& one) {
+      return one.companion == of.companion && one.key == kAdvisedMemory.key;
+    };
+    if (!of.figures.memory || std::ranges::any_of(advice_, is_said)) return;
+    const std::int64_t peak = whole_megabytes(*of.figures.memory);
+    judge(of, kAdvisedMemory,
+          {whole_megabytes(of.figures.memory_request), peak, !killed_ && service_.volumes.empty()},
+          "used up to " + readable_size(static_cast<double>(peak)));
+  }
+
+  struct Seen {
+    std::int64_t request;
+    std::int64_t peak;
+    bool may_fall;
+  };
+  void judge(const UsePeaks& of, const AdvisedResource& resource, Seen seen, std::string why) {
+    const std::int64_t advised = with_room(seen.peak, resource);
+    const bool too_near = seen.peak * 100 >= seen.request * kTooNearPercent && seen.peak > 0;
+    const bool far_above = seen.may_fall && of.known >= kKnownForLessMin &&
+                           advised * kFarAboveFactor <= seen.request &&
+                           (seen.request - advised) * service_.wanted >= resource.worthwhile;
+    if (too_near || far_above) add(of, resource, seen.request, seen.peak, std::move(why));
+  }
+
+  void add(const UsePeaks& of, const AdvisedResource& resource, std::int64_t request,
+           std::int64_t peak, std::string why) {
+    const std::int64_t advised = with_room(peak, resource);
+    advice_.push_back({of.companion, resource.key, request, advised,
+                       (request - advised) * service_.wanted, of.known, std::move(why)});
+  }
+
+  const services::ServiceStatus& service_;
+  std::vector<UsePeaks> peaks_;
+  Time now_;
+  Time deployed_;  // Of the present version. 0: unknown.
+  bool killed_ = false;
+  std::vector<UseAdvice> advice_;
+};
+
+}  // namespace
+
+std::vector<UseAdvice> advice_for(const services::ServiceStatus& service,
+                                  const std::vector<UsePeaks>& peaks, Time now) {
+  if (service.state == "down" || service.state == "stopping") return {};
+  return UseAdviser(service, peaks, now).all();
+}
+
+}  // namespace meseta

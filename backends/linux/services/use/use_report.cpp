@@ -1,0 +1,54 @@
+#include "backends/linux/services/use/use_report.hpp"
+
+#include "backends/linux/daemon/endpoints/namespace_mark.hpp"
+#include "backends/linux/io/store/held_framework.hpp"
+#include "engine/event/decoder.hpp"
+#include "services/instance.hpp"
+#include "services/stack.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::uint32_t kUseEncoding = 12;  // Fixed, as no session agrees on it.
+
+template <class T>
+std::optional<T> decoded_use_part(std::string_view bytes) {
+  Decoder decoder(kUseEncoding);
+  decoder.feed(bytes);
+  T value;
+  decoder.decode(value);
+  return decoder.ok() ? std::optional(std::move(value)) : std::nullopt;
+}
+
+}  // namespace
+
+std::string encoded_use(const UseReport& report) {
+  std::string bytes;
+  Encoder(bytes, kUseEncoding).encode(report);
+  return bytes;
+}
+
+AgentId sender_of_use(std::string_view bytes) {
+  return decoded_use_part<AgentId>(bytes).value_or(AgentId());
+}
+
+std::optional<UseReport> decoded_use(std::string_view bytes) {
+  return decoded_use_part<UseReport>(bytes);
+}
+
+bool keeps_services(const FrameworkInfo& framework) {
+  const Duration mark = framework.failover_timeout;
+  return mark == kNamespaceFailoverTimeout || mark == services::kFailoverTimeout ||
+         mark == kHeldFailoverTimeout;
+}
+
+bool is_of_instance(const Text& task, const Ref<FrameworkInfo>& owner) {
+  if (owner && !keeps_services(*owner)) return false;
+  // Marathon has the timeout of a state folder, and names such as `web.4e5f-...`.
+  const std::string_view name = task.view();
+  const std::size_t end = name.find_first_not_of("0123456789", name.find('.') + 1);
+  return services::launch_number_of(task) != 0 && (end == name.npos || name[end] == '.');
+}
+
+}  // namespace meseta

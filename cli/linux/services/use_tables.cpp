@@ -1,0 +1,178 @@
+#include "cli/linux/services/use_tables.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/services/use/use_advice.hpp"
+#include "cli/linux/cluster/use_cells.hpp"
+#include "engine/base/try.hpp"
+#include "text/readable.hpp"
+#include "text/screen.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// State folders answer without a master, so `ps` should not wait for an election.
+constexpr Duration kFolderUseTimeout = seconds(2);
+
+const ServiceUse& use_of_service(const ServicesView& view, const std::string& name) {
+  static const ServiceUse kUnknown;
+  const auto found = std::ranges::lower_bound(view.use, name, {}, &ServiceUse::name);
+  return found == view.use.end() || found->name != name ? kUnknown : *found;
+}
+
+// By their indexes, also those that are not measured.
+std::map<std::uint32_t, const VolumeUse*> used_volumes(const services::ServiceStatus& service,
+                                                       const ServiceUse& use) {
+  std::map<std::pair<std::string_view, std::string_view>, const VolumeUse*> measured;
+  for (const VolumeUse& one : use.volumes) measured[{one.id, one.hostname}] = &one;
+  std::map<std::uint32_t, const VolumeUse*> all;
+  for (const services::VolumeStatus& one : service.volumes) {
+    if (one.state == "used") all[one.index] = measured[{one.id, one.hostname}];
+  }
+  return all;
+}
+
+struct AdvisedService {
+  const ServicesView* view;
+  std::string name;
+  UseAdvice advice;
+};
+
+struct AllAdvice {
+  std::vector<AdvisedService> rows;
+  std::uint64_t seen_little = 0;  // Services.
+};
+
+AllAdvice advice_of_views(const std::vector<ServicesView>& views) {
+  AllAdvice all;
+  const Time now{utc_now()};
+  for (const ServicesView& view : views) {
+    for (const services::ServiceStatus& service : view.services) {
+      const std::vector<UsePeaks>& peaks = use_of_service(view, service.name).peaks;
+      for (UseAdvice& one : advice_for(service, peaks, now))
+        all.rows.push_back({&view, service.name, std::move(one)});
+      const auto is_known = [](const UsePeaks& one) { return one.known >= kKnownForLessMin; };
+      if (service.state != "down" && std::ranges::none_of(peaks, is_known)) ++all.seen_little;
+    }
+  }
+  return all;
+}
+
+std::string advised_amount(const std::string& key, std::int64_t amount) {
+  const auto size = static_cast<double>(std::abs(amount));
+  return (amount < 0 ? "-" : "") +
+         (key == "cpus" ? readable_number(size / 1000) : readable_size(size));
+}
+
+std::string balance_text(const std::vector<AdvisedService>& rows) {
+  std::map<std::string, std::int64_t> sums;
+  for (const AdvisedService& one : rows) sums[one.advice.key] += one.advice.frees;
+  std::vector<std::string> parts;
+  for (const auto& [key, sum] : sums) {
+    if (sum == 0) continue;
+    parts.push_back((sum > 0 ? "free " : "take another ") + advised_amount(key, std::abs(sum)) +
+                    (key == "cpus" ? " cpus" : " of memory"));
+  }
+  return parts.empty() ? "" : "These changes " + separated(parts, " and ") + ".\n";
+}
+
+}  // namespace
+
+Result<void> add_use_to(std::vector<ServicesView>& views, const MasterQuery& masters,
+                        const std::string& service, Detail detail) {
+  const auto is_empty = [](const ServicesView& view) { return view.services.empty(); };
+  if (std::ranges::all_of(views, is_empty)) return {};
+  std::string query = detail == Detail::Full ? "instances=true" : "instances=false";
+  if (!service.empty()) query += "&service=" + percent_encoded(service);
+  const ServicesView& first = views.front();
+  if (views.size() == 1) {
+    if (first.framework_id.empty()) return {};
+    query += "&framework_id=" + percent_encoded(first.framework_id);
+  }
+  MasterQuery master = first.space.empty() ? masters.hurried(kFolderUseTimeout) : masters.copy();
+  auto all = ask_for_use(master, query);
+  TRY(all);
+  for (ServicesView& view : views) {
+    for (const ServiceUse& one : *all) {
+      if (one.framework_id == view.framework_id && view.find(one.name) != nullptr)
+        view.use.push_back(one);
+    }
+  }
+  return {};
+}
+
+std::string use_table(const ServicesView& view, const services::ServiceStatus& service) {
+  const ServiceUse& use = use_of_service(view, service.name);
+  std::map<std::string_view, std::optional<UseFigures>> figures;
+  for (const InstanceUse& one : use.instances) figures[one.task] = one.figures;
+  auto volumes = used_volumes(service, use);
+  const bool has_volumes = !volumes.empty();
+  TableRows rows{{"USE OF"}};
+  add_use_headings(rows.front());
+  if (has_volumes) rows.front().emplace_back("VOLUME");
+  for (const services::InstanceStatus& one : service.instances) {
+    add_use_cells(figures[one.task], rows.emplace_back(1, one.task));
+    if (!has_volumes) continue;
+    const auto volume = volumes.extract(one.index.value_or(UINT32_MAX));
+    rows.back().push_back(fill_cell(volume ? volume.mapped() : nullptr));
+  }
+  // A full volume can be why its instance does not run.
+  for (const auto& [index, volume] : volumes) {
+    add_use_cells({}, rows.emplace_back(1, "index " + std::to_string(index)));
+    rows.back().push_back(fill_cell(volume));
+  }
+  if (rows.size() == 1) return "";
+  const std::string why = without_controls(view.use_problem);
+  return "\n" + shown_table(std::move(rows), 1) + (why.empty() ? "" : "Not known: " + why + "\n");
+}
+
+std::string advice_text(const std::vector<ServicesView>& views, bool name_spaces) {
+  const AllAdvice all = advice_of_views(views);
+  TableRows rows{{"NAME", "KEY", "NOW", "ADVISED", "FREES", "KNOWN", "WHY"}};
+  if (name_spaces) rows.front().insert(rows.front().begin(), "NAMESPACE");
+  for (const auto& [view, name, one] : all.rows) {
+    rows.push_back({one.companion.empty() ? name : name + "." + one.companion, one.key,
+                    advised_amount(one.key, one.present), advised_amount(one.key, one.advised),
+                    one.frees == 0 ? "-" : advised_amount(one.key, one.frees),
+                    readable_age(static_cast<double>(one.known / seconds(1))), one.why});
+    if (name_spaces)
+      rows.back().insert(rows.back().begin(), view->space.empty() ? "(folder)" : view->space);
+  }
+  const std::size_t columns = rows.front().size();
+  std::string text = all.rows.empty()
+                         ? "No advice.\n"
+                         : shown_table(std::move(rows), columns) + "\n" + balance_text(all.rows);
+  if (all.seen_little == 0) return text;
+  return text + "This leader has measured " + counted(all.seen_little, "service") +
+         " for less than an hour, which is too little to lower a request.\n";
+}
+
+std::string advice_json(const std::vector<ServicesView>& views) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object();
+  json.key("advice").open_array();
+  for (const auto& [view, name, one] : advice_of_views(views).rows) {
+    const std::int64_t unit = one.key == "cpus" ? 1 : 1000;
+    json.open_object(JsonWriter::Shape::Flat);
+    if (!view->space.empty()) json.key("namespace").text(view->space);
+    json.key("name").text(name);
+    json.key("companion").text(one.companion);
+    json.key("key").text(one.key);
+    json.key("now").fixed(one.present * unit, 3);
+    json.key("advised").fixed(one.advised * unit, 3);
+    json.key("frees").fixed(one.frees * unit, 3);
+    json.key("known_seconds").fixed(one.known / milliseconds(1), 3);
+    json.key("why").text(one.why);
+    json.close();
+  }
+  json.close();
+  json.close();
+  return shown_json(text + "\n");
+}
+
+}  // namespace meseta::cli
