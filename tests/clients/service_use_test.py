@@ -117,7 +117,7 @@ class InFolder(ServiceCase):
         self.masters = f"127.0.0.1:{master.port}"
         started(self, Daemon("agent", "--master", self.masters, *RESOURCES, "--recovery-timeout", "1s"))
         self.scheduler()
-        self.up(service("db", FILL + holding(40), data=DATA))
+        self.up(service("db", FILL + holding(40), data=DATA, role="db"))
         self.until(lambda: re.search(r"\ndb.1 +[\d.]+ +0.1 +none +- +[45][\d.]+MB +32MB +none +4MB/8MB 5\d%\n", self.meseta("ps", "db")))
         self.assertRegex(self.meseta("ps", "--advise"), r"\ndb +mem +32MB +\d+MB +-\d+MB +\d+[sm] +used up to [45]\dMB\n")
         self.assertRegex(self.meseta("top", "--services"), r"\n\(services\) +db +1 ")
