@@ -183,11 +183,14 @@ def measure_use(flags: argparse.Namespace) -> None:
     """The figure has all that the master does at rest, also the pings of its agents."""
     flags = argparse.Namespace(**{**vars(flags), "agents": flags.use_agents})
     for services in (1, flags.services, flags.instances):
-        each = flags.instances // services
+        each, in_one = flags.instances // services, min(services, flags.services)
         with probed_master(flags) as (master, _):
-            timed(master, MESETA, "up", lasting_services(master, services, each), *NAMESPACE)
+            for space in range(services // in_one):
+                timed(master, MESETA, "up", lasting_services(master, in_one, each), "--namespace", f"bench-{space}")
+            await_running(master, wanted := services // in_one * in_one * each)
             next(_ for _ in attempts("reports", pause_max=2)
-                 if sum(one["measured"] for one in master.page("/services/-/use?instances=false")["services"]) == services * each)
+                 if sum(one["measured"] for one in master.page("/services/-/use?instances=false")["services"]) == wanted)
+            time.sleep(flags.use_span / 1000)  # New instances are reported more often.
             print(f"reports of {services:,} x {each:,} instances, from {flags.agents:,} agents", flush=True)
             figures: Figures = defaultdict(list)
             for _ in range(flags.rounds):

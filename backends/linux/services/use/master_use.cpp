@@ -16,8 +16,8 @@ constexpr Duration kUseRoundPauseMin = milliseconds(200);
 constexpr Duration kUseRoundPauseMax = seconds(5);
 constexpr std::int64_t kPausePerUseRound = 200;  // Times its processor time.
 constexpr std::size_t kUseBytesPerEntryMax = 256;
-constexpr std::size_t kSpareUseEntriesMax =
-    256;  // For tasks of which the master has heard the end.
+// For tasks of which the master has heard the end.
+constexpr std::size_t kSpareUseEntriesMax = 256;
 
 Duration time_of_this_thread() {
   timespec spent{};

@@ -26,11 +26,12 @@ std::int32_t steps_until(Time time, Duration step) {
   return static_cast<std::int32_t>((time - Time{}) / step);
 }
 
-// Appends to a list that never takes room for more than `most`.
+// It takes all room at once. Lists that grow in step leave holes that are too small for any of
+// them.
 template <class Item>
 void push_bounded(std::vector<Item>& items, const Item& item, std::size_t most) {
   if (items.size() == most) items.erase(items.begin());
-  if (items.size() == items.capacity()) items.reserve(std::min(most, 2 * items.size() + 1));
+  items.reserve(most);
   items.push_back(item);
 }
 
