@@ -52,6 +52,7 @@ class InNamespace(NamespaceCase):
 
         self.until(lambda: self.ps("hog")["memory_kills"])
         self.assertRegex(self.meseta("ps", "--advise"), r"\nhog +mem +48MB +80MB +-32MB +\d+[sm] +killed for memory, \d times?\n")
+        self.assertIn("\nThese changes need 32MB more memory.\n", self.meseta("ps", "hog", "--advise"))
         advice, = json.loads(self.meseta("ps", "hog", "--advise", "--json"))["advice"]
         self.assertEqual((advice["key"], advice["now"], advice["advised"], advice["frees"]), ("mem", 48, 80, -32))
         self.assertRegex(self.meseta("ps", "db", "--advise"), "^No advice.\n.* 1 service for less than an hour")

@@ -74,8 +74,8 @@ std::string balance_text(const std::vector<AdvisedService>& rows) {
   std::vector<std::string> parts;
   for (const auto& [key, sum] : sums) {
     if (sum == 0) continue;
-    parts.push_back((sum > 0 ? "free " : "take another ") + advised_amount(key, std::abs(sum)) +
-                    (key == "cpus" ? " cpus" : " of memory"));
+    parts.push_back((sum > 0 ? "free " : "need ") + advised_amount(key, std::abs(sum)) +
+                    (sum > 0 ? "" : " more") + (key == "cpus" ? " cpus" : " memory"));
   }
   return parts.empty() ? "" : "These changes " + separated(parts, " and ") + ".\n";
 }

@@ -58,7 +58,7 @@ export class Chart {
       pointSize: 2,
       yRangePad: 4,
       axes: {
-        x: {drawGrid: false, pixelsPerLabel: 90, axisLabelFormatter: date => date % 1000 === 0 ? time(date / 1000).slice(11) : ''},
+        x: {drawGrid: false, pixelsPerLabel: 70, axisLabelFormatter: date => date % 1000 === 0 ? time(date / 1000).slice(11) : ''},
         y: {axisLabelFormatter: value => this.format(value)},
       },
     };
