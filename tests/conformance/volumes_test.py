@@ -124,7 +124,7 @@ class Volumes(VolumeCase):
         self.assertEqual([(self.place(kind) / "file").read_text() for kind in KINDS], ["kept\n"] * 3)
         self.apply(scheduler, self.gathered(scheduler, WHOLE + self.volumes()), destroy(self.volumes()))
         self.assert_no_data()
-        (sandbox,) = pathlib.Path(self.node.folder.name).glob("**/executors/t/runs/*-*")
+        (sandbox,) = (run for run in pathlib.Path(self.node.folder.name).glob("**/executors/t/runs/*-*") if run.is_dir())
         self.assertEqual([kind for kind in KINDS if os.path.lexists(sandbox / kind)], [])
 
     @mesos("PersistentVolumeTest.SlaveRecovery")

@@ -7,7 +7,8 @@
 //   LIFE     `ends PID`: the container ends with the process that started its init, which has this
 //            id. Agents of earlier versions name no id. `SECONDS@FILE`: it goes on, and ends when
 //            no agent has held the lock of FILE for so long
-//   OUTPUT   `BYTES,BYTES`: largest size of `stdout` and of `stderr` (see long_output.hpp)
+//   OUTPUT   `BYTES,BYTES`: largest size of `stdout` and of `stderr` (see long_output.hpp). If
+//            `,times` follows, descriptors 5 and 6 are their indexes (see output_times.hpp)
 //
 // In FOLDER there are:
 //
@@ -50,6 +51,8 @@ namespace meseta::init_protocol {
 // Descriptors that the agent opens for the init.
 inline constexpr int kReportPipe = 3;
 inline constexpr int kLock = 4;
+inline constexpr int kOutputTimes = 5;
+inline constexpr int kErrorTimes = 6;
 inline constexpr int kWindowPipe = 3;  // Of a nested container, instead of those and `window`.
 
 // Files in FOLDER.
@@ -72,6 +75,10 @@ inline constexpr const char* kNamespaceFile = "/namespace";
 inline constexpr const char* kEndsWithAgent = "ends";
 inline constexpr char kLifeLock = '@';
 inline constexpr const char* kSameOwner = "-";
+
+// Endings of OUTPUT and of TIMEOUT. Earlier versions read only the numbers before them.
+inline constexpr const char* kWithTimes = ",times";
+inline constexpr const char* kOwnOutput = ",own";
 
 // Words of the status.
 inline constexpr const char* kKilled = "killed";

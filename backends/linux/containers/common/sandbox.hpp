@@ -3,6 +3,8 @@
 //     WORK/slaves/AGENT/frameworks/FRAMEWORK/executors/EXECUTOR/runs/RUN
 //                                                                   /latest   a link to the newest
 //
+// Beside each sandbox are the times of its output, such as `RUN.stdout_times` (output_times.hpp).
+//
 // A task with a command is its own executor, unless it is in a group. Then its sandbox is inside
 // that of its executor, where clients of Mesos expect it:
 //

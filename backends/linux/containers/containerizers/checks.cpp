@@ -1,5 +1,6 @@
 #include "backends/linux/containers/containerizers/checks.hpp"
 
+#include <sys/mman.h>
 #include <sys/wait.h>
 
 #include <algorithm>
@@ -13,6 +14,7 @@
 
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/os/spawn.hpp"
 
@@ -30,21 +32,44 @@ void kill_with_children(int pid) {
   ::kill(pid, SIGKILL);
 }
 
+Descriptor file_in_memory() { return Descriptor(memfd_create("check", MFD_CLOEXEC)); }
+
+std::string end_of_check_output(int file) {
+  constexpr off_t kBytesMax = 2'048;
+  const off_t size = std::max<off_t>(lseek(file, 0, SEEK_END), 0);
+  std::string text(static_cast<std::size_t>(std::min(size, kBytesMax)), '\0');
+  const ssize_t got = pread(file, text.data(), text.size(), size - std::ssize(text));
+  return got == std::ssize(text) ? text : "";
+}
+
 }  // namespace
 
-void Checks::begin(int init, const api::Check& check, Duration timeout, CheckAnswer answer) {
+void Checks::begin(int init, const api::Check& check, Duration timeout,
+                   const std::shared_ptr<std::string>& output, CheckAnswer answer) {
   if (check.kind != CheckKind::Command) {
-    return check_port(reactor_, check, timeout, std::move(answer));
+    return check_port(reactor_, check, timeout, std::move(answer), output);
   }
+  const auto kept = std::make_shared<const Descriptor>(output ? file_in_memory() : Descriptor());
+  if (kept->get() >= 0) {
+    answer = [kept, output, answer = std::move(answer)](std::optional<std::int32_t> value) {
+      *output = end_of_check_output(kept->get());
+      answer(value);
+    };
+  }
+  const char* const ending = kept->get() >= 0 ? init_protocol::kOwnOutput : "";
   const std::string& file = check.command.program;
   std::vector<std::string> arguments{program_,
                                      file.empty() ? init_protocol::kExec : init_protocol::kExecFile,
-                                     std::to_string(init), std::to_string(timeout.ns)};
+                                     std::to_string(init), std::to_string(timeout.ns) + ending};
   if (!file.empty()) arguments.push_back(file);
   arguments.insert(arguments.end(), check.command.argv.begin(), check.command.argv.end());
   auto work = std::make_shared<std::packaged_task<Result<int>()>>(
-      [arguments = std::move(arguments), variables = check.command.environment] {
-        return Spawn().run(arguments, wrapped_variables(variables));
+      [arguments = std::move(arguments), variables = check.command.environment, kept] {
+        Spawn spawn;
+        for (const int to : {STDOUT_FILENO, STDERR_FILENO}) {
+          if (kept->get() >= 0) posix_spawn_file_actions_adddup2(spawn.actions(), kept->get(), to);
+        }
+        return spawn.run(arguments, wrapped_variables(variables));
       });
   const std::uint64_t number = ++begun_;
   commands_[number] = {

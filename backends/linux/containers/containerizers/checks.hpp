@@ -8,6 +8,7 @@
 #include <functional>
 #include <future>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -24,8 +25,10 @@ class Checks {
   Checks(Reactor& reactor, std::string program) : reactor_(reactor), program_(std::move(program)) {}
 
   // `init`: pid of the container's init. Calls `answer` once, unless the container ends: within
-  // `timeout` and a moment, or at any time if that is 0.
-  void begin(int init, const api::Check& check, Duration timeout, CheckAnswer answer);
+  // `timeout` and a moment, or at any time if that is 0. `output`: see
+  // Containerizer::check_quietly(); null: it goes to the task's `stderr`.
+  void begin(int init, const api::Check& check, Duration timeout,
+             const std::shared_ptr<std::string>& output, CheckAnswer answer);
   // The container has ended. Calls `ended` when none of its commands is left.
   void end(int init, std::function<void()> ended);
   // The same, but blocks until then.

@@ -27,9 +27,11 @@
 
 #include <any>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "api/check.hpp"
@@ -88,6 +90,13 @@ class Containerizer {
   // the container counts as ended.
   virtual void check(const std::string& id, const api::Check& check, Duration timeout,
                      Callback<std::optional<std::int32_t>> answer) = 0;
+  // The same, but the task's files get no output. Before the answer, `output` gets the end of what
+  // a command has written, or the beginning of the body of an HTTP answer that is an error.
+  virtual void check_quietly(const std::string& id, const api::Check& asked, Duration timeout,
+                             const std::shared_ptr<std::string>& /*output*/,
+                             Callback<std::optional<std::int32_t>> answer) {
+    check(id, asked, timeout, std::move(answer));
+  }
 
   // Asks the container to end, and ends it after `grace`, also if the agent is gone by then.
   virtual void kill(const std::string& id, Duration grace) = 0;

@@ -362,6 +362,12 @@ std::optional<ContainerStatus> InitContainerizer::known_status(const std::string
 
 void InitContainerizer::check(const std::string& id, const api::Check& check, Duration timeout,
                               Callback<std::optional<std::int32_t>> answer) {
+  check_quietly(id, check, timeout, nullptr, std::move(answer));
+}
+
+void InitContainerizer::check_quietly(const std::string& id, const api::Check& check,
+                                      Duration timeout, const std::shared_ptr<std::string>& output,
+                                      Callback<std::optional<std::int32_t>> answer) {
   const auto found = containers_.find(id);
   const bool known = found != containers_.end();
   if (known && found->second.over) return;
@@ -372,7 +378,7 @@ void InitContainerizer::check(const std::string& id, const api::Check& check, Du
   its.host = found->second.ip;
   if (!found->second.cni.empty()) its.network = found->second.network;
   if (!found->second.private_address.empty()) its.host = found->second.private_address;
-  checks_.begin(pid, its, timeout,
+  checks_.begin(pid, its, timeout, output,
                 [this, id, pid, answer = std::move(answer)](std::optional<std::int32_t> value) {
                   if (find(id, pid) != nullptr) answer(value);
                 });

@@ -45,6 +45,9 @@ class InitContainerizer : public Containerizer {
   [[nodiscard]] std::optional<ContainerStatus> known_status(const std::string& id) const override;
   void check(const std::string& id, const api::Check& check, Duration timeout,
              Callback<std::optional<std::int32_t>> answer) override;
+  void check_quietly(const std::string& id, const api::Check& check, Duration timeout,
+                     const std::shared_ptr<std::string>& output,
+                     Callback<std::optional<std::int32_t>> answer) override;
   void kill(const std::string& id, Duration grace) override;
   void destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) override;
   void destroy_now(const TaskFolder& folder) const override;

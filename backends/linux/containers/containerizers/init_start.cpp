@@ -23,6 +23,7 @@
 #include "backends/linux/containers/volumes/volume_places.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/output_times.hpp"
 #include "backends/linux/io/os/spawn.hpp"
 #include "backends/linux/io/os/window_size.hpp"
 #include "engine/base/try.hpp"
@@ -37,10 +38,13 @@ struct InitFiles {
   Descriptor errors;  // `stderr` of the task.
   Descriptor report;  // The others: see init_protocol.hpp.
   Descriptor lock;
+  Descriptor output_times;
+  Descriptor error_times;
 
-  // Without the last two the agent would never know of the init.
+  // Without `report` and `lock` the agent would never know of the init.
   [[nodiscard]] bool complete() const {
-    return std::min({output.get(), errors.get(), report.get(), lock.get()}) >= 0;
+    return std::min({output.get(), errors.get(), report.get(), lock.get(), output_times.get(),
+                     error_times.get()}) >= 0;
   }
 };
 
@@ -62,6 +66,14 @@ Result<Descriptor> make_output(const ContainerConfig& container, const char* nam
   return moved_up(file);
 }
 
+// A task runs also if there is no room for the times of its output.
+Descriptor make_times(const ContainerConfig& container, const char* name) {
+  constexpr int kAppend = O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_NOFOLLOW | O_CLOEXEC;
+  const Descriptor file(open(times_path(container.sandbox, name).c_str(), kAppend, 0600));
+  if (file.get() >= 0) return moved_up(file);
+  return moved_up(Descriptor(open("/dev/null", O_WRONLY | O_CLOEXEC)));
+}
+
 void hand_over(const std::string& sandbox, const InitFiles& files, Spawn& spawn) {
   posix_spawn_file_actions_t* const actions = spawn.actions();
   posix_spawn_file_actions_addchdir_np(actions, sandbox.c_str());
@@ -69,6 +81,8 @@ void hand_over(const std::string& sandbox, const InitFiles& files, Spawn& spawn)
   posix_spawn_file_actions_adddup2(actions, files.errors.get(), STDERR_FILENO);
   posix_spawn_file_actions_adddup2(actions, files.report.get(), init_protocol::kReportPipe);
   posix_spawn_file_actions_adddup2(actions, files.lock.get(), init_protocol::kLock);
+  posix_spawn_file_actions_adddup2(actions, files.output_times.get(), init_protocol::kOutputTimes);
+  posix_spawn_file_actions_adddup2(actions, files.error_times.get(), init_protocol::kErrorTimes);
 }
 
 // Of several variables with the same name only the last, which is that of the task.
@@ -153,7 +167,8 @@ std::vector<std::string> InitStart::arguments() const {
                                      init_protocol::kLifeLock + survival->agent_lock
                                : init_protocol::kEndsWithAgent + (" " + std::to_string(getpid()));
   const std::string output = std::to_string(launch.sandboxes.stdout_bytes_max) + "," +
-                             std::to_string(launch.sandboxes.stderr_bytes_max);
+                             std::to_string(launch.sandboxes.stderr_bytes_max) +
+                             init_protocol::kWithTimes;
   std::vector<std::string> all{init, launch.folder.path(), to_string(launch.container.owner), life,
                                output};
   const auto& words = plan.by_image ? launch.command.words : launch.command.argv;
@@ -182,7 +197,9 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   const InitFiles files{.output = *std::move(output),
                         .errors = *std::move(errors),
                         .report = moved_up(Descriptor(pipe[1])),
-                        .lock = std::move(lock)};
+                        .lock = std::move(lock),
+                        .output_times = make_times(launch.container, "stdout"),
+                        .error_times = make_times(launch.container, "stderr")};
   if (!files.complete()) return refuse("too many open files");
   TRY(isolation.connect(plan, launch.folder.path()));
   Spawn spawn;

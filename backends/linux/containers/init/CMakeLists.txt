@@ -2,7 +2,7 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 meseta_borrow(sources backends/linux/containers/common kill_cgroup plan)
 meseta_borrow(sources backends/linux/containers/devices device_filter device_plan)
-meseta_borrow(sources backends/linux/io/os folder_tree long_output percent signal_name)
+meseta_borrow(sources backends/linux/io/os folder_tree long_output output_times percent signal_name)
 add_executable(meseta_init ${sources})
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_init)

@@ -44,14 +44,14 @@ void set_signals(sigset_t& signals) {
 
 }  // namespace
 
-bool begin_duty(const char* life, sigset_t& signals) {
+bool begin_duty(const char* life, bool times, sigset_t& signals) {
   umask(kUmask);
   unwrap_variables(environ);
   set_signals(signals);
   // A socket of the agent would stay open with the task.
-  close_range(protocol::kLock + 1, UINT_MAX, 0);
-  fcntl(protocol::kReportPipe, F_SETFD, FD_CLOEXEC);
-  fcntl(protocol::kLock, F_SETFD, FD_CLOEXEC);
+  const int last = times ? protocol::kErrorTimes : protocol::kLock;
+  close_range(static_cast<unsigned>(last) + 1, UINT_MAX, 0);
+  for (int file = protocol::kReportPipe; file <= last; ++file) fcntl(file, F_SETFD, FD_CLOEXEC);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   if (!std::string_view(life).starts_with(protocol::kEndsWithAgent)) return true;
   prctl(PR_SET_PDEATHSIG, SIGQUIT);

@@ -8,8 +8,8 @@ namespace meseta::init {
 
 // The first thing that an init does. Blocks `signals`, which it waits for from now on, and keeps
 // none of the agent's files open. False: the container should have ended with its agent, which is
-// gone.
-[[nodiscard]] bool begin_duty(const char* life, sigset_t& signals);
+// gone. `times`: the agent has opened the indexes of the output.
+[[nodiscard]] bool begin_duty(const char* life, bool times, sigset_t& signals);
 
 // To the agent, as long as the report pipe is open.
 void report(const std::string& text);

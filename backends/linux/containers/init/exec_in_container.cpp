@@ -89,7 +89,7 @@ struct RunningContainer {
     folder.resize(static_cast<std::size_t>(
         std::max<ssize_t>(readlink((init + "/cwd").c_str(), folder.data(), folder.size()), 0)));
     owner = parse_ids(its[2]);
-    output = Output(its[4].c_str());
+    output = Output(its[4].c_str()).without_times();
   }
 
   // Starts a child of this process in the container.
@@ -170,9 +170,7 @@ int exec_in_container(char** arguments, const std::string& file, char** program_
   if (!begin_command(kErrors, signals)) return 1;
   set_timeout(arguments[1]);
   const RunningContainer container(arguments[0]);
-  const int task_errors = open((container.init + "/fd/2").c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
-  for (const int output : {STDOUT_FILENO, kErrors}) dup2(task_errors, output);
-  Relay relay;
+  Relay relay(check_writers(container.init, arguments[1]));
   ErrorPipe(kErrors).check(relay.open(signals), "pipe");
   const pid_t program = container.start(user_of(container.plan, container.owner), Terminal(), relay,
                                         file, program_arguments);

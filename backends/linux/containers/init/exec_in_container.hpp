@@ -5,7 +5,8 @@
 //
 // INIT is the pid of the container's meseta-init, TIMEOUT is in nanoseconds, 0 for none. The
 // command runs as the task does: in its container, as its user, in its sandbox, with its
-// environment and the variables of this process. Its output goes to the task's `stderr`.
+// environment and the variables of this process. Its output goes to the task's `stderr`. If `,own`
+// follows TIMEOUT, it goes to the files of this process, which keep only its end.
 //
 // This process ends as the command does: with its exit code, or killed if the command was killed.
 // SIGQUIT ends both, as do the timeout and the end of the process that started this one.

@@ -159,6 +159,7 @@ bool has_inner_init(const ContainerPlan& plan) {
   close(errors);  // The outer init reads it to its end.
   close(protocol::kReportPipe);
   close(protocol::kLock);
+  if (task.output.has_times()) close_range(protocol::kOutputTimes, protocol::kErrorTimes, 0);
   int status = 0;
   RestartPause pause;
   while (!wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), *task.relay,
@@ -235,7 +236,10 @@ std::string run_container(Task task) {
   if (!task.plan.terminal.empty() && !terminal.open_in(task.folder, task.plan.terminal)) {
     return status_text(protocol::kUnlaunchable, std::string("terminal: ") + strerror(errno));
   }
-  Relay relay;
+  OutputWriters writers = task.output.writers();
+  // These programs write to the file themselves.
+  if (!task.plan.fetch.empty() || !task.plan.pull.empty()) writers.errors.note_time();
+  Relay relay(writers);
   task.relay = &relay;
   std::array<int, 2> errors{};
   std::array<int, 2> end_pipe{};
@@ -260,7 +264,7 @@ std::string run_container(Task task) {
   }
   task.progress.enter(Progress::Step::Done);
   unlink((task.folder + protocol::kStartingLink).c_str());
-  terminal.start();
+  terminal.start(writers.output);
   setpgid(first, first);  // The child does so, too, as either may be first.
   report(task.progress.text() + protocol::kStarted);
   close(protocol::kReportPipe);
@@ -284,7 +288,7 @@ int main(char** arguments) {
             .life = arguments[3],
             .output = Output(arguments[4]),
             .program = arguments + 5};
-  if (!begin_duty(task.life, task.signals)) return 1;
+  if (!begin_duty(task.life, task.output.has_times(), task.signals)) return 1;
 
   const std::string folder = arguments[1];
   const auto end = [&](const std::string& status) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/io/os/long_output.hpp"
 
 namespace meseta::init {
@@ -16,10 +17,23 @@ constexpr int kSeldom = 3600;
 
 }  // namespace
 
-Output::Output(const char* sizes) {
+Output::Output(const char* sizes)
+    : has_times_(std::string_view(sizes).ends_with(init_protocol::kWithTimes)) {
   char* rest = nullptr;
   bytes_max_[0] = std::strtoll(sizes, &rest, 10);
   if (*rest == ',') bytes_max_[1] = std::strtoll(rest + 1, nullptr, 10);
+}
+
+Output Output::without_times() const {
+  Output plain = *this;
+  plain.has_times_ = false;
+  return plain;
+}
+
+OutputWriters Output::writers() const {
+  if (!has_times_) return {};
+  return {{STDOUT_FILENO, {.times = init_protocol::kOutputTimes}},
+          {STDERR_FILENO, {.times = init_protocol::kErrorTimes}}};
 }
 
 int Output::pause() const {
@@ -30,7 +44,9 @@ int Output::pause() const {
 void Output::shorten() const {
   for (const int file : {STDOUT_FILENO, STDERR_FILENO}) {
     const std::int64_t bytes_max = bytes_max_.at(static_cast<std::size_t>(file - STDOUT_FILENO));
-    if (bytes_max > 0) meseta::shorten(file, bytes_max);
+    if (bytes_max <= 0) continue;
+    meseta::shorten(file, bytes_max);
+    if (has_times_) meseta::shorten(init_protocol::kOutputTimes + file - STDOUT_FILENO, bytes_max);
   }
 }
 

@@ -1,8 +1,11 @@
-// Output keeps a task's `stdout` and `stderr` below their largest sizes (see long_output.hpp).
+// Output keeps a task's `stdout` and `stderr`, and their indexes of times, below their largest
+// sizes (see long_output.hpp).
 #pragma once
 
 #include <array>
 #include <cstdint>
+
+#include "backends/linux/containers/init/output_writer.hpp"
 
 namespace meseta::init {
 
@@ -13,6 +16,11 @@ class Output {
   // `sizes`: see OUTPUT in init_protocol.hpp.
   explicit Output(const char* sizes);
 
+  // For a process that has other files than the task's init.
+  [[nodiscard]] Output without_times() const;
+  [[nodiscard]] bool has_times() const { return has_times_; }
+  [[nodiscard]] OutputWriters writers() const;
+
   // Seconds between two looks, so few that hardly a file grows far beyond its size.
   [[nodiscard]] int pause() const;
   // Shortens descriptors 1 and 2, which are the task's, if they are too long.
@@ -20,6 +28,7 @@ class Output {
 
  private:
   std::array<std::int64_t, 2> bytes_max_{};  // 0: no limit.
+  bool has_times_ = false;
 };
 
 }  // namespace meseta::init

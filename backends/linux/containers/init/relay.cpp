@@ -19,7 +19,7 @@ namespace meseta::init {
 bool Relay::open(const sigset_t& signals, bool named) {
   for (Stream& stream : streams_) {
     struct stat about {};
-    if (fstat(stream.file, &about) != 0 || !S_ISREG(about.st_mode)) continue;
+    if (fstat(stream.to.file(), &about) != 0 || !S_ISREG(about.st_mode)) continue;
     const bool opened = (named && stream.open_named()) || stream.open_unnamed();
     if (!opened) return false;
     // A program opens /dev/stdout as the user that it has become. The only way to the pipe is
@@ -32,7 +32,7 @@ bool Relay::open(const sigset_t& signals, bool named) {
 
 void Relay::enter() {
   for (const Stream& stream : streams_) {
-    if (stream.writer.get() >= 0) dup2(stream.writer.get(), stream.file);
+    if (stream.writer.get() >= 0) dup2(stream.writer.get(), stream.to.file());
   }
   *this = Relay();
 }
@@ -97,7 +97,7 @@ ssize_t Relay::Stream::copy() {
   const ssize_t size = read(reader.get(), part.data(), part.size());
   if (size <= 0) return size;
   const std::string_view text(part.data(), static_cast<std::size_t>(size));
-  if (const std::size_t rest = text.size() - write_all(file, text); rest > 0) {
+  if (const std::size_t rest = text.size() - to.write(text); rest > 0) {
     lost += rest;
     reason = errno;
   } else {

@@ -12,12 +12,16 @@
 #include <cstdint>
 #include <ctime>
 
+#include "backends/linux/containers/init/output_writer.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 
 class Relay {
  public:
+  explicit Relay(const OutputWriters& to = {})
+      : streams_{{{to.output, "stdout"}, {to.errors, "stderr"}}} {}
+
   // Makes a pipe for each of the descriptors 1 and 2 that is a regular file. False: see errno.
   // Without this call there is nothing to copy.
   // `named`: /proc shows the pipes as `stdout.pipe` and `stderr.pipe` in the working folder, if
@@ -34,7 +38,7 @@ class Relay {
 
  private:
   struct Stream {
-    int file;
+    OutputWriter to;
     const char* name;
     Descriptor reader{};
     Descriptor writer{};     // Stays open, so that the pipe never ends.
@@ -47,7 +51,7 @@ class Relay {
     void tell_loss();
   };
 
-  std::array<Stream, 2> streams_{{{STDOUT_FILENO, "stdout"}, {STDERR_FILENO, "stderr"}}};
+  std::array<Stream, 2> streams_;
   Descriptor signals_;
 };
 

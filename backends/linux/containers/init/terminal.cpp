@@ -69,20 +69,20 @@ void Terminal::enter(uid_t user, const ErrorPipe& errors) const {
   setenv("TERM", "xterm", 0);
 }
 
-void Terminal::start() {
-  if (inside_.get() >= 0) thread_ = std::thread([this] { copy(); });
+void Terminal::start(OutputWriter output) {
+  if (inside_.get() >= 0) thread_ = std::thread([this, output] { copy(output); });
 }
 
 // If the disk is full or the reader has disconnected, the output is lost.
-bool Terminal::copy_output() const {
+bool Terminal::copy_output(OutputWriter& output) const {
   std::array<char, 4'096> part{};
   const ssize_t size = read(outside_.get(), part.data(), part.size());
   if (size <= 0) return false;
-  static_cast<void>(write(STDOUT_FILENO, part.data(), static_cast<std::size_t>(size)));
+  static_cast<void>(output.write({part.data(), static_cast<std::size_t>(size)}));
   return true;
 }
 
-void Terminal::copy() const {
+void Terminal::copy(OutputWriter output) const {
   std::array<char, 4'096> typed{};
   std::string_view unwritten;
   int input = input_.get();
@@ -108,9 +108,9 @@ void Terminal::copy() const {
       const ssize_t size = write(outside_.get(), unwritten.data(), unwritten.size());
       if (size > 0) unwritten.remove_prefix(static_cast<std::size_t>(size));
     }
-    copy_output();
+    copy_output(output);
   }
-  for (int reads = 0; reads < kLastReadsMax && copy_output(); ++reads) continue;
+  for (int reads = 0; reads < kLastReadsMax && copy_output(output); ++reads) continue;
 }
 
 }  // namespace meseta::init

@@ -13,6 +13,7 @@
 #include <thread>
 
 #include "backends/linux/containers/init/error_pipe.hpp"
+#include "backends/linux/containers/init/output_writer.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
@@ -35,11 +36,11 @@ class Terminal {
   // In the program's process: begins a process group, with the terminal if there is one.
   void enter(uid_t user, const ErrorPipe& errors) const;
   // Begins to copy, in a thread. So it must come after the last fork.
-  void start();
+  void start(OutputWriter output = OutputWriter(STDOUT_FILENO));
 
  private:
-  void copy() const;
-  bool copy_output() const;  // False: there was none.
+  void copy(OutputWriter output) const;
+  bool copy_output(OutputWriter& output) const;  // False: there was none.
 
   Descriptor outside_;
   Descriptor inside_;

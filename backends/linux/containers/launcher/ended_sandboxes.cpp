@@ -17,6 +17,7 @@
 #include "backends/linux/io/os/disk_room.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/long_output.hpp"
+#include "backends/linux/io/os/output_times.hpp"
 
 namespace meseta {
 
@@ -129,6 +130,10 @@ void empty_sandbox(const std::string& sandbox) {
     if (fstat(file.get(), &about) != 0 || about.st_nlink > 1) continue;
     shorten(file.get(), kKeptOutputBytes);
     kept.insert(about.st_ino);
+    const Descriptor times(open(times_path(sandbox, name + 1).c_str(),
+                                O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
+    if (fstat(times.get(), &about) == 0 && about.st_nlink == 1)
+      shorten(times.get(), kKeptOutputBytes);
   }
   remove_tree(sandbox, [&](const struct stat& about) { return kept.contains(about.st_ino); });
   remove_tree(sandbox + kOverImage);

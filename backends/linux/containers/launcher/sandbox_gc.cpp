@@ -12,6 +12,7 @@
 #include "backends/linux/containers/launcher/ended_sandboxes.hpp"
 #include "backends/linux/io/os/disk_room.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/output_times.hpp"
 
 namespace meseta {
 
@@ -34,14 +35,17 @@ struct Look {
   SandboxGc::Run& counts;
 };
 
-// What a container writes over its image is in `RUN.root`, beside its sandbox `RUN`.
+// What a container writes over its image is in `RUN.root`, beside its sandbox `RUN`. So are the
+// times of its output, which stay as long as the sandbox.
 void remove_runs(const fs::path& runs, const Look& look) {
   for_each_entry(runs, [&](const fs::path& run) {
     std::error_code error;
     if (look.stopped || fs::is_symlink(run, error)) return;  // `latest`
     const fs::path sandbox = fs::path(run).replace_extension();
     if (look.needed.has(sandbox.string())) return;
-    if (!older(run, look.oldest)) {
+    const bool is_index = run.native().ends_with(kTimesEnding);
+    if (is_index ? fs::exists(sandbox, error) && !older(sandbox, look.oldest)
+                 : !older(run, look.oldest)) {
       if (run == sandbox) ++look.counts.pending;
       return;
     }

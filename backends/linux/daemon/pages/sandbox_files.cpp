@@ -122,6 +122,7 @@ struct Found {
   Descriptor file{-1};       // Negative if it was not found.
   std::set<unsigned> users;  // The owners of the sandbox.
   struct stat about {};
+  Descriptor times{-1};  // The index of a `stdout` or `stderr`.
 };
 
 // Opens only files below the folder, and follows no link.
@@ -218,6 +219,22 @@ std::optional<Descriptor> open_in_volume(const std::string& work, const std::str
   return std::nullopt;
 }
 
+// Negative unless `file` is the output of the sandbox, or of that of a task of its group.
+Descriptor open_times(const fs::path& folder, int sandbox, const fs::path& file) {
+  const std::string name = file.filename();
+  if (name != "stdout" && name != "stderr") return Descriptor();
+  const fs::path member = file.parent_path();
+  if (!member.empty() && member.parent_path() != kMemberSandboxes) return Descriptor();
+  constexpr int kRead = O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_NOCTTY | O_CLOEXEC;
+  Descriptor times = member.empty() ? Descriptor(open(times_path(folder, name).c_str(), kRead))
+                                    : open_beneath(sandbox, times_path(member, name), kRead);
+  struct stat about {};
+  // A task can make a folder `containers`, and link other files there.
+  const bool is_own = fstat(times.get(), &about) == 0 && S_ISREG(about.st_mode) &&
+                      about.st_uid == geteuid() && about.st_nlink == 1;
+  return is_own ? std::move(times) : Descriptor();
+}
+
 Found open_sandbox(const std::string& work, const fs::path& folder, const std::string& file) {
   const Descriptor sandbox(open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW));
   if (sandbox.get() < 0) return {};
@@ -229,7 +246,10 @@ Found open_sandbox(const std::string& work, const fs::path& folder, const std::s
     auto found = open_in_volume(work, folder.filename(), path);
     if (found) return {*std::move(found), std::move(users), {}};
   }
-  return {open_beneath(sandbox.get(), path, O_RDONLY | O_NONBLOCK), std::move(users), {}};
+  return {open_beneath(sandbox.get(), path, O_RDONLY | O_NONBLOCK),
+          std::move(users),
+          {},
+          open_times(folder, sandbox.get(), path)};
 }
 
 Found open_in(const std::string& work, const Place& place) {
@@ -253,15 +273,18 @@ std::vector<std::string> user_names(const std::set<unsigned>& users) {
   return names;
 }
 
-// A parameter that is a number of bytes, or -1. An error is the answer.
-tl::expected<std::int64_t, HttpResponse> bytes_in(const HttpRequest& request,
-                                                  const std::string& name, std::int64_t otherwise) {
+// A parameter that is a number of this unit, or -1. An error is the answer.
+tl::expected<std::int64_t, HttpResponse> parameter_number(const HttpRequest& request,
+                                                          const std::string& name,
+                                                          std::int64_t otherwise,
+                                                          const std::string& unit = "bytes") {
   const std::string text = request.parameter(name);
   std::int64_t number = otherwise;
   const char* const end = text.data() + text.size();
   const auto [rest, error] = std::from_chars(text.data(), end, number);
   if (text.empty() || (error == std::errc{} && rest == end && number >= -1)) return number;
-  return tl::unexpected(refused(400, name + ": '" + text + "': expected a number of bytes, or -1"));
+  return tl::unexpected(
+      refused(400, name + ": '" + text + "': expected a number of " + unit + ", or -1"));
 }
 
 tl::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
@@ -356,14 +379,26 @@ bool SandboxFiles::belongs_to(const std::string& path,
 
 HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& reader) const {
   const std::string path = request.parameter("path");
-  const auto wanted = bytes_in(request, "offset", 0);
+  const auto wanted = parameter_number(request, "offset", 0);
   if (!wanted) return wanted.error();
-  const auto length = bytes_in(request, "length", -1);
+  const auto length = parameter_number(request, "length", -1);
   if (!length) return length.error();
-  const auto read = part(path, {.offset = *wanted, .length = *length}, reader);
+  const auto since = parameter_number(request, "since", -1, "nanoseconds since 1970");
+  if (!since) return since.error();
+  const auto read = part(path, {.offset = *wanted, .length = *length, .since = *since}, reader);
   if (!read) return read.error();
-  return json_response(
-      json_object({{"data", json_quoted(read->data)}, {"offset", std::to_string(read->offset)}}));
+  std::vector<std::pair<std::string, std::string>> fields{{"data", json_quoted(read->data)},
+                                                          {"offset", std::to_string(read->offset)}};
+  if (read->times) {
+    std::string marks;
+    for (const TimeMark& mark : *read->times) {
+      marks += (marks.empty() ? "[" : ",[") + std::to_string(mark.offset) + "," +
+               std::to_string(mark.time) + "]";
+    }
+    fields.emplace_back("size", std::to_string(read->size));
+    fields.emplace_back("times", "[" + marks + "]");
+  }
+  return json_response(json_object(fields));
 }
 
 tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::string& path,
@@ -373,6 +408,7 @@ tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::str
       is_log(path) ? find_log(logs(), path, reader) : find_file(works_, path, S_IFREG, reader);
   TRY(found);
   const int file = found->file.get();
+  const int times = range.since < 0 ? -1 : found->times.get();
   const OutputStart start = output_start(file);
   std::int64_t offset = range.offset;
   std::string data;
@@ -380,6 +416,10 @@ tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::str
     offset = start.offset + lseek(file, 0, SEEK_END);
   } else {
     offset = std::max(offset, start.offset);
+    if (range.since > 0 && times >= 0) {
+      const std::int64_t size = start.offset + lseek(file, 0, SEEK_END);
+      offset = std::max(offset, offset_at_time(times, range.since, size));
+    }
     const bool limited = 0 <= range.length && range.length < kLengthMax;
     data.resize(static_cast<std::size_t>(limited ? range.length : kLengthMax));
     data.resize(static_cast<std::size_t>(
@@ -391,7 +431,12 @@ tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::str
       offset = std::min(offset, end);  // So clients notice that the file was emptied.
     }
   }
-  return Part{std::move(data), offset, start.offset + lseek(file, 0, SEEK_END)};
+  Part read{std::move(data), offset, start.offset + lseek(file, 0, SEEK_END)};
+  if (times < 0) return read;
+  TimedRange timed = times_between(times, offset, offset + std::ssize(read.data));
+  read.data.resize(static_cast<std::size_t>(timed.end - offset));
+  if (!timed.marks.empty() || read.size == 0) read.times = std::move(timed.marks);
+  return read;
 }
 
 HttpResponse SandboxFiles::browse(const HttpRequest& request, const Approver& reader) const {

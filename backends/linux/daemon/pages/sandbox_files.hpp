@@ -8,6 +8,11 @@
 // An offset counts from the first byte that the task has written. If that byte has been removed
 // (long_output.hpp), the answer begins at a later offset, and says which.
 //
+// With `since=NANOSECONDS` it begins no earlier than the output of that time. If the file is a
+// `stdout` or `stderr` that has times (output_times.hpp), the answer has them and the file's end:
+//
+//     {"data": "...", "offset": 0, "size": 52, "times": [[0, 1900000000000000000], [23, ...]]}
+//
 // A path may also begin with the `directory` of a sandbox, as the agent's state shows it. The
 // sandbox of a group's executor contains those of its tasks: `runs/latest/tasks/T/stdout`. Files
 // outside of sandboxes cannot be reached, and links that tasks have made are not followed.
@@ -21,6 +26,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -28,6 +34,7 @@
 
 #include "api/daemon_call.hpp"
 #include "backends/linux/io/net/http_message.hpp"
+#include "backends/linux/io/os/output_times.hpp"
 #include "engine/authorizer/action.hpp"
 #include "engine/authorizer/approver.hpp"
 
@@ -68,11 +75,13 @@ class SandboxFiles {
   struct Range {
     std::int64_t offset = 0;   // Negative: the end of the file.
     std::int64_t length = -1;  // Negative: as many bytes as an answer can have.
+    std::int64_t since = -1;   // Negative: times are not wanted.
   };
   struct Part {
     std::string data;
     std::int64_t offset = 0;
-    std::int64_t size = 0;  // Of the whole file.
+    std::int64_t size = 0;                            // Of the whole file.
+    std::optional<std::vector<TimeMark>> times = {};  // None: not wanted, or the file has none.
   };
   [[nodiscard]] tl::expected<Part, HttpResponse> part(const std::string& path, Range range,
                                                       const Approver& reader) const;

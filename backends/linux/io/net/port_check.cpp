@@ -15,7 +15,9 @@ namespace meseta {
 
 namespace {
 
-constexpr AnswerLimits kCheckLimits{.body_bytes_max = 8U << 20U};  // The body is not read.
+constexpr AnswerLimits kCheckLimits{.body_bytes_max = 8U << 20U};  // Hardly any is read.
+constexpr std::size_t kErrorBodyBytesMax = 1'024;
+constexpr std::chrono::milliseconds kErrorBodyWait{100};
 
 std::shared_ptr<const Tls> tls_without_verification() {
   static const auto kTls = Tls::load({.verify_server = false});
@@ -24,7 +26,8 @@ std::shared_ptr<const Tls> tls_without_verification() {
 
 }  // namespace
 
-void check_port(Reactor& reactor, const api::Check& check, Duration timeout, CheckAnswer answer) {
+void check_port(Reactor& reactor, const api::Check& check, Duration timeout, CheckAnswer answer,
+                const std::shared_ptr<std::string>& body) {
   const Caller caller{.tls = check.secure ? tls_without_verification() : nullptr};
   if (check.secure && !caller.tls) return answer(std::nullopt);
   const auto connection = std::make_shared<ClientConnection>(reactor.io(), caller, kCheckLimits);
@@ -38,14 +41,24 @@ void check_port(Reactor& reactor, const api::Check& check, Duration timeout, Che
   };
   if (timeout > Duration{}) {
     timer->expires_after(std::chrono::nanoseconds(timeout.ns));
-    timer->async_wait([finish](boost::system::error_code) { finish(std::nullopt); });
+    timer->async_wait([finish](boost::system::error_code cancelled) {
+      if (!cancelled) finish(std::nullopt);
+    });
   }
   const std::string loopback = check.ipv6 ? "::1" : "127.0.0.1";
   const std::string host = check.host.empty() ? loopback : check.host;
   const std::string port = ":" + std::to_string(check.port);
   const auto answered = [=](const Result<void>& head) {
     if (!head) return finish(std::nullopt);
-    finish(static_cast<std::int32_t>(connection->head().status));
+    const auto status = static_cast<std::int32_t>(connection->head().status);
+    if (!body || !*pending || CheckResult{CheckKind::Http, status}.healthy()) return finish(status);
+    const auto finish_with_body = [=](const auto&) {
+      if (*pending) *body = connection->body().substr(0, kErrorBodyBytesMax);
+      finish(status);
+    };
+    timer->expires_after(kErrorBodyWait);
+    timer->async_wait(finish_with_body);
+    connection->read_body(kErrorBodyBytesMax, finish_with_body);
   };
   const auto connected = [=](const Result<void>& ready) {
     if (check.kind == CheckKind::Tcp) return finish(ready ? 1 : 0);

@@ -4,7 +4,9 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
+#include <string>
 
 #include "api/check.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
@@ -15,7 +17,9 @@ namespace meseta {
 using CheckAnswer = std::function<void(std::optional<std::int32_t>)>;
 
 // Calls `answer` once, within `timeout` (0: no limit). A redirect counts as an answer and is not
-// followed; certificates are not verified.
-void check_port(Reactor& reactor, const api::Check& check, Duration timeout, CheckAnswer answer);
+// followed; certificates are not verified. `body`, unless it is null, gets the beginning of the
+// body of an error, if that follows the status at once.
+void check_port(Reactor& reactor, const api::Check& check, Duration timeout, CheckAnswer answer,
+                const std::shared_ptr<std::string>& body = nullptr);
 
 }  // namespace meseta

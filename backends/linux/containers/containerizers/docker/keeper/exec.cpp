@@ -73,6 +73,7 @@ class Exec {
     bool check = false;  // What it leaves running is killed.
     std::string owner;   // OWNER and TERMINAL of init/exec_in_container.hpp.
     std::string terminal;
+    init::OutputWriters writers = {};
   };
 
   Exec(const char* keeper, Options options)
@@ -190,7 +191,7 @@ class Exec {
     using std::chrono::milliseconds;
     const long long span_ms = options_.timeout_ms;
     const auto end = std::chrono::steady_clock::now() + milliseconds(span_ms);
-    Streams streams(has_terminal());
+    Streams streams(has_terminal(), options_.writers);
     ExecInput input;
     int window = -1;
     while (!call.done()) {
@@ -233,11 +234,10 @@ class Exec {
 int check(const char* keeper, const char* timeout, const std::vector<std::string>& command) {
   sigset_t signals;
   if (!init::begin_command(STDERR_FILENO, signals)) return 1;
-  const std::string process = std::string("/proc/") + keeper;
-  const int errors = open((process + "/fd/2").c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
-  for (const int output : {STDOUT_FILENO, STDERR_FILENO}) dup2(errors, output);
-  return Exec(keeper,
-              {.command = command, .timeout_ms = std::atoll(timeout) / 1'000'000, .check = true})
+  return Exec(keeper, {.command = command,
+                       .timeout_ms = std::atoll(timeout) / 1'000'000,
+                       .check = true,
+                       .writers = init::check_writers(std::string("/proc/") + keeper, timeout)})
       .run(signals);
 }
 

@@ -6,8 +6,8 @@
 
 namespace meseta::docker {
 
-// `keeper`: process id of the container's meseta-docker. `timeout`: in nanoseconds; 0: none. The
-// command gets the environment of this process, and its output goes to the task's `stderr`. Returns
+// `keeper`: process id of the container's meseta-docker. `timeout`: TIMEOUT, which also says where
+// the output goes. The command gets the environment of this process. Returns
 // its exit code. If there is none, this process is killed.
 int check(const char* keeper, const char* timeout, const std::vector<std::string>& command);
 

@@ -75,6 +75,9 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   const WaitLimit brief{.timeout = std::min(timeout, kLastRequests)};
   DockerEngine engine(plan.docker.socket, {.timeout = timeout, .cancel = asked.get()});
   const init::Ids owner = init::parse_ids(arguments[2]);
+  const init::Output output(arguments[4]);
+  init::OutputWriters writers = output.writers();
+  writers.errors.note_time();  // For the fetcher and for warnings.
   Launch launch(plan, Orders(arguments + 6), owner, signals, engine);
   auto launched = launch.run();
   init::report(launch.report() + (launched ? protocol::kStarted : ""));
@@ -83,8 +86,8 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   std::optional<std::string> status;
   const bool ran = launched.has_value();
   if (ran) {
-    end = Watch(engine, *std::move(launched))
-              .run(signals, init::AgentWatch(arguments[3]), init::Output(arguments[4]));
+    end = Watch(engine, *std::move(launched), writers)
+              .run(signals, init::AgentWatch(arguments[3]), output);
   } else if (!end.killed) {
     status = init::status_text(protocol::kUnlaunchable, launched.error().message);
   }
@@ -108,7 +111,7 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
 
 int main(char** arguments) {
   sigset_t signals;
-  if (!init::begin_duty(arguments[3], signals)) return 1;
+  if (!init::begin_duty(arguments[3], init::Output(arguments[4]).has_times(), signals)) return 1;
   const std::string folder = arguments[1];
   const auto end = [&](const std::string& status) {
     return init::write_file(folder + protocol::kStatusFile, status) ? 0 : 1;

@@ -1,12 +1,8 @@
 #include "backends/linux/containers/containerizers/docker/keeper/streams.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cerrno>
 #include <cstdint>
-
-#include "backends/linux/containers/init/program.hpp"
 
 namespace meseta::docker {
 
@@ -22,8 +18,8 @@ std::size_t size_in(std::string_view head) {
 
 }  // namespace
 
-void Streams::write_to(int file, std::string_view data) {
-  const std::size_t rest = data.size() - init::write_all(file, data);
+void Streams::write_to(init::OutputWriter& file, std::string_view data) {
+  const std::size_t rest = data.size() - file.write(data);
   if (rest == 0) return tell_loss();
   if (errno == ENOSPC || errno == EDQUOT) lost_ += rest;
 }
@@ -32,16 +28,16 @@ void Streams::tell_loss() {
   if (lost_ == 0) return;
   const std::string line =
       "meseta-docker: " + std::to_string(lost_) + " bytes of output were lost: the disk was full\n";
-  if (init::write_all(STDERR_FILENO, line) == line.size()) lost_ = 0;
+  if (to_.errors.write(line) == line.size()) lost_ = 0;
 }
 
 void Streams::write(std::string_view part) {
-  if (terminal_) return write_to(STDOUT_FILENO, part);
+  if (terminal_) return write_to(to_.output, part);
   unread_.append(part);
   std::string_view left = unread_;
   while (left.size() >= kHeadBytes && left.size() - kHeadBytes >= size_in(left)) {
     const std::size_t size = size_in(left);
-    write_to(left.front() == 2 ? STDERR_FILENO : STDOUT_FILENO, left.substr(kHeadBytes, size));
+    write_to(left.front() == 2 ? to_.errors : to_.output, left.substr(kHeadBytes, size));
     left.remove_prefix(kHeadBytes + size);
   }
   unread_.erase(0, unread_.size() - left.size());

@@ -45,12 +45,12 @@ std::optional<DockerEngine::Answer> answer_of(std::optional<HttpCall>& call) {
 
 }  // namespace
 
-Watch::Watch(DockerEngine& engine, Launched container)
+Watch::Watch(DockerEngine& engine, Launched container, const init::OutputWriters& to)
     : engine_(engine),
       id_(std::move(container.id)),
       process_(open_process(container.pid, id_)),
       output_(std::move(container.output)),
-      terminal_(container.terminal),
+      streams_(container.terminal, to),
       stop_signal_(signal_named(container.stop_signal).value_or(SIGTERM)),
       shell_(ProcessFamily{container.pid, id_,
                            engine.with({kSignalWait, engine.wait_limit().cancel})}),
@@ -153,7 +153,7 @@ void Watch::find_again() {
   if (!output_) {
     const std::string follow = ended_ ? "" : "follow=1&";
     output_ = begin("GET", "/logs?" + follow + "stdout=1&stderr=1&since=" + lost_);
-    streams_ = Streams(terminal_);  // A part of a frame is lost.
+    streams_.restart();  // A part of a frame is lost.
   }
   if (ended_) {
     end_.code = code_in(state->value("State.ExitCode"));

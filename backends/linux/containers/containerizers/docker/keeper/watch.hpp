@@ -29,7 +29,7 @@ namespace meseta::docker {
 
 class Watch {
  public:
-  Watch(DockerEngine& engine, Launched container);
+  Watch(DockerEngine& engine, Launched container, const init::OutputWriters& to);
 
   struct End {
     std::optional<int> code;  // The exit code. None: the engine has not told it.
@@ -62,8 +62,7 @@ class Watch {
   std::string lost_;         // When the engine went away; empty: it is there.
   Clock::time_point retry_;  // When to ask for the state again.
   Clock::time_point deadline_ = Clock::time_point::max();  // For the engine to tell the end.
-  bool terminal_;
-  Streams streams_{terminal_};
+  Streams streams_;
   int stop_signal_;
   ShellStop shell_;
   bool signaled_ = false;  // `shell_` has sent the stop signal.
