@@ -202,6 +202,19 @@ class Images(ServiceCase):
         self.up(web(self.name, "$(id -u)", user="nobody"))
         self.assertEqual(self.said(), ["65534", "65534"])
 
+    def test_logs_have_times_and_nothing_of_checks(self) -> None:
+        self.push("1")
+        self.cluster()
+        self.variables["MESETA_NAMESPACE"] = "shop"
+        del self.variables["MESETA_STATE_DIR"]
+        self.addCleanup(self.meseta, "down", "--yes", "--wait", "30s", status=None)
+        (self.folder / "token").write_text("in a file\n")
+        health = {"command": "read token < /token; echo checked $token; exit 1", "interval": "100ms", "grace": "0s", "failures": 1000}
+        self.up(web(self.name, "own >&2", health=health, secret_files=["token:/token"]), wait="0s")
+        self.until(lambda: self.meseta("logs", "web", "--stderr", status=None).count(" | own") == 2)
+        self.until(lambda: any(event["text"].endswith("status 1: checked ***") for event in self.ps()["events"]))
+        self.assertRegex(self.meseta("logs", "web", "--stderr", "-t", "--since", "1h"), r"^(web\.\d+ \| 20\S+Z (own|pulled .*)\n){2,3}$")
+
     def test_an_agent_without_root_that_may_use_docker(self) -> None:
         self.push("1")
         self.as_nobody()

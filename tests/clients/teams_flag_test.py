@@ -64,6 +64,8 @@ class ByHand(JoinedCase):
 
     def test_it_moves_to_accounts_and_no_task_ends(self) -> None:
         self.ops.run("up", self.ops.file({"services": [service("tool")]}), "-n", "tools")
+        night = {"name": "night", "command": "echo the cause; exit 1", "user": "nobody", "role": "shop", "retries": 0}
+        self.ann.attempt("up", self.ann.file({"services": [self.web], "jobs": [night]}), "-n", "shop")
         first, node = self.host("first"), self.host("node-1")
         self.master.stop()
         first.run("registry", "backup", self.master.folder.name, "old.backup")
@@ -81,6 +83,7 @@ class ByHand(JoinedCase):
                          [("tool.1", "TASK_RUNNING"), ("web.1", "TASK_RUNNING")])
         ann.run("restart", "web")
         self.assertRegex(ann.run("logs", "web"), r"web\.\d\d+ \| sesame")
+        self.assertRegex(ann.run("logs", "night", "--since", "1h", "-t"), r"night\.\d+ \| 20\S+Z the cause")
 
 
 @needs_containers

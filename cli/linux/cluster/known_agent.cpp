@@ -5,12 +5,8 @@
 
 namespace meseta::cli {
 
-namespace {
-
 // A master of the previous release has only `active`.
 bool is_connected(Json agent) { return is_set(agent, "connected") || is_set(agent, "active"); }
-
-}  // namespace
 
 std::string KnownAgent::id_json() const { return json_object({{"value", json_quoted(id)}}); }
 

@@ -24,6 +24,7 @@ struct KnownAgent {
 // Refuses a hostname that several agents have.
 [[nodiscard]] Result<KnownAgent> find_agent(MasterQuery& master, const std::string& name);
 
+[[nodiscard]] bool is_connected(Json agent);
 // `active`, `draining` and so on, of an agent in a page.
 [[nodiscard]] std::string state_of_agent(Json agent);
 

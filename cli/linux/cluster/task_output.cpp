@@ -38,15 +38,30 @@ Result<HttpResponse> TaskOutput::ask(const std::string& framework, const std::st
 
 Result<TaskOutput::Part> TaskOutput::read(File file, const std::string& range) const {
   const auto part = ask((file == File::Stdout ? "stdout&" : "stderr&") + range);
+  status_ = part ? part->status : 0;
   TRY(part);
-  denied_ = part->status == 401 || part->status == 403;
   if (part->status != 200) return refuse(part->body.substr(0, part->body.find('\n')));
   const auto answer = parse_json(part->body);
   const JsonValue* const data = answer ? answer->find("data") : nullptr;
   const JsonValue* const offset = answer ? answer->find("offset") : nullptr;
   if (data == nullptr || offset == nullptr)
     return refuse("invalid answer from the agent: no data or offset");
-  return Part{std::strtoull(offset->text.c_str(), nullptr, 10), data->text};
+  const auto number = [](const JsonValue& value) {
+    return std::clamp<std::int64_t>(std::strtoll(value.text.c_str(), nullptr, 10), 0, INT64_MAX);
+  };
+  const auto place = [&](const JsonValue& value) {
+    return static_cast<std::size_t>(std::min(number(value), INT64_MAX - (1 << 30)));
+  };
+  Part read{.offset = place(*offset), .data = data->text};
+  const JsonValue* const times = answer->find("times");
+  const JsonValue* const size = answer->find("size");
+  if (times == nullptr || size == nullptr) return read;
+  read.size = place(*size);
+  for (const JsonValue& mark : times->items) {
+    if (mark.items.size() == 2)
+      read.times.push_back({number(mark.items[0]), number(mark.items[1])});
+  }
+  return read;
 }
 
 Result<void> TaskOutput::print(File file, std::FILE* to) {
@@ -67,22 +82,29 @@ Result<void> TaskOutput::print(File file, std::FILE* to) {
 }
 
 Result<void> TaskOutput::skip_to_tail(File file, std::size_t lines) {
-  constexpr std::size_t kStep = 32'768;
   const auto end = read(file, "offset=-1");
   TRY(end);
-  std::size_t& from = printed_[file == File::Stdout ? 0 : 1];
-  for (from = end->offset; from > 0 && lines > 0;) {
+  const auto from = start_of_tail(file, lines, end->offset);
+  TRY(from);
+  printed_[file == File::Stdout ? 0 : 1] = *from;
+  return {};
+}
+
+Result<std::size_t> TaskOutput::start_of_tail(File file, std::size_t lines, std::size_t end) const {
+  constexpr std::size_t kStep = 32'768;
+  std::size_t from = end;
+  while (from > 0 && lines > 0) {
     const std::size_t length = std::min(from, kStep);
     const auto part =
         read(file, "offset=" + std::to_string(from - length) + "&length=" + std::to_string(length));
     TRY(part);
     if (part->offset >= from) break;  // The agent has removed all before it.
     for (from = std::min(from, part->offset + part->data.size()); from > part->offset; --from) {
-      const bool begins_line = from < end->offset && part->data[from - part->offset - 1] == '\n';
+      const bool begins_line = from < end && part->data[from - part->offset - 1] == '\n';
       if (begins_line && --lines == 0) break;
     }
   }
-  return {};
+  return from;
 }
 
 void TaskOutput::follow(const std::atomic<bool>& ended) {

@@ -6,10 +6,13 @@
 #include <cstddef>
 #include <cstdio>
 #include <functional>
+#include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "backends/linux/io/net/http_client.hpp"
+#include "backends/linux/io/os/output_times.hpp"
 
 namespace meseta::cli {
 
@@ -34,16 +37,22 @@ class TaskOutput {
   void follow(const std::atomic<bool>& ended);
   // The same until the framework has no container on the agent, or `patience` is over.
   void follow_executor(const std::string& agent_path, Duration patience);
-  // The agent has refused the caller at the latest read.
-  [[nodiscard]] bool denied() const { return denied_; }
+  // Of the agent's latest answer. 0: it has not answered.
+  [[nodiscard]] unsigned status() const { return status_; }
 
- private:
   struct Part {
     std::size_t offset = 0;
     std::string data;
+    std::optional<std::size_t> size;  // Of the file. Nothing: the answer has no times.
+    std::vector<TimeMark> times;
   };
-
+  // `range`: parameters of /files/read.
   [[nodiscard]] Result<Part> read(File file, const std::string& range) const;
+  // The offset of the last `lines` lines before the offset `end`.
+  [[nodiscard]] Result<std::size_t> start_of_tail(File file, std::size_t lines,
+                                                  std::size_t end) const;
+
+ private:
   void follow_until(const std::function<bool()>& ended);
   [[nodiscard]] Result<HttpResponse> ask(const std::string& file) const;
   [[nodiscard]] Result<HttpResponse> ask(const std::string& framework,
@@ -54,7 +63,7 @@ class TaskOutput {
   std::string executor_;
   std::string member_;
   std::array<std::size_t, 2> printed_{};  // The offset in each file up to which it was copied.
-  mutable bool denied_ = false;
+  mutable unsigned status_ = 0;
 };
 
 }  // namespace meseta::cli

@@ -1,17 +1,22 @@
 // `meseta logs`: prints the output of a task, which the agent that ran it sends.
+#include <algorithm>
 #include <chrono>
+#include <functional>
 #include <thread>
 
+#include "api/codec/ids.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_query.hpp"
 #include "cli/linux/cluster/task_output.hpp"
+#include "cli/linux/services/log_time.hpp"
 #include "cli/linux/services/named_service.hpp"
 #include "cli/linux/services/namespace_client.hpp"
 #include "cli/linux/services/service_logs.hpp"
 #include "cli/linux/services/services.hpp"
 #include "engine/base/try.hpp"
 #include "text/screen.hpp"
+#include "text/utc_time.hpp"
 
 namespace meseta::cli {
 
@@ -26,15 +31,28 @@ const CommandLine kLogsLine{
     .about =
         "If several tasks have this id, it is the output of the newest one. If none has, and a "
         "service or job of `meseta up` has this name, it is the output of its instances, with "
-        "their sidecars and steps. SERVICE.NAME is only that sidecar or step.",
+        "their sidecars and steps, in the order of time. SERVICE.NAME is only that sidecar or "
+        "step. Of a job it is the latest run, and if that has failed, the indexes that have "
+        "failed. TIME is a duration before now such as 10m, seconds since 1970, or a time such as "
+        "2030-01-31T22:00:00Z. That can end after the day, the hour or the minute, and is local "
+        "time unless it has a zone.",
     .flags = {
-        {.name = "follow", .help = "Print new output until the task ends.", .letter = "f"},
+        {.name = "follow",
+         .help = "Print new output until the task ends, or the run of a job.",
+         .letter = "f"},
         {.name = "stderr", .help = "Print the standard error instead of the standard output."},
         {.name = "tail",
          .value = "N",
          .help = "Begin with the last N lines of each task.",
          .range = "0 to 1000000",
          .standard = "all"},
+        {.name = "since", .value = "TIME", .help = "Print only lines from this time on."},
+        {.name = "until", .value = "TIME", .help = "Print only lines up to this time."},
+        {.name = "timestamps", .help = "Begin each line with its time, in UTC.", .letter = "t"},
+        {.name = "run", .value = "N", .help = "Print this run of a job.", .standard = "the latest"},
+        {.name = "index",
+         .value = "N",
+         .help = "Print only this index of a job, or of a service with data."},
         namespace_flag(),
         framework_flag()}};
 
@@ -42,65 +60,153 @@ const CommandLine kLogsLine{
 constexpr std::chrono::minutes kFailover{1};
 constexpr std::uint64_t kTailLinesMax = 1'000'000;
 
-// False if there is no such service.
-Result<bool> print_logs_of_service(MasterQuery& master, const Flags& flags, ServiceLogs logs) {
-  const auto service = find_service(master, flags);
-  TRY(service);
-  const auto& status = service->status;
-  logs.framework = service->framework;
-  logs.exists = status && status->name == logs.service;
-  auto found = print_service_logs(master, logs);
-  if (!found || *found) return found;
-  if (!service->suggestion.empty())
-    return refuse(without_controls("unknown service '" + logs.service + "'" + service->suggestion));
-  if (!status || !logs.exists) return found;
-  return refuse(without_controls("the master knows no task of " + to_string(*status)));
-}
-
-Result<void> print_logs(const Flags& flags) {
-  std::optional<std::size_t> tail;
+Result<LogOptions> log_options_in(const Flags& flags) {
+  LogOptions options{
+      .file = flags.has("stderr") ? TaskOutput::File::Stderr : TaskOutput::File::Stdout,
+      .follow = flags.has("follow"),
+      .timestamps = flags.has("timestamps")};
   if (const auto text = flags.get("tail"); text && text != "all") {
     const auto lines = parse_number("--tail", *text, 0, kTailLinesMax);
     TRY(lines);
-    tail = *lines;
+    options.tail = *lines;
   }
+  const std::int64_t now = utc_now();
+  for (const auto& [name, time] : {std::pair("since", &options.since), {"until", &options.until}}) {
+    const auto text = flags.get(name);
+    if (!text || (*time = parse_log_time(*text, now))) continue;
+    return invalid_value(std::string("--") + name, *text,
+                         "a duration such as 10m, or a time such as 2030-01-31T22:00:00Z");
+  }
+  if (options.since && options.until && *options.since > *options.until)
+    return refuse("expected a --since that is not later than --until");
+  return options;
+}
+
+Result<LogSubject> log_subject_in(const Flags& flags) {
+  LogSubject subject{.name = flags.argument()};
+  for (const auto& [name, number] : {std::pair("run", &subject.run), {"index", &subject.index}}) {
+    const auto text = flags.get(name);
+    if (!text) continue;
+    const auto read =
+        parse_number(std::string("--") + name, *text, number == &subject.run ? 1 : 0, UINT32_MAX);
+    TRY(read);
+    *number = static_cast<std::uint32_t>(*read);
+  }
+  return subject;
+}
+
+// It is stopped, removed, or a job. Not one that waits for its first instance, or a mistyped name.
+bool may_have_run(const NamedService& service) {
+  if (!service.status) return service.space && service.suggestion.empty();
+  return service.status->job ? !service.status->runs.empty() : service.status->wanted == 0;
+}
+
+// `hear` updates a task that has not ended.
+Result<void> print_task(TaskOutput output, const std::string& name, KnownTask task,
+                        LogOptions options, const std::function<Result<void>(KnownTask&)>& hear) {
+  if (!task.started) options.tail.reset();
+  std::optional<TaskLines> lines;
+  if (options.needs_times()) lines.emplace(output, options, "");
+  if (!lines && options.tail) TRY(output.skip_to_tail(options.file, *options.tail));
+  for (bool is_told = false;;) {
+    const bool last = task.ended || !options.follow || options.is_past();
+    if (lines) {
+      lines->begin({});
+      TaskLines::print_merged({&*lines});
+      if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
+        return refuse("cannot write the output");
+      if (lines->lacks_times() && options.has_window()) return refuse(no_times_text(name, options));
+      if (lines->lacks_times() && !std::exchange(is_told, true))
+        complain(no_times_text(name, options));
+    }
+    auto printed = lines ? lines->outcome() : output.print(options.file, stdout);
+    if (last) return printed;  // Before that an error may mean that the task has not started yet.
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    TRY(hear(task));
+  }
+}
+
+Result<void> print_known_task(MasterQuery& master, const std::string& name, const KnownTask& task,
+                              const LogOptions& options) {
+  const auto agent =
+      SandboxSearch(master, task.framework).agent(task.agent, task.executor, task.ended);
+  TRY(agent);
+  auto known = LogClock::now();
+  return print_task({*agent, task.framework, task.executor, task.member}, name, task, options,
+                    [&](KnownTask& present) -> Result<void> {
+                      auto same = find_task(master, name, task.framework);
+                      if (!same && LogClock::now() <= known + kFailover) return {};
+                      TRY(same);
+                      present = *std::move(same);
+                      known = LogClock::now();
+                      return {};
+                    });
+}
+
+// `unknown`: what the master has said of it.
+Result<void> print_forgotten_task(MasterQuery& master, const std::string& name,
+                                  const NamedService& service, const LogOptions& options,
+                                  const std::string& unknown) {
+  const bool is_instance = services::launch_number_of(Text(name)) != 0;
+  const std::string executor = is_instance ? services::instance_of(Text(name)).str() : name;
+  std::string hostname;
+  const services::Journal journal = service.status ? service.status->journal : services::Journal();
+  for (const services::InstanceEnd& end : journal.ends) {
+    if (end.task == executor) hostname = end.hostname;
+  }
+  SandboxSearch search(master, service.framework);
+  const auto found = search.find(executor, hostname);
+  if (!found)
+    return refuse(hostname.empty() ? unknown + "; " + found.error().message
+                                   : found.error().message);
+  if (executor != name && std::ranges::count(found->members, name) == 0) return refuse(unknown);
+  const auto agent = search.agent(found->agent, executor, false);
+  TRY(agent);
+  return print_task({*agent, service.framework, executor, found->members.empty() ? "" : name}, name,
+                    {.ended = true, .started = true}, options, nullptr);
+}
+
+Result<void> print_logs(const Flags& flags) {
+  const auto options = log_options_in(flags);
+  TRY(options);
+  auto subject = log_subject_in(flags);
+  TRY(subject);
   auto master = MasterQuery::of(flags);
   TRY(master);
   const std::string& name = flags.argument();
+  const bool is_instance = services::launch_number_of(Text(name)) != 0;
+  const bool is_chosen = subject->run || subject->index;
+  if (is_chosen && is_instance)
+    return refuse("--run and --index: expected a job or a service, not one of its tasks");
   const auto framework = framework_of_task(*master, flags);
   TRY(framework);
-  auto task = find_task(*master, name, *framework);
-  const auto file = flags.has("stderr") ? TaskOutput::File::Stderr : TaskOutput::File::Stdout;
-  if (failed_as(task, ErrorKind::NotFound)) {
-    const auto found = print_logs_of_service(
-        *master, flags,
-        {.service = name, .file = file, .follow = flags.has("follow"), .tail = tail});
-    TRY(found);
-    if (*found) return {};
-  }
-  TRY(task);
-  if (framework->empty()) {
-    const auto running = frameworks_running(*master, name);
+  const auto task = find_task(*master, name, *framework);
+  if (!is_chosen && !failed_as(task, ErrorKind::NotFound)) {
+    TRY(task);
+    const auto running =
+        framework->empty() ? frameworks_running(*master, name) : std::vector<std::string>();
     if (running && running->size() > 1)
       complain("taking the newest task, as " + several_tasks_text(*master, name, *running));
+    return print_known_task(*master, name, *task, *options);
   }
-  const auto agent = master->agent(task->agent);
-  TRY(agent);
-  TaskOutput output(*agent, task->framework, task->executor, task->member);
-  if (tail && task->started) TRY(output.skip_to_tail(file, *tail));
-  for (auto known = LogClock::now();;) {
-    const bool last = task->ended || !flags.has("follow");
-    auto printed = output.print(file, stdout);
-    if (last) return printed;  // Before that an error may mean that the task has not started yet.
-    std::this_thread::sleep_for(std::chrono::milliseconds(200));
-    auto same = find_task(*master, name, task->framework);
-    if (same) {
-      task = *std::move(same);
-      known = LogClock::now();
-    } else if (LogClock::now() > known + kFailover) {
-      return tl::unexpected(same.error());
-    }
-  }
+  const auto service = find_service(*master, flags);
+  TRY(service);
+  subject->framework = service->framework;
+  subject->status = is_instance ? std::nullopt : service->status;
+  subject->may_have_run = !is_instance && may_have_run(*service);
+  subject->look = [&] { return present_status(*master, flags, service->space.value_or("")); };
+  const auto found = print_service_logs(*master, *subject, *options);
+  TRY(found);
+  if (*found) return {};
+  if (const auto& status = subject->status; status && (status->name == name || is_chosen))
+    return refuse(without_controls("the master knows no task of " + to_string(*status)));
+  if (!service->suggestion.empty() && !is_instance)
+    return refuse(without_controls("unknown service '" + name + "'" + service->suggestion));
+  const bool has_framework = is_instance
+                                 ? service->space || api::framework_id(service->framework).valid()
+                                 : flags.has("framework");
+  if (!has_framework) return tl::unexpected(task.error());
+  return print_forgotten_task(*master, name, *service, *options, task.error().message);
 }
 
 int logs(const Flags& flags) {

@@ -54,7 +54,8 @@ std::string similar_service_text(const std::vector<ServicesView>& views, const s
 
 NamedService named_in(const ServicesView& view, const std::string& name) {
   NamedService named{.framework = view.framework_id.empty() ? view.space : view.framework_id,
-                     .problems = view.problems};
+                     .problems = view.problems,
+                     .space = view.space};
   if (const auto* const status = view.find(name)) named.status = *status;
   if (!named.status) named.suggestion = similar_service_text({view}, name);
   return named;
@@ -118,14 +119,34 @@ Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
   }
   if (flags.has("framework") || !tasks->empty()) return NamedService{*framework};
   if (spaces.empty()) {
-    if (auto folder = folder_link(state_folder_in(flags))->look(Detail::Brief, ""))
+    NamedService unknown{.framework = *framework};
+    if (auto folder = folder_link(state_folder_in(flags))->look(Detail::Brief, "")) {
+      if (folder->framework_id == *framework) unknown.space = "";
       views.push_back(*std::move(folder));
-    return NamedService{.framework = *framework, .suggestion = similar_service_text(views, name)};
+    }
+    unknown.suggestion = similar_service_text(views, name);
+    return unknown;
   }
   if (spaces.size() > 1)
     return refuse("several namespaces have '" + name + "'; " + namespace_advice(spaces));
   mention_found_namespace(master, spaces.front());
   return named_in(master, spaces.front(), name);
+}
+
+Result<std::optional<services::ServiceStatus>> present_status(const MasterQuery& master,
+                                                              const Flags& flags,
+                                                              const std::string& space) {
+  const std::string name = service_in_argument(flags);
+  if (space.empty()) {
+    const auto view = folder_link(state_folder_in(flags))->look(Detail::Full, "");
+    TRY(view);
+    return named_in(*view, name).status;
+  }
+  NamespaceClient client(master.copy(), space);
+  const auto page = client.get(name);
+  if (client.unknown()) return std::nullopt;
+  TRY(page);
+  return named_in(view_from(*page), name).status;
 }
 
 }  // namespace meseta::cli

@@ -15,6 +15,7 @@ struct NamedService {
   std::optional<services::ServiceStatus> status;  // Nothing: only tasks can tell of it.
   std::vector<std::string> problems;              // Of its scheduler.
   std::string suggestion;  // If there is no status: `; did you mean 'web'?`, or empty.
+  std::optional<std::string> space = {};  // Of its scheduler; empty for a folder. Nothing: unknown.
 };
 
 // The id or name of the framework among whose tasks the argument is sought. Empty: any.
@@ -26,5 +27,8 @@ struct NamedService {
 
 // Without a namespace: in the framework of a folder, or else in the only namespace that has it.
 [[nodiscard]] Result<NamedService> find_service(MasterQuery& master, const Flags& flags);
+// Its status as it is now. Nothing: it is gone.
+[[nodiscard]] Result<std::optional<services::ServiceStatus>> present_status(
+    const MasterQuery& master, const Flags& flags, const std::string& space);
 
 }  // namespace meseta::cli

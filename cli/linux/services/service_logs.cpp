@@ -1,14 +1,13 @@
 #include "cli/linux/services/service_logs.hpp"
 
+#include <algorithm>
 #include <chrono>
-#include <cstdlib>
+#include <cstdio>
 #include <map>
 #include <optional>
-#include <set>
 #include <thread>
 
 #include "cli/flags/exit_status.hpp"
-#include "cli/linux/services/service_tasks.hpp"
 #include "engine/base/try.hpp"
 #include "text/screen.hpp"
 
@@ -17,137 +16,175 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kServiceLogsPause{500};
-constexpr std::size_t kLogLineMax = 65'536;  // A longer line is printed in parts.
 // A master can report the end of a task before the task has written all: after a teardown, it has
 // not even got its signal.
-constexpr int kQuietRoundsMax = 10;
-constexpr int kUnlistedRoundsMax = 120;
+constexpr int kQuietLooksMax = 10;
+constexpr int kUnlistedLooksMax = 120;
+constexpr std::size_t kAllPartsBytes = 16U << 20U;
 
-// The output of one task.
-class PrefixedOutput {
- public:
-  // Prints what is new.
-  void advance(MasterQuery& master, const ServiceLogs& logs, bool is_first) {
-    if (done || (task.unreachable && !is_first)) return;
-    const auto fetched = fetch(master, logs, is_first);
-    const bool is_quiet = ++quiet_rounds_ > kQuietRoundsMax;
-    done = !logs.follow || (task.ended && is_quiet);
-    print(done || task.ended || is_quiet);
-    denial = !fetched && output_ && output_->denied() ? fetched.error().message : "";
-    // A task has no output before it has started, and none if its launch has failed.
-    if (!fetched && done && !task.failed && denial.empty())
-      complain(without_controls(task.id + ": " + fetched.error().message));
-  }
-
-  void update(const ServiceTask& news) {
-    if (news.ended != task.ended) quiet_rounds_ = 0;
-    task = news;
-    unlisted_rounds_ = 0;
-  }
-
-  // For each round in which the master does not list it.
-  bool is_forgotten() { return ++unlisted_rounds_ > kUnlistedRoundsMax; }
-
+struct FollowedTask {
   ServiceTask task;
+  std::optional<TaskLines> lines;
+  std::string failure;  // Of the latest look.
   bool done = false;
-  std::string denial;  // Of the agent, at the latest read.
-
- private:
-  Result<void> fetch(MasterQuery& master, const ServiceLogs& logs, bool is_first) {
-    if (!output_) {
-      const auto agent = master.agent(task.agent);
-      TRY(agent);
-      const bool is_member = !task.executor.empty();
-      output_.emplace(*agent, logs.framework, is_member ? task.executor : task.id,
-                      is_member ? task.id : "");
-    }
-    if (is_first && logs.tail) TRY(output_->skip_to_tail(logs.file, *logs.tail));
-    char* bytes = nullptr;
-    std::size_t size = 0;
-    std::FILE* const memory = open_memstream(&bytes, &size);
-    if (memory == nullptr) return refuse("out of memory");
-    auto read = output_->print(logs.file, memory);
-    std::fclose(memory);
-    unfinished_.append(bytes, size);
-    std::free(bytes);
-    if (size > 0) quiet_rounds_ = 0;
-    return read;
-  }
-
-  // `last`: also a line without its end.
-  void print(bool last) {
-    if (!unfinished_.empty() && !unfinished_.ends_with('\n') &&
-        (last || unfinished_.size() > kLogLineMax)) {
-      unfinished_ += '\n';
-    }
-    const std::string prefix = without_controls(task.id) + " | ";
-    std::size_t at = 0;
-    for (std::size_t end = 0; (end = unfinished_.find('\n', at)) != std::string::npos;
-         at = end + 1) {
-      std::fputs(prefix.c_str(), stdout);
-      std::fwrite(unfinished_.data() + at, 1, end + 1 - at, stdout);
-    }
-    unfinished_.erase(0, at);
-  }
-
-  std::optional<TaskOutput> output_;
-  std::string unfinished_;  // A line without its end.
-  int quiet_rounds_ = 0;
-  int unlisted_rounds_ = 0;
+  bool lacks_times = false;
+  int quiet_looks = 0;
+  int unlisted_looks = 0;  // The master has forgotten it, or is new and has not heard of it yet.
 };
 
-using PrefixedOutputs = std::map<std::string, PrefixedOutput>;
+class ServiceLogs {
+ public:
+  ServiceLogs(SandboxSearch& search, std::string framework, const LogOptions& options)
+      : search_(search), framework_(std::move(framework)), options_(options) {}
 
-// Instances that had ended at the start are left out, except the latest one if it may be of
-// interest.
-void skip_old(const std::vector<ServiceTask>& tasks, PrefixedOutputs& outputs) {
-  std::set<std::string> shown;
-  std::set<std::string> failed;
-  for (const ServiceTask& task : tasks) {
-    if (!task.ended && !task.unreachable) shown.insert(task.instance);
-    if (task.failed) failed.insert(task.instance);
+  void hear(const std::vector<ServiceTask>& tasks) {
+    for (const ServiceTask& task : tasks) {
+      const auto [place, is_new] = places_.try_emplace(task.id, added_);
+      if (is_new) ++added_;
+      FollowedTask& one = tasks_[place->second];
+      if (task.ended != one.task.ended) one.quiet_looks = 0;
+      one.task = task;
+      one.unlisted_looks = 0;
+    }
   }
-  for (const ServiceTask& task : tasks) {
-    if (shown.contains(task.instance)) continue;
-    if (shown.empty() || failed.contains(task.instance)) shown.insert(task.instance);
-    break;
+
+  [[nodiscard]] bool have_all_ended() const {
+    return std::ranges::all_of(tasks_, [](const auto& one) {
+      const FollowedTask& its = one.second;
+      return its.task.ended || its.task.unreachable || its.unlisted_looks > kQuietLooksMax;
+    });
   }
-  for (const ServiceTask& task : tasks) outputs[task.id].done = !shown.contains(task.instance);
-}
+
+  // Prints what is new.
+  Result<void> look(bool is_last) {
+    std::vector<FollowedTask*> active;
+    for (auto& [place, one] : tasks_) {
+      if (one.done || (one.task.unreachable && !is_first_)) continue;
+      ++one.quiet_looks;
+      open(one);
+      active.push_back(&one);
+    }
+    // The second round need not wait for the next look.
+    if (print_round(active, is_last)) print_round(active, is_last);
+    if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
+      return refuse("cannot write the output");
+    for (FollowedTask* const one : active) TRY(judge(*one, is_last));
+    for (auto one = tasks_.begin(); one != tasks_.end();) {
+      const bool is_forgotten = ++one->second.unlisted_looks > kUnlistedLooksMax;
+      if (is_forgotten) places_.erase(one->second.task.id);
+      one = is_forgotten ? tasks_.erase(one) : std::next(one);
+    }
+    is_first_ = false;
+    options_.tail.reset();
+    return {};
+  }
+
+  void add_problem(std::string text) { problems_.push_back(std::move(text)); }
+
+  // At the end, the last problem is an error unless an agent has answered.
+  Result<void> tell_problems(bool is_last) {
+    std::string error;
+    if (is_last && !is_answered_ && !problems_.empty()) {
+      error = std::move(problems_.back());
+      problems_.pop_back();
+    }
+    for (const std::string& problem : std::exchange(problems_, {})) complain(problem);
+    if (is_last && error.empty() && left_out_ > 0)
+      error = "the output of " + std::to_string(left_out_) + (left_out_ == 1 ? " task" : " tasks") +
+              " is left out, as it has no times";
+    return error.empty() ? Result<void>() : refuse(error);
+  }
+
+ private:
+  void open(FollowedTask& one) {
+    if (one.lines) return;
+    const ServiceTask& task = one.task;
+    const bool is_member = !task.executor.empty();
+    const std::string& executor = is_member ? task.executor : task.id;
+    const auto agent = search_.agent(task.agent, executor, task.ended);
+    one.failure = agent ? "" : agent.error().message;
+    if (!agent) return;
+    one.lines.emplace(TaskOutput(*agent, framework_, executor, is_member ? task.id : ""), options_,
+                      without_controls(task.id) + " | ");
+  }
+
+  static bool print_round(const std::vector<FollowedTask*>& active, bool is_last) {
+    const std::size_t part =
+        std::clamp<std::size_t>(kAllPartsBytes / (active.size() + 1), 4'096, 65'536);
+    std::vector<TaskLines*> all;
+    for (FollowedTask* const one : active) {
+      if (!one->lines) continue;
+      const bool is_quiet = one->quiet_looks > kQuietLooksMax;
+      one->lines->begin({.part_bytes = part,
+                         .takes_unfinished = is_last || one->task.ended || is_quiet,
+                         .is_last = is_last});
+      if (one->lines->has_grown()) one->quiet_looks = 0;
+      all.push_back(&*one->lines);
+    }
+    return TaskLines::print_merged(all);
+  }
+
+  Result<void> judge(FollowedTask& one, bool is_last) {
+    unsigned status = 0;
+    if (one.lines) {
+      const Result<void>& outcome = one.lines->outcome();
+      one.failure = outcome ? "" : outcome.error().message;
+      status = one.lines->output().status();
+      if (one.lines->lacks_times() && !std::exchange(one.lacks_times, true) &&
+          options_.needs_times()) {
+        problems_.push_back(no_times_text(one.task.id, options_));
+        if (options_.has_window()) ++left_out_;
+      }
+    }
+    const std::string failure = without_controls(one.task.id + ": " + one.failure);
+    if (is_first_ && (status == 401 || status == 403)) return refuse(failure);
+    is_answered_ = is_answered_ || status == 200 || status == 404;
+    one.done = is_last || (one.task.ended && one.quiet_looks > kQuietLooksMax);
+    if (!one.done) return {};
+    // A task has no output before it has started, and none if its launch has failed.
+    if (!one.failure.empty() && !(one.task.failed && status == 404)) problems_.push_back(failure);
+    one.lines.reset();
+    return {};
+  }
+
+  SandboxSearch& search_;
+  std::string framework_;
+  LogOptions options_;
+  std::map<std::uint64_t, FollowedTask> tasks_;  // The oldest first.
+  std::map<std::string, std::uint64_t> places_;
+  std::uint64_t added_ = 0;
+  std::vector<std::string> problems_;
+  std::size_t left_out_ = 0;
+  bool is_first_ = true;
+  bool is_answered_ = false;
+};
 
 }  // namespace
 
-Result<bool> print_service_logs(MasterQuery& master, const ServiceLogs& logs) {
-  auto tasks = service_tasks(master, logs.framework, logs.service);
+Result<bool> print_service_logs(MasterQuery& master, const LogSubject& subject,
+                                const LogOptions& options) {
+  SandboxSearch search(master, subject.framework);
+  LogChoice choice(master, search, subject, options.follow);
+  TRY(choice.check());
+  auto tasks = choice.tasks();
   TRY(tasks);
-  if (tasks->empty() && !(logs.exists && logs.follow)) return false;
-  PrefixedOutputs outputs;
-  skip_old(*tasks, outputs);
+  ServiceLogs logs(search, subject.framework, options);
+  const bool exists = subject.status && subject.status->name == subject.name;
   for (bool is_first = true;; is_first = false) {
-    PrefixedOutputs kept;
-    for (auto task = tasks->rbegin(); task != tasks->rend(); ++task) {
-      if (kept.contains(task->id)) continue;
-      PrefixedOutput& output = kept[task->id] = std::move(outputs[task->id]);
-      outputs.erase(task->id);
-      output.update(*task);
-      output.advance(master, logs, is_first);
-    }
-    // The master has forgotten these, or is new and has not heard of them yet.
-    for (auto& [id, output] : outputs) {
-      output.advance(master, logs, false);
-      if (!output.done && !output.is_forgotten()) kept[id] = std::move(output);
-    }
-    if (std::fflush(stdout) != 0) return refuse("cannot write the output");
-    for (const auto& [id, output] : kept) {
-      if (is_first && !output.denial.empty())
-        return refuse(without_controls(id + ": " + output.denial));
-    }
-    if (!logs.follow) return true;
-    outputs = std::move(kept);
+    logs.hear(*tasks);
+    const std::vector<std::string> problems = choice.take_problems();
+    const bool awaits = options.follow && exists && !choice.is_complete();
+    if (is_first && tasks->empty() && problems.empty() && !awaits) return false;
+    for (const std::string& problem : problems) logs.add_problem(problem);
+    const bool is_last =
+        !options.follow || options.is_past() || (choice.is_complete() && logs.have_all_ended());
+    TRY(logs.look(is_last));
+    TRY(logs.tell_problems(is_last));
+    if (is_last) return true;
     std::this_thread::sleep_for(kServiceLogsPause);
+    search.forget_agents();
     // While no master answers, the agents still do.
-    if (auto again = service_tasks(master, logs.framework, logs.service);
-        again && !again->empty()) {
+    if (auto again = choice.tasks(); again && !again->empty()) {
       tasks = *std::move(again);
     } else if (!again && master.status() == 401) {
       return refuse(again.error().message);

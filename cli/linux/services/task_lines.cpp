@@ -1,0 +1,179 @@
+#include "cli/linux/services/task_lines.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <set>
+#include <thread>
+
+#include "cli/linux/services/log_time.hpp"
+#include "engine/base/try.hpp"
+#include "text/screen.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::size_t kLogLineMax = 65'536;  // A longer line is printed in parts.
+// An agent sends nothing while the beginning of the file is being removed.
+constexpr int kEmptyAnswersMax = 100;
+constexpr std::chrono::milliseconds kEmptyAnswerPause{20};
+
+}  // namespace
+
+bool LogOptions::is_past() const { return until && utc_now() > *until; }
+
+Result<void> TaskLines::find_start() {
+  const auto offset_at = [&](std::int64_t time) {
+    return output_.read(options_.file, "offset=0&length=0&since=" + std::to_string(time));
+  };
+  // What a task writes that had not started at the first attempt is all new.
+  if (const auto tail = std::exchange(options_.tail, std::nullopt)) {
+    const auto end =
+        options_.until ? offset_at(*options_.until + 1) : output_.read(options_.file, "offset=-1");
+    TRY(end);
+    const auto from = output_.start_of_tail(options_.file, *tail, end->offset);
+    TRY(from);
+    offset_ = static_cast<std::int64_t>(*from);
+  }
+  if (options_.since) {
+    const auto first = offset_at(*options_.since);
+    TRY(first);
+    // The byte before it tells whether a line begins there, and is left out for its time.
+    offset_ = std::max(offset_, static_cast<std::int64_t>(first->offset) - 1);
+  }
+  has_start_ = true;
+  return {};
+}
+
+Result<void> TaskLines::fetch(std::size_t length) {
+  const auto kept = static_cast<std::int64_t>(buffer_.size() - at_);
+  const auto ask = [&] {
+    return output_.read(options_.file, "offset=" + std::to_string(offset_ + kept) +
+                                           "&length=" + std::to_string(length) + "&since=0");
+  };
+  auto part = ask();
+  for (int i = 0; i < kEmptyAnswersMax && part && length > 0 && part->data.empty() &&
+                  part->size.value_or(0) > part->offset;
+       ++i) {
+    std::this_thread::sleep_for(kEmptyAnswerPause);
+    part = ask();
+  }
+  TRY(part);
+  size_ = part->size;
+  if (length == 0) return {};
+  if (!part->size && !part->data.empty()) lacks_times_ = true;
+  if (lacks_times_ && options_.has_window()) is_over_ = true;
+  const std::int64_t time = time_of_next();
+  // The agent may have removed the beginning of the file, or the task may have emptied it.
+  const std::int64_t offset = static_cast<std::int64_t>(part->offset) - kept;
+  const bool is_emptied = offset < offset_;
+  if (is_emptied) round_end_ = due_end_ = 0;
+  offset_ = is_emptied ? -kept : offset;
+  marks_ = std::move(part->times);
+  if (kept > 0) marks_.insert(marks_.begin(), {offset_, time});
+  mark_ = 0;
+  buffer_ = buffer_.substr(std::exchange(at_, 0)) + part->data;
+  return {};
+}
+
+Result<void> TaskLines::begin_reading() {
+  if (!has_start_) TRY(find_start());
+  const std::size_t kept = buffer_.size() - at_;
+  const bool has_line = kept >= kLogLineMax || buffer_.find('\n', at_) != std::string::npos;
+  TRY(fetch(has_line ? 0 : round_.part_bytes));
+  if (!size_ && (has_line || buffer_.size() - at_ > kept)) {
+    const auto end = output_.read(options_.file, "offset=-1");
+    TRY(end);
+    size_ = end->offset;
+  }
+  round_end_ = size_.value_or(round_end_);
+  return {};
+}
+
+void TaskLines::begin(const Round& round) {
+  round_ = round;
+  const std::int64_t before = due_end_ = round_end_;
+  outcome_ = is_over_ ? Result<void>() : begin_reading();
+  has_grown_ = round_end_ != before;
+  if (round.is_last) due_end_ = round_end_;
+}
+
+std::int64_t TaskLines::time_of_next() {
+  while (mark_ + 1 < marks_.size() && marks_[mark_ + 1].offset <= offset_) ++mark_;
+  return continued_.value_or(marks_.empty() ? 0 : marks_[mark_].time);
+}
+
+std::optional<TaskLines::Line> TaskLines::next() {
+  for (bool has_more = true; !is_over_ && offset_ < round_end_;) {
+    const std::size_t kept = buffer_.size() - at_;
+    const std::size_t end = buffer_.find('\n', at_);
+    if (end == std::string::npos && kept < kLogLineMax) {
+      if (has_more && outcome_ && offset_ + static_cast<std::int64_t>(kept) < round_end_) {
+        outcome_ = fetch(round_.part_bytes);
+        has_more = buffer_.size() - at_ > kept;
+        continue;
+      }
+      if (kept == 0 || !round_.takes_unfinished) break;
+    }
+    const Line line{time_of_next(), end == std::string::npos ? kept : end + 1 - at_,
+                    offset_ < due_end_};
+    is_over_ = options_.until && line.time > *options_.until;
+    if (!is_over_ && line.time >= options_.since.value_or(0)) return line;
+    pass(line, true);
+  }
+  return std::nullopt;
+}
+
+void TaskLines::pass(const Line& line, bool is_continued) {
+  at_ += line.size;
+  offset_ += static_cast<std::int64_t>(line.size);
+  continued_ = is_continued && buffer_[at_ - 1] != '\n' ? std::optional(line.time) : std::nullopt;
+}
+
+void TaskLines::print(const Line& line) {
+  std::fputs(prefix_.c_str(), stdout);
+  if (options_.timestamps && line.time != 0 && !continued_) {
+    if (stamp_.first != line.time) stamp_ = {line.time, log_time_text(line.time) + " "};
+    std::fputs(stamp_.second.c_str(), stdout);
+  }
+  std::fwrite(buffer_.data() + at_, 1, line.size, stdout);
+  pass(line, prefix_.empty());
+  if (!prefix_.empty() && buffer_[at_ - 1] != '\n') std::fputc('\n', stdout);
+}
+
+bool TaskLines::print_merged(const std::vector<TaskLines*>& all) {
+  std::vector<std::optional<Line>> lines(all.size());
+  std::set<std::pair<std::int64_t, std::size_t>> order;
+  std::size_t due = 0;
+  const auto enter = [&](std::size_t i) {
+    if (!lines[i]) return;
+    order.emplace(lines[i]->time, i);
+    if (lines[i]->is_due) ++due;
+  };
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    lines[i] = all[i]->next();
+    enter(i);
+  }
+  while (due > 0 && std::ferror(stdout) == 0) {
+    const auto [time, i] = order.extract(order.begin()).value();
+    std::optional<Line>& line = lines[i];
+    if (line->is_due) --due;
+    do {
+      all[i]->print(*line);
+      line = all[i]->next();
+    } while (line && line->time == time);
+    enter(i);
+  }
+  return !order.empty();
+}
+
+std::string no_times_text(const std::string& task, const LogOptions& options) {
+  const std::string flag = options.since ? "--since" : options.until ? "--until" : "--timestamps";
+  return without_controls(flag + ": the output of '" + task + "' has no times" +
+                          (options.has_window() ? ", and is left out" : "") +
+                          "; an earlier release has started the task, or runs its agent");
+}
+
+}  // namespace meseta::cli
