@@ -39,10 +39,12 @@ COMMANDS = {
     **dict.fromkeys(("logs web -n shop", "exec web -n shop -- true", "up {file} -n shop", "scale web=2 -n shop",
                      "kill web.1 --framework shop",
                      "restart web -n shop", "up {file} -n shop --set services.web.environment.A=b", "rollback web -n shop",
+                     "data export db -n shop --file {file}.tar", "data import db -n shop --file {file}.tar",
                      "down db -n shop", "data delete db -n shop --yes", "teardown shop"), "team"),
 }
 # They are for simulated clusters or daemons, or use only routes of which another command above shows the rule.
-UNTRIED = {"fault", "fault heal", "local", "master", "agent", "events", "listings", "handover", "promote", "resume", "data forget"}
+UNTRIED = {"fault", "fault heal", "local", "master", "agent", "events", "listings", "handover", "promote", "resume", "data forget",
+           "data move"}
 
 
 def routes_in(heading: str) -> dict[str, set[str]]:
@@ -147,6 +149,15 @@ class Revocation(unittest.TestCase):
         self.assertRegex(self.admin.log("master"), r"accounts_changed call=/accounts/revoke .* principal=admin")
         self.admin.run("account", "remove", "ann")
         self.admin.run("restart", "web")  # A namespace outlasts its accounts.
+
+    def test_a_team_moves_its_data_between_machines(self) -> None:
+        ann = self.admin.person(self.addCleanup, "ann", "--deploy", "shop", "--users", "nobody")
+        command = "echo >> d/log; echo start $(wc -l < d/log); exec sleep 600"
+        ann.run("up", ann.file({"services": [service("db", command=command, data={"path": "d", "size": "1MB"})]}))
+        Host(self.addCleanup, "second").start("join", self.token)
+        ann.run("data", "move", "db", "--to", "second")
+        self.assertRegex(ann.run("data", "list"), r"used +1MB +second")
+        self.assertIn("start 2", ann.run("logs", "db"))
 
     def test_an_agent_cannot_take_the_id_of_another_and_ends_with_its_secret(self) -> None:
         second, thief = Host(self.addCleanup, "second"), Host(self.addCleanup, "thief")
