@@ -85,7 +85,7 @@ class InNamespace(NamespaceCase):
         master, = self.start_masters()
         agent = self.agent()
         self.up(service())
-        self.until(lambda: use_of(self, "web")["measured"])
+        self.until(lambda: "cpus" in use_of(self, "web"))  # From now on only the regular reports come.
         agent.process.send_signal(signal.SIGSTOP)
         self.addCleanup(agent.process.send_signal, signal.SIGCONT)
         master.stop(signal.SIGKILL)
