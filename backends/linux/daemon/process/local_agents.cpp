@@ -234,12 +234,16 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       node,
       Boot{Boot::Role::Agent, static_cast<std::uint32_t>(index), openings, *std::move(records)},
       services_.reactor.clock().now());
+  TRY(start_measuring(agent, node, folder));
+  return std::string(folder);
+}
+
+Result<void> LocalAgents::start_measuring(Agent& agent, NodeId node, const std::string& folder) {
   use_reporters_.push_back(std::make_unique<UseReporter>(
       UseReporter::Options{services_.reactor, services_.side, *launcher_, agent, node, folder}));
   return oversubscriptions_
       .emplace_back(services_, *launcher_, agent, node, options_.oversubscription)
-      .start()
-      .map([&] { return std::string(folder); });
+      .start();
 }
 
 Result<void> LocalAgents::receive_v0(const std::string& pid, const std::string& folder) {

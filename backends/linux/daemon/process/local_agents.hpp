@@ -58,6 +58,7 @@ class LocalAgents {
   [[nodiscard]] Result<Ref<AgentInfo>> agent_info(std::size_t index, const DaemonInfo& info) const;
   // For the latest agent.
   [[nodiscard]] Result<void> receive_v0(const std::string& pid, const std::string& folder);
+  [[nodiscard]] Result<void> start_measuring(Agent& agent, NodeId node, const std::string& folder);
   // Counts each step of a container, and passes it on to `next`.
   [[nodiscard]] ContainerObserver counting(ContainerObserver next);
   void count(const SandboxGc::Run& run);
