@@ -124,12 +124,13 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
     if (subject.to.empty() || subject.to == other->to ||
         (!stays && copy != nullptr && subject.to == copy->hostname))
       return "moves " + name + " already";
-    if (stays) {
-      other->failure = "it was called off";
-      if (other->phase == DataTransfer::Phase::Copying)
-        other->phase = DataTransfer::Phase::Releasing;
-      return "calls off the move of " + name;
-    }
+  }
+  if (other != service.transfers.end() && stays && other->failure.empty()) {
+    other->failure = "it was called off";
+    if (other->phase == DataTransfer::Phase::Copying) other->phase = DataTransfer::Phase::Releasing;
+    return (other->kind == DataTransfer::Kind::Move ? "calls off the move of "
+                                                    : "calls off the copy of ") +
+           name;
   }
   if (moves && volume.closed && (stays || subject.to.empty())) return "moves " + name + " already";
   if (other != service.transfers.end() || volume.closed) {
@@ -144,6 +145,13 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
                     : subject.live                     ? Does::LiveExport
                                                        : Does::Export;
   if (does != Does::Move && subject.key.empty()) return refuse("expected the key of the client");
+  // In a pipe each would wait for the other, as instances stop one after the other.
+  const auto is_awaited = [](const DataTransfer& one) {
+    return one.kind == Does::Export && one.phase != DataTransfer::Phase::Releasing;
+  };
+  if (does == Does::Import && std::ranges::any_of(service.transfers, is_awaited))
+    return refuse("an instance of '" + service.name +
+                  "' is stopped for an export; export to a file first, or with --live");
   if (service.copies.size() >= kCopiesMax + service.volumes.size() &&
       kind != Change::Kind::ExportData) {
     return refuse("'" + service.name + "' has too many old copies; see `meseta data delete " +

@@ -17,14 +17,20 @@ std::string bounded_text(std::string text) {
 }
 
 // An agent also names the peak, which would make each kill look different.
-std::string cause_of_end(StatusReason reason, const std::string& why) {
+std::string cause_of_end(const Instance& ended, StatusReason reason, const std::string& why) {
   if (reason != StatusReason::ContainerLimitationMemory) return bounded_text(why);
   constexpr std::string_view kLimit = "Requested: ";
   const std::size_t at = why.find(kLimit);
   std::uint64_t megabytes = 0;
   if (at != std::string::npos)
     std::from_chars(why.data() + at + kLimit.size(), why.data() + why.size(), megabytes);
-  return "killed for memory" + (megabytes == 0 ? "" : " at " + std::to_string(megabytes) + " MB");
+  if (megabytes == 0) return "killed for memory";
+  // The reason of a sidecar or a step begins with the name of its task.
+  const std::string prefix = ended.task.str() + ".";
+  const std::string companion =
+      !why.starts_with(prefix) ? ""
+                               : ", in " + why.substr(prefix.size(), why.find(':') - prefix.size());
+  return bounded_text("killed for memory at " + std::to_string(megabytes) + " MB" + companion);
 }
 
 const JobRun* latest_run_of(const Service& job) {
@@ -131,7 +137,7 @@ void note_end(Service& service, const Instance& ended, StatusReason reason, cons
        .first = failed ? count_restart(service, ended) : launch_number_of(ended.task),
        .at = wall,
        .hostname = ended.hostname,
-       .cause = failed ? cause_of_end(reason, why) : "finished",
+       .cause = failed ? cause_of_end(ended, reason, why) : "finished",
        .failed = failed,
        .run = run == nullptr ? 0 : run->number,
        .index = ended.index});

@@ -244,7 +244,8 @@ groups:
       # The loss of an agent restarts many instances once. That has left the window before the alert fires.
       - alert: MesetaServiceCrashLoop
         expr: >-
-          sum by (namespace, service) (increase(meseta_service_restarts_total[5m])) >= 2
+          (sum by (namespace, service) (increase(meseta_service_restarts_total[5m])) >= 2
+          or max by (namespace, service) (delta(meseta_service_sidecar_restarts[5m])) >= 2)
           and on (namespace, service) meseta_service_instances_wanted
         for: 10m
         labels: {severity: warning}

@@ -49,7 +49,7 @@ def program_for_all() -> str:
     folder = tempfile.mkdtemp(prefix="meseta-programs-")
     atexit.register(shutil.rmtree, folder)
     os.chmod(folder, 0o755)
-    for part in ("", "-init", "-fetch", "-pull", "-docker"):
+    for part in ("", "-init", "-fetch", "-pull", "-docker", "-archive"):
         if os.path.exists(MESETA + part):
             os.chmod(shutil.copy(MESETA + part, f"{folder}/meseta{part}"), 0o755)
     return f"{folder}/meseta"

@@ -90,6 +90,7 @@ class Commands(DataCase):
         self.assertIn("shop/db stays down, as its volume 0 is on a; `meseta data move db -n shop`", self.meseta("drain", "a"))
         self.meseta("data", "move", "db")
         self.assertEqual((self.volumes(), self.starts()), (["used b 50", "old a 50"], "2"))
+        self.assertIn("on a, which is drained", self.meseta("data", "delete", "db", "--old", "--yes", status=2))
 
     def test_the_page_retires_a_machine(self) -> None:
         self.start_cluster("node-1")
@@ -109,6 +110,30 @@ class Commands(DataCase):
         self.meseta("restart", "db")
         self.meseta("data", "import", "db", "--file", archive)
         self.assertEqual((self.volumes(), self.starts()), (["used a 50", "old a 50"], "2"))
+
+    def test_a_pipe_fills_one_volume_from_another(self) -> None:
+        self.start_cluster("a")
+        self.up(service("db", "test -f rows/log || head -c 9M /dev/urandom > rows/log; cksum < rows/log; exec sleep 600",
+                        data={"path": "rows", "size": "50MB"}, instances=2))
+        for live, status in (("", 2), ("--live", 0)):
+            ran = subprocess.run(f"{MESETA} data export db --index 0 {live} | {MESETA} data import db --index 1", shell=True,
+                                 env=self.environment(), capture_output=True, text=True, check=False)
+            self.assertEqual((ran.returncode, "export to a file first" in ran.stderr), (status, not live), ran.stderr)
+            self.until(lambda: self.ps("db")["settled"] and not self.ps("db")["transfers"])
+        self.until(lambda: len(lines := self.output("db")) == 2 and lines[0] == lines[1])
+
+    def test_an_export_that_is_interrupted_is_called_off(self) -> None:
+        self.start_cluster("a")
+        self.up(service("db", "trap 'touch rows/asked; until test -f rows/go; do sleep 0.1; done; exit' TERM; sleep 600 & wait",
+                        data={"path": "rows", "size": "1MB"}, stop_grace="1m"))
+        with subprocess.Popen([MESETA, "data", "export", "db", "--file", self.folder / "db.tar"], env=self.environment(),
+                              stderr=subprocess.PIPE, text=True) as export:
+            self.until((self.folder_of_data() / "asked").exists)
+            export.terminate()
+            self.assertIn("calls off the copy of volume 0", export.communicate()[1])
+        (self.folder_of_data() / "go").touch()
+        self.assertEqual((export.returncode, list(self.folder.glob("db.tar*"))), (-signal.SIGTERM, []))
+        self.until(lambda: self.ps("db")["settled"] and "called off" in self.ps("db")["transfer_failure"])
 
     def test_a_bad_archive_changes_nothing(self) -> None:
         self.start_cluster("a")

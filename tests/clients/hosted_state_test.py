@@ -81,7 +81,8 @@ class OneMaster(HostedCase):
     def test_a_damaged_entry_locks_its_namespace_and_stays(self) -> None:
         self.call("/shop/up", self.stack(service()))
         self.settled()
-        entries = self.sql("SELECT name, value FROM entry")
+        self.sql("UPDATE entry SET value = x'00' WHERE name LIKE 'services.journal/%'")  # That only costs the events.
+        entries = self.sql("SELECT name, value FROM entry WHERE name NOT LIKE 'services.journal/%'")
         self.assertEqual(len(entries), 4)
         for name, value in entries:
             for damaged, words in ((value[:-1], "is damaged"), (value.replace(b" 1 ", b" 2 ", 1), "of a later version")):

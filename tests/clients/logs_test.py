@@ -86,6 +86,13 @@ class Times(LogsCase):
         for lines in ((self.folder / "log").read_text().splitlines(), self.logs("j")):
             self.assertTrue([int(line.split(" | ")[1]) for line in lines] == list(range(108_000)))
 
+    def test_a_window_has_instances_that_were_replaced_and_long_lines_stay_whole(self) -> None:
+        self.local()
+        self.up(service(command="head -c 300000 /dev/zero | tr '\\0' x; echo; exec sleep 600"))
+        self.meseta("restart", "web")
+        self.until(lambda: self.logs("web") == ["web.2 | " + "x" * 300_000])
+        self.assertEqual([line[:9] for line in self.logs("web", "--since", "1h")], ["web.1 | x", "web.2 | x"])
+
     def test_since_finds_its_place_in_an_output_that_was_shortened(self) -> None:
         self.local("--max-stdout-size", "8KB")
         framework = launched(self, self.cluster, "t", "for n in $(seq 700); do printf '%040d\\n' $n; sleep 0.002; done")

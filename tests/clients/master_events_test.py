@@ -84,8 +84,8 @@ class Limits(unittest.TestCase):
         framework = subscribed(self, cluster)
         for first in range(0, 1600, 200):  # 80 MB, which is more than the server buffers for a stream.
             stage_tasks(framework, range(first, first + 200), name="n" * 50_000)
-        for _ in range(1600):
-            reader.next("TASK_ADDED")
+            for _ in range(200):  # All launches together can take longer than a reader may pause.
+                reader.next("TASK_ADDED")
         self.assertEqual([Subscription(self, api).response.status for _ in range(5)], [200] * 4 + [503])
         api.change("UPDATE_WEIGHTS", weight_infos=[])
         wait_until(lambda: api.page("/metrics/snapshot")["master/operator_event_stream_subscribers"] == 1, patience=200)

@@ -67,6 +67,19 @@ class InNamespace(NamespaceCase):
         manual = Path("docs/services/metrics.md").read_text(encoding="utf-8")
         self.assertEqual([metric for _, metric in found if f"`{metric}`" not in manual], [])
 
+    @needs_containers
+    def test_a_sidecar_that_is_killed_for_memory(self) -> None:
+        master, = self.start_masters()
+        self.agent("--isolation", "cgroups/mem", "--cgroups-root", "meseta-use")
+        leak = {"name": "leak", "command": holding(100), "resources": "cpus:0.5;mem:48"}
+        self.up(service(sidecars=[leak | {"restart": True}]))
+        self.start("up", self.file(service("once", sidecars=[leak], backoff="1h")))
+        self.until(lambda: re.search(r"\nweb.1 has had \d restarts? of sidecars, \d after a kill for memory", self.meseta("ps", "web")))
+        self.assertIn("(killed for memory)", self.meseta("logs", "web.leak", "--stderr"))
+        self.until(lambda: re.search(r"\nweb.leak +mem +48MB +80MB .* killed for memory", self.meseta("ps", "--advise")))
+        self.assertRegex(get(master, "/metrics").body.decode(), r'sidecar_restarts{namespace="shop",service="web"} [1-9]')
+        self.until(lambda: re.search(r"\nonce +\w+ +1 +0/1 .*killed for memory at 48 MB, in leak\n", self.meseta("ps", "once"), re.DOTALL))
+
     def test_use_changes_no_revision_and_ends_with_its_instance(self) -> None:
         master = self.local()
         self.up(service(instances=2))

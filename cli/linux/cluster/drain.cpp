@@ -72,8 +72,8 @@ Result<std::string> see_to_data(const MasterQuery& master, const KnownAgent& age
   if (!failure || !failure->empty()) return failure;
   auto left = volume_left_on(master, agent);
   if (!left || left->empty()) return left;
-  const std::string text = "the volume " + *left +
-                           " is of no namespace that you may see, and stays on " + agent.hostname;
+  const std::string text =
+      "the volume " + *left + " is of no service that you may see, and stays on " + agent.hostname;
   if (flags.has("mark-gone")) return text;
   complain(without_controls("warning: " + text));
   return "";

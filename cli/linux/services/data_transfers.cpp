@@ -12,6 +12,7 @@
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/follow_change.hpp"
+#include "cli/linux/services/interruption.hpp"
 #include "cli/linux/services/progress_lines.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/services.hpp"
@@ -150,6 +151,19 @@ class FollowedTransfer {
                : Met;
   }
 
+  // So that the instance need not wait until the scheduler has missed the client. It has a link of
+  // its own.
+  [[nodiscard]] std::function<void()> call_off(const Flags& flags) const {
+    const services::Change change{
+        .kind = TransferKind::MoveData,
+        .subjects = {{.name = name_, .index = before_.index, .to = before_.hostname}}};
+    return [&flags, change] {
+      const auto link =
+          chosen_scheduler(flags, {.services = {change.subjects.front().name}, .changes = true});
+      if (link) std::fputs((*link)->submit({change}).value_or("").c_str(), stderr);
+    };
+  }
+
   [[nodiscard]] std::string failure() const {
     if (!unreachable_.empty()) return "cannot reach the agent: " + unreachable_;
     if (status_.transfers) return "not begun within --wait";
@@ -247,23 +261,36 @@ Result<int> export_data(const Flags& flags) {
   if (is_file) path = std::filesystem::canonical(path, ignored);  // A link stays one.
   const bool replaces = is_file || (!path.empty() && !std::filesystem::exists(path, ignored));
   std::string draft = path + ".XXXXXX";
-  const Descriptor file(path.empty() ? dup(STDOUT_FILENO)
-                        : replaces   ? mkostemp(draft.data(), O_CLOEXEC)
-                                     : open(path.c_str(), O_WRONLY | O_CLOEXEC));
+  Interruption interruption;
+  Descriptor file(path.empty() ? dup(STDOUT_FILENO)
+                  : replaces   ? mkostemp(draft.data(), O_CLOEXEC)
+                               : open(path.c_str(), O_WRONLY | O_CLOEXEC));
   if (file.get() < 0) return refuse(path + ": " + strerror(errno));
+  const auto remove_draft = [replaces, draft] {
+    if (replaces) ::unlink(draft.c_str());
+  };
+  interruption.on_signal(remove_draft);
   const auto write = [&]() -> Result<int> {
     auto transfer = FollowedTransfer::begin(flags, TransferKind::ExportData, stderr);
     TRY(transfer);
+    interruption.on_signal([remove_draft, call_off = transfer->call_off(flags)] {
+      remove_draft();
+      call_off();
+    });
     const auto agent = transfer->await_agent();
     TRY(agent);
     std::string failure = *agent ? download_archive(**agent, file.get()) : transfer->failure();
     if (failure.empty() && replaces &&
         (fsync(file.get()) != 0 || rename(draft.c_str(), path.c_str()) != 0))
       failure = path + ": " + strerror(errno);
+    interruption.on_signal(remove_draft);
+    // The reader of a pipe sees the end now, as the instance may wait for it.
+    file = Descriptor(open("/dev/null", O_WRONLY | O_CLOEXEC));
+    dup2(file.get(), STDOUT_FILENO);
     return transfer->await_end(failure);
   };
   Result<int> status = write();
-  if (replaces) ::unlink(draft.c_str());
+  remove_draft();
   return status;
 }
 
@@ -284,8 +311,10 @@ Result<int> import_data(const Flags& flags) {
   };
   std::string first = next_part();  // Before the instance is stopped for it.
   if (first.empty()) return refuse(failure.empty() ? "the archive is empty" : failure);
+  Interruption interruption;
   auto transfer = FollowedTransfer::begin(flags, TransferKind::ImportData, stdout);
   TRY(transfer);
+  interruption.on_signal(transfer->call_off(flags));
   const auto agent = transfer->await_agent();
   TRY(agent);
   if (!*agent) return transfer->await_end(transfer->failure());
@@ -297,6 +326,7 @@ Result<int> import_data(const Flags& flags) {
     count.add(part.size());
     return part;
   });
+  interruption.on_signal({});
   // Without an answer the scheduler tells whether it has succeeded.
   return transfer->await_end(
       answer && answer->status != 200 ? answer->body.substr(0, answer->body.find('\n')) : "");

@@ -234,7 +234,9 @@ void LogChoice::hide_of_service(const std::vector<ServiceTask>& listed) {
     if (last && !present().contains(last->first))
       static_cast<void>(recall(last->first, last->second));
   }
+  const std::size_t shown_max = shown.size() + (has_window_ ? kEndedMax : 0);
   for (const ServiceTask& task : listed) {
+    if (shown.size() < shown_max && task.ended) shown.insert(task.instance);
     if (is_other(task)) hidden_.insert(task.instance);
   }
 }

@@ -18,6 +18,7 @@
 
 #include "cli/linux/services/sandbox_search.hpp"
 #include "cli/linux/services/service_tasks.hpp"
+#include "cli/linux/services/task_lines.hpp"
 #include "services/status.hpp"
 
 namespace meseta::cli {
@@ -37,8 +38,13 @@ class LogChoice {
  public:
   static constexpr std::size_t kEndedMax = 100;  // Instances of a run that had ended at the start.
 
-  LogChoice(MasterQuery& master, SandboxSearch& search, LogSubject subject, bool follow)
-      : master_(master), search_(search), subject_(std::move(subject)), follow_(follow) {}
+  LogChoice(MasterQuery& master, SandboxSearch& search, LogSubject subject,
+            const LogOptions& options)
+      : master_(master),
+        search_(search),
+        subject_(std::move(subject)),
+        follow_(options.follow),
+        has_window_(options.has_window()) {}
 
   // Refuses a run or an index that the subject does not have.
   [[nodiscard]] Result<void> check() const;
@@ -73,6 +79,7 @@ class LogChoice {
   SandboxSearch& search_;
   LogSubject subject_;
   bool follow_;
+  bool has_window_;  // So instances that have ended may have lines in it.
   bool is_first_ = true;
   bool is_gone_ = false;
   std::uint32_t run_ = 0;                                            // 0: it is still to come.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/follow_change.hpp"
 #include "cli/linux/services/image_choices.hpp"
@@ -84,6 +85,31 @@ Result<void> confirm_loss_of_data(const Flags& flags, SchedulerLink& link, Chang
   return refuse("nothing was changed");
 }
 
+// A volume is destroyed through an offer, so the deletion would wait for good.
+Result<void> check_old_copies_are_offered(SchedulerLink& link,
+                                          const services::Change::Subject& subject) {
+  const auto view = link.look(Detail::Brief, subject.name);
+  TRY(view);
+  MasterQuery masters = link.own_masters()->copy();
+  const auto page = masters.get("/slaves");
+  const services::ServiceStatus* const service = view->find(subject.name);
+  if (!page || service == nullptr) return {};
+  const auto is_active = [](const KnownAgent& one) {
+    return state_of_agent(one.entry) == "active";
+  };
+  for (const services::VolumeStatus& one : service->volumes) {
+    if (one.state != "old" || subject.index.value_or(one.index) != one.index) continue;
+    const std::vector<KnownAgent> agents = agents_named(*page, one.hostname);
+    if (std::ranges::any_of(agents, is_active)) continue;
+    return refuse(
+        without_controls("an old copy is on " + one.hostname + ", which is " +
+                         (agents.empty() ? "away" : state_of_agent(agents.front().entry)) +
+                         "; make that agent active, or give the copy up with `meseta data forget " +
+                         subject.name + " --old`"));
+  }
+  return {};
+}
+
 // No service has a slash or a dot in its name, and an instance has a number after its dot.
 bool names_services_file(const std::string& argument) {
   if (argument.find('/') != std::string::npos) return true;
@@ -137,6 +163,10 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   for (auto& subject : change->subjects) subject.old = of_data && flags.has("old");
   if (of_data && flags.has("old") && (*link)->own_masters() == nullptr)
     return refuse("only a namespace has old copies; name one with --namespace");
+  for (const auto& subject : change->subjects) {
+    if (subject.old && kind == ChangeKind::DeleteData)
+      TRY(check_old_copies_are_offered(**link, subject));
+  }
   if (of_data && !flags.has("yes")) TRY(confirm_loss_of_data(flags, **link, kind));
   if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(**link));
   AskedChange asked{*std::move(change)};

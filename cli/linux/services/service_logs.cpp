@@ -164,7 +164,7 @@ class ServiceLogs {
 Result<bool> print_service_logs(MasterQuery& master, const LogSubject& subject,
                                 const LogOptions& options) {
   SandboxSearch search(master, subject.framework);
-  LogChoice choice(master, search, subject, options.follow);
+  LogChoice choice(master, search, subject, options);
   TRY(choice.check());
   auto tasks = choice.tasks();
   TRY(tasks);

@@ -179,7 +179,9 @@ std::string instances_table(const services::ServiceStatus& service) {
 }
 
 std::string past_tables(const services::ServiceStatus& service) {
-  return further_table(data_rows({.services = {service}})) + further_table(job_run_rows(service)) +
+  const ServicesView alone{.services = {service}};
+  return (service.detail.empty() ? "" : further_table(service_rows(alone))) +
+         further_table(data_rows(alone)) + further_table(job_run_rows(service)) +
          further_table(missed_run_rows(service)) + further_table(end_rows(service)) +
          further_table(event_rows(service));
 }

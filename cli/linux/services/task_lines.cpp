@@ -15,7 +15,7 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::size_t kLogLineMax = 65'536;  // A longer line is printed in parts.
+constexpr std::size_t kLogLineMax = 4U << 20U;  // A longer line is printed in parts.
 // An agent sends nothing while the beginning of the file is being removed.
 constexpr int kEmptyAnswersMax = 100;
 constexpr std::chrono::milliseconds kEmptyAnswerPause{20};
@@ -74,7 +74,7 @@ Result<void> TaskLines::fetch(std::size_t length) {
   marks_ = std::move(part->times);
   if (kept > 0) marks_.insert(marks_.begin(), {offset_, time});
   mark_ = 0;
-  buffer_ = buffer_.substr(std::exchange(at_, 0)) + part->data;
+  buffer_.erase(0, std::exchange(at_, 0)).append(part->data);
   return {};
 }
 

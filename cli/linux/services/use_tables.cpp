@@ -36,6 +36,19 @@ std::map<std::uint32_t, const VolumeUse*> used_volumes(const services::ServiceSt
   return all;
 }
 
+std::string sidecar_restarts_text(const ServiceUse& use) {
+  std::string text;
+  for (const InstanceUse& one : use.instances) {
+    const std::uint64_t kills = one.figures.memory_kills.value_or(0);
+    if (one.figures.restarts.value_or(0) == 0) continue;
+    text += without_controls(one.task) + " has had " + counted(*one.figures.restarts, "restart") +
+            " of sidecars" +
+            (kills == 0 ? "" : ", " + std::to_string(kills) + " after a kill for memory") +
+            "; see `meseta logs " + without_controls(use.name) + " --stderr`\n";
+  }
+  return text;
+}
+
 struct AdvisedService {
   const ServicesView* view;
   std::string name;
@@ -127,7 +140,8 @@ std::string use_table(const ServicesView& view, const services::ServiceStatus& s
   }
   if (rows.size() == 1) return "";
   const std::string why = without_controls(view.use_problem);
-  return "\n" + shown_table(std::move(rows), 1) + (why.empty() ? "" : "Not known: " + why + "\n");
+  return "\n" + shown_table(std::move(rows), 1) + sidecar_restarts_text(use) +
+         (why.empty() ? "" : "Not known: " + why + "\n");
 }
 
 std::string advice_text(const std::vector<ServicesView>& views, bool name_spaces) {

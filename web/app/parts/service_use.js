@@ -30,6 +30,8 @@ export const USE_COLUMNS = [
   {title: 'Throttled', number: true, minor: true, value: ({use}) => use.throttled ?? -1, cell: ({use}) => known(use.throttled, share)},
   {title: 'Memory / request', number: true, value: ({use}) => use.memory_bytes ?? -1,
     cell: ({use}) => useCell(bytes, use.memory_bytes, use.memory_request_bytes, use.memory_limit_bytes)},
+  {title: 'Restarts of sidecars', number: true, minor: true, optional: true, value: ({use}) => !use.sidecar_restarts ? '' :
+    `${use.sidecar_restarts}${use.sidecar_memory_kills ? `, ${use.sidecar_memory_kills} for memory` : ''}`},
 ];
 
 // The service with `use` in each instance, and `fill` in its instances and volumes.

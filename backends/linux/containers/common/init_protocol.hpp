@@ -60,6 +60,8 @@ inline constexpr const char* kPlanFile = "/plan";
 inline constexpr const char* kLockFile = "/lock";
 inline constexpr const char* kPidFile = "/pid";
 inline constexpr const char* kStatusFile = "/status";
+// `RESTARTS MEMORY_KILLS`, of a program that starts again in its container.
+inline constexpr const char* kRestartsFile = "/restarts";
 inline constexpr const char* kImageFile = "/image";
 inline constexpr const char* kDockerFile = "/docker";
 inline constexpr const char* kAfterLink = "/after";

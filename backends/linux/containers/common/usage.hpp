@@ -49,6 +49,9 @@ struct ContainerUsage {
   std::vector<Volume> volumes;  // The persistent ones. visit_fields() leaves them out, too.
   std::optional<double> cpus_soft_limit;
   Number mem_shared_bytes;  // Of `mem_cache_bytes`. visit_fields() leaves it out.
+  // Of a program that starts again in its container. visit_fields() leaves them out.
+  Number restarts;
+  Number memory_kills;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

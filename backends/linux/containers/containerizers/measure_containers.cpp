@@ -2,14 +2,27 @@
 
 #include <algorithm>
 #include <atomic>
+#include <fstream>
 #include <utility>
 
+#include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/containers/containerizers/process_usage.hpp"
 #include "backends/linux/containers/isolators/network/network_meter.hpp"
 
 namespace meseta {
 
 namespace {
+
+void read_restarts(const InitFolder& folder, ContainerUsage& usage) {
+  std::ifstream file(folder.path() + init_protocol::kRestartsFile);
+  std::uint32_t restarts = 0;
+  std::uint32_t memory_kills = 0;
+  if (!file) return;  // An earlier release has started it.
+  file >> std::noskipws >> restarts;
+  file.ignore() >> memory_kills;
+  usage.restarts = restarts;
+  usage.memory_kills = memory_kills;
+}
 
 // Several threads do it together. Each takes the next batch of containers.
 class Measurement {
@@ -61,6 +74,7 @@ class Measurement {
       }
       if (usage.network) usage.network->shared = !plan.network.member.empty();
       isolation_->measure(plan, usage);
+      if (plan.restarts) read_restarts(containers_[i]->folder, usage);
       if (lacks_cgroups(usage) && !reads_processes_.exchange(true)) {
         processes_ = ProcessUsage::read();
       }

@@ -146,7 +146,7 @@ bool has_inner_init(const ContainerPlan& plan) {
 // Runs the program, and restarts it if the plan says so. It adopts orphaned processes, and is
 // process 1 if the container has a PID namespace.
 [[noreturn]] void run_inner_init(const Task& task, const Membership& cgroups, int errors,
-                                 int end_pipe) {
+                                 int end_pipe, RestartPause pause) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   const auto start = [&](const ErrorPipe& to) {
@@ -161,7 +161,6 @@ bool has_inner_init(const ContainerPlan& plan) {
   close(protocol::kLock);
   if (task.output.has_times()) close_range(protocol::kOutputTimes, protocol::kErrorTimes, 0);
   int status = 0;
-  RestartPause pause;
   while (!wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), *task.relay,
                    task.plan, status) &&
          task.plan.restarts && status != 0) {
@@ -201,6 +200,7 @@ void add_console(Task& task) {
     const std::string why = prepare_volume(task.plan, volume, task.user, AT_FDCWD);
     if (!why.empty()) errors.fail(why);
   }
+  const RestartPause pause(task.folder, task.plan);
   task.relay->enter();
   enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
   enter_hostname(task.folder, task.plan, errors);
@@ -211,7 +211,7 @@ void add_console(Task& task) {
   enter_working_folder(task.plan, task.requested_user, errors);
   protect_root(task.plan, errors);
   if (task.plan.read_only_root) enter_working_folder(task.plan, task.requested_user, errors);
-  if (has_inner_init(task.plan)) run_inner_init(task, cgroups, error_pipe, end_pipe);
+  if (has_inner_init(task.plan)) run_inner_init(task, cgroups, error_pipe, end_pipe, pause);
   cgroups.enter(errors);
   run_task(task, errors);
 }

@@ -79,6 +79,8 @@ constexpr std::array<MeasuredMetric, kServiceMetrics - kStatusMetrics.size()> kM
      &MeasuredService::memory, false},
     {"service_memory_requested_bytes", "Memory that its measured instances have asked for.",
      &MeasuredService::memory_request, false},
+    {"service_sidecar_restarts", "Restarts of sidecars within the instances that run.",
+     &MeasuredService::sidecar_restarts, false},
     {"service_volume_fill_ratio", "Share of its size that the fullest volume has used.",
      &MeasuredService::fill, true},
 }};

@@ -29,6 +29,7 @@ struct MeasuredService {
   Number throttled;
   Number memory;
   Number memory_request;
+  Number sidecar_restarts;
   Number fill = {};  // Of its fullest volume.
 };
 
@@ -45,7 +46,7 @@ struct ServiceSource {
   std::function<Measurements()> measured = [] { return Measurements(); };
 };
 
-inline constexpr std::size_t kServiceMetrics = 16;
+inline constexpr std::size_t kServiceMetrics = 17;
 
 // Adds the metric with this number, if the service has it.
 void write_service_metric(std::size_t number, const std::string& space,

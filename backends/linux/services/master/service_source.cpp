@@ -16,8 +16,8 @@ MeasuredService measured_service(const UseSnapshot& snapshot, FrameworkId framew
   MeasuredService measured;
   if (const auto* const found = snapshot.find(framework, service.name); found && found->total) {
     const UseFigures& total = *found->total;
-    measured = {total.cpus, total.cpus_request, total.throttled, total.memory,
-                total.memory_request};
+    measured = {total.cpus,   total.cpus_request,   total.throttled,
+                total.memory, total.memory_request, total.restarts};
   }
   for (const services::VolumeStatus& one : service.volumes) {
     const VolumeUse* const volume = one.state == "used" ? snapshot.find(one) : nullptr;

@@ -15,11 +15,13 @@ struct UseKey {
   UseFigures::Number UseFigures::*field;
   unsigned decimals;
 };
-constexpr std::array<UseKey, 5> kUseKeys{{{"cpus", &UseFigures::cpus, 3},
+constexpr std::array<UseKey, 7> kUseKeys{{{"cpus", &UseFigures::cpus, 3},
                                           {"cpus_limit", &UseFigures::cpus_limit, 3},
                                           {"throttled", &UseFigures::throttled, 3},
                                           {"memory_bytes", &UseFigures::memory, 0},
-                                          {"memory_limit_bytes", &UseFigures::memory_limit, 0}}};
+                                          {"memory_limit_bytes", &UseFigures::memory_limit, 0},
+                                          {"sidecar_restarts", &UseFigures::restarts, 0},
+                                          {"sidecar_memory_kills", &UseFigures::memory_kills, 0}}};
 
 void write_use_figures(const UseFigures& figures, JsonWriter& json) {
   for (const auto& [name, field, decimals] : kUseKeys) {

@@ -94,14 +94,24 @@ class UseAdviser {
       });
       if (limit == 0 || (hit == peaks_.end() && !present.contains(limit))) continue;
       const UsePeaks of = hit == peaks_.end() ? UsePeaks() : *hit;
-      const bool is_request =
-          hit == peaks_.end() || whole_megabytes(of.figures.memory_request) >= limit;
-      const std::int64_t advised = with_room(limit, kAdvisedMemory);
-      advice_.push_back({of.companion, is_request ? "mem" : "memory_limit", limit, advised,
-                         is_request ? (limit - advised) * service_.wanted : 0,
-                         std::max(of.known, now_ - kills.first),
-                         "killed for memory, " + counted(kills.count, "time")});
+      add_for_kills(of, limit, kills);
     }
+    for (const UsePeaks& of : peaks_) {
+      const auto count = static_cast<std::uint32_t>(of.figures.memory_kills.value_or(0));
+      if (count > 0 && of.figures.memory_limit)
+        add_for_kills(of, whole_megabytes(*of.figures.memory_limit), {count, now_});
+    }
+  }
+
+  // `of` is empty if nothing with this limit was measured.
+  void add_for_kills(const UsePeaks& of, std::int64_t limit, const MemoryKills& kills) {
+    const bool is_request =
+        !of.figures.memory_limit || whole_megabytes(of.figures.memory_request) >= limit;
+    const std::int64_t advised = with_room(limit, kAdvisedMemory);
+    advice_.push_back({of.companion, is_request ? "mem" : "memory_limit", limit, advised,
+                       is_request ? (limit - advised) * service_.wanted : 0,
+                       std::max(of.known, now_ - kills.first),
+                       "killed for memory, " + counted(kills.count, "time")});
   }
 
   void judge_cpus(const UsePeaks& of) {

@@ -9,7 +9,8 @@ void add_use(const UseFigures& part, std::optional<UseFigures>& sum) {
     sum = part;
     return;
   }
-  for (const auto used : {&UseFigures::cpus, &UseFigures::memory}) {
+  for (const auto used :
+       {&UseFigures::cpus, &UseFigures::memory, &UseFigures::restarts, &UseFigures::memory_kills}) {
     if (const auto& more = part.*used) (*sum).*used = ((*sum).*used).value_or(0) + *more;
   }
   for (const auto limit : {&UseFigures::cpus_limit, &UseFigures::memory_limit}) {

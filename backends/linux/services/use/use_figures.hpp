@@ -19,12 +19,14 @@ struct UseFigures {
   Number memory_limit;
   std::uint64_t cpus_request = 0;
   std::uint64_t memory_request = 0;
+  Number restarts;  // Of a sidecar that starts again in its container, so that no task ends.
+  Number memory_kills;
 
   // Agents do not send the requests, as the master knows them.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     services::visit_all(v, self.cpus, self.cpus_limit, self.throttled, self.memory,
-                        self.memory_limit);
+                        self.memory_limit, self.restarts, self.memory_kills);
   }
 };
 

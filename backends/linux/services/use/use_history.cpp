@@ -108,6 +108,7 @@ void UseHistory::add_peaks(std::span<const ContainerUse* const> containers, Time
     most.cpus = std::max(most.cpus, its.cpus);
     most.throttled = std::max(most.throttled, its.throttled);
     most.memory = std::max(most.memory, its.memory);
+    kind.terms.memory_kills = std::max(kind.terms.memory_kills, its.memory_kills);
   }
   const std::int32_t number = steps_until(now, hours(1));
   if (kind.hours.empty() || kind.hours.back().hour != number)

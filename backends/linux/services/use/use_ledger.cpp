@@ -19,6 +19,8 @@ void take_figures(const UseFigures& reported, UseFigures& to) {
   };
   to.cpus = bounded(reported.cpus, kUsedCpusMax);
   to.cpus_limit = bounded(reported.cpus_limit, kUsedCpusMax);
+  to.restarts = bounded(reported.restarts, UINT32_MAX);
+  to.memory_kills = bounded(reported.memory_kills, UINT32_MAX);
   to.throttled = bounded(reported.throttled, 1000);
   to.memory = bounded(reported.memory, kUsedBytesMax);
   to.memory_limit = bounded(reported.memory_limit, kUsedBytesMax);

@@ -39,6 +39,8 @@ void UseMeter::add(const ContainerUsage& usage, Time now) {
   if (usage.mem_rss_bytes)
     figures_.memory = *usage.mem_rss_bytes + usage.mem_shared_bytes.value_or(0);
   if (usage.mem_limit_bytes < kNoMemoryLimitMin) figures_.memory_limit = usage.mem_limit_bytes;
+  figures_.restarts = usage.restarts;
+  figures_.memory_kills = usage.memory_kills;
   ++measurements_;
   at_ = now;
   cpu_seconds_ = cpu_seconds;

@@ -73,8 +73,9 @@ TEST_F(EntriesOfANamespace, TheNextLeaderReadsWhatWasStoredAndRewritesNothing) {
 
 TEST_F(EntriesOfANamespace, ALaunchWritesNeitherTheTaskNorEarlierInstances) {
   services::Service& service = web();
-  EXPECT_THAT(store(), UnorderedElementsAre("services/shop", "services/shop/web",
-                                            "services/shop/web/t1", "services/shop/web/i0"));
+  EXPECT_THAT(store(),
+              UnorderedElementsAre("services/shop", "services/shop/web", "services/shop/web/t1",
+                                   "services/shop/web/i0", "services.journal/shop/web"));
   services::add_instance(service, 1).task = services::task_name("web", 64);
   EXPECT_THAT(store(), UnorderedElementsAre("services/shop/web", "services/shop/web/i1"));
   services::add_instance(service, 1).task = services::task_name("web", 65);
@@ -144,6 +145,11 @@ TEST_F(EntriesOfANamespace, EachEntryThatIsDamagedLaterOrMissingIsRefused) {
   const RegistryEntries whole = registry;
   for (const auto& [name, value] : whole) {
     registry[name].pop_back();
+    if (name.starts_with("services.journal/")) {  // Its loss only costs the events.
+      EXPECT_EQ(load(), "");
+      registry = whole;
+      continue;
+    }
     EXPECT_THAT(load(), HasSubstr(name + " of the registry is damaged"));
     registry[name] = std::string(value).replace(value.find(" 1 "), 3, " 2 ");
     EXPECT_THAT(load(), HasSubstr(name + " of the registry is of a later version"));
