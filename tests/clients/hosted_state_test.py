@@ -81,8 +81,9 @@ class OneMaster(HostedCase):
     def test_a_damaged_entry_locks_its_namespace_and_stays(self) -> None:
         self.call("/shop/up", self.stack(service()))
         self.settled()
-        self.sql("UPDATE entry SET value = x'00' WHERE name LIKE 'services.journal/%'")  # That only costs the events.
-        entries = self.sql("SELECT name, value FROM entry WHERE name NOT LIKE 'services.journal/%'")
+        is_journal = "CAST(name AS TEXT) LIKE 'services.journal/%'"
+        self.sql(f"UPDATE entry SET value = x'00' WHERE {is_journal}")  # That only costs the events.
+        entries = self.sql(f"SELECT name, value FROM entry WHERE NOT {is_journal}")
         self.assertEqual(len(entries), 4)
         for name, value in entries:
             for damaged, words in ((value[:-1], "is damaged"), (value.replace(b" 1 ", b" 2 ", 1), "of a later version")):
