@@ -21,8 +21,8 @@ constexpr std::uint64_t kEntriesBesides = 1'000;
 constexpr std::uint64_t kWriteBehindBytes = 8U << 20U;
 
 bool runs_as_root() {
-  static const bool is_root = geteuid() == 0;
-  return is_root;
+  static const bool kIsRoot = geteuid() == 0;
+  return kIsRoot;
 }
 
 std::uint64_t bytes_on_disk(const struct stat& about) {

@@ -72,7 +72,7 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
   if (answer.guard != *before) {
     constexpr std::array kPoints{"transfer: open", "transfer: sealed", "transfer: retired",
                                  "transfer: incomplete"};
-    if (const auto written = write_guard(work, volume, answer.guard); !written) {
+    if (auto written = write_guard(work, volume, answer.guard); !written) {
       if (order.kind != Ordered::Release) return written;
       answer.guard = *before;  // The order is repeated until there is room.
       return {};
