@@ -26,8 +26,8 @@ from namespace_case import NamespaceCase
 from service_case import Json, service
 
 # Each with the agent that reaches it: the source, or the one of the copy.
-STEPS = (("transfer: sealed", 0), ("transfer: incomplete", 1), ("send: part sent", 0), ("unpack: part received", 1), ("transfer: filled", 1),
-         ("transfer: complete", 1), ("transfer: retired", 0), ("transfer: open", 1))
+STEPS = (("transfer: sealed", 0), ("transfer: incomplete", 1), ("send: part sent", 0), ("unpack: part received", 1),
+         ("transfer: filled", 1), ("transfer: complete", 1), ("transfer: retired", 0), ("transfer: open", 1))
 POSTGRES = """set -e; PATH={programs}:$PATH
 if [ ! -d rows/pg ]; then initdb rows/pg --username shop --no-sync --wal-segsize 1 > /dev/null; fi
 exec postgres -D rows/pg -h 127.0.0.1 -p {port} -k ''"""
