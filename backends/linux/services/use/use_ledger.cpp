@@ -87,9 +87,9 @@ void UseLedger::advance(Time now) {
   // Both maps have the same order.
   auto next = histories_.begin();
   for (const auto& entry : snapshot_->services()) {
-    const auto& [key, service] = entry;
-    const auto order = [&key = key](const Key& other) {
-      return std::pair(other.first, std::string_view(other.second)) <=> key;
+    const auto& service = entry.second;
+    const auto order = [&entry](const Key& other) {
+      return std::pair(other.first, std::string_view(other.second)) <=> entry.first;
     };
     while (next != histories_.end() && order(next->first) < 0) ++next;
     if (next == histories_.end() || order(next->first) != 0) {
