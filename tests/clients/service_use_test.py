@@ -42,7 +42,8 @@ class InNamespace(NamespaceCase):
         self.until(lambda: use_of(self, "spin").get("throttled", 0) > 0.5)
         spin, = use_of(self, "spin")["instances"]
         self.assertEqual((spin["cpus_request"], spin["cpus_limit"], spin["memory_limit_bytes"]), (0.02, 0.02, 32 * MB))
-        self.assertRegex(self.meseta("ps", "spin"), r"\nUSE OF +CPUS .*\nspin.\d+ +0[.\d]* +0.02 +0.02 +\d+% +[\d.]+[KM]B +32MB +32MB\n")
+        # The kernel counts pages in batches, so a small shell can have none yet.
+        self.assertRegex(self.meseta("ps", "spin"), r"\nUSE OF +CPUS .*\nspin.\d+ +0[.\d]* +0.02 +0.02 +\d+% +[\d.]+[KM]?B +32MB +32MB\n")
         self.until(lambda: 40 * MB < use_of(self, "web").get("memory_bytes", 0) < 64 * MB)
         web = use_of(self, "web")
         self.assertEqual((web["measured"], web["cpus_request"], web["memory_request_bytes"]), (1, 0.6, 96 * MB))
