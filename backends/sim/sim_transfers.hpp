@@ -40,7 +40,7 @@ class SimTransfers final : public Checker, private Agenda::Doer {
   struct Volume {
     services::VolumeGuard guard;
     std::string origin;       // The mark of the volume in which its data began.
-    std::uint64_t write = 0;  // The latest one that it has.
+    std::uint64_t write = 0;  // The number of the latest write in its data.
     std::uint32_t tasks = 0;
     NodeId filler;  // The process that fills it, or has failed to.
     std::uint64_t filling = 0;

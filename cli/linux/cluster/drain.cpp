@@ -67,7 +67,10 @@ Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) 
 // drain must not follow, or nothing.
 Result<std::string> see_to_data(const MasterQuery& master, const KnownAgent& agent,
                                 const Flags& flags) {
-  if (!flags.has("move-data")) return name_instances_that_stay_down(master, agent), "";
+  if (!flags.has("move-data")) {
+    name_instances_that_stay_down(master, agent);
+    return "";
+  }
   auto failure = move_data_away(master, agent);
   if (!failure || !failure->empty()) return failure;
   auto left = volume_left_on(master, agent);

@@ -1,6 +1,6 @@
 // Confinement is what keeps a mistake of meseta-archive or of a library inside of the folder.
 //
-// It is a second line: nothing relies on it, and a step that the process may not take is left out.
+// It is defence in depth: nothing relies on it, and steps that lack the rights are left out.
 #pragma once
 
 #include "backends/linux/io/os/descriptor.hpp"

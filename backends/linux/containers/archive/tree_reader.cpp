@@ -109,7 +109,7 @@ class TreeReader {
   }
 
  private:
-  // The time of birth tells a file from an earlier one that had its number.
+  // Device, inode and creation time, as the inode of a deleted file can be used again.
   using Identity =
       std::tuple<std::uint32_t, std::uint32_t, std::uint64_t, std::int64_t, std::uint32_t>;
   struct FirstName {

@@ -26,9 +26,9 @@ class ArchiveProcess {
   ArchiveProcess& operator=(const ArchiveProcess&) = delete;
   ~ArchiveProcess();
 
-  // Of one that packs. None: it writes no more.
+  // Reads the next part of the archive from a process that packs. None: its output has ended.
   void read(std::function<void(std::optional<std::string>)> done);
-  // To one that unpacks. If that ends first, `done` may never be called.
+  // Writes to a process that unpacks. If the process ends first, `done` may never be called.
   void write(std::string part, std::function<void()> done);
   void end_input();
   void kill();

@@ -50,7 +50,7 @@ bool has_task_with(const Agent& agent, const PersistentVolume& volume) {
   });
 }
 
-// It also knows those that the agent has given up, and that are still ending.
+// Reads the folders of tasks, so it also finds containers that the agent no longer lists.
 bool has_container_with(const std::string& work, const PersistentVolume& volume) {
   for (const TaskFolder& task : TaskFolder::leftovers(work, true)) {
     const InitFolder folder(task.path());

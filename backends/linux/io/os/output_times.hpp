@@ -3,12 +3,11 @@
 //     RUN/stdout          |first line\nsecond line\nthird line\n
 //     RUN.stdout_times    | 0, 12:00:01           | 23, 12:00:07
 //
-//   1. A mark is written before its bytes, so whoever has read bytes finds their mark.
+//   1. A mark (an offset and a time) is written before its bytes, so no reader lacks it.
 //   2. Marks are at least kTimeGrain apart. The bytes between two have the time of the first.
 //   3. The index is beside the sandbox, where the task cannot reach it, and belongs to the agent.
-//   4. It is a long output itself (long_output.hpp). Bytes whose marks were removed have the time
-//   of
-//      the oldest mark.
+//   4. It is shortened like an output (long_output.hpp). Bytes whose marks were removed have the
+//      time of the oldest mark.
 //   5. A damaged index gives wrong times, and does no other harm.
 //
 // Part of meseta-init: standard library only.
@@ -57,7 +56,7 @@ class TimesWriter {
 
 struct TimedRange {
   std::vector<TimeMark> marks;  // By offset, the first one at `begin`. Empty: the index has none.
-  std::int64_t end = 0;         // Before the one that was asked for, if there are too many marks.
+  std::int64_t end = 0;         // Less than the requested `end` if there are too many marks.
 };
 [[nodiscard]] TimedRange times_between(int index, std::int64_t begin, std::int64_t end);
 

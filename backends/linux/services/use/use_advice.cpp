@@ -11,7 +11,7 @@ namespace meseta {
 
 namespace {
 
-// Use is sampled, so the true peak is higher than the one that was seen: 90 % is too near.
+// Samples miss short peaks, so a measured peak of 90 % of the request calls for a higher request.
 constexpr std::int64_t kTooNearPercent = 90;
 // Advice leaves half of the peak as room, so that the next day's peak can be a third higher before
 // it is too near again.
@@ -98,6 +98,7 @@ class UseAdviser {
     }
     for (const UsePeaks& of : peaks_) {
       const auto count = static_cast<std::uint32_t>(of.figures.memory_kills.value_or(0));
+      killed_ = killed_ || count > 0;
       if (count > 0 && of.figures.memory_limit)
         add_for_kills(of, whole_megabytes(*of.figures.memory_limit), {count, now_});
     }
