@@ -3,7 +3,7 @@ if(MESETA_ONLY_RUN)
 endif()
 # Hot is what runs for each event, task or agent.
 meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
-  INTERNAL "(import|manifests|money|moves|search)/.*" critical_path large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation program_id
+  INTERNAL "(import|manifests|money|moves|search)/.*" critical_path direct_replay large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation program_id
            "answers/.*_answer" fit_sample move_list packed_plan
   COLD answers/* !answers/drain_answer !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported

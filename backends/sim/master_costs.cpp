@@ -136,14 +136,28 @@ std::optional<Time> MasterCosts::queue(NodeId master, const Body& message, Time 
   Server& server = server_of(master);
   while (!server.done.empty() && server.done.front() <= now) server.done.pop_front();
   if (server.done.size() >= inbox_max_) return std::nullopt;
+  return server.done.emplace_back(serve(master, message, now));
+}
+
+Time MasterCosts::serve(NodeId master, const Body& message, Time now) {
+  Server& server = server_of(master);
   const Time start = std::max(server.free, now);
-  server.free = start + receive(message, now, start);
-  server.done.push_back(server.free);
+  const Time done = server.free = start + receive(message, now, start);
   if (message.is<Allot>()) {
     // The answer does not wait for the updates that would say STARTING and RUNNING.
     server.free = server.free + spend(message, updates_of(message.as<Allot>().parts) * 2);
   }
-  return server.done.back();
+  return done;
+}
+
+Time MasterCosts::serve_updates(NodeId master, TaskState state, std::int64_t tasks, Time now) {
+  Server& server = server_of(master);
+  const Time start = std::max(server.free, now);
+  load_.wait_max = std::max(load_.wait_max, start - now);
+  Duration each = prices_[kind_of<Update>].base + prices_[kind_of<Ack>].base;
+  if (state == TaskState::Running || state == TaskState::Killed) each = each + transition_;
+  load_.busy[kind_of<Update>] = load_.busy[kind_of<Update>] + each * tasks;
+  return server.free = start + each * tasks;
 }
 
 void MasterCosts::occupy(NodeId master, Duration work, Time now) {

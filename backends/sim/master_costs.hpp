@@ -13,8 +13,8 @@
 // Two things that a real master does are not seen in the messages. REVIVE calls that wait together
 // share one run of the allocator, which is their cost for the size of the cluster. And real agents
 // report TASK_STARTING and TASK_KILLING, which simulated ones leave out: the update after such a
-// state costs that update and its acknowledgement, too. An update of LightAgents, which is not
-// acknowledged, costs as much as if it were. So does each task of an allotment.
+// state costs that update and its acknowledgement, too. An update that is not acknowledged
+// costs as much as if it were. So does each task of an allotment.
 //
 // If processes have inboxes, those do the queueing and ask here only for the costs.
 #pragma once
@@ -61,6 +61,17 @@ class MasterCosts {
   [[nodiscard]] std::optional<Time> queue(NodeId master, const Body& message, Time now);
   // Adds work that no message waits for.
   void occupy(NodeId master, Duration work, Time now);
+
+  // The same as queue(), for a master whose inbox has no limit.
+  [[nodiscard]] Time serve(NodeId master, const Body& message, Time now);
+  // Likewise for so many updates of agents, with their acknowledgements.
+  [[nodiscard]] Time serve_updates(NodeId master, TaskState state, std::int64_t tasks, Time now);
+  // The cost of so many messages without items. It counts as spent.
+  [[nodiscard]] Duration spend_on(Kind kind, std::int64_t messages) {
+    const Duration cost = prices_[kind].base * messages;
+    load_.busy[kind] = load_.busy[kind] + cost;
+    return cost;
+  }
 
   [[nodiscard]] const MasterLoad& load() const { return load_; }
 

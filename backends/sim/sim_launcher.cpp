@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "backends/sim/guest_launcher.hpp"
-#include "backends/sim/light_agents.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/lookup.hpp"
 #include "model/workload/task_script.hpp"
@@ -147,7 +146,7 @@ void SimLauncher::launch_at(NodeId node, const RunTask& run, Time arrival) {
           .generation = generation,
           .launches = script.outcome != ScriptedEnd::LaunchFail,
           .ends_failed = script.outcome != ScriptedEnd::Finish,
-          .outlives = run.checkpoint && light_ == nullptr};
+          .outlives = run.checkpoint};
   agent.tasks.add({slot, generation}, lives());
   if (task.outlives) outliving_.insert(tag_of(agent.place, framework, info->name), slot);
   if (watch_ != nullptr) watch_->launched(run_of(task), now);
@@ -155,11 +154,7 @@ void SimLauncher::launch_at(NodeId node, const RunTask& run, Time arrival) {
   if (!task.launches) return agenda_.add(doer_, started, slot, mark);
   usage_.begin(framework, *info->resources, started, now);
   const Time told = troubles_->any() ? delayed_report(agent.place, started) : started;
-  if (light_ != nullptr) {
-    light_->started(run_of(task));
-  } else {
-    loop_.post(node, TaskStarted{framework, info->name}, told);
-  }
+  loop_.post(node, TaskStarted{framework, info->name}, told);
   if (ends_by_itself(script)) agenda_.add(doer_, started + script.runs, slot, mark);
 }
 
@@ -257,11 +252,7 @@ void SimLauncher::end(Slot slot, Time now) {
   TaskEnded ended = end_of(task);
   if (watch_ != nullptr) watch_->ended(run_of(task), ended.state, now);
   const Time told = troubles_->any() ? delayed_report(agents_[task.agent.value].place, now) : now;
-  if (light_ != nullptr) {
-    light_->ended(run_of(task), ended, now);
-  } else if (task.awaited) {
-    loop_.post(task.agent, std::move(ended), told);
-  }
+  if (task.awaited) loop_.post(task.agent, std::move(ended), told);
   stop(task, now);
   if (!task.outlives) return release(slot);
   task.over = true;
@@ -287,7 +278,6 @@ void SimLauncher::prefetch(std::uint64_t what, int step) const {
 
 // What due() reports is handled at once, so only this can prefetch for it.
 void SimLauncher::prefetch_report(const Task& task, int step) const {
-  if (light_ != nullptr) return light_->prefetch(run_of(task), step);
   if (!loop_.dispatcher().alive(task.agent)) return;
   scout_.value.framework = task.framework;
   scout_.value.task = task.info->name;

@@ -37,7 +37,6 @@
 namespace meseta {
 
 class GuestLauncher;
-class LightAgents;
 
 class SimLauncher final : public Launcher, private Agenda::Doer {
  public:
@@ -90,9 +89,8 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   [[nodiscard]] Agenda& agenda() { return agenda_; }
   [[nodiscard]] Duration recovery_timeout() const { return recovery_timeout_; }
 
-  // From now on reports go to `light`, which calls the two functions below when the master sends a
-  // message that will arrive at `arrival`. Without `grace` a task has its own.
-  void report_to(LightAgents& light) { light_ = &light; }
+  // As launch() and kill(), for a message that arrives at `arrival`. Without `grace` a task has its
+  // own.
   void launch_at(NodeId agent, const RunTask& run, Time arrival);
   void kill_at(NodeId agent, FrameworkId framework, const Text& task, std::optional<Duration> grace,
                Time arrival);
@@ -173,7 +171,6 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
       TaskEnded{}};  // For prefetches, in place of the event to come.
   GuestLauncher* guest_ = nullptr;
   std::function<bool(const TaskInfo&)> has_image_;
-  LightAgents* light_ = nullptr;
   std::function<bool(NodeId, const TaskInfo&)> refuses_;
 };
 

@@ -40,11 +40,11 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   void watch(NodeId from, NodeId peer, Duration interval, std::uint32_t misses_max) override;
   void unwatch(NodeId from, NodeId peer) override;
 
-  // For LightAgents. The first is send() without the delivery: it returns the time of arrival, or
-  // nothing if the message is lost. With the second the opener sends a message now or later, out of
-  // the session's order. Messages with the same `name` have the same latency, and keep their order.
+  // send() without the delivery. Returns the time of arrival, or nothing if the message is lost.
   [[nodiscard]] std::optional<Time> carry(NodeId from, SessionId session, const Body& message);
-  void send_at(SessionId session, Body message, Time sent, std::uint64_t name);
+  // The opener sends a message now or later, out of the session's order. `name` names its latency.
+  [[deprecated("use send")]] void send_at(SessionId session, Body message, Time sent,
+                                          std::uint64_t name);
 
   // A process starts at a place. Must be the first call about the node.
   void join(NodeId node, Place place);

@@ -9,7 +9,7 @@
 #include "backends/sim/checkers/leadership_checker.hpp"
 #include "backends/sim/checkers/route_checker.hpp"
 #include "backends/sim/checkers/volume_checker.hpp"
-#include "backends/sim/light_agents.hpp"
+#include "backends/sim/direct/direct_simulation.hpp"
 #include "backends/sim/master_totals.hpp"
 #include "backends/sim/sim_handover.hpp"
 #include "backends/sim/sim_jobs.hpp"
@@ -76,7 +76,11 @@ World::World(const Scenario& scenario, Census& census, Options options)
       series_(options_.start, options_.look_interval) {
   if (scenario.detail == Scenario::Detail::Placement) {
     CHECK(!options_.thorough && options_.host == nullptr);
-    light_ = std::make_shared<LightAgents>(loop_, clock_, network_, launcher_);
+    cast_.leave_out_reconciliation();
+    direct_ = std::make_shared<DirectSimulation>(
+        DirectSimulation::Parts{scenario, cast_, census, loop_, clock_, network_, launcher_.usage(),
+                                checkers_},
+        choices_);
     const ProcessControl& control = *this;
     for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
       const JobWay way = way_of_jobs(scenario, cast_.spec(i));
@@ -89,7 +93,7 @@ World::World(const Scenario& scenario, Census& census, Options options)
       census_.host_jobs(i, jobs_.back());
     }
   }
-  loop_.attach(light_ ? static_cast<Transport&>(*light_) : network_, store_, launcher_);
+  loop_.attach(direct_ ? static_cast<Transport&>(*direct_) : network_, store_, launcher_);
   if (options_.thorough) {
     checkers_.watch(loop_.dispatcher(), clock_, scenario, options_.observer);
   } else {
@@ -139,7 +143,7 @@ void World::assemble() {
     const Master* const leading = leader();
     return leading != nullptr && leading->agents().size() == agents_up_;
   };
-  while (!complete() && drive(clock_, agenda_, loop_, latest)) {
+  while (!complete() && turn(latest)) {
   }
   begin_now();
 }
@@ -153,6 +157,7 @@ void World::begin_now() {
 void World::begin() {
   // The assembly of a cluster is no part of the run, and takes its masters no time.
   network_.master_costs().begin(scenario_.costs, cast_.count(Boot::Role::Agent));
+  if (direct_) direct_->begin();
   if (scenario_.duration) last_ = options_.start + *scenario_.duration;
   for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
     boot(Boot::Role::Scheduler, i);
@@ -231,6 +236,7 @@ void World::boot(Boot::Role role, std::uint32_t index) {
   booted.last = booted.node;
   clock_.set_skew(booted.node, skew(role, index));
   network_.join(booted.node, where);
+  if (direct_) direct_->join(booted.node, where, role, index, *booted.actor.component);
   if (role == Boot::Role::Master) {
     network_.master_costs().join(index, booted.node);
     store_.join_master(booted.node, where);
@@ -255,6 +261,7 @@ void World::vanish(Boot::Role role, std::uint32_t index) {
   if (!gone.last.valid()) return;
   network_.vanish(gone.last);
   if (role == Boot::Role::Agent) launcher_.vanish(gone.last);
+  if (direct_) direct_->vanish(gone.last);
   for (const std::shared_ptr<SimJobs>& jobs : jobs_) jobs->vanish(gone.last);
   bury(role, gone);
 }
@@ -318,17 +325,29 @@ std::optional<std::uint32_t> World::leading_master() const {
   return static_cast<std::uint32_t>(leading - masters.begin());
 }
 
+// At one instant the direct steps come last.
+bool World::turn(Time until) {
+  const Time step = direct_ ? direct_->next() : kTimeMax;
+  if (step > until || step >= agenda_.next() || step >= loop_.next()) {
+    return drive(clock_, agenda_, loop_, until);
+  }
+  clock_.advance(step);
+  direct_->step();
+  return true;
+}
+
 void World::run_until(Time until) {
   assemble();
   while (!over_ && !stopped_) {
     const Time bound = std::min(until, last_);
-    if (drive(clock_, agenda_, loop_, std::min(bound, series_.next()))) {
+    if (turn(std::min(bound, series_.next()))) {
       after_turn();
     } else if (series_.next() > bound) {
       clock_.advance(std::max(clock_.now(), bound));
       if (bound == last_) finish();
       return;
-    } else if (bound == kTimeMax && agenda_.next() == kTimeMax && loop_.next() == kTimeMax) {
+    } else if (bound == kTimeMax && agenda_.next() == kTimeMax && loop_.next() == kTimeMax &&
+               (!direct_ || direct_->next() == kTimeMax)) {
       stuck_.look_last(census_.stuck());
       return finish();  // Nothing is left to wait for.
     } else {
@@ -393,6 +412,7 @@ void World::after_turn() {
 
 void World::finish() {
   over_ = true;
+  if (direct_) direct_->catch_up();
   if (scenario_.duration || last_ == kTimeMax) end_ = clock_.now();
   series_.close(point());
   look();
@@ -402,7 +422,8 @@ void World::look() {
   const Sight seen = sight();
   checkers_.look(seen);
   const Master* const leading = leader();
-  const std::uint64_t walked = seen.frameworks.size() + (leading == nullptr ? 0 : leading->tasks());
+  std::uint64_t walked = seen.frameworks.size() + (leading == nullptr ? 0 : leading->tasks());
+  if (direct_) walked += agents_up_;  // The leader has no record of most tasks, but of each agent.
   next_look_ = turns_ + std::max(kTurnsPerLookMin, kTurnsPerTaskSeen * walked);
 }
 

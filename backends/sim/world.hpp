@@ -31,7 +31,7 @@
 
 namespace meseta {
 
-class LightAgents;
+class DirectSimulation;
 class SimHandover;
 class SimJobs;
 class SimRouters;
@@ -119,6 +119,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   void boot_cluster();
   void begin_now();
   void begin();
+  [[nodiscard]] bool turn(Time until);
   void after_turn();
   void finish();
   [[nodiscard]] Point point() const;
@@ -158,7 +159,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   std::uint64_t next_look_ = 0;  // In turns.
   MasterStats past_;             // The sum over masters that have ended.
   Series series_;
-  std::shared_ptr<LightAgents> light_;          // Null in full detail.
+  std::shared_ptr<DirectSimulation> direct_;    // Null in full detail.
   std::vector<std::shared_ptr<SimJobs>> jobs_;  // Of the frameworks whose jobs run as a whole.
   std::shared_ptr<SimRouters> routers_;         // Null without a private network.
 };

@@ -15,6 +15,8 @@ class WorldHost;
 
 // The feature in the head of a history whose run had WorldOptions::assembled.
 inline constexpr std::uint64_t kAssembledFeature = 1;
+// The same for a direct simulation. Its history is replayed by running the scenario again.
+inline constexpr std::uint64_t kDirectFeature = 2;
 
 struct WorldOptions {
   std::uint64_t seed = 1;

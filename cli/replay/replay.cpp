@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "backends/sim/world_options.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/replay/mapped_file.hpp"
@@ -17,6 +18,7 @@
 #include "modules/loader/modules.hpp"
 #include "planning/check/history_diff.hpp"
 #include "planning/run/crash_report.hpp"
+#include "planning/run/direct_replay.hpp"
 #include "planning/run/progress.hpp"
 #include "planning/run/simulation.hpp"
 #include "text/terminal.hpp"
@@ -36,6 +38,7 @@ struct Replayed {
   std::uint64_t events = 0;
   Duration simulated;
   Digest digest;
+  std::string problem;  // The error in the history, or empty.
 };
 
 Result<Scenario> scenario_of(const HistoryHead& head) {
@@ -55,13 +58,13 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
   return scenario;
 }
 
-Result<Replayed> feed(Replay& replay, const ReplayPlan& plan) {
-  const Terminal screen = terminal();
-  planning::Progress progress(screen.err && !plan.print, screen.width);
+// `next` returns the next event of the history, if there is one.
+template <class Next>
+Result<Replayed> feed(const ReplayPlan& plan, planning::Progress& progress, Next next) {
   Replayed replayed;
   std::optional<Time> start;
   while (replayed.events < plan.until) {
-    const auto handled = replay.step();
+    const std::optional<Handled> handled = next();
     if (!handled) break;
     if (!start) start = handled->now;
     replayed.events = handled->number;
@@ -72,7 +75,38 @@ Result<Replayed> feed(Replay& replay, const ReplayPlan& plan) {
       progress.show({.simulated = replayed.simulated, .events = handled->number});
     }
   }
-  replayed.digest = replay.dispatcher().digest();
+  return replayed;
+}
+
+Result<Replayed> replay_events(const ReplayPlan& plan, const Scenario& scenario,
+                               HistoryReader& reader, planning::Progress& progress) {
+  planning::ReplayCast cast(scenario);
+  Replay replay(reader, cast.factory());
+  const planning::CrashReport crash("meseta replay " + plan.path, replay.dispatcher());
+  auto replayed = feed(plan, progress, [&] { return replay.step(); });
+  TRY(replayed);
+  replayed->digest = replay.dispatcher().digest();
+  replayed->problem = replay.problem();
+  return replayed;
+}
+
+// The events of a direct simulation are only read. Its digest is that of a second run.
+Result<Replayed> run_again(const ReplayPlan& plan, const Scenario& scenario, HistoryReader& reader,
+                           planning::Progress& progress) {
+  Bodies bodies;
+  std::uint64_t number = 0;
+  auto replayed = feed(plan, progress, [&]() -> std::optional<Handled> {
+    auto read = reader.next(bodies);
+    if (!read) return std::nullopt;
+    return Handled{++number, read->now, read->target, std::move(read->event)};
+  });
+  TRY(replayed);
+  const auto until = reader.end() ? std::nullopt : std::optional(replayed->events);
+  const planning::DirectReplay again =
+      planning::replay_directly(scenario, until, "meseta replay " + plan.path, progress);
+  replayed->events = again.events;
+  replayed->digest = again.digest;
+  replayed->problem = reader.damage();
   return replayed;
 }
 
@@ -84,17 +118,19 @@ int replay_one(const ReplayPlan& plan, std::string_view bytes) {
   const auto scenario = scenario_of(*head);
   if (!scenario) return bad_input(about(scenario.error().message));
 
-  planning::ReplayCast cast(*scenario);
-  Replay replay(reader, cast.factory());
-  const planning::CrashReport crash("meseta replay " + plan.path, replay.dispatcher());
-  const auto replayed = feed(replay, plan);
+  const auto replayed = [&] {
+    const Terminal screen = terminal();
+    planning::Progress progress(screen.err && !plan.print, screen.width);
+    const bool direct = (head->features & kDirectFeature) != 0;
+    return (direct ? run_again : replay_events)(plan, *scenario, reader, progress);
+  }();
   if (!replayed) return BadInput;  // stdout is closed, which was reported.
   const std::string outcome = scenario->name + ", seed " + std::to_string(head->seed) + ": " +
                               with_separators(replayed->events) + " events, " +
                               to_text(replayed->simulated) + " replayed\ndigest " +
                               replayed->digest.hex() + "\n";
-  if (!replay.problem().empty()) {  // The results up to that point are valid.
-    complain(about(replay.problem()));
+  if (!replayed->problem.empty()) {  // The results up to that point are valid.
+    complain(about(replayed->problem));
     return print_out(outcome, BadInput);
   }
   const bool whole = reader.end().has_value();
@@ -102,7 +138,8 @@ int replay_one(const ReplayPlan& plan, std::string_view bytes) {
     return bad_input("--until: '" + std::to_string(plan.until) + "': " + plan.path + " has only " +
                      std::to_string(replayed->events) + " events");
   }
-  if (whole && !replay.agrees()) {
+  if (whole &&
+      (reader.end()->events != replayed->events || reader.end()->digest != replayed->digest)) {
     std::fprintf(
         stderr,
         "meseta: %s: the digests differ: %s after %llu events in the history, %s after "

@@ -47,6 +47,17 @@ void Allocator::prefetch(AgentId agent) const {
                  sizeof(State::Agent) - sizeof(Quantities));  // Without `pooled`.
 }
 
+void Allocator::prefetch(FrameworkId framework, int step) const {
+  const std::uint32_t* const slot = state_->framework_slots.find(framework);
+  if (slot == nullptr) return;
+  const FrameworkEntry& entry = state_->frameworks[*slot];
+  if (step == 0) return prefetch_lines(&entry, sizeof(entry));
+  for (const ClientSlot client : entry.clients) {
+    prefetch_lines(&state_->clients[client], sizeof(ClientEntry));
+    prefetch_lines(&state_->order->held(client), sizeof(Quantities));
+  }
+}
+
 void Allocator::remove_agent(AgentId agent, Time now) {
   State& state = *state_;
   state.advance_to(now);

@@ -81,6 +81,8 @@ class Allocator : public AllocatorBooks {
   void update_framework(const Subscription& subscription);
   void deactivate_framework(FrameworkId framework);  // Drops its filters and inverse offers.
   void activate_framework(FrameworkId framework);
+  // Loads the memory for a release by the framework: in step 0 its entry, and later its clients.
+  void prefetch(FrameworkId framework, int step) const;
 
   // These apply to the given roles, or to all if none are given. Other roles are ignored.
   void suppress(FrameworkId framework, std::span<const Text> roles);

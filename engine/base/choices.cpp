@@ -201,7 +201,7 @@ Duration Choices::lognormal(Duration median, std::int64_t sigma_milli, Site site
 bool Choices::happens(std::uint32_t per_million, Site site, std::uint64_t entity,
                       std::uint64_t ordinal) const {
   CHECK(per_million <= 1'000'000);
-  return below(1'000'000, site, entity, ordinal) < per_million;
+  return per_million > 0 && below(1'000'000, site, entity, ordinal) < per_million;
 }
 
 }  // namespace meseta

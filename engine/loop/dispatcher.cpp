@@ -53,6 +53,7 @@ std::string Dispatcher::last_events() const {
   std::string text;
   const std::uint64_t count = std::min<std::uint64_t>(events_, kRing);
   for (std::uint64_t number = events_ - count + 1; number <= events_; ++number) {
+    if (ring_[number % kRing].number != number) continue;  // It was only counted.
     text += print(ring_[number % kRing]);
     text += '\n';
   }

@@ -66,7 +66,16 @@ class Dispatcher {
   // The node must be alive. The result is valid until the next call.
   std::span<const Want> dispatch(NodeId target, Event event, Time now);
 
+  // For an event that a backend has passed to its component by itself. Returns its number.
+  // `content` stands for its body in the digest. The backend shows it to the observer.
+  std::uint64_t count(NodeId target, Time now, std::uint64_t content) {
+    digest_.fold(static_cast<std::uint64_t>(now.ns));
+    digest_.fold(content + target.value);
+    return ++events_;
+  }
+
   void observe(Observer* observer) { observer_ = observer; }
+  [[nodiscard]] Observer* observer() const { return observer_; }
 
   [[nodiscard]] Bodies& bodies() { return bodies_; }
   [[nodiscard]] const Digest& digest() const { return digest_; }

@@ -170,6 +170,11 @@ void Loop::handle(NodeId target, Event event) {
   for (const Want& want : dispatcher_.dispatch(target, std::move(event), now)) apply(target, want);
 }
 
+void Loop::carry_out(NodeId from, std::span<const Want> wants) {
+  earliest_ = std::max(earliest_, clock_.now());
+  for (const Want& want : wants) apply(from, want);
+}
+
 // Sets an alarm for an instant on the node's clock.
 void Loop::arm(const TimerKey& key, Time at) {
   const auto queue = timers_.arm(key, clock_.global(key.node, at));
@@ -186,8 +191,10 @@ void Loop::apply(NodeId from, const Want& want) {
     case Want::Verb::Close:
       return transport_->close(from, want.session);
     case Want::Verb::Arm:
+      if (alarm_taker_ != nullptr && alarm_taker_->take(from, want)) return;
       return arm({from, want.kind, want.owner}, want.at);
     case Want::Verb::Disarm:
+      if (alarm_taker_ != nullptr && alarm_taker_->take(from, want)) return;
       return timers_.disarm({from, want.kind, want.owner});
     case Want::Verb::Persist:
       return store_->persist(from, want.owner, want.record);

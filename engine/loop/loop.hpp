@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -25,6 +26,16 @@
 namespace meseta {
 
 class VolumeStore;
+
+// Keeps some alarms in place of a loop.
+class AlarmTaker {
+ public:
+  // Gets each Arm and Disarm. False: the loop keeps this alarm.
+  virtual bool take(NodeId from, const Want& want) = 0;
+
+ protected:
+  ~AlarmTaker() = default;
+};
 
 class Loop {
  public:
@@ -90,6 +101,11 @@ class Loop {
   // The number of sent messages of each kind.
   [[nodiscard]] const std::array<std::uint64_t, kKinds>& sent() const { return sent_; }
 
+  // These are for a backend that calls some components by itself, see Dispatcher::count().
+  void carry_out(NodeId from, std::span<const Want> wants);
+  void leave_alarms_to(AlarmTaker& taker) { alarm_taker_ = &taker; }
+  void count_sent(Kind kind, std::uint64_t messages) { sent_[kind] += messages; }
+
  private:
   struct Session {
     NodeId opener;
@@ -127,6 +143,7 @@ class Loop {
   Time earliest_;  // The instant of the last popped entry. New entries must not be earlier.
   std::array<std::uint64_t, kKinds> sent_{};
   VolumeStore* volumes_ = nullptr;
+  AlarmTaker* alarm_taker_ = nullptr;
 };
 
 }  // namespace meseta

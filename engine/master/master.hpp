@@ -96,6 +96,9 @@ class Master : public Component {
   // history does not have it.
   [[nodiscard]] Result<void> set_acls(Acls acls);
 
+  // For a simulator that handles some events in its own way. A history has none of its changes.
+  [[nodiscard]] master::State& state() { return state_; }
+
  private:
   master::State state_;
 };

@@ -276,8 +276,9 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
         fronts_[index] = front(index, policy);
         if (!spec->policy.empty()) watch_custom_policy(index);
       }
-      Driver::Options options{.info = info,
-                              .reconciliation_interval = spec->reconciliation_interval};
+      Driver::Options options{
+          .info = info,
+          .reconciliation_interval = reconciles_ ? spec->reconciliation_interval : Duration{}};
       std::unique_ptr<Scheduler> scheduler;
       if (spec->runs_services()) {
         auto& runs = static_cast<services::ServicesPolicy&>(*policy);

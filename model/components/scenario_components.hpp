@@ -80,6 +80,9 @@ class ScenarioComponents : public ComponentFactory {
   void on_violation(OnViolation report) { on_violation_ = std::move(report); }
   [[nodiscard]] const std::vector<std::string>& violations() const { return violations_; }
 
+  // The drivers that are created from now on reconcile only after a subscription.
+  void leave_out_reconciliation() { reconciles_ = false; }
+
   [[deprecated("use create")]] [[nodiscard]] ProcessComponent play(Boot::Role role,
                                                                    std::uint32_t index) {
     return create(role, index);
@@ -117,6 +120,7 @@ class ScenarioComponents : public ComponentFactory {
   std::vector<std::string> violations_;
   Quantities total_;
   JobChains* chains_ = nullptr;  // The census owns them.
+  bool reconciles_ = true;
 };
 
 MasterOptions master_options(const PolicySpec& policy);

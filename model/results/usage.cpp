@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/int128.hpp"
+#include "engine/base/prefetch.hpp"
 
 namespace meseta {
 
@@ -96,6 +97,10 @@ void Usage::end(FrameworkId id, const Resources& held, Time start, Time now, std
 const Usage::Framework* Usage::find(FrameworkId id) const {
   const std::uint32_t* const slot = slots_.find(id);
   return slot == nullptr ? nullptr : &frameworks_[*slot];
+}
+
+void Usage::prefetch(FrameworkId id) const {
+  if (const Framework* const framework = find(id)) prefetch_lines(framework, sizeof(Framework));
 }
 
 std::uint64_t Usage::running(FrameworkId id) const {

@@ -46,6 +46,9 @@ class Usage {
   void end(FrameworkId framework, const Resources& held, Time start, Time now,
            std::uint32_t tasks = 1);
 
+  // Loads the memory for end().
+  void prefetch(FrameworkId framework) const;
+
   [[nodiscard]] const Amounts& total() const { return total_; }
   [[nodiscard]] const Amounts& held() const { return all_.held; }
   // Number of tasks.

@@ -42,6 +42,7 @@ class Batch final : public Load {
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override {
     return parse_number_name(name);
   }
+  [[nodiscard]] std::uint32_t tasks_expected() const override { return options_.tasks; }
 
  private:
   Options options_;

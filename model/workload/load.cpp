@@ -19,6 +19,13 @@ Text number_name(std::uint32_t task, std::uint32_t attempt) {
 
 std::optional<Load::Name> parse_number_name(const Text& name) {
   const std::string_view bytes = name.view();
+  // Each update comes here, and most name a first attempt. Nine digits cannot overflow.
+  std::uint32_t number = 0;
+  std::size_t digits = 0;
+  for (; digits < bytes.size() && bytes[digits] >= '0' && bytes[digits] <= '9'; ++digits) {
+    number = number * 10 + static_cast<std::uint32_t>(bytes[digits] - '0');
+  }
+  if (digits == bytes.size() && digits > 0 && digits <= 9) return Load::Name{number, 0};
   const char* const end = bytes.data() + bytes.size();
   Load::Name read{};
   auto [at, error] = std::from_chars(bytes.data(), end, read.task);

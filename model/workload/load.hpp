@@ -71,6 +71,8 @@ class Load {
   virtual void preempted(std::uint32_t task, Time now, Submissions& to) {
     ended(task, TaskState::Lost, now, to);
   }
+  // How many tasks it will submit. 0: that is not known.
+  [[nodiscard]] virtual std::uint32_t tasks_expected() const { return 0; }
 };
 
 // Names for tasks without a name of their own: `17`, and `17.2` for its third attempt.

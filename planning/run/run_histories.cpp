@@ -13,8 +13,10 @@ namespace meseta::planning {
 Result<std::unique_ptr<RunHistories>> RunHistories::create(const RunPlan& plan,
                                                            std::uint64_t out_events_max) {
   auto histories = std::make_unique<RunHistories>();
+  const bool direct = plan.scenario.detail == Scenario::Detail::Placement;
+  const std::uint64_t simulated = kAssembledFeature | (direct ? kDirectFeature : 0);
   const HistoryHead head{.seed = plan.scenario.seed,
-                         .features = plan.backend->name == "sim" ? kAssembledFeature : 0,
+                         .features = plan.backend->name == "sim" ? simulated : 0,
                          .configuration = plan.configuration};
   std::vector<std::pair<std::string, std::uint64_t>> wanted;
   if (plan.history) wanted.emplace_back(*plan.history, HistoryRecorder::kUnbounded);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/prefetch.hpp"
 #include "engine/resources/bare.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -43,6 +44,10 @@ CapacityChecker::Computer* CapacityChecker::find(Place place) {
   return &computers_[place.value - first_.value];
 }
 
+void CapacityChecker::prefetch(Place place) const {
+  prefetch_lines(&computers_[place.value - first_.value], sizeof(Computer));
+}
+
 void CapacityChecker::launched(const Run& run, Time now) {
   Computer* const computer = find(run.place);
   if (computer == nullptr) {
@@ -59,6 +64,8 @@ void CapacityChecker::gone(const Run& run, Time) {
   Computer* const computer = find(run.place);
   if (computer == nullptr) return;
   std::vector<Excess>& excess = computer->excess;
+  if (excess.empty() && run.task.resources->simple())
+    return computer->free.add(*run.task.resources);
   // A shared volume stays free.
   const Resources taken =
       part_of_computer(*run.task.resources, computer->info->resources).non_shared();

@@ -19,6 +19,8 @@ class CapacityChecker final : public Checker {
 
   void launched(const Run& run, Time now) override;
   void gone(const Run& run, Time now) override;
+  // Loads the memory for gone(). The place must be that of an agent.
+  void prefetch(Place place) const;
 
  private:
   // A task that did not fit.

@@ -122,6 +122,10 @@ void Checkers::gone(const Run& run, Time now) {
   for (Checker* const checker : checker_list_.all()) checker->gone(run, now);
 }
 
+void Checkers::prefetch(Place place) const {
+  static_cast<const CapacityChecker&>(*owned_.front()).prefetch(place);
+}
+
 void Checkers::look(const Sight& sight) {
   for (Checker* const checker : checker_list_.all()) checker->look(sight);
 }

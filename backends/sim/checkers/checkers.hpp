@@ -34,6 +34,8 @@ class Checkers final : public LaunchWatch, private Observer {
   void preempted(const TaskId& task, const Ref<PreemptionCause>& cause, Time now);
   void ended(const Run& run, TaskState state, Time now) override;
   void gone(const Run& run, Time now) override;
+  // Loads the memory for the end of a task on this agent.
+  void prefetch(Place place) const;
   void look(const Sight& sight);
   void restored(std::size_t records, Time now);
   // Empty before watch(), or without services.

@@ -1,0 +1,184 @@
+#include "backends/sim/direct/direct_agents.hpp"
+
+#include <algorithm>
+
+#include "backends/sim/sim_launcher.hpp"
+#include "engine/base/check.hpp"
+#include "model/workload/task_script.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Site kToAgent{"direct.to_agent"};
+constexpr Site kFromAgent{"direct.from_agent"};
+constexpr Site kDirectStart{"direct.start"};
+constexpr Site kDirectKill{"direct.kill"};
+
+}  // namespace
+
+DirectAgents::DirectAgents(DirectSteps& steps, Usage& usage, Checkers& checkers,
+                           const Choices& choices, const Distribution& latency,
+                           std::uint32_t frameworks)
+    : steps_(steps),
+      usage_(usage),
+      checkers_(checkers),
+      latency_(latency, choices),
+      start_(SimLauncher::Options{}.start, choices),
+      kill_latency_(SimLauncher::Options{}.kill_latency, choices),
+      frameworks_(frameworks) {}
+
+void DirectAgents::join(NodeId agent, Place place) {
+  if (agent.value >= agents_.size()) agents_.resize(agent.value + std::size_t{1});
+  if (!rosters_.empty()) rosters_.resize(agents_.size());
+  agents_[agent.value] = {.place = place, .up = true};
+}
+
+void DirectAgents::vanish(NodeId agent, Time now, const std::function<void(const Task&)>& lost) {
+  if (!up(agent)) return;
+  agents_[agent.value].up = false;
+  roster_of(agent).for_each(lives(), [&](std::uint32_t slot) {
+    const Task& task = tasks_[slot];
+    if (!task.over) stop(run_of(task), now);
+    lost(task);
+    remove({slot, task.generation});
+  });
+}
+
+Duration DirectAgents::round_trip(const Agent& agent) const {
+  return latency_.draw(kToAgent, agent.place.value, agent.messages) +
+         latency_.draw(kFromAgent, agent.place.value, agent.messages);
+}
+
+Time DirectAgents::launch(const Launch& launch, std::span<const Ref<TaskInfo>> tasks, Time now) {
+  Agent& agent = agents_[launch.agent.value];
+  ++agent.messages;
+  const Time started =
+      now + round_trip(agent) + start_.draw(kDirectStart, agent.place.value, agent.messages);
+  Framework& framework = frameworks_[launch.framework];
+  framework.id = launch.id;
+  framework.tasks += static_cast<std::uint32_t>(tasks.size());
+  Slot group = kNoSlot;
+  for (const Ref<TaskInfo>& info : tasks) {
+    const bool alike = framework.like && are_alike(*framework.like, *info);
+    if (!alike) framework.like = info;
+    if (!alike || group == kNoSlot) {
+      group = groups_.make({.like = framework.like,
+                            .started = started,
+                            .agent = info->agent,
+                            .node = launch.agent,
+                            .place = agent.place,
+                            .framework = launch.framework});
+      CHECK(group >> kGroupBits == 0);
+    }
+    add_task(launch, group, *info, now);
+  }
+  return started;
+}
+
+void DirectAgents::add_task(const Launch& launch, Slot group, const TaskInfo& info, Time now) {
+  using Outcome = TaskScript::Outcome;
+  const std::optional<TaskScript> script = decode_task_script(info.payload);
+  CHECK(script && script->outcome != Outcome::LaunchFail);  // No load of a scenario has another.
+  const bool ends = script->outcome == Outcome::Finish || script->outcome == Outcome::Fail;
+  if (free_.empty()) {
+    CHECK(tasks_.size() < UINT32_MAX);
+    free_.push_back(tasks_.add());
+  }
+  const std::uint32_t slot = free_.back();
+  free_.pop_back();
+  Task& task = tasks_[slot];
+  task = {.name = info.name,
+          .generation = task.generation,
+          .group = group & ((1U << kGroupBits) - 1),
+          .recorded = launch.recorded,
+          .awaited = ends,
+          .fails = script->outcome == Outcome::Fail,
+          .obeys = ends && !script->lingers};
+  if (!rosters_.empty()) rosters_[launch.agent.value].add({slot, task.generation}, lives());
+  Group& its = groups_[group];
+  ++its.tasks;
+  checkers_.launched({its.place, its.node, launch.id, info, true, its.started}, now);
+  usage_.begin(launch.id, *info.resources, its.started, now);
+  if (ends) ends_.add(its.started + script->runs, slot);
+}
+
+// If the task ends by itself before it is dead, that comes first.
+void DirectAgents::kill(DirectTaskId id, std::optional<Duration> grace, Time now) {
+  Task& task = tasks_[id.slot];
+  if (task.killed || task.over) return;
+  task.killed = true;
+  const Group& group = group_of(task);
+  Agent& agent = agents_[group.node.value];
+  ++agent.messages;
+  Time dead =
+      now + round_trip(agent) + kill_latency_.draw(kDirectKill, agent.place.value, agent.messages);
+  if (!task.obeys) dead = dead + grace.value_or(group.like->kill_grace);
+  steps_.add(std::max(dead, group.started), DirectStep::Kind::Death, id, TaskState::Killed);
+}
+
+std::optional<DirectTaskId> DirectAgents::take_end() {
+  const std::uint32_t slot = ends_.pop();
+  Task& task = tasks_[slot];
+  task.awaited = false;
+  if (!task.name.empty()) return DirectTaskId{slot, task.generation};
+  free_.push_back(slot);
+  return std::nullopt;
+}
+
+LaunchWatch::Run DirectAgents::run_of(const Task& task) {
+  const Group& group = group_of(task);
+  shown_.name = task.name;
+  shown_.agent = group.agent;
+  shown_.resources = group.like->resources;
+  return {group.place, group.node, frameworks_[group.framework].id, shown_, true, group.started};
+}
+
+void DirectAgents::end(Task& task, TaskState state, Time now) {
+  task.over = true;
+  const LaunchWatch::Run run = run_of(task);
+  checkers_.ended(run, state, now);
+  stop(run, now);
+}
+
+void DirectAgents::stop(const LaunchWatch::Run& run, Time now) {
+  checkers_.gone(run, now);
+  usage_.end(run.framework, *run.task.resources, run.started, now);
+}
+
+void DirectAgents::remove(DirectTaskId id) {
+  Task& task = tasks_[id.slot];
+  Group& group = groups_[task.group];
+  if (!rosters_.empty()) rosters_[group.node.value].drop();
+  --frameworks_[group.framework].tasks;
+  if (--group.tasks == 0) groups_.release(task.group);
+  ++task.generation;
+  task.name = {};
+  if (!task.awaited) free_.push_back(id.slot);
+}
+
+Roster& DirectAgents::roster_of(NodeId agent) {
+  if (rosters_.empty()) {
+    rosters_.resize(agents_.size());
+    for (std::uint32_t slot = 0; slot < tasks_.size(); ++slot) {
+      const Task& task = tasks_[slot];
+      if (task.name.empty()) continue;
+      rosters_[group_of(task).node.value].add({slot, task.generation}, lives());
+    }
+  }
+  return rosters_[agent.value];
+}
+
+std::optional<DirectTaskId> DirectAgents::find(NodeId agent, FrameworkId framework,
+                                               const Text& name) {
+  std::optional<DirectTaskId> found;
+  if (!up(agent)) return found;
+  roster_of(agent).for_each(lives(), [&](std::uint32_t slot) {
+    const Task& task = tasks_[slot];
+    if (task.name != name || frameworks_[group_of(task).framework].id != framework) return;
+    found = {slot, task.generation};
+  });
+  return found;
+}
+
+}  // namespace meseta

@@ -1,0 +1,227 @@
+#include "backends/sim/direct/direct_simulation.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "engine/base/prefetch.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Site kToFramework{"direct.to_framework"};
+constexpr Site kFromFramework{"direct.from_framework"};
+
+// Preemption looks at each task. A limited inbox may end a session, and then the framework asks
+// about its tasks.
+bool needs_records(const Scenario& scenario, SimNetwork& network) {
+  return scenario.policy.preemption.enabled || network.inboxes().used();
+}
+
+constexpr auto kRunAlarm = static_cast<std::uint32_t>(master::AlarmKind::Run);
+constexpr auto kWakeAlarm = static_cast<std::uint32_t>(Driver::AlarmKind::Policy);
+
+}  // namespace
+
+DirectSimulation::DirectSimulation(const Parts& parts, const Choices& choices)
+    : cast_(parts.cast),
+      census_(parts.census),
+      loop_(parts.loop),
+      clock_(parts.clock),
+      network_(parts.network),
+      latency_(parts.scenario.network.latency, choices),
+      records_all_(needs_records(parts.scenario, parts.network)),
+      agents_(steps_, parts.usage, parts.checkers, choices, parts.scenario.network.latency,
+              cast_.count(Boot::Role::Scheduler)),
+      costs_(network_.master_costs(), agents_),
+      frameworks_(cast_.count(Boot::Role::Scheduler)),
+      master_out_(loop_.dispatcher().bodies()),
+      framework_out_(loop_.dispatcher().bodies()) {
+  loop_.leave_alarms_to(*this);
+}
+
+void DirectSimulation::join(NodeId node, Place place, Boot::Role role, std::uint32_t index,
+                            Component& component) {
+  CHECK(node.value >> DirectStep::kNodeBits == 0);
+  if (node.value >= nodes_.size()) nodes_.resize(node.value + std::size_t{1});
+  nodes_[node.value] = {.component = &component, .index = index, .role = role};
+  if (role == Boot::Role::Agent) agents_.join(node, place);
+  if (role != Boot::Role::Scheduler) return;
+  frameworks_[index].node = node;
+  frameworks_[index].policy = cast_.policy(index);
+  frameworks_[index].role = cast_.framework(index)->roles.front();
+}
+
+master::State& DirectSimulation::leader() const {
+  return static_cast<Master*>(nodes_[master_.value].component)->state();
+}
+
+// At one instant a task starts before it ends, and a run comes last.
+void DirectSimulation::step() {
+  catch_up();
+  if (steps_.next() == clock_.now()) return take_step();
+  if (agents_.next_end() == clock_.now()) return take_end();
+  run_ = kTimeMax;
+  ring(master_, kRunAlarm);
+}
+
+// With many frameworks, the next one that is woken is in no cache.
+void DirectSimulation::prefetch_wakes() const {
+  constexpr std::size_t kAhead = 2;
+  constexpr std::size_t kCachedMax = 100;
+  const auto upcoming = steps_.upcoming();
+  if (frameworks_.size() <= kCachedMax || upcoming.size() <= kAhead) return;
+  const DirectStep step(upcoming[kAhead]);
+  if (step.kind() != Step::Wake) return;
+  const Node& node = nodes_[step.node().value];
+  prefetch_lines(node.component, sizeof(Driver));
+  frameworks_[node.index].policy->prefetch({}, 1);
+}
+
+void DirectSimulation::take_step() {
+  prefetch_wakes();
+  const DirectStep step = steps_.pop();
+  const NodeId node = step.node();
+  switch (step.kind()) {
+    case Step::Call:
+      return serve(framework_at(node), {step.take_body(), step.session(), node});
+    case Step::News: {
+      --framework_at(node).news;
+      const Event event{step.take_body(), step.session(), master_};
+      if (loop_.hears(event.session, node)) call(node, event, event.body.digest().low());
+      return;
+    }
+    case Step::Start:
+      return start(node, step.session(), step.take_body());
+    case Step::Started:
+      costs_.read();
+      return report_start(node, step.session(), step.take_body());
+    case Step::Death:
+      return end(step.task(), step.state());
+    case Step::Ended:
+      costs_.read();
+      return report_end(step.task(), step.state());
+    case Step::Wake:
+      if (nodes_[node.value].wake != step.at()) return;
+      nodes_[node.value].wake = kTimeMax;
+      return ring(node, kWakeAlarm);
+  }
+}
+
+bool DirectSimulation::take(NodeId from, const Want& want) {
+  Node& node = nodes_[from.value];
+  const bool runs = node.role == Boot::Role::Master && want.kind == kRunAlarm;
+  const bool wakes = node.role == Boot::Role::Scheduler && want.kind == kWakeAlarm;
+  if (!runs && !wakes) return false;
+  const Time at = want.verb == Want::Verb::Disarm
+                      ? kTimeMax
+                      : std::max(clock_.global(from, want.at), clock_.now());
+  if (runs) {
+    master_ = from;
+    run_ = at;
+  } else if (std::exchange(node.wake, at) != at && at != kTimeMax) {
+    steps_.add_wake(at, from);
+  }
+  return true;
+}
+
+void DirectSimulation::ring(NodeId node, std::uint32_t kind) {
+  alarm_.node.value.kind = kind;
+  call(node, {alarm_.body(), {}, {}}, 0);
+}
+
+void DirectSimulation::send(NodeId from, SessionId session, Body message) {
+  const NodeId to = loop_.peer(session, from);
+  const Boot::Role sender = nodes_[from.value].role;
+  if (sender == Boot::Role::Scheduler) master_ = to;
+  if (message.is<RunTask>()) return run_task(to, message);
+  if (message.is<KillTask>()) {
+    costs_.send(from, message, clock_.now());
+    return kill_task(to, message.as<KillTask>());
+  }
+  const bool of_agent = sender == Boot::Role::Agent || nodes_[to.value].role == Boot::Role::Agent;
+  if (of_agent || network_.inboxes().used())
+    return network_.send(from, session, std::move(message));
+  Framework& framework = framework_at(sender == Boot::Role::Scheduler ? from : to);
+  if (!framework.id.valid()) return carry(from, framework, session, std::move(message));
+  if (sender == Boot::Role::Scheduler) return send_call(framework, session, std::move(message));
+  const Duration delay = costs_.send(from, message, clock_.now());
+  send_news(framework, session, std::move(message), delay);
+}
+
+void DirectSimulation::carry(NodeId from, Framework& framework, SessionId session, Body message) {
+  const std::optional<Time> arrival = network_.carry(from, session, message);
+  if (!arrival) return;
+  framework.session = session;
+  const bool calls = from == framework.node;
+  (calls ? framework.called : framework.told) = *arrival;
+  if (!calls) ++framework.news;
+  steps_.add(*arrival, calls ? Step::Call : Step::News, framework.node, std::move(message),
+             session);
+}
+
+// The calls that answer one event share the latency with which that would have come.
+void DirectSimulation::send_call(Framework& framework, SessionId session, Body message) {
+  const std::uint32_t index = nodes_[framework.node.value].index;
+  const Time done = costs_.call(master_, index, message, clock_.now());
+  const Time arrival = done + latency_.draw(kToFramework, index, loop_.dispatcher().events()) +
+                       latency_.draw(kFromFramework, index, ++framework.calls);
+  framework.called = std::max(framework.called, arrival);
+  steps_.add(framework.called, Step::Call, framework.node, std::move(message), session);
+}
+
+void DirectSimulation::send_news(Framework& framework, SessionId session, Body message,
+                                 Duration delay) {
+  if (framework.news == 0 && delay <= DirectCosts::kUnnoticed) {
+    const std::uint64_t content = message.digest().low();
+    return call(framework.node, {std::move(message), session, master_}, content);
+  }
+  ++framework.news;
+  framework.told = std::max(framework.told, clock_.now() + delay);
+  steps_.add(framework.told, Step::News, framework.node, std::move(message), session);
+}
+
+void DirectSimulation::serve(Framework& framework, const Event& event) {
+  if (!loop_.hears(event.session, master_)) return;
+  if (!records_all_) {
+    if (event.body.is<Accept>() && accept(framework, event)) return;
+    if (event.body.is<Kill>()) record_victim(framework, event.as<Kill>());
+  }
+  call(master_, event, event.body.digest().low());
+}
+
+// What a master sends can reach a framework at once, but not the other way round. So two outboxes
+// are enough.
+void DirectSimulation::call(NodeId node, const Event& event, std::uint64_t content) {
+  const Node& called = nodes_[node.value];
+  Outbox& out = called.role == Boot::Role::Master ? master_out_ : framework_out_;
+  const Time now = clock_.local(node, clock_.now());
+  called.component->handle(event, now, out);
+  conclude(node, event, now, content, out);
+}
+
+void DirectSimulation::conclude(NodeId node, const Event& event, Time now, std::uint64_t content,
+                                Outbox& out) {
+  Dispatcher& dispatcher = loop_.dispatcher();
+  const std::uint64_t number = dispatcher.count(node, now, content);
+  if (Observer* const observer = dispatcher.observer()) {
+    observer->handled({number, now, node, kept(event)}, out.wants());
+  }
+  if (out.wants().empty()) return;
+  loop_.carry_out(node, out.wants());
+  out.clear();
+}
+
+// An observer may keep what it sees.
+Event DirectSimulation::kept(const Event& event) const {
+  Bodies& bodies = loop_.dispatcher().bodies();
+  Event copy = event;
+  if (event.body.is<Alarm>()) copy.body = bodies.make(event.as<Alarm>());
+  if (event.body.is<Update>()) copy.body = bodies.make(event.as<Update>());
+  if (event.body.is<UpdateForward>()) copy.body = bodies.make(event.as<UpdateForward>());
+  return copy;
+}
+
+}  // namespace meseta

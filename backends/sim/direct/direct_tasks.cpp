@@ -1,0 +1,210 @@
+// The part of DirectSimulation that follows a task from its launch to its end.
+#include <utility>
+
+#include "backends/sim/direct/direct_simulation.hpp"
+#include "backends/sim/direct/unrecorded_tasks.hpp"
+#include "engine/base/prefetch.hpp"
+#include "engine/master/dispatch.hpp"
+
+namespace meseta {
+
+namespace {
+
+// An Accept comes here only from launch_unrecorded().
+const std::vector<Ref<TaskInfo>>& tasks_of_launch(const Body& accept) {
+  return std::get<Operation::Launch>(accept.as<Accept>().operations.front().content).tasks;
+}
+
+std::uint64_t content_of(const StatusUpdate& status) {
+  return status.task.hash() + static_cast<std::uint64_t>(status.state);
+}
+
+}  // namespace
+
+// False: the master must handle the call, and make records.
+bool DirectSimulation::accept(Framework& framework, const Event& event) {
+  master::State& m = leader();
+  const master::Peer* const peer = m.sessions.find(event.session);
+  if (peer == nullptr || !m.frameworks[peer->slot].served()) return false;
+  const AgentRecord* const agent = agent_of_offers(m, event.as<Accept>(), peer->slot);
+  if (agent == nullptr || !agents_.up(agent->node)) return false;
+  const Time now = clock_.now();
+  const master::Turn turn{event, clock_.local(master_, now), master_out_};
+  if (!launch_unrecorded(m, event.as<Accept>(), peer->slot, turn, launched_)) return false;
+  master::arm_alarms(m, turn);
+  conclude(master_, event, turn.now, event.body.digest().low(), master_out_);
+
+  framework.id = m.frameworks[peer->slot].id;
+  const std::uint32_t index = nodes_[framework.node.value].index;
+  const Time started = agents_.launch({agent->node, index, framework.id}, launched_, now);
+  steps_.add(started, Step::Start, agent->node, event.body, event.session);
+  loop_.count_sent(kind_of<RunTask>, launched_.size());
+  costs_.send(master_, kind_of<RunTask>, std::ssize(launched_), now);
+  launched_.clear();
+  return true;
+}
+
+void DirectSimulation::run_task(NodeId agent, const Body& message) {
+  const Time now = clock_.now();
+  costs_.send(master_, message, now);
+  if (!agents_.up(agent)) return;
+  const RunTask& run = message.as<RunTask>();
+  const std::uint32_t index = *census_.find(run.framework);
+  frameworks_[index].id = run.framework;
+  const Time started =
+      agents_.launch({.agent = agent, .framework = index, .id = run.framework, .recorded = true},
+                     {&run.task, 1}, now);
+  steps_.add(started, Step::Start, agent, message, SessionId{});
+}
+
+// The master turns the end of a victim into TASK_GONE, as for agents of earlier releases.
+void DirectSimulation::kill_task(NodeId agent, const KillTask& kill) {
+  const auto id = agents_.find(agent, kill.framework, kill.task);
+  if (id) agents_.kill(*id, kill.preemption ? kill.preemption->grace : kill.grace, clock_.now());
+}
+
+void DirectSimulation::record_victim(const Framework& framework, const Kill& kill) {
+  const master::State& m = leader();
+  CHECK(kill.agent.valid());  // The policies of scenarios name it.
+  const Slot agent = m.agents.find(kill.agent);
+  if (agent == kNoSlot) return;
+  const auto id = agents_.find(m.agents[agent].node, framework.id, kill.task);
+  if (!id) return;
+  DirectAgents::Task& task = *agents_.find(*id);
+  record(task);
+  task.recorded = true;
+}
+
+void DirectSimulation::record(const DirectAgents::Task& task) {
+  if (task.recorded) return;
+  const DirectAgents::Group& group = agents_.group_of(task);
+  TaskInfo info = *group.like;
+  info.name = task.name;
+  info.agent = group.agent;
+  record_task(leader(), frameworks_[group.framework].id, std::move(info));
+}
+
+// The master learns of the loss as in full detail, and then tells the frameworks.
+void DirectSimulation::vanish(NodeId agent) {
+  catch_up();
+  agents_.vanish(agent, clock_.now(), [this](const DirectAgents::Task& task) { record(task); });
+}
+
+void DirectSimulation::start(NodeId agent, SessionId session, Body launch) {
+  if (!agents_.up(agent)) return;
+  const std::int64_t tasks = launch.is<RunTask>() ? 1 : std::ssize(tasks_of_launch(launch));
+  const auto read = costs_.updates(master_, TaskState::Running, tasks, clock_.now());
+  if (read) return steps_.add(*read, Step::Started, agent, std::move(launch), session);
+  report_start(agent, session, launch);
+}
+
+void DirectSimulation::report_start(NodeId agent, SessionId session, const Body& launch) {
+  if (!agents_.up(agent)) return;
+  if (launch.is<RunTask>()) {
+    const RunTask& run = launch.as<RunTask>();
+    describe(update_.node.value.status, run.framework, agent, run.task->agent, run.task->name,
+             TaskState::Running);
+    return update_master(agent);
+  }
+  Framework& framework = framework_at(loop_.peer(session, master_));
+  for (const Ref<TaskInfo>& task : tasks_of_launch(launch)) {
+    describe(forward_.node.value.status, framework.id, agent, task->agent, task->name,
+             TaskState::Running);
+    update_framework(framework);
+  }
+}
+
+// Tasks end in random order, so nothing of them is in a cache. Each step needs what the one before
+// has loaded.
+void DirectSimulation::prefetch_ends() {
+  constexpr std::size_t kStride = 3;
+  const DirectAgents::Task* const last = agents_.ahead(4 * kStride);
+  if (last == nullptr) return;
+  __builtin_prefetch(last);
+  __builtin_prefetch(&agents_.group_of(*agents_.ahead(3 * kStride)));
+  const Allocator& allocator = *leader().allocator;
+  for (const int step : {0, 1}) {
+    const DirectAgents::Task& task = *agents_.ahead((2 - step) * kStride);
+    if (task.name.empty()) continue;
+    const DirectAgents::Group& group = agents_.group_of(task);
+    const Framework& framework = frameworks_[group.framework];
+    allocator.prefetch(framework.id, step);
+    framework.policy->prefetch(task.name, step + 1);
+    if (step == 1) {
+      __builtin_prefetch(&*group.like->resources);
+      continue;
+    }
+    allocator.prefetch(group.agent);
+    agents_.prefetch(group);
+    prefetch_lines(nodes_[framework.node.value].component, sizeof(Driver));
+  }
+}
+
+void DirectSimulation::take_end() {
+  prefetch_ends();
+  const std::optional<DirectTaskId> id = agents_.take_end();
+  if (id) end(*id, agents_.find(*id)->fails ? TaskState::Failed : TaskState::Finished);
+}
+
+void DirectSimulation::end(DirectTaskId id, TaskState state) {
+  DirectAgents::Task* const task = agents_.find(id);
+  if (task == nullptr || task->over) return;
+  agents_.end(*task, state, clock_.now());
+  const auto read = costs_.updates(master_, state, 1, clock_.now());
+  if (read) return steps_.add(*read, Step::Ended, id, state);
+  report_end(id, state);
+}
+
+void DirectSimulation::report_end(DirectTaskId id, TaskState state) {
+  const DirectAgents::Task* const task = agents_.find(id);
+  if (task == nullptr) return;
+  const DirectAgents::Group& group = agents_.group_of(*task);
+  Framework& framework = frameworks_[group.framework];
+  const NodeId agent = group.node;
+  StatusUpdate& status = task->recorded ? update_.node.value.status : forward_.node.value.status;
+  describe(status, framework.id, agent, group.agent, task->name, state);
+  if (task->recorded) {
+    agents_.remove(id);
+    return update_master(agent);
+  }
+  master::State& m = leader();
+  const Time now = clock_.local(master_, clock_.now());
+  m.allocator->release(framework.id, framework.role, group.agent, *group.like->resources, now);
+  agents_.remove(id);
+  master::arm_alarms(m, {Event{}, now, master_out_});
+  if (!master_out_.wants().empty()) {
+    loop_.carry_out(master_, master_out_.wants());
+    master_out_.clear();
+  }
+  update_framework(framework);
+}
+
+void DirectSimulation::describe(StatusUpdate& status, FrameworkId framework, NodeId node,
+                                AgentId agent, const Text& task, TaskState state) const {
+  status.framework = framework;
+  status.agent = agent;
+  status.task = task;
+  status.timestamp = clock_.local(node, clock_.now());
+  status.state = status.latest_state = state;
+  status.source = StatusSource::Executor;
+}
+
+void DirectSimulation::update_master(NodeId agent) {
+  const StatusUpdate& status = update_.node.value.status;
+  const master::State& m = leader();
+  const Slot slot = m.agents.find(status.agent);
+  if (slot == kNoSlot) return;
+  call(master_, {update_.body(), m.agents[slot].session, agent}, content_of(status));
+}
+
+void DirectSimulation::update_framework(Framework& framework) {
+  const UpdateForward& update = forward_.node.value;
+  loop_.count_sent(kind_of<UpdateForward>, 1);
+  costs_.send(master_, kind_of<UpdateForward>, 1, clock_.now());
+  if (framework.news > 0) {
+    return send_news(framework, framework.session, loop_.dispatcher().bodies().make(update), {});
+  }
+  call(framework.node, {forward_.body(), framework.session, master_}, content_of(update.status));
+}
+
+}  // namespace meseta
