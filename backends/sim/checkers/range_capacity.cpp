@@ -1,13 +1,24 @@
 #include "backends/sim/checkers/range_capacity.hpp"
 
-#include <iterator>
+#include <algorithm>
+#include <bit>
 
 #include "engine/base/check.hpp"
 
 namespace meseta {
 
 void RangeCapacity::add(const NodeCapacity& total) {
-  join(free_.emplace(agents_++, Amounts{total.cpus, total.mem, total.disk}).first);
+  const auto agent = static_cast<std::uint32_t>(free_.size());
+  free_.push_back({total.cpus, total.mem, total.disk});
+  if (agent % 64 == 0) firsts_.push_back(0);
+  firsts_.back() |= std::uint64_t{1} << (agent % 64);
+  join(agent);
+}
+
+std::size_t RangeCapacity::ranges() const {
+  std::size_t count = 0;
+  for (const std::uint64_t word : firsts_) count += static_cast<std::size_t>(std::popcount(word));
+  return count;
 }
 
 std::optional<std::uint32_t> RangeCapacity::take(const JobPieces::Piece& piece,
@@ -21,33 +32,51 @@ void RangeCapacity::give_back(const JobPieces::Piece& piece, const Resources& ta
 
 std::optional<std::uint32_t> RangeCapacity::change(const JobPieces::Piece& piece,
                                                    const Resources& task, std::int64_t sign) {
-  CHECK(piece.agents > 0 && piece.agent + piece.agents <= agents_);
+  const std::uint32_t end = piece.agent + piece.agents;
+  CHECK(piece.agents > 0 && end <= free_.size());
   const Amounts needs{task.cpus().milli, task.mem().milli, task.disk().milli};
-  const auto first = cut(piece.agent);
-  const auto after = cut(piece.agent + piece.agents);
+  cut(piece.agent);
+  cut(end);
   std::optional<std::uint32_t> full;
-  for (auto range = first; range != after; ++range) {
+  for (std::uint32_t first = piece.agent; first < end; first = next_range(first, end)) {
     for (std::size_t i = 0; i < needs.size(); ++i) {
-      range->second[i] += sign * piece.each * needs[i];
-      if (range->second[i] < 0 && !full) full = range->first;
+      free_[first][i] += sign * piece.each * needs[i];
+      if (free_[first][i] < 0 && !full) full = first;
     }
   }
-  join(after);
-  join(first);
+  join(end);
+  join(piece.agent);
   return full;
 }
 
-// Returns the range that begins with the agent.
-RangeCapacity::Ranges::iterator RangeCapacity::cut(std::uint32_t agent) {
-  if (agent == agents_) return free_.end();
-  const auto next = free_.upper_bound(agent);
-  return free_.try_emplace(next, agent, std::prev(next)->second);
+std::uint32_t RangeCapacity::first_of_range(std::uint32_t agent) const {
+  std::uint32_t word = agent / 64;
+  std::uint64_t bits = firsts_[word] & (UINT64_MAX >> (63 - agent % 64));
+  while (bits == 0) bits = firsts_[--word];
+  return word * 64 + 63 - static_cast<std::uint32_t>(std::countl_zero(bits));
 }
 
-// With the one before it, if they are alike.
-void RangeCapacity::join(Ranges::iterator range) {
-  if (range == free_.begin() || range == free_.end()) return;
-  if (std::prev(range)->second == range->second) free_.erase(range);
+// The first agent of the range after that of `agent`, or `end` if that is less.
+std::uint32_t RangeCapacity::next_range(std::uint32_t agent, std::uint32_t end) const {
+  std::uint32_t word = agent / 64;
+  std::uint64_t bits = firsts_[word] & (UINT64_MAX - 1) << (agent % 64);
+  while (bits == 0 && (word + 1) * 64 < end) bits = firsts_[++word];
+  return bits == 0 ? end
+                   : std::min(end, word * 64 + static_cast<std::uint32_t>(std::countr_zero(bits)));
+}
+
+// Makes the agent the first of a range.
+void RangeCapacity::cut(std::uint32_t agent) {
+  if (agent == free_.size()) return;
+  free_[agent] = free_[first_of_range(agent)];
+  firsts_[agent / 64] |= std::uint64_t{1} << (agent % 64);
+}
+
+// Joins the range that begins with the agent to the one before it, if they are alike.
+void RangeCapacity::join(std::uint32_t agent) {
+  if (agent == 0 || agent == free_.size() || free_[first_of_range(agent - 1)] != free_[agent])
+    return;
+  firsts_[agent / 64] &= ~(std::uint64_t{1} << (agent % 64));
 }
 
 }  // namespace meseta

@@ -6,9 +6,10 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
+#include <vector>
 
 #include "engine/resources/resources.hpp"
 #include "model/workload/job_pieces.hpp"
@@ -25,19 +26,20 @@ class RangeCapacity {
                                                   const Resources& task);
   void give_back(const JobPieces::Piece& piece, const Resources& task);
 
-  [[nodiscard]] std::size_t ranges() const { return free_.size(); }
+  [[nodiscard]] std::size_t ranges() const;
 
  private:
   using Amounts = std::array<std::int64_t, 3>;  // CPUs, memory and disk.
-  using Ranges = std::map<std::uint32_t, Amounts>;
 
   std::optional<std::uint32_t> change(const JobPieces::Piece& piece, const Resources& task,
                                       std::int64_t sign);
-  Ranges::iterator cut(std::uint32_t agent);
-  void join(Ranges::iterator range);
+  [[nodiscard]] std::uint32_t first_of_range(std::uint32_t agent) const;
+  [[nodiscard]] std::uint32_t next_range(std::uint32_t agent, std::uint32_t end) const;
+  void cut(std::uint32_t agent);
+  void join(std::uint32_t agent);
 
-  Ranges free_;  // Of each agent from this one to the next entry.
-  std::uint32_t agents_ = 0;
+  std::vector<Amounts> free_;  // By agent. That of the first of a range holds for all of it.
+  std::vector<std::uint64_t> firsts_;  // A bit for each agent that is the first of a range.
 };
 
 }  // namespace meseta

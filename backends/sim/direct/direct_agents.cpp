@@ -69,7 +69,6 @@ Time DirectAgents::launch(const Launch& launch, std::span<const Ref<TaskInfo>> t
                             .node = launch.agent,
                             .place = agent.place,
                             .framework = launch.framework});
-      CHECK(group >> kGroupBits == 0);
     }
     add_task(launch, group, *info, now);
   }
@@ -81,16 +80,16 @@ void DirectAgents::add_task(const Launch& launch, Slot group, const TaskInfo& in
   const std::optional<TaskScript> script = decode_task_script(info.payload);
   CHECK(script && script->outcome != Outcome::LaunchFail);  // No load of a scenario has another.
   const bool ends = script->outcome == Outcome::Finish || script->outcome == Outcome::Fail;
-  if (free_.empty()) {
-    CHECK(tasks_.size() < UINT32_MAX);
-    free_.push_back(tasks_.add());
+  if (free_ == kNoTask) {
+    CHECK(tasks_.size() < kNoTask);  // There are no more groups than tasks.
+    free_slot(tasks_.add());
   }
-  const std::uint32_t slot = free_.back();
-  free_.pop_back();
+  const std::uint32_t slot = free_;
   Task& task = tasks_[slot];
+  free_ = task.group;
   task = {.name = info.name,
           .generation = task.generation,
-          .group = group & ((1U << kGroupBits) - 1),
+          .group = group & kNoTask,
           .recorded = launch.recorded,
           .awaited = ends,
           .fails = script->outcome == Outcome::Fail,
@@ -122,7 +121,7 @@ std::optional<DirectTaskId> DirectAgents::take_end() {
   Task& task = tasks_[slot];
   task.awaited = false;
   if (!task.name.empty()) return DirectTaskId{slot, task.generation};
-  free_.push_back(slot);
+  free_slot(slot);
   return std::nullopt;
 }
 
@@ -154,7 +153,7 @@ void DirectAgents::remove(DirectTaskId id) {
   if (--group.tasks == 0) groups_.release(task.group);
   ++task.generation;
   task.name = {};
-  if (!task.awaited) free_.push_back(id.slot);
+  if (!task.awaited) free_slot(id.slot);
 }
 
 Roster& DirectAgents::roster_of(NodeId agent) {

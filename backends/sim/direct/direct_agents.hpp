@@ -12,6 +12,7 @@
 #include <functional>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "backends/sim/checkers/checkers.hpp"
@@ -110,6 +111,8 @@ class DirectAgents {
   }
 
  private:
+  static constexpr std::uint32_t kNoTask = (1U << kGroupBits) - 1;
+
   struct Agent {
     Place place;
     bool up = false;
@@ -125,6 +128,7 @@ class DirectAgents {
   void add_task(const Launch& launch, Slot group, const TaskInfo& info, Time now);
   [[nodiscard]] LaunchWatch::Run run_of(const Task& task);
   void stop(const LaunchWatch::Run& run, Time now);
+  void free_slot(std::uint32_t slot) { tasks_[slot].group = std::exchange(free_, slot) & kNoTask; }
   [[nodiscard]] Roster& roster_of(NodeId agent);
   [[nodiscard]] auto lives() const {
     return
@@ -138,7 +142,7 @@ class DirectAgents {
   Latency start_;
   Latency kill_latency_;
   Pages<Task> tasks_;
-  std::vector<std::uint32_t> free_;
+  std::uint32_t free_ = kNoTask;  // The first free slot. The `group` of each names the next.
   Slots<Group> groups_;
   TaskEnds ends_;
   std::vector<Agent> agents_;  // By node.

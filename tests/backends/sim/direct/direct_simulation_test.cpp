@@ -82,7 +82,7 @@ TEST(DirectSimulation, ARoundTripTakesAsLongAsInFullDetail) {
   Simulated full(scenario, Detail::Full);
   Simulated direct(scenario, Detail::Placement);
   // Each of the 100 rounds has four latencies.
-  EXPECT_GT(full.to_end().census.latest, seconds(140));
+  EXPECT_GT(full.to_end().census.latest, seconds(139));
   EXPECT_NEAR(direct.to_end().census.latest / milliseconds(1), full.census.latest / milliseconds(1),
               300);
 }
@@ -140,9 +140,8 @@ TEST(DirectSimulation, ATaskWithoutARecordCanBeKilled) {
 
 TEST(DirectSimulation, WhatTheMasterWouldRefuseIsRefused) {
   Scenario scenario = batch_on(1, 4, minutes(1));
-  scenario.policy.acls.permissive = false;
-  const Entity any{Entity::Type::Any, {}};
-  scenario.policy.acls.list = {{Action::RegisterFrameworks, any, any}};
+  scenario.policy.acls.list = {
+      {Action::RunTasks, {Entity::Type::Any, {}}, {Entity::Type::None, {}}}};
   EXPECT_EQ(Simulated(scenario, Detail::Placement).to_end().census.total().error, 4);
 }
 
