@@ -1,87 +1,190 @@
 #include "model/workload/agent_blocks.hpp"
 
-#include <algorithm>
+#include <bit>
 
 #include "engine/base/check.hpp"
 
 namespace meseta {
 
-// The first block that begins with the agent or after it.
-std::uint32_t AgentBlocks::index_from(std::uint32_t agent) const {
-  const auto before = [agent](const JobQueue::Agent& block) { return block.first < agent; };
-  return static_cast<std::uint32_t>(std::partition_point(blocks_.begin(), blocks_.end(), before) -
-                                    blocks_.begin());
+std::uint32_t AgentBlocks::first_of(std::uint32_t agent) const {
+  std::uint32_t word = agent / 64;
+  std::uint64_t bits = firsts_[word] & (UINT64_MAX >> (63 - agent % 64));
+  while (bits == 0) bits = firsts_[--word];
+  return word * 64 + 63 - static_cast<std::uint32_t>(std::countl_zero(bits));
+}
+
+void AgentBlocks::mark_first(std::uint32_t agent, bool first) {
+  const std::uint64_t bit = std::uint64_t{1} << (agent % 64);
+  firsts_[agent / 64] = first ? firsts_[agent / 64] | bit : firsts_[agent / 64] & ~bit;
+  first&& blocks_[agent].free.cpus > 0 ? open_.set(agent) : open_.clear(agent);
 }
 
 void AgentBlocks::add(std::uint32_t agent, const NodeCapacity& room, const Text& model) {
-  CHECK(agent < edges_.size());
-  if (agent + 1 == edges_.size()) {
+  CHECK(agent <= blocks_.size());
+  if (agent == blocks_.size()) {
     blocks_.push_back({.model = model, .first = agent});
+    firsts_.resize(agent / 64 + 1);
     edges_.push_back(0);
+    mark_first(agent, true);
   }
   release(agent, 1, room);
 }
 
-void AgentBlocks::release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& room) {
-  cut(first);
-  cut(first + agents);
-  for (auto [block, end] = under({.agent = first, .agents = agents}); block < end; ++block) {
-    blocks_[block].free.add(room);
-  }
+void AgentBlocks::cut(const JobQueue::Share& share) {
+  cut_at(share.agent);
+  cut_at(share.agent + share.agents);
 }
 
-void AgentBlocks::clear(std::uint32_t agent) {
-  cut(agent);
-  cut(agent + 1);
-  blocks_[index_from(agent)].free = {};
-}
-
-std::optional<std::uint32_t> AgentBlocks::cut(std::uint32_t agent) {
-  const std::uint32_t index = index_from(agent);
-  if (index == 0) return std::nullopt;
-  JobQueue::Agent& before = blocks_[index - 1];
-  const std::uint32_t kept = agent - before.first;
-  if (kept == before.count) return std::nullopt;
-  JobQueue::Agent rest = before;
+void AgentBlocks::cut_at(std::uint32_t agent) {
+  if (agent == blocks_.size()) return;
+  Block& before = blocks_[first_of(agent)];
+  if (before.first == agent) return;
+  Block& rest = blocks_[agent] = before;
+  before.count = agent - before.first;
   rest.first = agent;
-  rest.count -= kept;
-  before.count = kept;
-  blocks_.insert(blocks_.begin() + index, std::move(rest));
-  return index;
+  rest.count -= before.count;
+  mark_first(agent, true);
+  joinable_.set(agent);
 }
 
+// Without an edge between them, two blocks are under the same shares, and so expect the same.
 void AgentBlocks::join() {
-  if (blocks_.empty()) return;
-  std::size_t last = 0;
-  for (std::size_t i = 1; i < blocks_.size(); ++i) {
-    JobQueue::Agent& next = blocks_[i];
-    JobQueue::Agent& block = blocks_[last];
-    if (edges_[next.first] == 0 && next.free == block.free && next.model == block.model) {
-      block.count += next.count;
-    } else if (++last != i) {
-      blocks_[last] = std::move(next);
-    }
-  }
-  blocks_.resize(last + 1);
+  joinable_.for_each([this](std::uint32_t agent) {
+    if (agent == 0 || agent == blocks_.size() || edges_[agent] > 0) return;
+    Block& before = blocks_[first_of(agent - 1)];
+    const Block& block = blocks_[agent];
+    if (before.free != block.free || before.model != block.model) return;
+    before.count += block.count;
+    mark_first(agent, false);
+  });
+  joinable_.clear();
 }
 
-std::pair<std::uint32_t, std::uint32_t> AgentBlocks::under(const JobQueue::Share& share) const {
-  return {index_from(share.agent), index_from(share.agent + share.agents)};
+template <class Edit>
+void AgentBlocks::edit_free(std::uint32_t first, std::uint32_t agents, Edit edit) {
+  // To follow more changes than there are agents would cost more than to count again.
+  if (changes_.size() > 2 * blocks_.size()) {
+    forgotten_ += changes_.size();
+    changes_.clear();
+  }
+  for (std::uint32_t agent = first; agent < first + agents; agent += blocks_[agent].count) {
+    Block& block = blocks_[agent];
+    changes_.push_back({block.free, agent, -std::int64_t{block.count}});
+    edit(block.free);
+    changes_.push_back({block.free, agent, block.count});
+    block.free.cpus > 0 ? open_.set(agent) : open_.clear(agent);
+    joinable_.set(agent);
+    update_later(block);
+  }
+  joinable_.set(first + agents);
 }
 
 void AgentBlocks::take(const JobQueue::Share& share) {
   ++edges_[share.agent];
   ++edges_[share.agent + share.agents];
-  for (auto [block, end] = under(share); block < end; ++block) {
-    NodeCapacity& free = blocks_[block].free;
+  edit_free(share.agent, share.agents, [&](NodeCapacity& free) {
     free.subtract(share.room);
     CHECK(free.cpus >= 0 && free.mem >= 0 && free.disk >= 0);
-  }
+  });
 }
 
 void AgentBlocks::drop(const JobQueue::Share& share) {
-  --edges_[share.agent];
-  --edges_[share.agent + share.agents];
+  for (const std::uint32_t edge : {share.agent, share.agent + share.agents}) {
+    if (--edges_[edge] == 0) joinable_.set(edge);
+  }
+}
+
+void AgentBlocks::release(std::uint32_t first, std::uint32_t agents, const NodeCapacity& room) {
+  cut_at(first);
+  cut_at(first + agents);
+  edit_free(first, agents, [&](NodeCapacity& free) { free.add(room); });
+}
+
+void AgentBlocks::clear(std::uint32_t agent) {
+  cut_at(agent);
+  cut_at(agent + 1);
+  edit_free(agent, 1, [](NodeCapacity& free) { free = {}; });
+}
+
+void AgentBlocks::count(const Need& need, JobQueue::Count& count) const {
+  const std::uint64_t changes = forgotten_ + changes_.size();
+  if (count.changes < forgotten_ || changes - count.changes > open_.count()) {
+    count.copies = 0;
+    visit_open(need, [&](const Block& block) {
+      count.copies += std::uint64_t{block.count} * block.copies(need);
+      return true;
+    });
+  } else {
+    for (const Change& change : std::span(changes_).subspan(count.changes - forgotten_)) {
+      if (!need.accepts(blocks_[change.agent].model)) continue;
+      count.copies +=
+          static_cast<std::uint64_t>(change.agents) * change.free.copies(need, UINT32_MAX);
+    }
+  }
+  count.changes = changes;
+}
+
+std::uint32_t AgentBlocks::copies_later(const Block& block, const NodeCapacity& free) const {
+  if (watched_ == nullptr || !watched_->accepts(block.model)) return 0;
+  NodeCapacity room = free;
+  room.add(block.expected);
+  return room.copies(*watched_, UINT32_MAX);
+}
+
+void AgentBlocks::update_later(Block& block) {
+  later_ -= std::uint64_t{block.count} * block.later;
+  block.later = copies_later(block, block.free);
+  later_ += std::uint64_t{block.count} * block.later;
+}
+
+void AgentBlocks::expect(std::span<const JobQueue::Share> shares) {
+  for (const JobQueue::Share& share : shares) {
+    const std::uint32_t end = share.agent + share.agents;
+    for (std::uint32_t agent = share.agent; agent < end; agent += blocks_[agent].count) {
+      blocks_[agent].expected.add(share.room);
+      update_later(blocks_[agent]);
+    }
+  }
+}
+
+void AgentBlocks::unexpect(std::span<const JobQueue::Share> shares) {
+  for (const JobQueue::Share& share : shares) {
+    const std::uint32_t end = share.agent + share.agents;
+    for (std::uint32_t agent = share.agent; agent < end; agent += blocks_[agent].count) {
+      blocks_[agent].expected.subtract(share.room);
+      update_later(blocks_[agent]);
+    }
+  }
+}
+
+void AgentBlocks::expect_nothing() {
+  for (std::uint32_t agent = 0; agent < blocks_.size(); agent += blocks_[agent].count) {
+    blocks_[agent].expected = {};
+    update_later(blocks_[agent]);
+  }
+}
+
+void AgentBlocks::watch(const Need& need) {
+  if (watched_ == &need) return;
+  watched_ = &need;
+  for (std::uint32_t agent = 0; agent < blocks_.size(); agent += blocks_[agent].count) {
+    update_later(blocks_[agent]);
+  }
+}
+
+std::uint64_t AgentBlocks::later_without(std::span<const JobQueue::Share> shares) const {
+  std::uint64_t left = later_;
+  for (const JobQueue::Share& share : shares) {
+    const std::uint32_t end = share.agent + share.agents;
+    for (std::uint32_t agent = share.agent; agent < end; agent += blocks_[agent].count) {
+      const Block& block = blocks_[agent];
+      NodeCapacity free = block.free;
+      free.subtract(share.room);
+      left -= std::uint64_t{block.count} * block.later;
+      left += std::uint64_t{block.count} * copies_later(block, free);
+    }
+  }
+  return left;
 }
 
 }  // namespace meseta

@@ -76,11 +76,9 @@ void JobRunner::ImitatedTurns::skip_idle_turns() {
 }
 
 bool JobRunner::ImitatedTurns::has_free_room() const {
-  const Need& need = runner_.queue_.need(0);
-  const auto has_room = [&](const JobQueue::Agent& block) {
-    return block.free.copies(need, 1) > 0;
-  };
-  return std::ranges::any_of(offers_.blocks()->all(), has_room);
+  JobQueue::Count count;
+  offers_.blocks()->count(runner_.queue_.need(0), count);
+  return count.copies > 0;
 }
 
 }  // namespace meseta

@@ -1,6 +1,7 @@
 #include "model/workload/job_queue.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 
 #include "engine/base/check.hpp"
@@ -19,6 +20,12 @@ bool continues(const JobQueue::Share& before, const JobQueue::Share& next) {
   return before.agent + before.agents == next.agent && before.tasks == next.tasks;
 }
 
+// Agents are filled in this order if the fullest come first.
+using Fullness = std::tuple<std::int64_t, std::int64_t, std::uint32_t>;
+Fullness fullness(const NodeCapacity& free, std::uint32_t agent) {
+  return {free.cards.total().milli, free.cpus, agent};
+}
+
 std::vector<std::uint32_t> open_agents(std::span<const JobQueue::Agent> agents,
                                        bool fullest_first) {
   std::vector<std::uint32_t> open;
@@ -27,9 +34,7 @@ std::vector<std::uint32_t> open_agents(std::span<const JobQueue::Agent> agents,
     if (free.cpus > 0 || free.mem > 0 || free.disk > 0 || !free.cards.empty()) open.push_back(i);
   }
   if (!fullest_first) return open;
-  const auto key = [&](std::uint32_t i) {
-    return std::tuple(agents[i].free.cards.total().milli, agents[i].free.cpus, i);
-  };
+  const auto key = [&](std::uint32_t i) { return fullness(agents[i].free, i); };
   std::sort(open.begin(), open.end(), [&](auto a, auto b) { return key(a) < key(b); });
   return open;
 }
@@ -37,7 +42,10 @@ std::vector<std::uint32_t> open_agents(std::span<const JobQueue::Agent> agents,
 }  // namespace
 
 JobQueue::JobQueue(Options options, std::vector<Need> needs)
-    : options_(options), needs_(std::move(needs)), known_(needs_.size()) {}
+    : options_(options),
+      needs_(std::move(needs)),
+      known_(needs_.size()),
+      counts_(options.blocks != nullptr ? needs_.size() : 0) {}
 
 void JobQueue::add(const Job& job) {
   waiting_.insert(std::upper_bound(waiting_.begin(), waiting_.end(), job, queued_before), job);
@@ -52,12 +60,15 @@ void JobQueue::remove(const Job& job) {
 void JobQueue::stopping(std::uint32_t job, Time now) {
   Time& end = ends_.at(job);
   auto entry = running_.extract({end, job});
+  if (entry.key() < horizon_) options_.blocks->unexpect(entry.mapped());
   entry.key().first = end = now;
+  if (entry.key() < horizon_) options_.blocks->expect(entry.mapped());
   running_.insert(std::move(entry));
 }
 
 void JobQueue::ended(std::uint32_t job) {
   const auto entry = running_.extract({ends_.at(job), job});
+  if (entry.key() < horizon_) options_.blocks->unexpect(entry.mapped());
   if (options_.blocks != nullptr) {
     for (const Share& share : entry.mapped()) options_.blocks->drop(share);
   }
@@ -76,9 +87,12 @@ std::optional<JobQueue::Start> JobQueue::start_only(Job job, std::span<Agent> ag
 std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, bool passing) {
   std::vector<Start> starts;
   if (waiting_.empty()) return starts;
-  if (options_.blocks != nullptr) options_.blocks->join();
-  agents_ = options_.blocks != nullptr ? options_.blocks->all() : agents;
-  open_ = open_agents(agents_, options_.fullest_first);
+  if (options_.blocks != nullptr) {
+    options_.blocks->join();
+  } else {
+    agents_ = agents;
+    open_ = open_agents(agents_, options_.fullest_first);
+  }
   ++version_;
   std::optional<Reservation> reservation;
   std::size_t kept = 0;   // The jobs that go on waiting move to the front.
@@ -95,12 +109,13 @@ std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, 
     const Time end = job.estimate ? now + *job.estimate : kTimeMax;
     const bool outlasts = reservation && end > reservation->at + options_.slack;
     if (outlasts && job.tasks >= known(job.need).delaying) continue;
-    std::vector<Share> shares = options_.rules != nullptr ? place_by_rules(job) : place(job);
+    std::vector<Share> shares = options_.blocks != nullptr  ? place_in_blocks(job)
+                                : options_.rules != nullptr ? place_by_rules(job)
+                                                            : place(job);
     if (shares.empty()) {
       known(job.need).copies = job.tasks - 1;
       continue;
     }
-    if (options_.blocks != nullptr) cut_blocks(shares);
     if (outlasts && !leaves_room(shares, *reservation)) {
       known(job.need).delaying = job.tasks;
       unbook(job.need, shares);
@@ -121,6 +136,10 @@ JobQueue::Known& JobQueue::known(std::uint32_t need) {
   Known& its = known_[need];
   if (its.version == version_) return its;
   its = {.version = version_};
+  if (options_.blocks != nullptr) {
+    options_.blocks->count(needs_[need], counts_[need]);
+    its.copies = counts_[need].copies;
+  }
   for (const std::uint32_t agent : open_) {
     its.copies += copies(needs_[need], agent, agents_[agent].free);
   }
@@ -132,26 +151,7 @@ std::uint64_t JobQueue::copies(const Need& need, std::uint32_t agent,
   if (!need.accepts(agents_[agent].model)) return 0;
   const RuleBook* const rules = options_.rules;
   const Agent& on = agents_[agent];
-  return std::uint64_t{on.count} *
-         in.copies(need, rules == nullptr ? UINT32_MAX : rules->most(need.kind, on.site));
-}
-
-std::pair<std::uint32_t, std::uint32_t> JobQueue::under(const Share& share) const {
-  if (options_.blocks == nullptr) return {share.agent, share.agent + 1};
-  return options_.blocks->under(share);
-}
-
-void JobQueue::cut_blocks(const std::vector<Share>& shares) {
-  future_.resize(agents_.size());
-  for (const Share& share : shares) {
-    for (const std::uint32_t agent : {share.agent, share.agent + share.agents}) {
-      const std::optional<std::uint32_t> added = options_.blocks->cut(agent);
-      if (added) future_.insert(future_.begin() + *added, NodeCapacity(future_[*added - 1]));
-    }
-  }
-  if (future_.size() == agents_.size()) return;
-  agents_ = options_.blocks->all();
-  open_ = open_agents(agents_, options_.fullest_first);
+  return in.copies(need, rules == nullptr ? UINT32_MAX : rules->most(need.kind, on.site));
 }
 
 std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent,
@@ -206,6 +206,7 @@ void JobQueue::unbook(std::uint32_t need, const std::vector<Share>& shares) cons
 
 std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now) {
   if (known(job.need).reach < job.tasks || ruled_out_.contains(job.id)) return std::nullopt;
+  if (options_.blocks != nullptr) return reserve_in_blocks(job, now);
   const Need& need = needs_[job.need];
   Reservation made{.job = job, .at = now};
   future_.resize(agents_.size());
@@ -221,13 +222,11 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
     if (end == kTimeMax || (fits && end > made.at + options_.slack)) break;
     if (!fits) made.at = std::max(made.at, end);
     for (const Share& share : shares) {
-      for (auto [agent, after] = under(share); agent < after; ++agent) {
-        NodeCapacity& room = future_[agent];
-        made.copies -= future_copies(need, agent, room);
-        room.add(share.room);
-        if (!blockers_.empty() && blockers_[agent] > 0) --blockers_[agent];
-        made.copies += future_copies(need, agent, room);
-      }
+      NodeCapacity& room = future_[share.agent];
+      made.copies -= future_copies(need, share.agent, room);
+      room.add(share.room);
+      if (!blockers_.empty() && blockers_[share.agent] > 0) --blockers_[share.agent];
+      made.copies += future_copies(need, share.agent, room);
     }
   }
   // If rules forbid the job although none runs, waiting does not help it.
@@ -240,6 +239,72 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
   return std::nullopt;
 }
 
+std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job, Time now) {
+  AgentBlocks& blocks = *options_.blocks;
+  const Need& need = needs_[job.need];
+  const auto fits = [&] { return blocks.later() >= job.tasks; };
+  blocks.watch(need);
+  // Cards are chosen greedily, so more room can hold fewer tasks that each take several. The first
+  // time at which these fit can be found only from the start.
+  if (need.cards > 1) {
+    blocks.expect_nothing();
+    horizon_ = kBeforeAll;
+  }
+  auto next = running_.lower_bound(horizon_);
+  while (fits() && next != running_.begin() && std::prev(next)->first.first > now) {
+    blocks.unexpect((--next)->second);
+  }
+  Reservation made{.job = job, .at = now};
+  for (; next != running_.end(); ++next) {
+    const Time end = next->first.first;
+    if (end == kTimeMax || (fits() && end > made.at + options_.slack)) break;
+    if (!fits()) made.at = std::max(made.at, end);
+    blocks.expect(next->second);
+  }
+  horizon_ = fits() ? Ending{made.at + options_.slack, UINT32_MAX} : Ending{kTimeMax, 0};
+  if (fits()) return made;
+  known(job.need).reach = blocks.later();
+  return std::nullopt;
+}
+
+std::vector<JobQueue::Share> JobQueue::place_in_blocks(const Job& job) {
+  using Block = AgentBlocks::Block;
+  const Need& need = needs_[job.need];
+  std::vector<Share> shares;
+  std::uint32_t left = job.tasks;
+  const auto fill = [&](const Block& on) {
+    const std::uint32_t most = on.copies(need, left);
+    // The last agent of the job can get fewer tasks than its neighbours.
+    for (std::uint32_t used = 0; most > 0 && left > 0 && used < on.count;) {
+      Share share{.agent = on.first + used, .tasks = std::min(most, left)};
+      share.agents = std::min(on.count - used, left / share.tasks);
+      used += share.agents;
+      left -= share.agents * share.tasks;
+      if (need.cards == 0 && !shares.empty() && continues(shares.back(), share)) {
+        shares.back().agents += share.agents;
+        continue;
+      }
+      share.room = NodeCapacity(on.free).take(need, share.tasks, share.cards);
+      shares.push_back(std::move(share));
+    }
+    return left > 0;
+  };
+  if (options_.fullest_first) {
+    std::vector<std::pair<Fullness, const Block*>> open;
+    options_.blocks->visit_open(need, [&](const Block& on) {
+      if (on.copies(need, 1) > 0) open.emplace_back(fullness(on.free, on.first), &on);
+      return true;
+    });
+    std::ranges::sort(open, {}, &std::pair<Fullness, const Block*>::first);
+    for (auto on = open.begin(); on != open.end() && left > 0; ++on) fill(*on->second);
+  } else {
+    options_.blocks->visit_open(need, fill);
+  }
+  CHECK(left == 0);
+  for (const Share& share : shares) options_.blocks->cut(share);
+  return shares;
+}
+
 std::vector<JobQueue::Share> JobQueue::place(const Job& job) const {
   const Need& need = needs_[job.need];
   std::vector<Share> shares;
@@ -248,45 +313,32 @@ std::vector<JobQueue::Share> JobQueue::place(const Job& job) const {
     CHECK(agent != open_.end());
     const Agent& on = agents_[*agent];
     const std::uint32_t most = need.accepts(on.model) ? on.free.copies(need, left) : 0;
-    const bool joins = options_.blocks != nullptr && need.cards == 0;
-    const std::uint32_t first = options_.blocks != nullptr ? on.first : *agent;
-    // The last agent of the job can get fewer tasks than its neighbours.
-    for (std::uint32_t used = 0; most > 0 && left > 0 && used < on.count;) {
-      Share share{.agent = first + used, .tasks = std::min(most, left)};
-      share.agents = std::min(on.count - used, left / share.tasks);
-      used += share.agents;
-      left -= share.agents * share.tasks;
-      if (joins && !shares.empty() && continues(shares.back(), share)) {
-        shares.back().agents += share.agents;
-        continue;
-      }
-      share.room = NodeCapacity(on.free).take(need, share.tasks, share.cards);
-      shares.push_back(std::move(share));
-    }
+    if (most == 0) continue;
+    Share& share = shares.emplace_back(Share{.agent = *agent, .tasks = most});
+    share.room = NodeCapacity(on.free).take(need, most, share.cards);
+    left -= most;
   }
   return shares;
 }
 
 // If it does, the shares are no longer free at the time of the reservation.
 bool JobQueue::leaves_room(const std::vector<Share>& shares, Reservation& reservation) {
+  if (options_.blocks != nullptr)
+    return options_.blocks->later_without(shares) >= reservation.job.tasks;
   const Need& need = needs_[reservation.job.need];
   const auto blocks = [&](const Share& share) {
     return !blockers_.empty() && !options_.rules->allows(need.kind, agents_[share.agent].site);
   };
   std::uint64_t left = reservation.copies;
   for (const Share& share : shares) {
-    for (auto [agent, after] = under(share); agent < after; ++agent) {
-      NodeCapacity room = future_[agent];
-      left -= future_copies(need, agent, room);
-      room.subtract(share.room);
-      if (!blocks(share)) left += future_copies(need, agent, room);
-    }
+    NodeCapacity room = future_[share.agent];
+    left -= future_copies(need, share.agent, room);
+    room.subtract(share.room);
+    if (!blocks(share)) left += future_copies(need, share.agent, room);
   }
   if (left < reservation.job.tasks) return false;
   for (const Share& share : shares) {
-    for (auto [agent, after] = under(share); agent < after; ++agent) {
-      future_[agent].subtract(share.room);
-    }
+    future_[share.agent].subtract(share.room);
     if (blocks(share)) ++blockers_[share.agent];
   }
   reservation.copies = left;
@@ -301,6 +353,7 @@ void JobQueue::run(const Job& job, const std::vector<Share>& shares, Time end) {
       agents_[share.agent].free.subtract(share.room);
     }
   }
+  if (Ending{end, job.id} < horizon_) options_.blocks->expect(shares);
   running_[{end, job.id}] = shares;
   ends_[job.id] = end;
   if (options_.fullest_first) open_ = open_agents(agents_, true);

@@ -16,6 +16,9 @@
 //    reservation, and the job after it counts as the first.
 // 4. If other tasks keep a job from an agent by a rule, its reservation counts on that agent only
 //    when all jobs there have ended. If rules forbid it while no job runs, it stays out of reach.
+//
+// On single agents each call looks at all of them. With AgentBlocks it decides the same, but looks
+// only at what has changed: it moves the time of the last reservation until it is right again.
 #pragma once
 
 #include <cstdint>
@@ -50,7 +53,7 @@ class JobQueue {
     NodeCapacity spare;       // Not in use, but it can be had only when a task on the agent ends.
     Text model;               // Of its GPU cards.
     std::uint32_t site = 0;   // In the RuleBook.
-    std::uint32_t first = 0;  // In AgentBlocks it stands for `count` agents from this one on.
+    std::uint32_t first = 0;  // Not used, like `count`.
     std::uint32_t count = 1;
   };
   struct Job {
@@ -73,6 +76,11 @@ class JobQueue {
     std::uint32_t job = 0;
     std::vector<Share> shares;
   };
+  // The tasks of one need that fitted in AgentBlocks after so many of its changes.
+  struct Count {
+    std::uint64_t copies = 0;
+    std::uint64_t changes = 0;
+  };
 
   JobQueue(Options options, std::vector<Need> needs);
 
@@ -92,10 +100,12 @@ class JobQueue {
   [[nodiscard]] const Need& need(std::uint32_t index) const { return needs_[index]; }
 
  private:
+  using Ending = std::pair<Time, std::uint32_t>;  // The estimated end of a job, and the job.
+  static constexpr Ending kBeforeAll{Time{INT64_MIN}, 0};
   struct Reservation {
     Job job;
     Time at;
-    std::uint64_t copies = 0;  // Tasks of the job that fit at that time.
+    std::uint64_t copies = 0;  // Tasks of the job that fit at that time, on single agents.
   };
   // What is known of a need until the next job starts.
   struct Known {
@@ -110,9 +120,6 @@ class JobQueue {
                                      const NodeCapacity& in) const;
   [[nodiscard]] std::optional<Reservation> reserve(const Job& job, Time now);
   [[nodiscard]] std::vector<Share> place(const Job& job) const;
-  void cut_blocks(const std::vector<Share>& shares);
-  // The indices in `agents_` from the first of the share to that after its last.
-  [[nodiscard]] std::pair<std::uint32_t, std::uint32_t> under(const Share& share) const;
   // Adds them to the RuleBook. Empty if the rules leave too little room.
   [[nodiscard]] std::vector<Share> place_by_rules(const Job& job) const;
   void unbook(std::uint32_t need, const std::vector<Share>& shares) const;
@@ -122,16 +129,22 @@ class JobQueue {
   [[nodiscard]] bool leaves_room(const std::vector<Share>& shares, Reservation& reservation);
   void run(const Job& job, const std::vector<Share>& shares, Time end);
 
+  [[nodiscard]] std::optional<Reservation> reserve_in_blocks(const Job& job, Time now);
+  [[nodiscard]] std::vector<Share> place_in_blocks(const Job& job);
+
   Options options_;
   std::vector<Need> needs_;
-  std::vector<Known> known_;  // By need.
+  std::vector<Known> known_;   // By need.
+  std::vector<Count> counts_;  // By need, with AgentBlocks.
   std::uint64_t version_ = 0;
   std::vector<Job> waiting_;
-  std::map<std::pair<Time, std::uint32_t>, std::vector<Share>> running_;  // By estimated end.
-  std::map<std::uint32_t, Time> ends_;                                    // By job.
-  std::set<std::uint32_t> ruled_out_;                                     // Jobs, see rule 4.
+  std::map<Ending, std::vector<Share>> running_;
+  std::map<std::uint32_t, Time> ends_;  // By job.
+  std::set<std::uint32_t> ruled_out_;   // Jobs, see rule 4.
+  // AgentBlocks expects the room of the running jobs before this.
+  Ending horizon_ = kBeforeAll;
 
-  // Valid during start().
+  // Valid during start(), without AgentBlocks.
   std::span<Agent> agents_;
   std::vector<std::uint32_t> open_;      // The agents with something free, in the order of filling.
   std::vector<NodeCapacity> future_;     // By agent: what is free at the time of the reservation.

@@ -34,20 +34,31 @@ std::uint64_t JobRunner::OwnOffers::look_at_room(const JobQueue::Job& job,
                                                  std::vector<Seen>& seen) {
   const Need& need = need_of(job);
   std::uint64_t copies = 0;
-  for (const JobQueue::Agent& block : blocks_.all()) {
-    if (!need.accepts(block.model)) continue;
+  std::vector<std::uint32_t> open(agents_of_class_.size());  // By class.
+  const auto see = [&](const Seen& some) {
+    seen.push_back(some);
+    open[some.agent_class] += some.agents;
+  };
+  blocks_.visit_open(need, [&](const AgentBlocks::Block& block) {
+    if (!need.accepts(block.model)) return true;
     copies += std::uint64_t{block.count} * block.free.copies(need, job.tasks);
     const Obstacle lack = block.free.lack(need);
     if (block.count == 1) {
-      if (held().has(block.first)) seen.push_back({held().agent_class(block.first), lack});
-      continue;
+      if (held().has(block.first)) see({held().agent_class(block.first), lack});
+      return true;
     }
     for (std::uint32_t of = 0; of < agents_of_class_.size(); ++of) {
       const std::vector<std::uint32_t>& agents = agents_of_class_[of];
       const auto from = std::lower_bound(agents.begin(), agents.end(), block.first);
       const auto to = std::lower_bound(from, agents.end(), block.first + block.count);
-      seen.push_back({of, lack, static_cast<std::uint32_t>(to - from)});
+      see({of, lack, static_cast<std::uint32_t>(to - from)});
     }
+    return true;
+  });
+  for (std::uint32_t of = 0; of < agents_of_class_.size(); ++of) {
+    const auto all = static_cast<std::uint32_t>(agents_of_class_[of].size());
+    if (all <= open[of] || !need.accepts(runner_.classes().model(of))) continue;
+    seen.push_back({of, Obstacle::NoCpus, all - open[of]});
   }
   return copies;
 }
