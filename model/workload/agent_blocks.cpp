@@ -124,16 +124,22 @@ void AgentBlocks::count(const Need& need, JobQueue::Count& count) const {
   count.changes = changes;
 }
 
-std::uint32_t AgentBlocks::copies_later(const Block& block, const NodeCapacity& free) const {
+std::uint32_t AgentBlocks::copies_later(const Block& block, const NodeCapacity& less) const {
   if (watched_ == nullptr || !watched_->accepts(block.model)) return 0;
-  NodeCapacity room = free;
-  room.add(block.expected);
+  NodeCapacity room{.cpus = block.free.cpus + block.expected.cpus - less.cpus,
+                    .mem = block.free.mem + block.expected.mem - less.mem,
+                    .disk = block.free.disk + block.expected.disk - less.disk};
+  if (watched_->cards > 0) {
+    room.cards = block.free.cards;
+    room.cards.add(block.expected.cards);
+    room.cards.subtract(less.cards);
+  }
   return room.copies(*watched_, UINT32_MAX);
 }
 
 void AgentBlocks::update_later(Block& block) {
   later_ -= std::uint64_t{block.count} * block.later;
-  block.later = copies_later(block, block.free);
+  block.later = copies_later(block, {});
   later_ += std::uint64_t{block.count} * block.later;
 }
 
@@ -157,13 +163,6 @@ void AgentBlocks::unexpect(std::span<const JobQueue::Share> shares) {
   }
 }
 
-void AgentBlocks::expect_nothing() {
-  for (std::uint32_t agent = 0; agent < blocks_.size(); agent += blocks_[agent].count) {
-    blocks_[agent].expected = {};
-    update_later(blocks_[agent]);
-  }
-}
-
 void AgentBlocks::watch(const Need& need) {
   if (watched_ == &need) return;
   watched_ = &need;
@@ -178,10 +177,8 @@ std::uint64_t AgentBlocks::later_without(std::span<const JobQueue::Share> shares
     const std::uint32_t end = share.agent + share.agents;
     for (std::uint32_t agent = share.agent; agent < end; agent += blocks_[agent].count) {
       const Block& block = blocks_[agent];
-      NodeCapacity free = block.free;
-      free.subtract(share.room);
       left -= std::uint64_t{block.count} * block.later;
-      left += std::uint64_t{block.count} * copies_later(block, free);
+      left += std::uint64_t{block.count} * copies_later(block, share.room);
     }
   }
   return left;

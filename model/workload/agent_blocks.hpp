@@ -72,12 +72,11 @@ class AgentBlocks {
   // The room of the shares is free at the later moment; it is not.
   void expect(std::span<const JobQueue::Share> shares);
   void unexpect(std::span<const JobQueue::Share> shares);
-  void expect_nothing();
   // The need must outlive this. Another than before costs a look at all blocks.
   void watch(const Need& need);
   // The tasks of the watched need that fit at the later moment.
   [[nodiscard]] std::uint64_t later() const { return later_; }
-  // The same if these shares, which must be cut, are taken and not expected.
+  // The same without the room of these shares, which must be cut.
   [[nodiscard]] std::uint64_t later_without(std::span<const JobQueue::Share> shares) const;
 
  private:
@@ -93,7 +92,7 @@ class AgentBlocks {
   void cut_at(std::uint32_t agent);
   template <class Edit>
   void edit_free(std::uint32_t first, std::uint32_t agents, Edit edit);
-  [[nodiscard]] std::uint32_t copies_later(const Block& block, const NodeCapacity& free) const;
+  [[nodiscard]] std::uint32_t copies_later(const Block& block, const NodeCapacity& less) const;
   void update_later(Block& block);
 
   std::vector<Block> blocks_;            // By agent. Of all but the first only the model is valid.

@@ -16,8 +16,8 @@ bool queued_before(const JobQueue::Job& a, const JobQueue::Job& b) {
   return std::tie(b.priority, a.rank, a.id) < std::tie(a.priority, b.rank, b.id);
 }
 
-bool continues(const JobQueue::Share& before, const JobQueue::Share& next) {
-  return before.agent + before.agents == next.agent && before.tasks == next.tasks;
+bool continues(const JobQueue::Share& before, std::uint32_t agent, std::uint32_t tasks) {
+  return before.agent + before.agents == agent && before.tasks == tasks;
 }
 
 // Agents are filled in this order if the fullest come first.
@@ -239,22 +239,21 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
   return std::nullopt;
 }
 
+// More room never holds fewer tasks, so it can go back from the last reservation, and then forward.
 std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job, Time now) {
   AgentBlocks& blocks = *options_.blocks;
-  const Need& need = needs_[job.need];
   const auto fits = [&] { return blocks.later() >= job.tasks; };
-  blocks.watch(need);
-  // Cards are chosen greedily, so more room can hold fewer tasks that each take several. The first
-  // time at which these fit can be found only from the start.
-  if (need.cards > 1) {
-    blocks.expect_nothing();
-    horizon_ = kBeforeAll;
-  }
+  blocks.watch(needs_[job.need]);
   auto next = running_.lower_bound(horizon_);
-  while (fits() && next != running_.begin() && std::prev(next)->first.first > now) {
-    blocks.unexpect((--next)->second);
-  }
   Reservation made{.job = job, .at = now};
+  for (; fits() && next != running_.begin() && std::prev(next)->first.first > now; --next) {
+    const auto& [ending, shares] = *std::prev(next);
+    if (blocks.later_without(shares) < job.tasks) {
+      made.at = ending.first;
+      break;
+    }
+    blocks.unexpect(shares);
+  }
   for (; next != running_.end(); ++next) {
     const Time end = next->first.first;
     if (end == kTimeMax || (fits() && end > made.at + options_.slack)) break;
@@ -276,16 +275,17 @@ std::vector<JobQueue::Share> JobQueue::place_in_blocks(const Job& job) {
     const std::uint32_t most = on.copies(need, left);
     // The last agent of the job can get fewer tasks than its neighbours.
     for (std::uint32_t used = 0; most > 0 && left > 0 && used < on.count;) {
-      Share share{.agent = on.first + used, .tasks = std::min(most, left)};
-      share.agents = std::min(on.count - used, left / share.tasks);
-      used += share.agents;
-      left -= share.agents * share.tasks;
-      if (need.cards == 0 && !shares.empty() && continues(shares.back(), share)) {
-        shares.back().agents += share.agents;
+      const std::uint32_t first = on.first + used;
+      const std::uint32_t each = std::min(most, left);
+      const std::uint32_t agents = on.count == 1 ? 1 : std::min(on.count - used, left / each);
+      used += agents;
+      left -= agents * each;
+      if (need.cards == 0 && !shares.empty() && continues(shares.back(), first, each)) {
+        shares.back().agents += agents;
         continue;
       }
-      share.room = NodeCapacity(on.free).take(need, share.tasks, share.cards);
-      shares.push_back(std::move(share));
+      Share& share = shares.emplace_back(Share{.agent = first, .tasks = each, .agents = agents});
+      share.room = NodeCapacity(on.free).take(need, each, share.cards);
     }
     return left > 0;
   };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 
 namespace meseta {
 
@@ -43,9 +44,10 @@ void NodeCapacity::subtract(const NodeCapacity& other) {
 std::uint32_t NodeCapacity::copies(const Need& need, std::uint32_t most) const {
   if (cpus < need.cpus || mem < need.mem || disk < need.disk) return 0;
   std::int64_t count = most;
-  if (need.cpus > 0) count = std::min(count, cpus / need.cpus);
-  if (need.mem > 0) count = std::min(count, mem / need.mem);
-  if (need.disk > 0) count = std::min(count, disk / need.disk);
+  // A division takes long, and most would not lower the count.
+  if (Int128{count} * need.cpus > cpus) count = cpus / need.cpus;
+  if (Int128{count} * need.mem > mem) count = mem / need.mem;
+  if (Int128{count} * need.disk > disk) count = disk / need.disk;
   if (need.cards == 0) return static_cast<std::uint32_t>(count);
   std::uint32_t found = 0;
   for (Cards left = cards; found < count; ++found) {
