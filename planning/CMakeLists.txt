@@ -4,6 +4,7 @@ endif()
 # Hot is what runs for each event, task or agent.
 meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
   INTERNAL "(import|manifests|money|moves|search)/.*" critical_path large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation program_id
+           run_count speed_hints
            "answers/.*_answer" fit_sample move_list packed_plan
   COLD answers/* !answers/drain_answer !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
@@ -11,7 +12,7 @@ meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
        import/history_reader import/master_preemption import/price_table import/renamed_properties
        import/history_of_* import/kubernetes_budgets import/slurm_* !import/slurm_json !import/slurm_text !import/slurm_values
        manifests/* moves/rolling_update moves/wanted_workloads report/course_json report/run_layout
-       run/cost_warning run/critical_path run/large_jobs run/run_outcome
+       run/cost_warning run/speed_hints run/critical_path run/large_jobs run/run_outcome
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)
 
 # Reports need no Linux backend, so they look for dygraphs themselves.

@@ -30,7 +30,7 @@ namespace {
 constexpr Site kOffset{"clock.offset"};
 constexpr Site kDrift{"clock.drift"};
 
-constexpr std::uint64_t kTurnsPerProgress = 1U << 18U;
+constexpr std::uint64_t kTurnsPerProgress = 1U << 10U;
 constexpr Duration kAssemblyMax = minutes(1);
 
 // A look walks all tasks of the leader: so many turns for each pay for the next one.

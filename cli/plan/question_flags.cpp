@@ -1,6 +1,7 @@
 #include "cli/plan/question_flags.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
@@ -9,10 +10,12 @@
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/endless_run.hpp"
-#include "model/reader/full_detail.hpp"
+#include "planning/run/speed_hints.hpp"
+#include "planning/trials/run_count.hpp"
 #include "planning/trials/trial.hpp"
 #include "text/output_file.hpp"
 #include "text/shell_word.hpp"
+#include "text/terminal.hpp"
 
 namespace meseta::cli {
 
@@ -93,11 +96,12 @@ Result<planning::Question> read_question(const CommandLine& line, const Flags& f
                             .seeds = *seeds,
                             .jobs = *jobs,
                             .json = flags.has("json"),
-                            .out = flags.get("out")};
+                            .out = flags.get("out"),
+                            .shown = std::make_shared<planning::RunCount>(terminal())};
 }
 
-void suggest_detail(const planning::Question& question) {
-  if (const auto hint = detail_hint(question.plan.scenario)) complain(*hint);
+void suggest_speed(const planning::Question& question) {
+  for (const std::string& hint : planning::speed_hints(question.plan.scenario)) complain(hint);
 }
 
 std::vector<std::string> listed_values(const Flags& flags, const std::string& name) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <initializer_list>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,6 +23,7 @@
 #include "planning/run/backend.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/simulation.hpp"
+#include "planning/run/speed_hints.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "text/output_file.hpp"
 
@@ -120,7 +122,7 @@ std::string policy_folder(std::size_t index, const std::string& allocator) {
 }
 
 // Runs the scenario with each allocation policy. The exit status is the worst of theirs.
-int compare_policies(const planning::RunPlan& plan, const RunOptions& options) {
+int compare_policies(const planning::RunPlan& plan, RunOptions options) {
   std::vector<std::string> names = plan.compare_with;
   names.insert(names.begin(), plan.scenario.policy.allocator);
   std::vector<ComparedRun> runs;
@@ -132,6 +134,7 @@ int compare_policies(const planning::RunPlan& plan, const RunOptions& options) {
     if (plan.out) one.out = *plan.out + "/" + folder;
     auto report = run_and_write(one, options);
     if (!report) return bad_input(report.error().message);
+    options.hints = false;
     if (plan.out) page.add(folder, report->recorder->recording());
     status = std::max(status, status_of(report->summary));
     runs.push_back({name, std::move(report->summary)});
@@ -169,6 +172,15 @@ Result<planning::RunOutcome> simulate(const planning::RunPlan& plan, const RunOp
                                       planning::RunHistories& histories,
                                       planning::Progress& progress) {
   const planning::Stopwatch watch;
+  // Offers can come to take most of the time only after the first tasks have started.
+  const planning::Progress::Hints hints =
+      [&plan, told = std::set<std::string>()](const planning::ProgressState& state) mutable {
+        auto fresh = planning::speed_hints(plan.scenario, {state.tasks_launched, state.offers});
+        std::erase_if(fresh, [&](const std::string& hint) { return !told.insert(hint).second; });
+        return fresh;
+      };
+  progress.also_in_logs();
+  progress.follow(planning::planned_tasks(plan.scenario), options.hints ? hints : nullptr);
   planning::Simulation simulation(plan.scenario,
                                   {.observer = histories.any() ? &histories : nullptr,
                                    .checker = options.checker,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <set>
+#include <sstream>
 #include <thread>
 #include <utility>
 
@@ -70,8 +71,14 @@ void warn_of_cells(const planning::SweepPlan& plan) {
       if (told.insert(warning).second) complain("warning: " + warning);
     }
   }
-  const auto has_hint = [](const planning::Cell& cell) { return !cell.hint.empty(); };
-  if (std::ranges::all_of(plan.cells, has_hint)) complain(plan.cells.front().hint);
+  // A setting for all cells must suit each.
+  std::istringstream hints(plan.cells.front().hint);
+  for (std::string hint; std::getline(hints, hint);) {
+    const auto has_it = [&](const planning::Cell& cell) {
+      return cell.hint.find(hint) != std::string::npos;
+    };
+    if (std::ranges::all_of(plan.cells, has_it)) complain(hint);
+  }
 }
 
 int sweep(const Flags& flags) {

@@ -63,9 +63,4 @@ std::optional<std::string> needs_full_detail(const Scenario& scenario) {
   return std::nullopt;
 }
 
-std::optional<std::string> detail_hint(const Scenario& scenario) {
-  if (scenario.detail != Scenario::Detail::Full || needs_full_detail(scenario)) return std::nullopt;
-  return "hint: this scenario can run faster with --set detail=placement";
-}
-
 }  // namespace meseta

@@ -11,7 +11,4 @@ namespace meseta {
 // The first part of the scenario whose effect the lesser detail would lose, with its path.
 [[nodiscard]] std::optional<std::string> needs_full_detail(const Scenario& scenario);
 
-// What commands with many runs tell of a scenario that could have the lesser detail, and has not.
-[[nodiscard]] std::optional<std::string> detail_hint(const Scenario& scenario);
-
 }  // namespace meseta

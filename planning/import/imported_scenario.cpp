@@ -15,6 +15,7 @@
 #include "planning/import/master_preemption.hpp"
 #include "planning/import/snapshot_names.hpp"
 #include "planning/import/snapshot_texts.hpp"
+#include "planning/run/speed_hints.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -157,6 +158,7 @@ Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportO
     return refuse("the cluster does not fit into a scenario: " + scenario.error().message);
   }
   made.warnings.insert(made.warnings.end(), warnings.begin(), warnings.end());
+  if (!made.task_list.empty()) made.hints = speed_hints(*scenario);
   return made;
 }
 

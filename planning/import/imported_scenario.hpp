@@ -27,6 +27,7 @@ struct ImportedScenario {
   std::string task_list;  // Empty if there are no tasks.
   std::string summary;    // `40 agents in 12 classes, ...`
   std::vector<std::string> warnings;
+  std::vector<std::string> hints = {};  // How its tasks are simulated faster.
 };
 
 // It writes no file.

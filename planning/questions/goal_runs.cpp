@@ -7,6 +7,7 @@
 
 #include "engine/base/try.hpp"
 #include "planning/questions/question.hpp"
+#include "planning/trials/run_count.hpp"
 #include "planning/trials/trial.hpp"
 
 namespace meseta::planning {
@@ -30,14 +31,16 @@ GoalRun GoalRun::of(const RunPlan& plan, std::uint64_t seed) {
 bool GoalRun::good() const { return violation.empty() && std::ranges::all_of(goals, &Value::met); }
 
 Result<void> GoalRuns::add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
-                           std::uint64_t misses_max, unsigned jobs) {
+                           std::uint64_t misses_max, unsigned jobs, RunCount* shown) {
   const PieceOfWork work = [&](std::size_t piece) {
     return packed(GoalRun::of(plan, seeds[piece]));
   };
   Pieces pieces;
+  RunCount::Step step(shown, seeds.size());
   std::map<std::size_t, Result<std::string>> done;
   std::uint64_t misses = 0;
   for (std::size_t started = 0, taken = 0; taken < seeds.size() && misses <= misses_max;) {
+    step.show(done.size());
     if (const auto next = done.find(taken); next != done.end()) {
       if (!next->second) return tl::unexpected(next->second.error());
       all.push_back(unpacked_as<GoalRun>(*next->second));
@@ -45,7 +48,7 @@ Result<void> GoalRuns::add(const RunPlan& plan, const std::vector<std::uint64_t>
       ++taken;
     } else if (started < seeds.size() && pieces.running() < jobs) {
       TRY(pieces.start(started++, work));
-    } else if (auto one = pieces.wait(minutes(1))) {
+    } else if (auto one = pieces.wait(seconds(1))) {
       done.emplace(one->piece, std::move(one->result));
     }
   }

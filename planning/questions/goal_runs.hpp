@@ -11,6 +11,8 @@
 
 namespace meseta::planning {
 
+class RunCount;
+
 struct GoalRun {
   struct Value {
     bool met = false;
@@ -46,7 +48,8 @@ struct GoalRuns {
 
   // Runs the seeds until more than `misses_max` of them have missed. `jobs` changes no result.
   [[nodiscard]] Result<void> add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
-                                 std::uint64_t misses_max, unsigned jobs);
+                                 std::uint64_t misses_max, unsigned jobs,
+                                 RunCount* shown = nullptr);
   void put_misses_first(std::vector<std::uint64_t>& seeds) const;
 
   [[nodiscard]] std::uint64_t good() const;

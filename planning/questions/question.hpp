@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,6 +25,7 @@ struct Question {
   unsigned jobs = 1;
   bool json = false;
   std::optional<std::string> out;
+  std::shared_ptr<RunCount> shown = {};  // Null: it shows no progress.
 };
 
 // Adds goals of the command line to those of the scenario.
@@ -50,9 +52,11 @@ template <class T>
 template <class T>
 [[nodiscard]] Result<std::vector<T>> for_each_seed(
     const Question& question, const std::function<Result<T>(std::uint64_t seed)>& work) {
-  const auto all = in_parallel(question.seeds.count(), question.jobs, [&](std::size_t piece) {
+  const PieceOfWork piece_of_work = [&](std::size_t piece) {
     return work(question.seeds.first + piece).map(packed<T>);
-  });
+  };
+  const auto all =
+      in_parallel(question.seeds.count(), question.jobs, piece_of_work, question.shown.get());
   if (!all) return tl::unexpected(all.error());
   std::vector<T> results;
   results.reserve(all->size());

@@ -56,7 +56,8 @@ Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
     return false;
   }
   tried.agents = agent_count(plan->scenario);
-  TRY(tried.runs.add(*plan, seeds, demanded.misses - misses(), question_.jobs));
+  TRY(tried.runs.add(*plan, seeds, demanded.misses - misses(), question_.jobs,
+                     question_.shown.get()));
   tried.runs.put_misses_first(order_);
   return misses() <= demanded.misses;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "engine/base/int128.hpp"
 #include "model/results/measure.hpp"
@@ -12,50 +13,100 @@ namespace {
 
 constexpr Duration kInterval = milliseconds(200);
 
-// The part that is done. A run ends after its duration or, without one, with its last task.
-Fraction done(const ProgressState& state) {
-  if (state.duration && *state.duration > Duration{}) {
-    return fraction_of(static_cast<std::uint64_t>(state.simulated.ns),
-                       static_cast<std::uint64_t>(state.duration->ns));
-  }
-  return fraction_of(state.tasks_ended, state.tasks);
+// Setting up takes a large part of the first moments, so they say little about the rest.
+constexpr Duration kJudgedAfter = seconds(2);
+constexpr Duration kLongRun = seconds(10);
+constexpr Duration kLogPauseMin = seconds(30);
+constexpr Duration kLogPauseMax = minutes(5);
+
+std::uint64_t all_tasks(const ProgressState& state) {
+  return std::max(state.tasks, state.tasks_planned);
+}
+
+// The part that is done, in millionths. A run ends after its duration, or has little to do after
+// its last task.
+std::int64_t millionths_done(const ProgressState& state) {
+  const std::int64_t of_tasks = fraction_of(state.tasks_ended, all_tasks(state)).millionths;
+  if (!state.duration || *state.duration <= Duration{}) return of_tasks;
+  const std::int64_t of_time = fraction_of(static_cast<std::uint64_t>(state.simulated.ns),
+                                           static_cast<std::uint64_t>(state.duration->ns))
+                                   .millionths;
+  return state.tasks_planned > 0 ? std::max(of_time, of_tasks) : of_time;
+}
+
+// In whole seconds. No value before anything is done.
+std::optional<Duration> time_left(const ProgressState& state, Duration elapsed) {
+  const std::int64_t done = std::min<std::int64_t>(millionths_done(state), 1'000'000);
+  if (done <= 0) return std::nullopt;
+  const Int128 left = Int128{elapsed.ns} * (1'000'000 - done) / done;
+  return seconds(static_cast<std::int64_t>(std::min<Int128>(left, days(999).ns)) / seconds(1).ns);
 }
 
 }  // namespace
 
 std::string progress_text(const ProgressState& state, Duration elapsed) {
-  std::string text = to_text(state.simulated) + (state.real ? " of real time, " : " simulated, ") +
-                     with_separators(state.events) + " events";
+  std::string text;
+  // It comes first, as a narrow terminal loses the end.
+  const std::int64_t done = millionths_done(state);
+  if (const auto left = time_left(state, elapsed); left && done < 1'000'000) {
+    text = std::to_string(done / 10'000) + " %, " + to_text(*left) + " left: ";
+  }
+  text += to_text(state.simulated) + (state.real ? " of real time, " : " simulated, ") +
+          with_separators(state.events) + " events";
   const std::int64_t ms = elapsed / milliseconds(1);
   if (ms > 0) {
     text += " (" + with_separators(state.events * 1000 / static_cast<std::uint64_t>(ms)) + "/s)";
   }
   if (state.tasks > 0) {
-    text += ", " + with_separators(state.tasks_ended) + " of " + with_separators(state.tasks) +
+    text += ", " + with_separators(state.tasks_ended) + " of " + with_separators(all_tasks(state)) +
             " tasks ended";
-  }
-  const Fraction fraction = done(state);
-  if (fraction.millionths > 0 && fraction.millionths < 1'000'000) {
-    const Int128 left =
-        Int128{elapsed.ns} * (1'000'000 - fraction.millionths) / fraction.millionths;
-    text += ", " + std::to_string(fraction.millionths / 10'000) + " %, " +
-            to_text(Duration{static_cast<std::int64_t>(std::min<Int128>(left, days(999).ns)) /
-                             seconds(1).ns * seconds(1).ns}) +
-            " left";
   }
   return text;
 }
 
+// While few tasks have ended the time left is too long, so a launched one counts as half done.
+bool deserves_hints(const ProgressState& state, Duration elapsed) {
+  ProgressState ahead = state;
+  if (state.tasks_planned > 0) {
+    ahead.tasks_ended = (state.tasks_ended + state.tasks_launched) / 2;
+  }
+  return elapsed >= kJudgedAfter && time_left(ahead, elapsed).value_or(elapsed) >= kLongRun;
+}
+
+Duration next_log_line(Duration elapsed) {
+  return elapsed + std::clamp(elapsed, kLogPauseMin, kLogPauseMax);
+}
+
+void Progress::follow(std::uint64_t tasks_planned, Hints hints) {
+  tasks_planned_ = tasks_planned;
+  hints_ = std::move(hints);
+}
+
 void Progress::show(const ProgressState& state) {
-  show_text(progress_text(state, watch_.elapsed()));
+  ProgressState known = state;
+  known.tasks_planned = std::max(state.tasks_planned, tasks_planned_);
+  const Duration elapsed = watch_.elapsed();
+  if (hints_ && deserves_hints(known, elapsed)) {
+    for (const std::string& hint : hints_(known)) {
+      clear();
+      std::fprintf(stderr, "meseta: %s\n", hint.c_str());
+    }
+  }
+  show_text(progress_text(known, elapsed));
 }
 
 void Progress::show_text(std::string text) {
-  text.resize(std::min(text.size(), width_ - 1));
-  std::fprintf(stderr, "\r\x1b[K%s", text.c_str());
+  const Duration elapsed = watch_.elapsed();
+  next_ = elapsed + kInterval;
+  if (terminal_) {
+    text.resize(std::min(text.size(), width_ - 1));
+    std::fprintf(stderr, "\r\x1b[K%s", text.c_str());
+    shown_ = true;
+  } else if (next_line_ && elapsed >= *next_line_) {
+    std::fprintf(stderr, "meseta: %s\n", text.c_str());
+    next_line_ = next_log_line(elapsed);
+  }
   std::fflush(stderr);
-  next_ = watch_.elapsed() + kInterval;
-  shown_ = true;
 }
 
 void Progress::clear() {
@@ -63,6 +114,7 @@ void Progress::clear() {
   std::fputs("\r\x1b[K", stderr);
   std::fflush(stderr);
   shown_ = false;
+  next_ = {};
 }
 
 }  // namespace meseta::planning

@@ -175,7 +175,9 @@ void Simulation::show(Progress& progress, Time now, std::uint64_t events) const 
                  .duration = scenario_.duration,
                  .events = events,
                  .tasks_ended = counts.ended(),
-                 .tasks = counts.submitted});
+                 .tasks = counts.submitted,
+                 .tasks_launched = counts.ended() + counts.running,
+                 .offers = world_.master_stats().offers_made});
 }
 
 // A framework whose process is down does not hear that it was removed.

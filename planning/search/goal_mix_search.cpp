@@ -48,7 +48,8 @@ Result<bool> GoalMixSearch::passes(const Mix& mix) {
     }
   }
   GoalRuns& runs = found_.tried[mix];
-  TRY(runs.add(plan, seeds_, seeds_.size() - options_.seeds_needed, question_.jobs));
+  TRY(runs.add(plan, seeds_, seeds_.size() - options_.seeds_needed, question_.jobs,
+               question_.shown.get()));
   runs.put_misses_first(seeds_);
   std::ranges::sort(runs.all, {}, &GoalRun::seed);
   if (is_good(runs) && choice_.price_of(mix) <= ceiling()) found_.mix = mix;

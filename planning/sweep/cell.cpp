@@ -7,11 +7,11 @@
 #include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
-#include "model/reader/full_detail.hpp"
 #include "model/results/money_figures.hpp"
 #include "planning/money/money_book.hpp"
 #include "planning/report/run_layout.hpp"
 #include "planning/run/module_arguments.hpp"
+#include "planning/run/speed_hints.hpp"
 #include "planning/sweep/program_id.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "planning/trials/trial.hpp"
@@ -61,7 +61,7 @@ Result<std::string> encoded_cell(const std::string& path,
   for (const FrameworkSpec& framework : plan->scenario.frameworks) {
     cell.has_jobs = cell.has_jobs || replays_jobs(plan->scenario, framework);
   }
-  cell.hint = detail_hint(plan->scenario).value_or("");
+  for (const std::string& hint : speed_hints(plan->scenario)) cell.hint += hint + "\n";
   cell.key = key_of_cell(std::move(plan->scenario));
   std::string bytes;
   Encoder(bytes).encode(cell);

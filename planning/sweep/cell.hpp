@@ -23,7 +23,7 @@ struct Cell {
   std::string currency = {};
   std::string unpriced = {};  // A sentence on the agents that the costs leave out.
   bool has_jobs = false;      // It replays a log of jobs.
-  std::string hint = {};      // How it could run faster.
+  std::string hint = {};      // How it could run faster, as lines.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

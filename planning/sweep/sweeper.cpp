@@ -1,13 +1,12 @@
 #include "planning/sweep/sweeper.hpp"
 
-#include <cstdio>
 #include <deque>
 #include <numeric>
 #include <utility>
 
 #include "engine/base/try.hpp"
-#include "planning/run/stopwatch.hpp"
 #include "planning/trials/in_parallel.hpp"
+#include "planning/trials/run_count.hpp"
 #include "text/terminal.hpp"
 
 namespace meseta::planning {
@@ -20,19 +19,15 @@ constexpr Duration kLookAgain = milliseconds(200);
 class Sweeper {
  public:
   Sweeper(const SweepPlan& plan, RowFolder* folder)
-      : plan_(plan), folder_(folder), open_(plan.runs()), shows_(plan.speaks && terminal().err) {
+      : plan_(plan), folder_(folder), open_(plan.runs()) {
     std::iota(open_.begin(), open_.end(), 0);
     swept_.rows.resize(plan.runs());
-  }
-  Sweeper(const Sweeper&) = delete;
-  Sweeper& operator=(const Sweeper&) = delete;
-  ~Sweeper() {
-    if (shows_) std::fputs("\r\033[K", stderr);
   }
 
   Result<SweptRows> sweep() {
     std::erase_if(open_, [this](std::size_t run) { return is_kept(run); });
-    found_at_start_ = done_;
+    RunCount count(terminal());
+    RunCount::Step step(plan_.speaks ? &count : nullptr, plan_.runs(), done_);
     for (;;) {
       TRY(start_runs());
       if (done_ == plan_.runs()) return with_repaired_rows();
@@ -40,7 +35,7 @@ class Sweeper {
         TRY(finish(*ended));
       }
       if (folder_ != nullptr) folder_->claims().beat();
-      show();
+      step.show(done_);
     }
   }
 
@@ -113,28 +108,12 @@ class Sweeper {
     ++done_;
   }
 
-  void show() {
-    const Duration elapsed = watch_.elapsed();
-    if (!shows_ || elapsed < next_show_) return;
-    next_show_ = elapsed + milliseconds(500);
-    std::string text = with_separators(done_) + " of " + with_separators(plan_.runs()) + " runs";
-    if (const auto lately = static_cast<std::int64_t>(done_ - found_at_start_); lately > 0) {
-      const auto left = static_cast<std::int64_t>(plan_.runs() - done_);
-      text += ", " + to_text(seconds(elapsed.ns / 1'000'000 * left / lately / 1000 + 1)) + " left";
-    }
-    std::fprintf(stderr, "\r%s\033[K", text.c_str());
-  }
-
   const SweepPlan& plan_;
   RowFolder* folder_;
   Pieces pieces_;
   std::deque<std::size_t> open_;  // Runs that are not done, and not run by this process.
   SweptRows swept_;
   std::size_t done_ = 0;
-  std::size_t found_at_start_ = 0;
-  bool shows_;
-  Stopwatch watch_;
-  Duration next_show_ = milliseconds(500);
 };
 
 }  // namespace

@@ -17,6 +17,7 @@
 
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
+#include "planning/trials/run_count.hpp"
 
 namespace meseta::planning {
 
@@ -115,14 +116,16 @@ Pieces::Done Pieces::reap(std::size_t index) {
 }
 
 Result<std::vector<std::string>> in_parallel(std::size_t count, unsigned jobs,
-                                             const PieceOfWork& work) {
+                                             const PieceOfWork& work, RunCount* shown) {
   std::vector<std::string> results(count);
   std::optional<Pieces::Done> failed;
   Pieces pieces;
+  RunCount::Step step(shown, count);
   for (std::size_t next = 0; (next < count && !failed) || pieces.running() > 0;) {
+    step.show(next - pieces.running());
     if (next < count && !failed && pieces.running() < jobs) {
       TRY(pieces.start(next++, work));
-    } else if (auto done = pieces.wait(minutes(1)); done && done->result) {
+    } else if (auto done = pieces.wait(seconds(1)); done && done->result) {
       results[done->piece] = *std::move(done->result);
     } else if (done && (!failed || done->piece < failed->piece)) {
       failed = std::move(done);

@@ -15,12 +15,15 @@
 
 namespace meseta::planning {
 
+class RunCount;
+
 // Runs in the new process. What it changes is lost; only its result comes back.
 using PieceOfWork = std::function<Result<std::string>(std::size_t piece)>;
 
 // The results of the pieces 0 to `count` - 1, or the error of the first piece that has one.
 [[nodiscard]] Result<std::vector<std::string>> in_parallel(std::size_t count, unsigned jobs,
-                                                           const PieceOfWork& work);
+                                                           const PieceOfWork& work,
+                                                           RunCount* shown = nullptr);
 
 // The processes of pieces that are not known in advance.
 class Pieces {

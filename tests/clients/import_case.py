@@ -57,7 +57,7 @@ class ImportTest(unittest.TestCase):
         """Imports files with these contents. Returns the warnings."""
         ran = self.attempt(sources, flags)
         self.assertEqual(ran.returncode, 0, ran.stderr)
-        return ran.stderr
+        return "".join(line for line in ran.stderr.splitlines(True) if not line.startswith("meseta: hint: "))
 
     def refused(self, error: str, *sources: Any, flags: tuple[str, ...] = ()) -> None:
         ran = self.attempt(sources, flags)

@@ -113,6 +113,7 @@ Result<std::string> import_cluster(const Flags& flags) {
   TRY(made);
   TRY(write_imported(*made, *options));
   for (const std::string& warning : made->warnings) complain("warning: " + warning);
+  for (const std::string& hint : made->hints) complain(hint);
   const std::string list = made->task_list.empty() ? "" : " and " + options->task_path;
   return without_controls("Wrote " + options->scenario_path + list + ": " + made->summary) + ".\n";
 }
