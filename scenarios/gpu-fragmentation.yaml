@@ -11,6 +11,7 @@
 #
 #     ... --set traces.submit=one_by_one --set duration=15m
 name: gpu-fragmentation
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 duration: 1m
 
 traces:

@@ -5,6 +5,7 @@
 # All pods of openb.yaml are submitted at the start, and none of them ends. Pods that are pending at the end
 # did not fit. `utilization.gpus` is the allocated share of the GPU cards.
 name: openb-packed
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 duration: 10m
 
 traces:

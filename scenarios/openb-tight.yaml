@@ -5,6 +5,7 @@
 # The pods of openb.yaml run on a hundredth of its nodes, so that a queue forms. A pod that still waits at its
 # recorded deletion is withdrawn. The summary has the reasons for waiting.
 name: openb-tight
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 
 traces:
   - name: openb

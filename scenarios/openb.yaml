@@ -11,6 +11,7 @@
 #
 # The scenario has no duration, so the run ends with the last pod.
 name: openb
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 
 # The trace has nodes, so no cluster is needed. Files can be compressed by gzip.
 traces:

@@ -8,6 +8,7 @@
 #
 #     build/meseta run scenarios/swf.yaml --set traces.dir=../logs --set traces.jobs=KTH-SP2.swf.gz
 name: swf
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 
 # The format has no nodes.
 cluster:

@@ -18,7 +18,8 @@ if [[ -n ${DEBIAN13_DIR:-} ]]; then tree=$folder/root; fi
 scenarios=(
   quickstart.yaml
   partition.yaml
-  openb-tight.yaml
+  'openb-tight.yaml --set detail=full'
+  swf.yaml
   services.yaml
   'swarm.yaml --seed 7'
   'c2m.yaml --set cluster.agent.count=61 --set frameworks.batch.count=10 --set goals=[]'

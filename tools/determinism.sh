@@ -30,7 +30,7 @@ record() { # name, scenario, flags...
 record quickstart scenarios/quickstart.yaml
 record c2m-short scenarios/c2m.yaml --set cluster.agent.count=61 --set frameworks.batch.count=10 --set goals=[]
 record rules scenarios/rules.yaml
-record openb-tight scenarios/openb-tight.yaml
+record openb-tight scenarios/openb-tight.yaml --set detail=full
 
 for folder in "${folders[@]}"; do
   for history in "$scratch"/*.history; do

@@ -69,7 +69,7 @@ def main() -> None:
     parser.add_argument("--only", default="", metavar="TEXT", help="Measure only the rows whose names have this text.")
     options = parser.parse_args()
     agents = 400 if options.tiny else 10_000
-    traces = ["--set", f"traces.dir={options.traces}"] if options.traces else []
+    traces = ["--set", "detail=full"] + (["--set", f"traces.dir={options.traces}"] if options.traces else [])
     print(f"{agents:,} agents, {20 * agents:,} tasks; load {os.getloadavg()[0]:.1f}\n{'':<24} {'wall s':>7} {'CPU s':>7}  digest    answer")
     with tempfile.TemporaryDirectory() as folder:
         large = str(write_cluster(Path(folder), agents, 20 * agents))

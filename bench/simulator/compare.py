@@ -63,7 +63,11 @@ def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
     more = ["--json"] + (["--set", f"traces.dir={flags.traces.resolve()}"] if name == "openb" else [])
     if name == "wide":
         more += log_of_jobs(folder, 100, 1024)
-    plain = folder / path.name
+    if name == "openb":
+        whole = re.sub(r"(?m)^detail: .*\n", "", path.read_text(encoding="utf-8"))
+        path = folder / "openb-full.yaml"
+        path.write_text(whole, encoding="utf-8")
+    plain = folder / f"plain-{path.name}"
     text, asks = ON_DEMAND.subn("", path.read_text(encoding="utf-8"))
     # That is the same, and an earlier program knows it.
     plain.write_text(text.replace("costs: {profile: none}", "costs: {receive: 0s}"), encoding="utf-8")

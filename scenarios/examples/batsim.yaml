@@ -5,6 +5,7 @@
 # The sample is made up. For your own workload, set traces.dir and traces.jobs, and give the
 # cluster `nb_res` CPUs.
 name: batsim
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 
 cluster:
   - {name: host, count: 16, resources: "cpus:1;mem:1024"}

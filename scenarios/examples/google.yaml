@@ -6,6 +6,7 @@
 # The sample is made up, also its waits. For a part of the real trace, set traces.dir, traces.nodes and
 # traces.jobs.
 name: google
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 
 traces:
   - format: google
@@ -16,12 +17,13 @@ traces:
     machine_cpus: 64
     machine_mem: 262144
 
+# Each is offered only what its tasks need. With `offers: all` each job costs an offer of each machine.
 frameworks:
-  - {name: free, trace: {select: {tier: free}}}
-  - {name: batch, trace: {select: {tier: batch}}}
-  - {name: mid, trace: {select: {tier: mid}}}
-  - {name: production, trace: {select: {tier: production}}}
-  - {name: monitoring, trace: {select: {tier: monitoring}}}
+  - {name: free, offers: on_demand, trace: {select: {tier: free}}}
+  - {name: batch, offers: on_demand, trace: {select: {tier: batch}}}
+  - {name: mid, offers: on_demand, trace: {select: {tier: mid}}}
+  - {name: production, offers: on_demand, trace: {select: {tier: production}}}
+  - {name: monitoring, offers: on_demand, trace: {select: {tier: monitoring}}}
 
 goals:
   - violations == 0

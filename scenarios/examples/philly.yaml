@@ -6,6 +6,7 @@
 # The sample is made up, also its waits. For the real trace, set traces.dir, traces.nodes=cluster_machine_list
 # and traces.jobs=cluster_job_log.
 name: philly
+detail: placement  # Faster, with nearly the same waits and use. `full` has each message.
 
 traces:
   - format: philly

@@ -4,6 +4,7 @@
 import glob
 import json
 import os
+import re
 import statistics
 import subprocess
 import sys
@@ -17,7 +18,7 @@ from simulated import SimulationCase
 
 Fields = dict[str, Any]
 LIGHT = "--set", "detail=placement"
-HINT = "meseta: hint: this scenario can run faster with --set detail=placement\n"
+HINT = "meseta: hint: this scenario can run faster with --set detail=placement."
 # The scenarios that come with Meseta and need the full detail, with a word of the refusal.
 REFUSED = {"failover-40k": "crash of a master", "partition": "cut_off", "noisy-neighbour": "costs.receive", "services": "services",
            "shop": "services", "private-network": "services", "moves": "services", "swarm": "", "preemption-swarm": ""}
@@ -49,7 +50,7 @@ class ShippedScenarios(SimulationCase):
                     self.assertRegex(done.stderr, f"detail is 'placement', but .*{REFUSED[name]}")
                     continue
                 full, light = ([json.loads(self.output(*command, "--seed", str(seed), *detail)) for seed in range(1, 5)]
-                               for detail in ((), LIGHT))
+                               for detail in (("--set", "detail=full"), LIGHT))
                 for group, figure, slack in FIGURES:
                     truth, values = ([run[group][figure] for run in runs] for runs in (full, light))
                     mean = statistics.mean(truth)
@@ -87,7 +88,7 @@ class LightAgents(SimulationCase):
     def test_preemption_and_cards_are_counted(self) -> None:
         for path, figure in ("scenarios/lending.yaml", "preemptions"), ("scenarios/openb.yaml", "gpu_seconds"):
             full, light = (json.loads(self.output("run", path, "--json", "--set", "goals=[]", *detail))[figure]
-                           for detail in ((), LIGHT))
+                           for detail in (("--set", "detail=full"), LIGHT))
             self.assertGreater(full, 0)
             self.assertAlmostEqual(light, full, delta=full / 10)
 
@@ -132,6 +133,35 @@ class Hints(SimulationCase):
                     done = attempt(*command, self.write("s.yaml", json.dumps({"name": "s", **scenario})), "--seeds", "1..2")
                     self.assertEqual(done.returncode, 0, done.stderr)
                     self.assertEqual(done.stderr.count(HINT), hints, done.stderr)
+
+    def test_a_long_run_names_both_settings_once_and_they_are_accepted(self) -> None:
+        scenario = batch(name="s")
+        scenario["cluster"][0]["count"] = 2000
+        scenario["frameworks"][0]["batch"].update(tasks=1_000_000, arrivals={"every": "1s"})
+        path = self.write("s.yaml", json.dumps(scenario))
+        controller, terminal = os.openpty()
+        self.addCleanup(os.close, controller)
+        with subprocess.Popen([MESETA, "run", path, "--json"], stdout=subprocess.PIPE, stderr=terminal,
+                              env={**os.environ, "TERM": "xterm"}) as run:
+            os.close(terminal)
+            shown = ""
+            try:
+                while shown.partition(HINT)[2].count(" left: ") < 2:
+                    shown += os.read(controller, 4096).decode()
+            finally:
+                run.kill()
+            self.assertEqual(run.communicate()[0], b"")
+        settings = re.findall(r"hint: .* --set '?([^' ]+?)'?\. That", shown)
+        self.assertEqual(settings, ["frameworks.*.offers=on_demand", "detail=placement"])
+        self.assertRegex(shown, r"\d+ %, [^:]+ left: .* of 1,000,000")
+        done = attempt("sweep", path, "--seeds", "1", "--set", "duration=10s", *(f"--set={one}" for one in settings))
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertNotIn("hint", done.stderr)
+
+    def test_an_import_suggests_it(self) -> None:
+        done = attempt("scenario", "from", "scenarios/examples/sacct.txt", "scenarios/examples/sacct-nodes.txt",
+                       "--out", os.path.join(self.folder, "c.yaml"))
+        self.assertEqual(done.stderr.count(HINT), 1, done.stderr)
 
 
 if __name__ == "__main__":
