@@ -163,6 +163,13 @@ void AgentBlocks::unexpect(std::span<const JobQueue::Share> shares) {
   }
 }
 
+void AgentBlocks::expect_nothing() {
+  for (std::uint32_t agent = 0; agent < blocks_.size(); agent += blocks_[agent].count) {
+    blocks_[agent].expected = {};
+    update_later(blocks_[agent]);
+  }
+}
+
 void AgentBlocks::watch(const Need& need) {
   if (watched_ == &need) return;
   watched_ = &need;

@@ -72,6 +72,7 @@ class AgentBlocks {
   // The room of the shares is free at the later moment; it is not.
   void expect(std::span<const JobQueue::Share> shares);
   void unexpect(std::span<const JobQueue::Share> shares);
+  void expect_nothing();
   // The need must outlive this. Another than before costs a look at all blocks.
   void watch(const Need& need);
   // The tasks of the watched need that fit at the later moment.

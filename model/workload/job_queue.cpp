@@ -239,11 +239,17 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
   return std::nullopt;
 }
 
-// More room never holds fewer tasks, so it can go back from the last reservation, and then forward.
+// More room holds no fewer tasks, so it can go back from the last reservation, and then forward.
 std::optional<JobQueue::Reservation> JobQueue::reserve_in_blocks(const Job& job, Time now) {
   AgentBlocks& blocks = *options_.blocks;
   const auto fits = [&] { return blocks.later() >= job.tasks; };
   blocks.watch(needs_[job.need]);
+  // That is not so for cards. If a job ends in steps, its released cards count twice, and a card
+  // with more than a whole is never chosen.
+  if (needs_[job.need].cards > 0) {
+    blocks.expect_nothing();
+    horizon_ = kBeforeAll;
+  }
   auto next = running_.lower_bound(horizon_);
   Reservation made{.job = job, .at = now};
   for (; fits() && next != running_.begin() && std::prev(next)->first.first > now; --next) {
