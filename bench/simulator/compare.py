@@ -7,6 +7,7 @@ Each round runs everything once, one after another, so that a slow minute of the
 import argparse
 import json
 import os
+import random
 import re
 import statistics
 import subprocess
@@ -19,6 +20,7 @@ ROOT = Path(__file__).resolve().parents[2]
 SCENARIOS = {"c2m": "scenarios/c2m.yaml", "openb": "scenarios/openb.yaml", "arrivals": "bench/simulator/arrivals.yaml",
              "failover-40k": "scenarios/failover-40k.yaml", "wide": "bench/simulator/wide.yaml"}
 NEED_FULL_DETAIL = {"failover-40k"}
+TIERS = "free", "batch", "mid", "production", "monitoring"
 PLACEMENT = "--set", "detail=placement"
 TWO_FRAMEWORKS = "--set", "frameworks=[{name: a, trace: {}}, {name: b, trace: {}}]"
 URGENT = ("--set", "policy={preemption: true, quotas: [{role: urgent, priority_max: 1}]}", "--set",
@@ -57,8 +59,45 @@ def log_of_jobs(folder: Path, jobs: int, width: int) -> list[str]:
     return ["--set", f"traces.dir={folder}", "--set", f"traces.jobs={name}"]
 
 
+def day_of_a_cell(folder: Path) -> dict[str, object]:
+    """12,000 machines and 4.5 million tasks. Most jobs have one task, a few have a thousand, and their lengths are log-normal."""
+    draw = random.Random(1)
+    with open(folder / "day.csv", "w", encoding="utf-8") as file:
+        file.write("name,cpus,mem,framework,submit,duration,tasks\n")
+        jobs = tasks = 0
+        while tasks < 4_500_000:
+            width = 1 if draw.random() < 0.7 else min(int(draw.paretovariate(0.9) * 5), 1000)
+            jobs, tasks = jobs + 1, tasks + width
+            file.write(f"j{jobs},{2 ** draw.randint(-2, 3)},{512 << draw.randint(0, 5)},{draw.choice(TIERS)},{draw.random() * 86400:.3f},"
+                       f"{min(draw.lognormvariate(7, 1.5), 86400):.1f},{width}\n")
+    return {"duration": "24h", "cluster": [{"name": "machine", "count": 12_000, "resources": "cpus:64;mem:262144"}],
+            "traces": [{"format": "tasks", "jobs": "day.csv"}],
+            "frameworks": [{"name": tier, "offers": "on_demand", "trace": {"select": {"framework": tier}}} for tier in TIERS]}
+
+
+def idle_year(_: Path) -> dict[str, object]:
+    return {"duration": "365d", "cluster": [{"name": "agent", "count": 1000, "resources": "cpus:16;mem:65536"}],
+            "frameworks": [{"name": "web", "count": 10, "service": {"instances": 1000, "task": {"resources": "cpus:1;mem:1024"}}}]}
+
+
+GENERATED = {"day": day_of_a_cell, "idle": idle_year}
+
+
+def generated_rows(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
+    """With less detail, beside the full detail. That of the idle year would take minutes, so it has 30 days."""
+    path = folder / f"{name}.yaml"
+    path.write_text(json.dumps({"name": name, **GENERATED[name](folder)}), encoding="utf-8")
+    label, shorter = (", 30 days", ["--set", "duration=30d"]) if name == "idle" else ("", [])
+    own, other = ([str(program.resolve()), "run", str(path), "--json"] for program in (flags.meseta, flags.before or flags.meseta))
+    rows = [Row(f"{name}, placement", [*own, *PLACEMENT]),
+            Row(f"{name}{label}, full detail{', before' if flags.before else ''}", [*other, *shorter])]
+    return rows + ([Row(f"{name}{label}, placement, before", [*other, *shorter, *PLACEMENT])] if flags.before else [])
+
+
 def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
     """The scenario as it is, with all offers, and with less detail. An earlier program knows only the second."""
+    if name in GENERATED:
+        return generated_rows(name, flags, folder)
     path = ROOT / SCENARIOS[name]
     more = ["--json"] + (["--set", f"traces.dir={flags.traces.resolve()}"] if name == "openb" else [])
     if name == "wide":
@@ -100,7 +139,8 @@ def existing(text: str) -> Path:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--only", action="append", choices=list(SCENARIOS), help="Scenario to run; repeat it for more. Default: all.")
+    parser.add_argument("--only", action="append", choices=[*SCENARIOS, *GENERATED],
+                        help="Scenario to run; repeat it for more. Default: all.")
     parser.add_argument("--rounds", type=int, choices=range(1, 26), default=3, metavar="1..25", help="Default: 3.")
     parser.add_argument("--traces", type=existing, default=ROOT / "scenarios/traces", metavar="DIR",
                         help="Folder with the openb trace. Default: the small sample.")
@@ -113,7 +153,7 @@ def main() -> None:
     flags = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         floor = Row("floor", [str(flags.floor.resolve())])
-        rows = [floor] + [row for name in flags.only or SCENARIOS for row in rows_of(name, flags, Path(folder))]
+        rows = [floor] + [row for name in flags.only or [*SCENARIOS, *GENERATED] for row in rows_of(name, flags, Path(folder))]
         for _ in range(flags.rounds):
             for row in rows:
                 row.run()

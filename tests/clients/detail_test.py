@@ -5,15 +5,16 @@ import glob
 import json
 import os
 import re
-import statistics
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 from typing import Any
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA
+from random_scenarios import disagreements, random_scenario
 from simulated import SimulationCase
 
 Fields = dict[str, Any]
@@ -24,8 +25,6 @@ REFUSED = {"failover-40k": "crash of a master", "partition": "cut_off", "noisy-n
            "shop": "services", "private-network": "services", "moves": "services", "swarm": "", "preemption-swarm": ""}
 SMALLER = {"c2m": ["--set", "cluster.agent.count=31", "--set", "frameworks.batch.count=5"],
            "policy-shootout": ["--set", "policy.compare_with=[]"], "gpu-fragmentation": ["--set", "policy.compare_with=[]"]}
-FIGURES = [("waiting_ms", name, 20) for name in ("mean", "p50", "p90", "p99")] + [("launch_latency_ms", "mean", 20)] + [
-    ("utilization", name, 0) for name in ("cpus", "mem", "gpus")]
 
 
 def attempt(*arguments: str) -> "subprocess.CompletedProcess[str]":
@@ -51,21 +50,37 @@ class ShippedScenarios(SimulationCase):
                     continue
                 full, light = ([json.loads(self.output(*command, "--seed", str(seed), *detail)) for seed in range(1, 5)]
                                for detail in (("--set", "detail=full"), LIGHT))
-                for group, figure, slack in FIGURES:
-                    truth, values = ([run[group][figure] for run in runs] for runs in (full, light))
-                    mean = statistics.mean(truth)
-                    self.assertAlmostEqual(statistics.mean(values), mean, delta=max(mean / 100, slack, max(truth) - min(truth)),
-                                           msg=f"{group}.{figure}: {values} and {truth}")
+                self.assertEqual(disagreements(full, light), [])
 
 
-class LightAgents(SimulationCase):
-    def test_a_task_has_four_events_and_no_acknowledgement(self) -> None:
+class RandomScenarios(SimulationCase):
+    def test_waits_and_use_agree_with_the_full_detail(self) -> None:
+        """Four seeds do not show the whole spread, so one scenario in a hundred may differ by chance."""
+        count = 200 if os.environ.get("FULL_SIZE") else 8
+        differing = {}
+        for number in range(count):
+            full, light = ([self.summary(random_scenario(number), "--seed", str(seed), *detail) for seed in range(1, 5)]
+                           for detail in ((), LIGHT))
+            if found := disagreements(full, light):
+                differing[number] = found
+        self.assertLessEqual(len(differing), count // 100, differing)
+
+
+class Direct(SimulationCase):
+    def test_a_task_has_two_events_and_no_acknowledgement(self) -> None:
         full, light = self.summary(batch()), self.summary(batch(), *LIGHT)
         self.assertEqual(light["tasks"], full["tasks"])
         self.assertEqual(light["messages"]["ack"], 0)
         self.assertEqual(light["messages"]["update_forward"], 2 * 2000)
-        self.assertLess(light["events"], 5 * 2000)
+        self.assertLess(light["events"], 3 * 2000)
         self.assertGreater(full["events"], 11 * 2000)
+
+    def test_files_change_no_result(self) -> None:
+        for path in "scenarios/quickstart.yaml", "scenarios/lending.yaml", "scenarios/swf.yaml":
+            plain, written = (json.loads(self.output("run", path, "--json", "--set", "goals=[]", *LIGHT, *flags))
+                              for flags in ((), ("--out", os.path.join(self.folder, os.path.basename(path)))))
+            for key in "digest", "events", "tasks", "waiting_ms", "utilization", "messages":
+                self.assertEqual(written[key], plain[key], (path, key))
 
     def test_a_lost_rack_loses_its_tasks_and_returns(self) -> None:
         for lasts in "10s", "3m":
@@ -97,6 +112,18 @@ class LightAgents(SimulationCase):
         for path in "scenarios/quickstart.yaml", "scenarios/swf.yaml":
             digest = json.loads(self.output("run", path, "--json", "--set", "goals=[]", "--history", history, *LIGHT))["digest"]
             self.assertIn(digest, self.output("replay", history))
+
+    def test_a_part_of_a_history_replays_and_a_torn_one_is_reported(self) -> None:
+        history = Path(self.folder, "h.bin")
+        events = self.summary(batch(), "--history", str(history), *LIGHT)["events"]
+        part = self.output("replay", str(history), "--until", "1000", "--print").splitlines()
+        self.assertRegex(part[999], "^1000 .* <- update_forward")
+        self.assertNotEqual(part[-1], self.output("replay", str(history), "--until", "1001").splitlines()[-1])
+        self.assertEqual(self.output("replay", str(history), "--until", str(events)), self.output("replay", str(history)))
+        history.write_bytes(history.read_bytes()[:-5000])
+        torn = attempt("replay", str(history))
+        self.assertEqual(torn.returncode, 2)
+        self.assertRegex(torn.stderr, "torn|missing")
 
 
 class Refusals(SimulationCase):
