@@ -33,14 +33,15 @@ void FreeIndex::write(Level& level, std::size_t position, const Amounts& amounts
     std::vector<Amounts>& nodes = level.tiers[tier];
     const Amounts before = std::exchange(nodes[position], value);
     if (before == value || tier + 1 == level.tiers.size()) return;
-    const bool grew = covers(value, before);
-    const auto include = [&value](const Amounts& other) {
-      for (std::size_t i = 0; i < value.size(); ++i) value[i] = std::max(value[i], other[i]);
-    };
-    if (grew) {
-      include(level.tiers[tier + 1][position / kGroup]);
-    } else {
-      for (std::size_t i = 0; i < kGroup; ++i) include(nodes[position / kGroup * kGroup + i]);
+    // Where the node was not the largest of its group, the largest is still there.
+    const Amounts above = level.tiers[tier + 1][position / kGroup];
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      if (before[i] < above[i]) value[i] = std::max(value[i], above[i]);
+    }
+    const Amounts* const group = &nodes[position / kGroup * kGroup];
+    for (std::size_t member = 0; member < kGroup && !covers(value, above); ++member) {
+      for (std::size_t i = 0; i < value.size(); ++i)
+        value[i] = std::max(value[i], group[member][i]);
     }
   }
 }

@@ -23,12 +23,12 @@ class Slab {
   Slab& operator=(const Slab&) = delete;
 
   BodyHeader* make(const T& content) { return make(T(content)); }
-  BodyHeader* make(T&& content) {
+  BodyHeader* make(T&& content, bool digests = true) {
     auto* const node = new (take_slot()) BodyNode<T>(std::move(content));
     node->count = 1;
     node->kind = kind_of<T>;
     node->home = this;
-    node->digest = digest_of(node->value);
+    if (digests) node->digest = digest_of(node->value);
     ++live_;
     return node;
   }
@@ -90,11 +90,15 @@ class Bodies {
   // The same without a move into the argument. `content` is left moved from.
   template <EventType T>
   Body take(T& content) {
-    return Body::adopt(static_cast<Slab<T>&>(slabs_).make(std::move(content)));
+    return Body::adopt(static_cast<Slab<T>&>(slabs_).make(std::move(content), digests_));
   }
+
+  // From now on all bodies have the same digest. That is for a backend that folds what it needs.
+  void skip_digests() { digests_ = false; }
 
  private:
   detail::SlabsOf<EventTypes> slabs_;
+  bool digests_ = true;
 };
 
 }  // namespace meseta

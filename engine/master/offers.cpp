@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/base/check.hpp"
+#include "engine/base/prefetch.hpp"
 #include "engine/base/vectors.hpp"
 #include "engine/master/batches.hpp"
 #include "engine/master/inverse_offers.hpp"
@@ -23,6 +24,16 @@ std::size_t series_size(std::span<const Grant> grants) {
     ++size;
   }
   return size;
+}
+
+// A few grants are of agents all over the table. Many are in its order, which needs no help.
+void prefetch_agents(const State& m) {
+  constexpr std::size_t kFewMax = 64;
+  if (m.grants.size() < 2 || m.grants.size() > kFewMax) return;
+  for (const Grant& grant : m.grants) {
+    prefetch_lines(&m.agents[m.agents.find(grant.agent)], 2 * kCacheLine);
+  }
+  for (const Grant& grant : m.grants) m.agents[m.agents.find(grant.agent)].info.prefetch();
 }
 
 // The grants before `held_end` are of held room.
@@ -89,6 +100,7 @@ void make_offers(State& m, const Turn& turn) {
   m.allocator->run(turn.now, m.grants);
   const Grant* const held_end =
       m.grants.data() + (m.allocator->stats().holds_granted - held_before);
+  prefetch_agents(m);
   Batches<Offers> batches(m);
   std::vector<std::span<Grant>> all_series;
   for (std::span<Grant> rest = m.grants; !rest.empty();) {

@@ -4,6 +4,7 @@
 // long and ends in the same way.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -42,7 +43,10 @@ class Batch final : public Load {
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override {
     return parse_number_name(name);
   }
-  [[nodiscard]] std::uint32_t tasks_expected() const override { return options_.tasks; }
+  // A scenario can have many thousands of batches, and end before they do.
+  [[nodiscard]] std::uint32_t tasks_expected() const override {
+    return std::min(options_.tasks, 4096U);
+  }
 
  private:
   Options options_;

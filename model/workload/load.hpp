@@ -71,7 +71,7 @@ class Load {
   virtual void preempted(std::uint32_t task, Time now, Submissions& to) {
     ended(task, TaskState::Lost, now, to);
   }
-  // How many tasks it will submit. 0: that is not known.
+  // For how many tasks a table should have room. One that grows leaves as much memory unused.
   [[nodiscard]] virtual std::uint32_t tasks_expected() const { return 0; }
 };
 

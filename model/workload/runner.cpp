@@ -19,9 +19,7 @@ Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classe
       turns_(load_->demands()),
       reasons_(placer_, classes, load_->demands().size()) {
   CHECK(queues_.size() <= kDemandsMax);
-  // Many small tables that grow at the same time would leave as much memory unused as they take.
-  constexpr std::uint32_t kReservedMax = 4096;
-  tasks_.reserve(std::min(load_->tasks_expected(), kReservedMax));
+  tasks_.reserve(load_->tasks_expected());
   const auto known = static_cast<std::uint32_t>(classes_.classes().size());
   for (std::uint32_t demand = 0; demand < queues_.size(); ++demand) {
     bool hopeless = known > 0;

@@ -56,6 +56,19 @@ TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32
   }
 }
 
+void TraceReplay::begin(Time start) {
+  start_ = start;
+  tasks_.reserve(tasks_expected());
+}
+
+// A run can end long before its trace.
+std::uint32_t TraceReplay::tasks_expected() const {
+  constexpr std::uint64_t kExpectedMax = 1U << 22U;
+  std::uint64_t tasks = 0;
+  for (const std::uint32_t index : which_) tasks += tasks_of(jobs_[index]);
+  return static_cast<std::uint32_t>(std::min(tasks, kExpectedMax));
+}
+
 // In chains, a withdrawal can release a job.
 bool TraceReplay::exhausted() const {
   return chained() ? chains_->exhausted(book_->framework()) && deadlines_.empty()
@@ -101,12 +114,15 @@ void TraceReplay::submit_job(Submissions& to) {
   if (chained()) positions_.push_back(chains_->take(book_->framework()));
   const TraceJob& of = job(submitted_);
   if (book_ != nullptr) book_->add(of.duration, &of);
+  bool follows = false;  // The task can be found from the first of its job.
   for (std::uint32_t i = 0; i < tasks_of(of); ++i) {
     const auto task = static_cast<std::uint32_t>(tasks_.size());
     Text name(tasks_of(of) == 1 ? of.name : of.name + '.' + std::to_string(i));
     // If two jobs have the same name, the later one gets its number, too.
-    if (named_.contains(name)) name = Text(name.str() + '#' + std::to_string(task));
-    named_.insert(name, task);
+    const bool taken = follows ? named_.contains(name) : find(name).has_value();
+    if (taken) name = Text(name.str() + '#' + std::to_string(task));
+    if (taken || !follows) named_.insert(name, task);
+    if (i == 0) follows = !taken;
     tasks_.push_back({.job = submitted_, .name = std::move(name), .index = i});
     submit(task, to);
   }
@@ -179,13 +195,36 @@ std::string_view TraceReplay::agent(std::uint32_t task) const {
   return of.agent;
 }
 
+// The tasks of a job mostly start and end one after the other.
+std::optional<std::uint32_t> TraceReplay::find(const Text& name) const {
+  const auto has_it = [&](std::uint64_t task) {
+    if (task >= tasks_.size() || tasks_[task].name != name) return false;
+    found_ = static_cast<std::uint32_t>(task);
+    return true;
+  };
+  if (has_it(found_) || has_it(found_ + std::uint64_t{1})) return found_;
+  const std::string_view bytes = name.view();
+  const std::size_t dot = bytes.rfind('.');
+  std::uint32_t index = 0;
+  if (dot != std::string_view::npos) {
+    std::from_chars(bytes.data() + dot + 1, bytes.data() + bytes.size(), index);
+  }
+  if (index > 0) {
+    const auto* const first = named_.find(Text(std::string(bytes.substr(0, dot + 1)) + '0'));
+    if (first != nullptr && has_it(std::uint64_t{*first} + index)) return found_;
+  }
+  const auto* const task = named_.find(name);
+  if (task == nullptr) return std::nullopt;
+  return found_ = *task;
+}
+
 std::optional<Load::Name> TraceReplay::parse(const Text& name) const {
-  if (const auto* const task = named_.find(name)) return Name{*task, 0};
+  if (const auto task = find(name)) return Name{*task, 0};
   const std::string_view bytes = name.view();
   const std::size_t mark = bytes.rfind(kAttempt);
   if (mark == std::string_view::npos) return std::nullopt;
-  const auto* const task = named_.find(Text(bytes.substr(0, mark)));
-  if (task == nullptr) return std::nullopt;
+  const auto task = find(Text(bytes.substr(0, mark)));
+  if (!task) return std::nullopt;
   Name read{*task, 0};
   const char* const end = bytes.data() + bytes.size();
   const auto attempt = std::from_chars(bytes.data() + mark + 1, end, read.attempt);

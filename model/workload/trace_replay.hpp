@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -36,7 +37,7 @@ class TraceReplay final : public Load {
   void unpin(const std::set<std::pair<std::string, std::string>>& jobs) { unpinned_ = &jobs; }
 
   [[nodiscard]] const std::vector<Demand>& demands() const override { return demands_; }
-  void begin(Time start) override { start_ = start; }
+  void begin(Time start) override;
   [[nodiscard]] Time next() const override;
   void advance(Time now, Submissions& to) override;
   void launched(std::uint32_t task) override;
@@ -47,6 +48,8 @@ class TraceReplay final : public Load {
   [[nodiscard]] Text name(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] std::string_view agent(std::uint32_t task) const override;
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override;
+
+  [[nodiscard]] std::uint32_t tasks_expected() const override;
 
   // Jobs are numbered in the order of their submission.
   [[nodiscard]] const TraceJob& job(std::uint32_t number) const {
@@ -100,6 +103,7 @@ class TraceReplay final : public Load {
   void submit_job(Submissions& to);
   void submit(std::uint32_t task, Submissions& to);
   void drop_done();
+  [[nodiscard]] std::optional<std::uint32_t> find(const Text& name) const;
 
   std::span<const TraceJob> jobs_;
   std::vector<std::uint32_t> which_;
@@ -115,9 +119,11 @@ class TraceReplay final : public Load {
   Durations durations_;
   std::uint32_t submitted_ = 0;  // Number of submitted jobs.
   std::vector<Task> tasks_;
+  // Of a job with several tasks only `job.0`, which the others follow. That keeps it in the cache.
   Lookup<Text, std::uint32_t> named_;
   std::vector<Deadline> deadlines_;  // A heap. Its top belongs to a waiting task.
   bool joined_ = false;
+  mutable std::uint32_t found_ = 0;  // The task that find() has returned last.
 };
 
 }  // namespace meseta

@@ -104,6 +104,7 @@ class DirectAgents {
     const std::optional<std::uint32_t> slot = ends_.ahead(others);
     return slot ? &tasks_[*slot] : nullptr;
   }
+  void prefetch(NodeId agent) const { checkers_.prefetch(agents_[agent.value].place); }
   void prefetch(const Group& group) const {
     group.like.prefetch();
     checkers_.prefetch(group.place);

@@ -23,6 +23,14 @@ bool needs_records(const Scenario& scenario, SimNetwork& network) {
 constexpr auto kRunAlarm = static_cast<std::uint32_t>(master::AlarmKind::Run);
 constexpr auto kWakeAlarm = static_cast<std::uint32_t>(Driver::AlarmKind::Policy);
 
+// With the times of all events, the updates say which task ran where and how it ended.
+std::uint64_t content_of(const Event& event) {
+  if (!event.body.is<UpdateForward>()) return event.kind();
+  const StatusUpdate& status = event.as<UpdateForward>().status;
+  return status.task.hash() + (status.agent.word() << 8U) +
+         static_cast<std::uint64_t>(status.state);
+}
+
 }  // namespace
 
 DirectSimulation::DirectSimulation(const Parts& parts, const Choices& choices)
@@ -40,6 +48,7 @@ DirectSimulation::DirectSimulation(const Parts& parts, const Choices& choices)
       master_out_(loop_.dispatcher().bodies()),
       framework_out_(loop_.dispatcher().bodies()) {
   loop_.leave_alarms_to(*this);
+  loop_.dispatcher().bodies().skip_digests();
 }
 
 void DirectSimulation::join(NodeId node, Place place, Boot::Role role, std::uint32_t index,
@@ -90,7 +99,7 @@ void DirectSimulation::take_step() {
     case Step::News: {
       --framework_at(node).news;
       const Event event{step.take_body(), step.session(), master_};
-      if (loop_.hears(event.session, node)) call(node, event, event.body.digest().low());
+      if (loop_.hears(event.session, node)) call(node, event);
       return;
     }
     case Step::Start:
@@ -129,7 +138,7 @@ bool DirectSimulation::take(NodeId from, const Want& want) {
 
 void DirectSimulation::ring(NodeId node, std::uint32_t kind) {
   alarm_.node.value.kind = kind;
-  call(node, {alarm_.body(), {}, {}}, 0);
+  call(node, {alarm_.body(), {}, {}});
 }
 
 void DirectSimulation::send(NodeId from, SessionId session, Body message) {
@@ -175,8 +184,7 @@ void DirectSimulation::send_call(Framework& framework, SessionId session, Body m
 void DirectSimulation::send_news(Framework& framework, SessionId session, Body message,
                                  Duration delay) {
   if (framework.news == 0 && delay <= DirectCosts::kUnnoticed) {
-    const std::uint64_t content = message.digest().low();
-    return call(framework.node, {std::move(message), session, master_}, content);
+    return call(framework.node, {std::move(message), session, master_});
   }
   ++framework.news;
   framework.told = std::max(framework.told, clock_.now() + delay);
@@ -189,23 +197,22 @@ void DirectSimulation::serve(Framework& framework, const Event& event) {
     if (event.body.is<Accept>() && accept(framework, event)) return;
     if (event.body.is<Kill>()) record_victim(framework, event.as<Kill>());
   }
-  call(master_, event, event.body.digest().low());
+  call(master_, event);
 }
 
 // What a master sends can reach a framework at once, but not the other way round. So two outboxes
 // are enough.
-void DirectSimulation::call(NodeId node, const Event& event, std::uint64_t content) {
+void DirectSimulation::call(NodeId node, const Event& event) {
   const Node& called = nodes_[node.value];
   Outbox& out = called.role == Boot::Role::Master ? master_out_ : framework_out_;
   const Time now = clock_.local(node, clock_.now());
   called.component->handle(event, now, out);
-  conclude(node, event, now, content, out);
+  conclude(node, event, now, out);
 }
 
-void DirectSimulation::conclude(NodeId node, const Event& event, Time now, std::uint64_t content,
-                                Outbox& out) {
+void DirectSimulation::conclude(NodeId node, const Event& event, Time now, Outbox& out) {
   Dispatcher& dispatcher = loop_.dispatcher();
-  const std::uint64_t number = dispatcher.count(node, now, content);
+  const std::uint64_t number = dispatcher.count(node, now, content_of(event));
   if (Observer* const observer = dispatcher.observer()) {
     observer->handled({number, now, node, kept(event)}, out.wants());
   }

@@ -111,8 +111,8 @@ class DirectSimulation final : public Transport, private AlarmTaker {
   void send_news(Framework& framework, SessionId session, Body message, Duration delay);
   void carry(NodeId from, Framework& framework, SessionId session, Body message);
   void serve(Framework& framework, const Event& event);
-  void call(NodeId node, const Event& event, std::uint64_t content);
-  void conclude(NodeId node, const Event& event, Time now, std::uint64_t content, Outbox& out);
+  void call(NodeId node, const Event& event);
+  void conclude(NodeId node, const Event& event, Time now, Outbox& out);
   [[nodiscard]] Event kept(const Event& event) const;
   [[nodiscard]] master::State& leader() const;
   [[nodiscard]] Framework& framework_at(NodeId node) {

@@ -15,10 +15,6 @@ const std::vector<Ref<TaskInfo>>& tasks_of_launch(const Body& accept) {
   return std::get<Operation::Launch>(accept.as<Accept>().operations.front().content).tasks;
 }
 
-std::uint64_t content_of(const StatusUpdate& status) {
-  return status.task.hash() + static_cast<std::uint64_t>(status.state);
-}
-
 }  // namespace
 
 // False: the master must handle the call, and make records.
@@ -28,11 +24,12 @@ bool DirectSimulation::accept(Framework& framework, const Event& event) {
   if (peer == nullptr || !m.frameworks[peer->slot].served()) return false;
   const AgentRecord* const agent = agent_of_offers(m, event.as<Accept>(), peer->slot);
   if (agent == nullptr || !agents_.up(agent->node)) return false;
+  agents_.prefetch(agent->node);
   const Time now = clock_.now();
   const master::Turn turn{event, clock_.local(master_, now), master_out_};
   if (!launch_unrecorded(m, event.as<Accept>(), peer->slot, turn, launched_)) return false;
   master::arm_alarms(m, turn);
-  conclude(master_, event, turn.now, event.body.digest().low(), master_out_);
+  conclude(master_, event, turn.now, master_out_);
 
   framework.id = m.frameworks[peer->slot].id;
   const std::uint32_t index = nodes_[framework.node.value].index;
@@ -194,7 +191,7 @@ void DirectSimulation::update_master(NodeId agent) {
   const master::State& m = leader();
   const Slot slot = m.agents.find(status.agent);
   if (slot == kNoSlot) return;
-  call(master_, {update_.body(), m.agents[slot].session, agent}, content_of(status));
+  call(master_, {update_.body(), m.agents[slot].session, agent});
 }
 
 void DirectSimulation::update_framework(Framework& framework) {
@@ -204,7 +201,7 @@ void DirectSimulation::update_framework(Framework& framework) {
   if (framework.news > 0) {
     return send_news(framework, framework.session, loop_.dispatcher().bodies().make(update), {});
   }
-  call(framework.node, {forward_.body(), framework.session, master_}, content_of(update.status));
+  call(framework.node, {forward_.body(), framework.session, master_});
 }
 
 }  // namespace meseta

@@ -26,7 +26,8 @@ void TaskEnds::add(Time at, std::uint32_t slot) {
     heap_.push_back(entry);
     return std::push_heap(heap_.begin(), heap_.end(), std::greater<>{});
   }
-  Span& later = later_[span];
+  if (added_ == later_.end() || added_->first != span) added_ = later_.try_emplace(span).first;
+  Span& later = added_->second;
   later.entries.push_back(entry);
   later.first = std::min(later.first, entry);
 }
@@ -38,6 +39,7 @@ std::uint32_t TaskEnds::pop() {
     const Span& first = later_.begin()->second;
     sorted_.assign(first.entries.begin(), first.entries.end());
     later_.erase(later_.begin());
+    added_ = later_.end();
     std::sort(sorted_.begin(), sorted_.end(), std::greater<>{});
   }
   const bool from_heap = sorted_.empty() || (!heap_.empty() && heap_.front() < sorted_.back());

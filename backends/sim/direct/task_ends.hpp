@@ -21,6 +21,10 @@ namespace meseta {
 
 class TaskEnds {
  public:
+  TaskEnds() = default;
+  TaskEnds(const TaskEnds&) = delete;
+  TaskEnds& operator=(const TaskEnds&) = delete;
+
   void add(Time at, std::uint32_t slot);
   // kTimeMax if there is none.
   [[nodiscard]] Time next() const { return next_; }
@@ -45,6 +49,8 @@ class TaskEnds {
   Entries sorted_;          // Of that span, the latest first.
   Entries heap_;            // Of that span, too.
   std::map<std::int64_t, Span> later_;
+  // The one that was added to last. The tasks of a job often end together.
+  std::map<std::int64_t, Span>::iterator added_ = later_.end();
   Time next_ = kTimeMax;
 };
 
