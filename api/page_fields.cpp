@@ -59,6 +59,23 @@ Message read_fields(const Text& payload, std::initializer_list<std::uint32_t> nu
   return message;
 }
 
+// Calls `visit(number, bytes)` for each field that is a text or a message.
+template <class Visit>
+void for_each_long_field(std::string_view all, Visit visit) {
+  google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(all.data()),
+                                            static_cast<int>(all.size()));
+  for (std::uint32_t tag = in.ReadTag(); tag != 0; tag = in.ReadTag()) {
+    std::uint32_t size = 0;
+    if ((tag & 7U) != 2) {
+      if (!skip(in, tag)) return;
+      continue;
+    }
+    if (!in.ReadVarint32(&size) || !in.Skip(static_cast<int>(size))) return;
+    visit(static_cast<int>(tag >> 3U),
+          all.substr(static_cast<std::size_t>(in.CurrentPosition()) - size, size));
+  }
+}
+
 template <class Message>
 void add_labels(const Message& from, JsonFields& to) {
   if (from.has_labels())
@@ -119,6 +136,20 @@ JsonFields task_fields(const TaskInfo& task) {
   return fields;
 }
 
+TaskNames task_names(const TaskInfo& task) {
+  TaskNames names{.name = task.name.view()};
+  for_each_long_field(task.payload.view(), [&](int number, std::string_view bytes) {
+    if (number == wire::TaskInfo::kNameFieldNumber) names.name = bytes;
+    if (number == wire::TaskInfo::kHealthCheckFieldNumber) names.checked = true;
+    if (number != wire::TaskInfo::kDiscoveryFieldNumber) return;
+    for_each_long_field(bytes, [&](int inner, std::string_view text) {
+      if (inner == wire::DiscoveryInfo::kNameFieldNumber) names.discovery = text;
+      if (inner == wire::DiscoveryInfo::kVersionFieldNumber) names.version = text;
+    });
+  });
+  return names;
+}
+
 JsonFields framework_fields(const FrameworkInfo& framework) {
   wire::FrameworkInfo info;
   static_cast<void>(info.ParsePartialFromString(framework.payload.str()));
@@ -140,6 +171,10 @@ JsonFields status_fields(const Text& known) {
     fields.push_back({"container_status", to_standard_json(status.container_status())});
   }
   return fields;
+}
+
+std::string status_message(const Text& known) {
+  return read_fields<wire::TaskStatus>(known, {wire::TaskStatus::kMessageFieldNumber}).message();
 }
 
 Text with_preemption(const Text& known, const PreemptionCause& cause) {

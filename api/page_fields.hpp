@@ -24,11 +24,22 @@ using JsonFields = std::vector<JsonField>;
 // Always the `name`, and `labels`, `discovery`, `container`, `health_check` and `limits`.
 [[nodiscard]] JsonFields task_fields(const TaskInfo& task);
 
+// What filters and sums need of a task, without the cost of reading its whole description. The
+// texts are parts of the task.
+struct TaskNames {
+  std::string_view name;
+  std::string_view discovery;  // The name for discovery, and
+  std::string_view version;    // its version.
+  bool checked = false;        // It has a health check.
+};
+[[nodiscard]] TaskNames task_names(const TaskInfo& task);
+
 // Always the `capabilities`, `hostname` and `webui_url`, and `labels`.
 [[nodiscard]] JsonFields framework_fields(const FrameworkInfo& framework);
 
 // `labels` and `container_status`. `known`: see StatusDetails.
 [[nodiscard]] JsonFields status_fields(const Text& known);
+[[nodiscard]] std::string status_message(const Text& known);
 // `known` with the reason and the message of a preemption.
 [[nodiscard]] Text with_preemption(const Text& known, const PreemptionCause& cause);
 // `known` with the beginning of this message.

@@ -417,6 +417,10 @@ class Readers(Case):
         shown = {name: sorted(one["name"] for one in master.request("/state-summary", login=login(name)).json["frameworks"])
                  for name in ("ann", "bob", "cat", "ops")}
         self.assertEqual(shown, {"ann": [], "bob": ["one"], "cat": [], "ops": ["one", "two"]})
+        for name, frameworks in shown.items():
+            summary = master.request("/summary?show=totals,frameworks", login=login(name)).json
+            self.assertEqual((sorted(one["name"] for one in summary["frameworks"]), summary["totals"]["frameworks"]),
+                             (frameworks, len(frameworks)))
 
     @mesos("AuthorizationTest.ViewTask")
     def test_a_task_is_shown_by_the_user_of_its_command_or_executor_or_else_of_its_framework(self) -> None:
@@ -433,6 +437,12 @@ class Readers(Case):
         shown = {name: sorted(one["id"] for one in master.request("/tasks", login=login(name)).json["tasks"])
                  for name in ("ann", "bob", "ops")}
         self.assertEqual((shown["ann"], shown["bob"], len(shown["ops"])), ([], ["command-one", "executor-one", "framework"], 5))
+        for name, tasks_shown in shown.items():
+            summary = master.request("/summary?show=totals,slaves,frameworks", login=login(name)).json
+            for counts in (summary["totals"]["tasks"], *summary["slaves"], *summary["frameworks"]):
+                self.assertEqual(sum(count for key, count in counts.items() if key.startswith("TASK_")), len(tasks_shown), name)
+            found = master.request("/tasks?search=command", login=login(name)).json["tasks"]
+            self.assertEqual(sorted(one["id"] for one in found), [one for one in tasks_shown if "command" in one])
 
     def with_task(self) -> tuple[Master, Agent, Scheduler]:
         master = self.begin(view_frameworks=rules("users", ("ops ann", ANY), (ANY, NONE)), view_tasks=rules("users", *ONLY_OPS),

@@ -43,6 +43,7 @@ constexpr auto kRoutesOfMasters = std::to_array<RouteRow>({
     {"/static/*", kReaders},
     {"/state", kReaders},
     {"/state-summary", kReaders},
+    {"/summary", kReaders},
     {"/slaves", kReaders},
     {"/frameworks", kReaders},
     {"/tasks", kReaders},

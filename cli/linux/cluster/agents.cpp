@@ -37,7 +37,9 @@ TableRows rows_of_agents(Json page) {
   return rows;
 }
 
-int agents(const Flags& flags) { return print_page(flags, "/slaves", "", 3, rows_of_agents); }
+int agents(const Flags& flags) {
+  return print_summary(flags, "slaves", "/slaves", 3, rows_of_agents);
+}
 
 }  // namespace
 

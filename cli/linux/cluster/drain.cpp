@@ -50,7 +50,7 @@ Result<std::string> await_drained(MasterQuery& master, const KnownAgent& agent, 
 // A hostname usually means the agent that is connected. But the one to mark gone is more likely
 // another.
 Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) {
-  const auto page = master.get("/slaves");
+  const auto page = page_of_agents(master, hostname);
   TRY(page);
   std::set<std::string> ids;
   for (const char* const list : {"slaves", "recovered_slaves", "unreachable_slaves"}) {

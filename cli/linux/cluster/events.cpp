@@ -5,6 +5,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "text/utc_time.hpp"
@@ -38,16 +39,32 @@ constexpr auto kEventFields = std::to_array<std::pair<const char*, const char*>>
      {"reason", "/status/reason"},
      {"message", "/status/message"}});
 
-std::string event_line(Json event) {
+// Of the state in the event. Without one they are the present numbers.
+std::string subscribed_counts(Json content, MasterQuery& master) {
+  std::string text;
+  if (json_at(content, "/get_state/get_agents")) {
+    for (const std::string list : {"agents", "frameworks", "tasks"}) {
+      const Json part = object_in(content, "/get_state/get_" + list);
+      text += " " + list + "=" + std::to_string(list_in(part, list).size());
+    }
+    return text;
+  }
+  const auto page = master.get("/summary", "show=totals");
+  if (!page) return text;
+  std::int64_t agents = 0;
+  for (const auto& [state, count] : members_in(*page, "/totals/slaves")) {
+    if (state != "recovered" && state != "unreachable") agents += integer_in(count, "").value_or(0);
+  }
+  return " agents=" + std::to_string(agents) +
+         " frameworks=" + std::to_string(integer_in(*page, "/totals/frameworks").value_or(0)) +
+         " tasks=" + std::to_string(reachable_tasks(object_in(*page, "/totals/tasks")));
+}
+
+std::string event_line(Json event, MasterQuery& master) {
   const std::string type = text_in(event, "type");
   const Json content = object_in(event, content_key(type));
   std::string line = utc_text(utc_now()) + " " + type;
-  if (type == "SUBSCRIBED") {
-    for (const std::string list : {"agents", "frameworks", "tasks"}) {
-      const Json part = object_in(content, "/get_state/get_" + list);
-      line += " " + list + "=" + std::to_string(list_in(part, list).size());
-    }
-  }
+  if (type == "SUBSCRIBED") line += subscribed_counts(content, master);
   for (const auto& [name, place] : kEventFields) {
     const auto value = json_at(content, place);
     if (!value) continue;
@@ -58,10 +75,10 @@ std::string event_line(Json event) {
   return report_line(line);
 }
 
-Result<std::unique_ptr<RecordStream>> resubscribe(MasterQuery& master) {
+Result<std::unique_ptr<RecordStream>> resubscribe(MasterQuery& master, bool with_state) {
   for (const planning::Stopwatch watch;;) {
     std::this_thread::sleep_for(kResubscribePause);
-    auto stream = master.subscribe();
+    auto stream = master.subscribe(with_state);
     if (stream || master.status() == 401 || watch.elapsed() > kResubscribeMax) return stream;
   }
 }
@@ -70,14 +87,14 @@ int print_events(const Flags& flags) {
   auto master = MasterQuery::of(flags);
   if (!master) return bad_input(master.error().message);
   simdjson::dom::parser parser;
-  auto stream = master->subscribe();
+  auto stream = master->subscribe(flags.has("json"));
   for (bool begun = false; stream;) {
     const auto record = (*stream)->next();
     if (!record && !begun) return bad_input("no events from the master: " + record.error().message);
     begun = record.has_value();
     if (!record) {
       complain("warning: " + record.error().message + "; subscribing again, events may be missed");
-      resubscribe(*master).swap(stream);
+      resubscribe(*master, flags.has("json")).swap(stream);
       continue;
     }
     Json event;
@@ -85,7 +102,7 @@ int print_events(const Flags& flags) {
       return bad_input("an event is not JSON; expected the address of a master");
     }
     if (text_in(event, "type") == "HEARTBEAT") continue;
-    const std::string line = flags.has("json") ? shown_json(*record) : event_line(event);
+    const std::string line = flags.has("json") ? shown_json(*record) : event_line(event, *master);
     if (print_out(line, Met) != Met) return BadInput;
   }
   return bad_input(stream.error().message);
@@ -98,7 +115,8 @@ Command events_command() {
       {.command = "events",
        .summary = "Print changes of tasks, agents and frameworks until Ctrl-C.",
        .about = "Each event is one line. If the leader ends, the command looks for the next one "
-                "for a minute, and begins again with SUBSCRIBED."});
+                "for a minute, and begins again with SUBSCRIBED. With --json that event has the "
+                "whole state."});
   return {Purpose::Inspect, &kLine, print_events};
 }
 

@@ -3,6 +3,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/framework_state.hpp"
+#include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_query.hpp"
 #include "text/readable.hpp"
 
@@ -17,14 +18,14 @@ std::vector<std::string> row_of_framework(Json framework, const std::string& sta
           text_in(framework, "user"),
           separated(texts_in(framework, "roles"), ","),
           state,
-          std::to_string(list_in(framework, "tasks").size()),
+          std::to_string(list_in(framework, "tasks").size() + reachable_tasks(framework)),
           readable_number(number_in(used, "cpus")),
           readable_size(number_in(used, "mem")),
           readable_age(age_in(framework, "registered_time"))};
 }
 
 int frameworks(const Flags& flags) {
-  return print_page(flags, "/frameworks", "", 5, [&](Json page) {
+  return print_summary(flags, "totals,frameworks", "/frameworks", 5, [&](Json page) {
     TableRows rows;
     for (const Json framework : list_in(page, "frameworks")) {
       rows.push_back(row_of_framework(framework, state_of_framework(framework)));

@@ -1,5 +1,6 @@
 #include "cli/linux/cluster/known_agent.hpp"
 
+#include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 
@@ -24,8 +25,12 @@ std::vector<KnownAgent> agents_named(Json page, std::string_view name) {
   return connected.empty() ? others : connected;
 }
 
+Result<Json> page_of_agents(MasterQuery& master, const std::string& name) {
+  return master.get("/slaves", "agent=" + percent_encoded(name));
+}
+
 Result<KnownAgent> find_agent(MasterQuery& master, const std::string& name) {
-  const auto page = master.get("/slaves");
+  const auto page = page_of_agents(master, name);
   TRY(page);
   const std::vector<KnownAgent> agents = agents_named(*page, name);
   if (agents.size() == 1) return agents.front();

@@ -21,6 +21,8 @@ struct KnownAgent {
 // The agents of the page /slaves with this id or hostname. A computer can have had several agents,
 // so those that are not connected count only if there is no other.
 [[nodiscard]] std::vector<KnownAgent> agents_named(Json page, std::string_view name);
+// The page /slaves with the agents that have this id or hostname. That of an older master has all.
+[[nodiscard]] Result<Json> page_of_agents(MasterQuery& master, const std::string& name);
 // Refuses a hostname that several agents have.
 [[nodiscard]] Result<KnownAgent> find_agent(MasterQuery& master, const std::string& name);
 

@@ -71,7 +71,7 @@ Result<std::vector<std::string>> frameworks_running(MasterQuery& master, const s
 
 Result<std::string> find_framework(MasterQuery& master, const std::string& name) {
   if (name.empty()) return refuse("empty name of a framework; see `meseta frameworks`");
-  const auto page = master.get("/state-summary");
+  const auto page = master.summary("frameworks", "/state-summary");
   TRY(page);
   std::vector<std::string> ids;
   for (const Json framework : list_in(*page, "frameworks")) {
@@ -81,6 +81,15 @@ Result<std::string> find_framework(MasterQuery& master, const std::string& name)
   if (ids.size() <= 1) return ids.empty() ? name : ids.front();
   return refuse(std::to_string(ids.size()) + " frameworks have the name '" + name +
                 "'; use an id from `meseta frameworks`");
+}
+
+std::size_t reachable_tasks(Json counts) {
+  std::size_t sum = 0;
+  for (const auto& [key, count] : members_in(counts, "")) {
+    if (key.starts_with("TASK_") && key != "TASK_UNREACHABLE")
+      sum += static_cast<std::size_t>(number_in(count, ""));
+  }
+  return sum;
 }
 
 Flag framework_flag() {

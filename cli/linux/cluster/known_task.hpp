@@ -38,4 +38,7 @@ struct KnownTask {
 // texts are returned as they are: the framework may have ended, or be hidden from this reader.
 [[nodiscard]] Result<std::string> find_framework(MasterQuery& master, const std::string& name);
 
+// The sum of the numbers such as TASK_RUNNING in an object of /summary, without TASK_UNREACHABLE.
+[[nodiscard]] std::size_t reachable_tasks(Json counts);
+
 }  // namespace meseta::cli

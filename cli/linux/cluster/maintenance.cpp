@@ -108,7 +108,7 @@ struct SplitSchedule {
 Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
   auto names = listed_names(flags.argument());
   TRY(names);
-  const auto page = master.get("/slaves");
+  const auto page = master.summary("slaves", "/slaves");
   TRY(page);
   std::vector<AgentAddress> connected;
   for (const Json agent : list_in(*page, "slaves")) {

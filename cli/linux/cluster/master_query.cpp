@@ -1,7 +1,10 @@
 #include "cli/linux/cluster/master_query.hpp"
 
 #include <algorithm>
+#include <cerrno>
 #include <chrono>
+#include <cstdio>
+#include <cstring>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -32,9 +35,17 @@ constexpr std::string_view kLocalMaster = "127.0.0.1:5050";  // Where `meseta lo
 constexpr const char* kRequestTimeout = "30s";
 constexpr std::chrono::milliseconds kElectionPause(200);
 constexpr Duration kLastSearch = seconds(1);  // Else masters that answer would seem silent.
+constexpr std::size_t kAnswerBytesMax = simdjson::SIMDJSON_MAXSIZE_BYTES;  // 4 GiB.
+// Of a page that is printed. Until then its request can be repeated.
+constexpr std::size_t kHeldBytesMax = 16U << 20U;
 
 std::string first_line_of(const std::string& text) {
   return without_controls(text.substr(0, text.find('\n')));
+}
+
+HttpClient roomy(HttpClient client) {
+  client.allow_bytes(kAnswerBytesMax);
+  return client;
 }
 
 bool has_accounts(const HttpResponse& answer) {
@@ -180,7 +191,7 @@ MasterQuery MasterQuery::hurried(Duration timeout) const {
   return other;
 }
 
-HttpClient MasterQuery::client() const { return finder_->leader_client(leader_); }
+HttpClient MasterQuery::client() const { return roomy(finder_->leader_client(leader_)); }
 
 Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
   return try_masters([&](const HttpClient& master) { return master.ask(request); }, repeat, true);
@@ -208,7 +219,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
     MasterFinder::Miss miss = leader ? MasterFinder::Miss() : leader.error();
     if (leader) {
-      auto answer = attempt(finder_->leader_client(*leader));
+      auto answer = attempt(roomy(finder_->leader_client(*leader)));
       if (answer && answer->status != 503) {
         leader_ = *leader;
         status_ = static_cast<int>(answer->status);
@@ -227,7 +238,9 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
     if (leader && repeat == Repeat::Never) {
       return refuse(error + "; the change may have been applied, so check before you repeat it");
     }
+    if (error.find(HttpClient::kTooLongText) != std::string::npos) return refuse(error);
     if (!miss.electing) {
+      if (error.find(HttpClient::kLostText) != std::string::npos) return refuse(error);
       if (finder_->options().addresses.empty()) return refuse("cannot find a master: " + error);
       const auto& tls = finder_->options().caller.tls;
       if (tls && !tls->options().server_name.empty())
@@ -243,16 +256,65 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
 
 Result<Json> MasterQuery::fetch(const HttpRequest& request) {
   TRY(send(request, Repeat::Harmless));
+  return parse_body(request.path);
+}
+
+Result<Json> MasterQuery::parse_body(const std::string& path) {
   Json page;
-  if (parser_.parse(body_).get(page) != simdjson::SUCCESS) {
-    return refuse("the answer to " + request.path +
-                  " is not JSON; expected the address of a master");
+  const simdjson::error_code error = parser_.parse(body_).get(page);
+  if (error == simdjson::MEMALLOC) return refuse("not enough memory for the answer to " + path);
+  if (error != simdjson::SUCCESS) {
+    return refuse("the answer to " + path + " is not JSON; expected the address of a master");
   }
   return page;
 }
 
 Result<Json> MasterQuery::get(const std::string& path, const std::string& query) {
   return fetch({.method = "GET", .path = path, .query = query});
+}
+
+Result<Json> MasterQuery::summary(const std::string& parts, const std::string& older,
+                                  const std::string& older_query) {
+  if (!lacks_summary_) {
+    auto page = get("/summary", "show=" + parts);
+    // With accounts a master forbids the routes that it does not know.
+    lacks_summary_ = status_ == 404 || status_ == 403;
+    if (!lacks_summary_) return page;
+  }
+  return get(older, older_query);
+}
+
+Result<void> MasterQuery::print(const std::string& path, const std::string& query) {
+  bool begun = false;
+  const auto write = [](const std::string& lines) -> Result<void> {
+    const std::string text = shown_json(lines);
+    if (std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0)
+      return {};
+    return refuse(std::string("cannot write to stdout: ") + std::strerror(errno));
+  };
+  const auto attempt = [&](const HttpClient& master) -> Result<HttpResponse> {
+    std::string held;
+    const auto take = [&](const std::string& part) -> Result<void> {
+      held += part;
+      if (!begun && held.size() < kHeldBytesMax) return {};
+      const std::size_t line_end = held.rfind('\n');
+      if (line_end == std::string::npos) {
+        return held.size() < kAnswerBytesMax ? Result<void>() : refuse(HttpClient::kTooLongText);
+      }
+      begun = true;
+      TRY(write(held.substr(0, line_end)));
+      held.erase(0, line_end + 1);
+      return {};
+    };
+    auto answer = master.download({.method = "GET", .path = path, .query = query}, take);
+    // As a refusal it is not repeated.
+    if (!answer && begun) return HttpResponse{.status = 502, .body = answer.error().message};
+    if (answer && answer->status == 200) answer->body = std::move(held);
+    return answer;
+  };
+  TRY(try_masters(attempt, Repeat::Harmless, true));
+  if (!begun) TRY(parse_body(path));
+  return write(body_);
 }
 
 Result<Json> MasterQuery::call(const std::string& path, const std::string& json) {
@@ -264,10 +326,12 @@ Result<Json> MasterQuery::call(const std::string& path, const std::string& json)
 
 Result<Json> MasterQuery::read(const std::string& type) { return fetch(operator_call(type)); }
 
-Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe() {
+Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe(bool with_state) {
   leader_.clear();
   TRY(read("GET_MASTER"));  // Finds a master that answers.
-  auto stream = client().listen(operator_call("SUBSCRIBE"));
+  HttpRequest request = operator_call("SUBSCRIBE");
+  if (!with_state) request.query = "state=false";
+  auto stream = client().listen(request);
   if (!stream) return refuse("cannot subscribe: " + first_line_of(stream.error().message));
   return stream;
 }
@@ -331,9 +395,22 @@ int print_page(const Flags& flags, const std::string& path, const std::string& q
                std::size_t left, const std::function<TableRows(Json page)>& rows) {
   auto master = MasterQuery::of(flags);
   if (!master) return bad_input(master.error().message);
+  if (flags.has("json")) {
+    const auto printed = master->print(path, query);
+    return printed ? Met : bad_input(printed.error().message);
+  }
   const auto page = master->get(path, query);
   if (!page) return bad_input(page.error().message);
-  if (flags.has("json")) return print_out(shown_json(master->body()), Met);
+  return print_out(shown_table(rows(*page), left), Met);
+}
+
+int print_summary(const Flags& flags, const std::string& parts, const std::string& path,
+                  std::size_t left, const std::function<TableRows(Json page)>& rows) {
+  if (flags.has("json")) return print_page(flags, path, "", left, rows);
+  auto master = MasterQuery::of(flags);
+  if (!master) return bad_input(master.error().message);
+  const auto page = master->summary(parts, path);
+  if (!page) return bad_input(page.error().message);
   return print_out(shown_table(rows(*page), left), Met);
 }
 

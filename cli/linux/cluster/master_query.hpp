@@ -53,6 +53,11 @@ class MasterQuery {
 
   // Gets a page.
   [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");
+  // Gets these parts of /summary. A master that lacks it is asked for the page `older`.
+  [[nodiscard]] Result<Json> summary(const std::string& parts, const std::string& older,
+                                     const std::string& older_query = "");
+  // Prints a page of any size while it arrives.
+  [[nodiscard]] Result<void> print(const std::string& path, const std::string& query = "");
   // Makes a call of the operator API, such as GET_QUOTA.
   [[nodiscard]] Result<Json> read(const std::string& type);
   // The same for a POST of JSON.
@@ -63,8 +68,8 @@ class MasterQuery {
   [[nodiscard]] int status() const { return status_; }
   // The last answer as text.
   [[nodiscard]] const std::string& body() const { return body_; }
-  // The events of the operator API, in JSON.
-  [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe();
+  // The events of the operator API, in JSON. An older master always begins with the state.
+  [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe(bool with_state);
   // The records that answer a request. It awaits an election only if it is `patient`.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request,
                                                              bool patient);
@@ -96,11 +101,14 @@ class MasterQuery {
   [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat, bool patient);
   [[nodiscard]] Result<void> send(const HttpRequest& request, Repeat repeat);
 
+  [[nodiscard]] Result<Json> parse_body(const std::string& path);
+
   std::shared_ptr<MasterFinder> finder_;
   std::string login_;   // Its folder, if the flags have one.
   std::string leader_;  // It has answered the latest request. Empty: none has.
   std::string body_;
   int status_ = 0;
+  bool lacks_summary_ = false;
   simdjson::dom::parser parser_;
   std::string agent_path_;
 };
@@ -109,5 +117,9 @@ class MasterQuery {
 // left. Returns the exit status.
 int print_page(const Flags& flags, const std::string& path, const std::string& query,
                std::size_t left, const std::function<TableRows(Json page)>& rows);
+
+// The same, but the table is made of these parts of /summary, if the master has that.
+int print_summary(const Flags& flags, const std::string& parts, const std::string& path,
+                  std::size_t left, const std::function<TableRows(Json page)>& rows);
 
 }  // namespace meseta::cli

@@ -17,6 +17,8 @@ std::string number_of(Json page, std::string_view key) {
 // `3 running, 1 staging`
 std::string tasks_by_state(Json page) {
   std::map<std::string, std::size_t> counts;
+  for (const auto& [state, count] : members_in(page, "/totals/tasks"))
+    counts[state] = static_cast<std::size_t>(number_in(count, ""));
   for (const Json framework : list_in(page, "frameworks")) {
     for (const std::string_view list : {"tasks", "unreachable_tasks"}) {
       for (const Json task : list_in(framework, list)) ++counts[text_in(task, "state")];
@@ -32,8 +34,10 @@ std::string tasks_by_state(Json page) {
   return text.empty() ? "none" : text;
 }
 
+// The page is /summary, or the /state of an older master.
 TableRows rows_of_state(Json page) {
-  const std::vector<Json> agents = list_in(page, "slaves");
+  const std::optional<Json> totals = json_at(page, "totals");
+  const std::vector<Json> agents = totals ? std::vector{*totals} : list_in(page, "slaves");
   const std::string leader = text_in(page, "leader");  // `master@HOST:PORT`
   TableRows rows{{"leader", leader.substr(leader.find('@') + 1)}};
   if (const std::string name = text_in(page, "cluster"); !name.empty()) {
@@ -42,17 +46,19 @@ TableRows rows_of_state(Json page) {
   rows.push_back({"started", readable_age(age_in(page, "start_time")) + " ago"});
   rows.push_back({"elected", readable_age(age_in(page, "elected_time")) + " ago"});
   // The page counts deactivated and disconnected agents together.
-  const auto deactivated =
-      static_cast<double>(std::count_if(agents.begin(), agents.end(), [](Json agent) {
-        return is_set(agent, "connected") && !is_set(agent, "active");
-      }));
+  const double deactivated =
+      totals ? number_in(*totals, "connected_inactive_slaves")
+             : static_cast<double>(std::count_if(agents.begin(), agents.end(), [](Json agent) {
+                 return is_set(agent, "connected") && !is_set(agent, "active");
+               }));
   const double disconnected = std::max(0.0, number_in(page, "deactivated_slaves") - deactivated);
   rows.push_back(
       {"agents", number_of(page, "activated_slaves") + " active, " +
                      (deactivated > 0 ? readable_number(deactivated) + " deactivated, " : "") +
                      readable_number(disconnected) + " disconnected, " +
                      number_of(page, "unreachable_slaves") + " unreachable"});
-  rows.push_back({"frameworks", std::to_string(list_in(page, "frameworks").size())});
+  rows.push_back({"frameworks", totals ? number_of(*totals, "frameworks")
+                                       : std::to_string(list_in(page, "frameworks").size())});
   rows.push_back({"tasks", tasks_by_state(page)});
   for (const char* const name : {"cpus", "gpus", "mem", "disk"}) {
     const double all = sum_over(agents, "resources", name);
@@ -63,7 +69,7 @@ TableRows rows_of_state(Json page) {
   return rows;
 }
 
-int state(const Flags& flags) { return print_page(flags, "/state", "", 2, rows_of_state); }
+int state(const Flags& flags) { return print_summary(flags, "totals", "/state", 2, rows_of_state); }
 
 }  // namespace
 

@@ -10,12 +10,14 @@ namespace {
 
 // No constraint names the id of an agent.
 Result<ConstraintGroup> only_on_agent(const std::string& id, MasterQuery& masters) {
-  const auto page = masters.get("/slaves");
+  const auto page = page_of_agents(masters, id);
   TRY(page);
   const std::vector<KnownAgent> agents = agents_named(*page, id);
   if (agents.empty()) return refuse("the master does not know its agent");
-  const std::string& hostname = agents.front().hostname;
-  const std::vector<KnownAgent> alike = agents_named(*page, hostname);
+  const std::string hostname = agents.front().hostname;
+  const auto others = page_of_agents(masters, hostname);
+  TRY(others);
+  const std::vector<KnownAgent> alike = agents_named(*others, hostname);
   if (alike.size() != 1 || alike.front().id != id) {
     return refuse("several agents have the hostname '" + hostname + "'");
   }

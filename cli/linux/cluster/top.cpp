@@ -85,7 +85,8 @@ int show_top(const Flags& flags) {
     if (flags.has("services"))
       return top_services_text(*master).map(
           [](std::string table) { return ScreenText{std::move(table)}; });
-    const auto page = master->get("/state-summary");
+    const auto page = flags.has("json") ? master->get("/state-summary")
+                                        : master->summary("slaves,frameworks", "/state-summary");
     TRY(page);
     return ScreenText{top_text(*page, refreshes(flags) ? kTopFrameworksMax : SIZE_MAX)};
   };

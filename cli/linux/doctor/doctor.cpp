@@ -103,7 +103,7 @@ class ClusterSurvey {
   }
 
   Result<void> list_agents() {
-    const auto page = master_.get("/slaves");
+    const auto page = master_.summary("slaves", "/slaves");
     TRY(page);
     for (const Json one : list_in(*page, "slaves")) {
       const std::string pid = text_in(one, "pid");  // `slave(1)@IP:PORT`

@@ -104,7 +104,7 @@ class FollowedTransfer {
     for (;; std::this_thread::sleep_for(kProbePause)) {
       MasterQuery& masters = *link_->own_masters();
       MasterQuery reader = masters.copy();
-      const auto page = reader.get("/slaves");
+      const auto page = page_of_agents(reader, before_.hostname);
       for (const KnownAgent& known :
            page ? agents_named(*page, before_.hostname) : std::vector<KnownAgent>()) {
         const auto client = client_of(masters, known);

@@ -18,7 +18,7 @@ namespace {
 
 // A framework whose state folder was lost keeps its name until its failover timeout.
 Result<std::string> find_scheduler(MasterQuery& master, const std::string& name) {
-  const auto page = master.get("/state-summary");
+  const auto page = master.summary("frameworks", "/state-summary");
   TRY(page);
   std::vector<std::string> connected;
   for (const Json framework : list_in(*page, "frameworks")) {

@@ -31,7 +31,7 @@ std::string other_scheduler(const MasterQuery& masters, const std::string& name)
     return "the cluster runs '" + name + "' as a namespace; reach it with --namespace " + name;
   }
   if (client.unanswered()) return "";
-  const auto summary = client.master().get("/state-summary");
+  const auto summary = client.master().summary("frameworks", "/state-summary");
   if (!summary) {
     complain("warning: cannot tell whether another scheduler runs '" + name +
              "': " + summary.error().message);
@@ -40,8 +40,8 @@ std::string other_scheduler(const MasterQuery& masters, const std::string& name)
   MasterQuery master = masters.copy();
   for (const Json brief : list_in(*summary, "frameworks")) {
     if (text_in(brief, "name") != name) continue;
-    const auto page =
-        master.get("/frameworks", "framework_id=" + percent_encoded(text_in(brief, "id")));
+    const auto page = master.get(
+        "/frameworks", "task_limit=1&framework_id=" + percent_encoded(text_in(brief, "id")));
     for (const Json framework : page ? list_in(*page, "frameworks") : std::vector<Json>()) {
       if (!is_set(framework, "connected") && list_in(framework, "tasks").empty()) continue;
       return without_controls(way_to_framework(framework));

@@ -90,7 +90,7 @@ std::string unwatched_instances_text(Json framework) {
   };
   const bool held = has_timeout(kHeldFailoverTimeout);
   if (!held && !has_timeout(services::kFailoverTimeout)) return "";
-  if (!text_in(framework, "webui_url").empty()) return "";
+  if (!is_set(framework, "checkpoint") || !text_in(framework, "webui_url").empty()) return "";
   const std::vector<Json> tasks = list_in(framework, "tasks");
   if (tasks.empty() || services::launch_number_of(Text(text_in(tasks.front(), "id"))) == 0)
     return "";
@@ -105,20 +105,18 @@ std::string unwatched_instances_text(Json framework) {
 
 // A registry that lacks a handover has such a framework in place of the namespace.
 bool mention_unwatched_instances(MasterQuery master, const std::vector<ServicesView>& shown) {
-  const auto all = master.read("GET_FRAMEWORKS");
+  const auto all = master.summary("frameworks", "/state-summary");
   if (!all) return false;
   std::vector<std::string> ids;
-  for (const Json one : list_in(object_in(*all, "get_frameworks"), "frameworks")) {
-    const Json info = object_in(one, "framework_info");
-    const std::string id = text_in(object_in(info, "id"), "value");
+  for (const Json one : list_in(*all, "frameworks")) {
+    const std::string id = text_in(one, "id");
     const auto is_it = [&](const ServicesView& view) { return view.framework_id == id; };
-    if (!is_set(one, "connected") && is_set(info, "checkpoint") &&
-        std::none_of(shown.begin(), shown.end(), is_it))
+    if (!is_set(one, "connected") && std::none_of(shown.begin(), shown.end(), is_it))
       ids.push_back(id);
   }
   bool found = false;
   for (const std::string& id : ids) {
-    const auto page = master.get("/frameworks", "framework_id=" + percent_encoded(id));
+    const auto page = master.get("/frameworks", "task_limit=1&framework_id=" + percent_encoded(id));
     if (!page) break;
     for (const Json framework : list_in(*page, "frameworks")) {
       const std::string text = unwatched_instances_text(framework);

@@ -23,7 +23,7 @@ std::vector<Json> lists_in(Json object, const std::string& key) {
 
 Result<void> SandboxSearch::list_agents() {
   if (!agents_.empty()) return {};
-  const auto page = master_.get("/slaves");
+  const auto page = master_.summary("slaves", "/slaves");
   TRY(page);
   for (const Json one : list_in(*page, "slaves")) {
     if (is_connected(one)) agents_.push_back({text_in(one, "id"), text_in(one, "hostname"), ""});

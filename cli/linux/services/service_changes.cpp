@@ -91,7 +91,7 @@ Result<void> check_old_copies_are_offered(SchedulerLink& link,
   const auto view = link.look(Detail::Brief, subject.name);
   TRY(view);
   MasterQuery masters = link.own_masters()->copy();
-  const auto page = masters.get("/slaves");
+  const auto page = masters.summary("slaves", "/slaves");
   const services::ServiceStatus* const service = view->find(subject.name);
   if (!page || service == nullptr) return {};
   const auto is_active = [](const KnownAgent& one) {

@@ -9,7 +9,8 @@ namespace meseta::cli {
 
 Result<std::vector<ServiceTask>> service_tasks(MasterQuery& master, const std::string& framework,
                                                const std::string& name) {
-  const auto page = master.get("/tasks", "limit=-1&framework_id=" + percent_encoded(framework));
+  const auto page = master.get("/tasks", "limit=-1&framework_id=" + percent_encoded(framework) +
+                                             "&service=" + percent_encoded(name));
   TRY(page);
   std::vector<ServiceTask> tasks;
   for (const Json task : list_in(*page, "tasks")) {

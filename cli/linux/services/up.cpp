@@ -71,7 +71,8 @@ Result<void> check_same_cluster(const StateFolder& folder, const FrameworkRegist
   if (!is_store_url(known.masters) && !is_store_url(given)) {
     return refuse(other + advice + ", or name an old address, too, if the masters have moved");
   }
-  const auto page = masters.get("/frameworks", "framework_id=" + percent_encoded(known.id));
+  const auto page =
+      masters.get("/frameworks", "task_limit=0&framework_id=" + percent_encoded(known.id));
   if (!page) return refuse(other + "; " + page.error().message);
   for (const Json framework : list_in(*page, "frameworks")) {
     if (text_in(framework, "id") == known.id) return {};

@@ -37,6 +37,11 @@ void write_standing(const api::AgentDescription& agent, JsonWriter& json) {
   if (agent.times.first != Time{}) write_time("estimated_drain_start_time_seconds", since, json);
 }
 
+void write_trouble(const Page& page, const AgentRecord& agent, const api::AgentDescription& shown) {
+  const std::string why = page.info.agent_trouble(agent.node);
+  if (shown.connected && !why.empty()) page.json.key("degraded").text(why);
+}
+
 // The tasks that a drain leaves time to move.
 void write_service_tasks(const Page& page, const AgentRecord& agent) {
   constexpr std::size_t kNamedMax = 10;
@@ -128,10 +133,7 @@ void write_slave_fields(const Page& page, const AgentRecord& agent, bool full) {
   write_agent_identity(shown, json);
   write_domain(agent.info->domain.view(), json);
   write_standing(shown, json);
-  if (const std::string why = page.info.agent_trouble(agent.node);
-      shown.connected && !why.empty()) {
-    json.key("degraded").text(why);
-  }
+  write_trouble(page, agent, shown);
   write_resources(shown.total, json.key("resources"));
   write_resources(shown.allocated, json.key("used_resources"));
   write_resources(shown.offered, json.key("offered_resources"));
@@ -141,6 +143,23 @@ void write_slave_fields(const Page& page, const AgentRecord& agent, bool full) {
   write_allocations(page, agent);
 }
 
+void write_brief_slave(const Page& page, const AgentRecord& agent,
+                       const api::AgentDescription& shown, const AgentSums& sums) {
+  JsonWriter& json = page.json;
+  json.open_object(JsonWriter::Shape::Flat);
+  json.key("id").text(to_string(agent.id));
+  json.key("hostname").text(agent.info->hostname.view());
+  json.key("pid").text(shown.pid);
+  write_attributes(agent.info->attributes, json.key("attributes"));
+  write_domain(agent.info->domain.view(), json);
+  write_standing(shown, json);
+  write_trouble(page, agent, shown);
+  write_resources(sums.resources, json.key("resources"));
+  write_resources(sums.used, json.key("used_resources"));
+  sums.tasks.write_present(json);
+  json.close();
+}
+
 bool is_listed(const AgentRecord& agent) {
   return agent.state != AgentState::Admitting && agent.state != AgentState::Awaited &&
          agent.state != AgentState::Unreachable;
@@ -148,8 +167,8 @@ bool is_listed(const AgentRecord& agent) {
 
 void write_slaves(const Page& page, bool full) {
   begin_list(page, "slaves");
-  walk_agents(page, [&page, full](const AgentRecord& agent) {
-    if (!is_listed(agent) || !page.wants("slave_id", to_string(agent.id))) return;
+  walk_chosen_agents(page, [&page, full](const AgentRecord& agent) {
+    if (!is_listed(agent)) return;
     page.json.open_object();
     write_slave_fields(page, agent, full);
     if (!page.request.parameter("slave_id").empty()) write_service_tasks(page, agent);
@@ -160,8 +179,8 @@ void write_slaves(const Page& page, bool full) {
 
 void write_recovered_slaves(const Page& page) {
   begin_list(page, "recovered_slaves");
-  walk_agents(page, [&page](const AgentRecord& agent) {
-    if (agent.state != AgentState::Awaited || !page.wants("slave_id", to_string(agent.id))) return;
+  walk_chosen_agents(page, [&page](const AgentRecord& agent) {
+    if (agent.state != AgentState::Awaited) return;
     page.json.open_object();
     const api::AgentDescription shown = page.state.agent(agent.id, agent.info);
     write_agent_identity(shown, page.json);

@@ -1,3 +1,4 @@
+#include <charconv>
 #include <memory>
 
 #include "backends/linux/daemon/pages/walks.hpp"
@@ -6,36 +7,40 @@ namespace meseta {
 
 namespace {
 
-void write_info(const api::FrameworkDescription& framework, JsonWriter& json) {
-  write_framework_summary(framework, json);
-  json.key("user").text(framework.info->user.view());
-  write_framework_settings(*framework.info, json);
-  json.key("offer_constraints").raw(api::constraints_json(framework.info->constraints));
-  write_registration(framework.times, json);
-  write_time("unregistered_time", framework.times.end, json);
+// Writes tasks until `left` is used up.
+VisitTask task_writer(const Page& page, const std::shared_ptr<std::uint64_t>& left) {
+  return [&page, left](const ShownTask& task) {
+    if (*left == 0) return;
+    --*left;
+    write_task(page, task);
+  };
 }
 
-void write_completed_tasks(const Page& page, FrameworkId framework) {
+void write_completed_tasks(const Page& page, FrameworkId framework, std::uint64_t limit) {
   begin_list(page, "completed_tasks");
-  walk_completed(page, framework, [&page](const ShownTask& task) { write_task(page, task); });
+  walk_completed(page, framework, task_writer(page, std::make_shared<std::uint64_t>(limit)));
   end(page);
 }
 
 // Unreachable tasks come last, also if they become reachable meanwhile.
-void write_live_tasks(const Page& page, FrameworkId framework) {
+void write_live_tasks(const Page& page, FrameworkId framework, std::uint64_t limit) {
   const auto unreachable = std::make_shared<std::vector<Roster::Entry>>();
+  const auto left = std::make_shared<std::uint64_t>(limit);
   begin_list(page, "tasks");
-  walk_tasks(page, framework, [&page, unreachable](const ShownTask& task) {
-    if (task.state == TaskState::Unreachable) return unreachable->push_back(task.place);
-    write_task(page, task);
-  });
+  walk_tasks(
+      page, framework,
+      [unreachable, write = task_writer(page, left)](const ShownTask& task) {
+        if (task.state == TaskState::Unreachable) return unreachable->push_back(task.place);
+        write(task);
+      },
+      [left] { return *left > 0; });
   end(page);
   begin_list(page, "unreachable_tasks");
-  page.steps.once([&page, unreachable] {
-    const VisitTask write = [&page](const ShownTask& task) { write_task(page, task); };
+  const VisitTask write = task_writer(page, std::make_shared<std::uint64_t>(limit));
+  page.steps.once([&page, unreachable, write] {
     walk_tasks(page, std::move(*unreachable), write, Order::OldestFirst);
   });
-  walk_unreachable(page, framework, [&page](const ShownTask& task) { write_task(page, task); });
+  walk_unreachable(page, framework, write);
   end(page);
 }
 
@@ -76,18 +81,38 @@ void write_executors(const Page& page, FrameworkId framework) {
   end(page);
 }
 
-void write_framework(const Page& page, const FrameworkRecord& framework) {
+void write_framework(const Page& page, const FrameworkRecord& framework, std::uint64_t task_limit) {
   page.json.open_object();
-  write_info(page.state.framework(framework, framework.session.valid()), page.json);
+  write_framework_info(page.state.framework(framework, framework.session.valid()), page.json);
   // A task that ends meanwhile is shown in the list of completed tasks.
-  write_live_tasks(page, framework.id);
-  write_completed_tasks(page, framework.id);
-  write_offers(page, framework.id);
-  write_executors(page, framework.id);
+  write_live_tasks(page, framework.id, task_limit);
+  write_completed_tasks(page, framework.id, task_limit);
+  if (task_limit == UINT64_MAX) {
+    write_offers(page, framework.id);
+    write_executors(page, framework.id);
+  }
   end(page);
 }
 
 }  // namespace
+
+void write_framework_info(const api::FrameworkDescription& framework, JsonWriter& json) {
+  write_framework_summary(framework, json);
+  json.key("user").text(framework.info->user.view());
+  write_framework_settings(*framework.info, json);
+  json.key("offer_constraints").raw(api::constraints_json(framework.info->constraints));
+  write_registration(framework.times, json);
+  write_time("unregistered_time", framework.times.end, json);
+}
+
+Result<std::uint64_t> task_limit_of(const HttpRequest& request) {
+  const std::string given = request.parameter("task_limit");
+  std::uint64_t limit = UINT64_MAX;
+  const auto read = std::from_chars(given.data(), given.data() + given.size(), limit);
+  if (given.empty() || (read.ec == std::errc{} && read.ptr == given.data() + given.size()))
+    return limit;
+  return refuse("task_limit: expected a whole number");
+}
 
 void write_registration(const api::RegistrationTimes& times, JsonWriter& json) {
   write_time("registered_time", times.first, json);
@@ -108,30 +133,31 @@ void write_framework_summary(const api::FrameworkDescription& framework, JsonWri
   write_resources(framework.offered, json.key("offered_resources"));
 }
 
-void write_frameworks(const Page& page) {
+void write_frameworks(const Page& page, std::uint64_t task_limit) {
   begin_list(page, "frameworks");
-  walk_frameworks(page, [&page](const FrameworkRecord& framework) {
+  walk_frameworks(page, [&page, task_limit](const FrameworkRecord& framework) {
     if (page.wants("framework_id", known_as(framework.id, framework.info)))
-      write_framework(page, framework);
+      write_framework(page, framework, task_limit);
   });
   end(page);
 }
 
-void write_completed_frameworks(const Page& page) {
+void write_completed_frameworks(const Page& page, std::uint64_t task_limit) {
   begin_list(page, "completed_frameworks");
-  walk_completed_frameworks(page, [&page](const MasterHistory::CompletedFramework& ended) {
-    // The history has a framework as soon as its removal begins.
-    if (page.master.frameworks().find(ended.framework.id) != kNoSlot) return;
-    const api::FrameworkDescription shown = MasterReader::framework(ended);
-    if (!page.wants("framework_id", shown.id)) return;
-    page.json.open_object();
-    write_info(shown, page.json);
-    for (const char* const list : {"tasks", "unreachable_tasks", "offers", "executors"}) {
-      page.json.key(list).raw("[]");
-    }
-    write_completed_tasks(page, ended.framework.id);
-    end(page);
-  });
+  walk_completed_frameworks(
+      page, [&page, task_limit](const MasterHistory::CompletedFramework& ended) {
+        // The history has a framework as soon as its removal begins.
+        if (page.master.frameworks().find(ended.framework.id) != kNoSlot) return;
+        const api::FrameworkDescription shown = MasterReader::framework(ended);
+        if (!page.wants("framework_id", shown.id)) return;
+        page.json.open_object();
+        write_framework_info(shown, page.json);
+        for (const char* const list : {"tasks", "unreachable_tasks", "offers", "executors"}) {
+          page.json.key(list).raw("[]");
+        }
+        write_completed_tasks(page, ended.framework.id, task_limit);
+        end(page);
+      });
   end(page);
 }
 

@@ -10,6 +10,8 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <memory>
+#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -43,6 +45,9 @@ class MasterHistory final : public Observer {
   using NewsReader =
       std::function<void(const Handled&, std::span<const Want>, std::span<const MasterNews>)>;
   void share_news(NewsReader reader) { news_reader_ = std::move(reader); }
+
+  // Adds each task that has an update to this set, as long as it exists.
+  void note_updates_in(std::weak_ptr<std::set<TaskId>> tasks) { updated_ = std::move(tasks); }
 
   [[nodiscard]] const RemovedTasks& removed() const { return removed_; }
   // `framework` is a record of the master or of completed_frameworks(), not a copy.
@@ -131,6 +136,7 @@ class MasterHistory final : public Observer {
   Recent<CompletedFramework> completed_frameworks_;
   Master* source_ = nullptr;  // Of the news.
   NewsReader news_reader_;
+  std::weak_ptr<std::set<TaskId>> updated_;
   bool keeps_news_ = false;
   std::vector<MasterNews> news_;
   RemovedTasks removed_;

@@ -45,6 +45,8 @@ void MasterHistory::read_news(const Handled& what, std::span<const Want> wants) 
   if (news_reader_) news_reader_(what, wants, all);
   for (MasterNews& news : all) {
     const StatusUpdate& status = news.status;
+    if (news.kind == MasterNews::Kind::TaskUpdated && !updated_.expired())
+      updated_.lock()->insert({status.framework, status.task});
     if (news.kind == MasterNews::Kind::AgentAdded) {
       added.push_back(status.agent);
     } else if (news.kind == MasterNews::Kind::AgentRemoved) {

@@ -6,20 +6,34 @@
 #include "api/version.hpp"
 #include "backends/linux/daemon/pages/cluster_timeline.hpp"
 #include "backends/linux/daemon/pages/metrics_page.hpp"
+#include "backends/linux/daemon/pages/task_filter.hpp"
 #include "backends/linux/daemon/pages/walks.hpp"
 #include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/io/os/percent.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 6> kPages{"/state", "/slaves", "/frameworks",
+constexpr std::array<std::string_view, 7> kPages{"/state", "/slaves", "/frameworks",   "/summary",
                                                  "/tasks", "/roles",  "/state-summary"};
 
 // All that these pages depend on. Browsers add others, which differ in each request.
-constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",
-                                     "limit",    "offset",       "order"};
+constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",    "limit", "offset",
+                                     "order",    "agent",        "task_limit", "show",  "state",
+                                     "service",  "search",       "details"};
+
+Result<void> check_parameters(std::string_view path, const HttpRequest& request) {
+  if (path == "/tasks") TRY(TaskFilter::of(request));
+  if (path == "/frameworks") TRY(task_limit_of(request));
+  if (path != "/summary") return {};
+  const auto parts = SummaryParts::of(request);
+  TRY(parts);
+  if (parts->totals && !(request.parameter("slave_id") + request.parameter("agent")).empty())
+    return refuse("The totals are those of all agents; with slave_id or agent use show=slaves");
+  return {};
+}
 
 // As in the event SUBSCRIBED.
 void write_capabilities(JsonWriter& json) {
@@ -74,6 +88,8 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
   }
   if (std::find(kPages.begin(), kPages.end(), path) == kPages.end()) return std::nullopt;
   if (!master_.leading()) return refused(503, "This master is not the leader");
+  if (const auto valid = check_parameters(path, request); !valid)
+    return refused(400, valid.error().message);
   const bool large = master_.tasks() + master_.registry().agents().size() >= kSharedFrom;
   return large ? shared_page(path, request, reader) : own_page(path, request, reader);
 }
@@ -141,15 +157,27 @@ HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& 
 
 void MasterPages::add_steps(std::string_view path, const Page& page) const {
   const bool all = path == "/state";
-  if (all) page.steps.once([this, &page] { write_master(page); });
+  if (all) {
+    page.steps.once([this, &page] {
+      write_master(page);
+      write_flags(page);
+    });
+  }
+  if (path == "/summary") {
+    const SummaryParts parts = *SummaryParts::of(page.request);
+    if (parts.totals) page.steps.once([this, &page] { write_master(page); });
+    write_sums(page, parts);
+  }
   if (all || path == "/slaves") {
     write_recovered_slaves(page);  // An agent that reregisters meanwhile is in the next list.
     write_slaves(page, !all);
   }
   if (path == "/slaves") write_unreachable_slaves(page);
   if (all || path == "/frameworks") {
-    write_frameworks(page);
-    write_completed_frameworks(page);  // A framework that completes meanwhile is in this list.
+    const std::uint64_t task_limit = all ? UINT64_MAX : *task_limit_of(page.request);
+    write_frameworks(page, task_limit);
+    // A framework that completes meanwhile is in this list.
+    write_completed_frameworks(page, task_limit);
     write_empty_list("unregistered_frameworks", page);
   }
   if (all) write_empty_list("orphan_tasks", page);
@@ -177,6 +205,10 @@ void MasterPages::write_master(const Page& page) const {
   json.key("activated_slaves").number(agents.active);
   json.key("deactivated_slaves").number(agents.inactive());
   json.key("unreachable_slaves").number(master_.registry().unreachable().size());
+}
+
+void MasterPages::write_flags(const Page& page) const {
+  JsonWriter& json = page.json;
   if (!master_.authorizer().permits(page.reader, Action::ViewFlags, {})) return;
   if (info_.flags.contains("log_dir")) json.key("log_dir").text(info_.flags.at("log_dir"));
   json.key("flags").open_object();

@@ -1,11 +1,13 @@
 // MasterPages are the pages of a master, as JSON.
 //
 //     /state              the master, its agents and its frameworks
-//     /slaves             agents                                      ?slave_id=
-//     /frameworks         with their present and completed tasks      ?framework_id=
+//     /slaves             agents                                      ?slave_id=&agent=
+//     /frameworks         with their present and completed tasks      ?framework_id=&task_limit=
 //     /tasks              the newest first  ?framework_id=&task_id=&limit=100&offset=0&order=asc
+//                         &details=true, and those of task_filter.hpp
 //     /roles              with their weights, quotas and frameworks
 //     /state-summary      agents and frameworks, with the number of tasks in each state
+//     /summary            sums and short lists     ?show=totals,slaves,frameworks,services
 //     /metrics/snapshot   counters and gauges, with the names of Mesos
 //     /metrics            the same for Prometheus
 //     /timeline           totals over the last hour                   ?since=
@@ -17,7 +19,7 @@
 // are left out.
 //
 // They are written in parts, as fast as the client reads, while the engine runs; see
-// page_writer.hpp. At most kPagesMax of the first six can be written at the same time. In a large
+// page_writer.hpp. At most kPagesMax of the first seven can be written at the same time. In a large
 // cluster readers with the same permissions share them; see shared_answers.hpp.
 #pragma once
 
@@ -85,6 +87,7 @@ class MasterPages {
                                          const Subject& reader);
   void add_steps(std::string_view path, const Page& page) const;
   void write_master(const Page& page) const;
+  void write_flags(const Page& page) const;
   void write_leader(JsonWriter& json) const;
 
   const Master& master_;

@@ -15,6 +15,7 @@ api::RegistrationTimes times_of(const MasterHistory::Registration* registration)
 
 Resources used_on(const Master& master, const AgentRecord& agent) {
   Resources used;
+  prefetch_tasks(master, agent);
   master.task_table().for_each(agent.tasks, [&](Slot slot) {
     const TaskRecord& task = master.task_table()[slot];
     if (!is_terminal(task.state)) used.add(*task.info->resources);
@@ -27,7 +28,15 @@ Resources used_on(const Master& master, const AgentRecord& agent) {
 
 }  // namespace
 
-api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info) const {
+void prefetch_tasks(const Master& master, const AgentRecord& agent) {
+  const TaskTable& table = master.task_table();
+  for (const Roster::Entry entry : agent.tasks.entries()) __builtin_prefetch(&table[entry.slot]);
+  table.for_each(agent.tasks, [&](Slot slot) { table[slot].info.prefetch(); });
+  table.for_each(agent.tasks, [&](Slot slot) { table[slot].info->resources.prefetch(); });
+}
+
+api::AgentDescription MasterReader::agent_without_use(AgentId id,
+                                                      const Ref<AgentInfo>& info) const {
   api::AgentDescription to{
       .id = id,
       .info = info,
@@ -44,11 +53,16 @@ api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info
   to.total = to.configured;
   const Slot slot = master_.agents().find(id);
   if (slot == kNoSlot) return to;
-  const AgentRecord& record = master_.agents()[slot];
-  to.connected = record.session.valid();
+  to.connected = master_.agents()[slot].session.valid();
   to.active = to.connected && !to.deactivated;
-  if (!record.accounted) return to;
-  const Resources used = used_on(master_, record);
+  return to;
+}
+
+api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info) const {
+  api::AgentDescription to = agent_without_use(id, info);
+  const Slot slot = master_.agents().find(id);
+  if (slot == kNoSlot || !master_.agents()[slot].accounted) return to;
+  const Resources used = used_on(master_, master_.agents()[slot]);
   Resources rest = master_.allocator()->total(id);
   to.total = view_.visible(rest);
   to.allocated = view_.visible(used);

@@ -27,6 +27,9 @@ class MasterReader {
 
   // These also work for objects that the master has removed.
   [[nodiscard]] api::AgentDescription agent(AgentId id, const Ref<AgentInfo>& info) const;
+  // It lacks the present resources, which cost a look at all tasks of the agent.
+  [[nodiscard]] api::AgentDescription agent_without_use(AgentId id,
+                                                        const Ref<AgentInfo>& info) const;
   [[nodiscard]] api::FrameworkDescription framework(const FrameworkRecord& known,
                                                     bool connected) const;
   [[nodiscard]] static api::FrameworkDescription framework(
@@ -52,5 +55,8 @@ class MasterReader {
   Subject client_;
   View view_;
 };
+
+// Loads the tasks of an agent and their resources side by side. They lie all over the memory.
+void prefetch_tasks(const Master& master, const AgentRecord& agent);
 
 }  // namespace meseta

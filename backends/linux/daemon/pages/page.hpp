@@ -14,6 +14,7 @@
 #include "backends/linux/daemon/pages/master_reader.hpp"
 #include "backends/linux/daemon/pages/steps.hpp"
 #include "backends/linux/io/net/http_message.hpp"
+#include "engine/base/result.hpp"
 #include "engine/master/master.hpp"
 #include "text/json_writer.hpp"
 
@@ -35,22 +36,58 @@ struct Page {
   [[nodiscard]] bool wants(std::string_view parameter, std::string_view id) const;
 };
 
+// Numbers of tasks by state: `TASK_RUNNING: 3`.
+class StateCounts {
+ public:
+  void add(TaskState state) { ++counts_[static_cast<std::size_t>(state)]; }
+  void write(JsonWriter& json) const;
+  void write_present(JsonWriter& json) const;  // Without zeros.
+
+ private:
+  std::array<std::uint64_t, kTaskStates> counts_{};
+};
+
+// What the parameter `show` of /summary asks for.
+struct SummaryParts {
+  bool totals = false;
+  bool slaves = false;
+  bool frameworks = false;
+  bool services = false;
+
+  [[nodiscard]] static Result<SummaryParts> of(const HttpRequest& request);
+};
+
+// The parameter `task_limit` of /frameworks.
+[[nodiscard]] Result<std::uint64_t> task_limit_of(const HttpRequest& request);
+
 // Each adds steps that write one or more members of the page's JSON object.
 void write_slaves(const Page& page, bool full);  // `full`: also resources as the API has them.
 void write_recovered_slaves(const Page& page);
 void write_unreachable_slaves(const Page& page);
-void write_frameworks(const Page& page);
-void write_completed_frameworks(const Page& page);
-void write_tasks(const Page& page);  // Uses the parameters `limit`, `offset` and `order`.
+// `task_limit`: for each list of tasks.
+void write_frameworks(const Page& page, std::uint64_t task_limit);
+void write_completed_frameworks(const Page& page, std::uint64_t task_limit);
+void write_tasks(const Page& page);  // Its parameters must make a TaskFilter.
 void write_roles(const Page& page);
-void write_summary(const Page& page);
+void write_summary(const Page& page);  // Of /state-summary.
+void write_sums(const Page& page, SummaryParts parts);
+void write_discovered_services(const Page& page);
 
 // These write members of an open object at once.
 void write_slave_fields(const Page& page, const AgentRecord& agent, bool full);
 void write_framework_summary(const api::FrameworkDescription& framework, JsonWriter& json);
+void write_framework_info(const api::FrameworkDescription& framework, JsonWriter& json);
 void write_registration(const api::RegistrationTimes& times, JsonWriter& json);
 // Whether the agent has registered with this master, and is not unreachable.
 [[nodiscard]] bool is_listed(const AgentRecord& agent);
+
+struct AgentSums {
+  Quantities resources;
+  Quantities used;
+  StateCounts tasks;
+};
+void write_brief_slave(const Page& page, const AgentRecord& agent,
+                       const api::AgentDescription& shown, const AgentSums& sums);
 
 struct ShownTask {
   const FrameworkRecord& framework;
@@ -62,12 +99,14 @@ struct ShownTask {
   // Set for a task that was removed with its agent.
   const RemovedTask* removed = nullptr;
 };
-void write_task(const Page& page, const ShownTask& task);
+// `details`: with the hostname of its agent, and the messages of its statuses.
+void write_task(const Page& page, const ShownTask& task, bool details = false);
+[[nodiscard]] api::StateChange latest_change(const Page& page, const ShownTask& task);
 // What the pages of masters and agents have in common. `framework`: its id.
 void write_task_fields(const std::string& framework, const TaskInfo& info, TaskState state,
                        JsonWriter& json);
 void write_statuses(const std::vector<TaskState>& states, std::span<const api::StateChange> changes,
-                    JsonWriter& json);
+                    JsonWriter& json, bool messages = false);
 
 // Known scalars are always written. Ranges and sets are texts, such as `[31000-32000]`.
 void write_resources(const Resources& resources, JsonWriter& json);
@@ -87,15 +126,5 @@ void write_domain(std::string_view domain, JsonWriter& json);  // Nothing if it 
 
 // The page /readyz.
 [[nodiscard]] HttpResponse readiness(bool ready, const std::string& why_not);
-
-// Numbers of tasks by state: `TASK_RUNNING: 3`.
-class StateCounts {
- public:
-  void add(TaskState state) { ++counts_[static_cast<std::size_t>(state)]; }
-  void write(JsonWriter& json) const;
-
- private:
-  std::array<std::uint64_t, kTaskStates> counts_{};
-};
 
 }  // namespace meseta

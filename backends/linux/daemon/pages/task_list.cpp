@@ -8,6 +8,7 @@
 #include <queue>
 #include <tuple>
 
+#include "backends/linux/daemon/pages/task_filter.hpp"
 #include "backends/linux/daemon/pages/walks.hpp"
 
 namespace meseta {
@@ -42,6 +43,8 @@ class TaskList {
   TaskList(const Page& page, Order order)
       : page_(page),
         name_(page.request.parameter("task_id")),
+        filter_(*TaskFilter::of(page.request)),
+        details_(page.request.parameter("details") == "true"),
         order_(order),
         window_{number_in(page.request, "offset", 0),
                 number_in(page.request, "limit", kTasksDefault)},
@@ -59,6 +62,7 @@ class TaskList {
                              : framework->tasks.entries().back().generation});
     add_unreachable(id);
     frameworks_.push_back({id, completed.added(), page_.master_history.removed().next_key()});
+    if (!filter_.wants_ended()) return;
     page_.steps.add(
         [this, id, next = completed.added() - completed.size(), end = completed.added()]() mutable {
           if (next < end) add_completed(id, next++);
@@ -121,7 +125,8 @@ class TaskList {
     std::uint64_t unreachable;  // RemovedTasks::next_key() at that time.
   };
 
-  // Adds the task that the framework launched next to `from`, if it still has one.
+  // Adds the task that the framework launched next to `from`, if it still has one. It passes over
+  // some that the filter does not want, so a sparse filter costs no merging.
   void add_running(Candidate from) {
     const Slot slot = page_.master.frameworks().find(from.framework);
     if (slot == kNoSlot) return;
@@ -138,7 +143,14 @@ class TaskList {
       return newest ? entry.generation < from.launch : entry.generation <= from.launch;
     });
     if (place == (newest ? all.begin() : all.end())) return;
+    const auto count = std::min(kWalkedAtOnce, newest ? place - all.begin() : all.end() - place);
+    const std::span<const Roster::Entry> part(newest ? place - count : place,
+                                              static_cast<std::size_t>(count));
     if (newest) --place;
+    for (std::ptrdiff_t passed = 1; passed < count; ++passed, place += newest ? -1 : 1) {
+      if (table.lives(*place) && filter_.matches(page_, table[place->slot])) break;
+      if (passed == 1) prefetch_tasks(page_, part, filter_.reads_names());
+    }
     if (place->generation > from.last) return;
     from.slot = place->slot;
     from.launch = place->generation;
@@ -168,11 +180,13 @@ class TaskList {
 
   void show(const ShownTask& task) {
     if (!name_.empty() && task.info.name != name_) return;
-    if (window_.takes_next()) write_task(page_, task);
+    if (filter_.matches(page_, task) && window_.takes_next()) write_task(page_, task, details_);
   }
 
   const Page& page_;
   Text name_;  // Of the tasks to show; empty: all.
+  TaskFilter filter_;
+  bool details_;
   Order order_;
   Window window_;
   std::priority_queue<Candidate, std::vector<Candidate>, Later> queue_;

@@ -50,7 +50,7 @@ Past past_of(const Page& page, const ShownTask& task) {
 }  // namespace
 
 void write_statuses(const std::vector<TaskState>& states, std::span<const api::StateChange> changes,
-                    JsonWriter& json) {
+                    JsonWriter& json, bool messages) {
   json.key("statuses").open_array();
   Text known;
   api::JsonFields fields;  // Of `known`, which is mostly the same in all states.
@@ -62,6 +62,7 @@ void write_statuses(const std::vector<TaskState>& states, std::span<const api::S
     if (found != changes.end()) {
       if (found->at != Time{}) write_time("timestamp", found->at, json);
       if (found->healthy) json.key("healthy").boolean(*found->healthy);
+      if (messages) json.key("message").text(api::status_message(found->known));
       // Tools look for the container in the first status, which in Mesos is the next one.
       if (state == TaskState::Staging && found + 1 != changes.end()) ++found;
       if (std::exchange(known, found->known) != found->known) fields = api::status_fields(known);
@@ -84,14 +85,25 @@ void write_task_fields(const std::string& framework, const TaskInfo& info, TaskS
   write_resources(*info.resources, json);
 }
 
-void write_task(const Page& page, const ShownTask& task) {
+api::StateChange latest_change(const Page& page, const ShownTask& task) {
+  const Past past = past_of(page, task);
+  const auto found = std::ranges::find(past.changes, task.state, &api::StateChange::state);
+  return found == past.changes.end() ? api::StateChange{.state = task.state} : *found;
+}
+
+void write_task(const Page& page, const ShownTask& task, bool details) {
   JsonWriter& json = page.json;
   const api::TaskDescription shown = MasterReader::task(task.framework, task.info, task.state);
   const Past past = past_of(page, task);
   const std::vector<TaskState> states = past.states.list();
   json.open_object(JsonWriter::Shape::Flat);
   write_task_fields(shown.framework, task.info, states.back(), json);
-  write_statuses(states, past.changes, json);
+  write_statuses(states, past.changes, json, details);
+  if (details) {
+    const Slot agent = page.master.agents().find(task.info.agent);
+    if (agent != kNoSlot)
+      json.key("hostname").text(page.master.agents()[agent].info->hostname.view());
+  }
   json.key("role").text(task.role.view());
   json.key("user").text(shown.user.view());
   TaskRank(page.master, page.master_history, task.framework, task.info, task.state).write(json);

@@ -4,12 +4,9 @@ namespace meseta {
 
 void write_unreachable_slaves(const Page& page) {
   begin_list(page, "unreachable_slaves");
-  walk_agents(page, [&page](const AgentRecord& agent) {
+  walk_chosen_agents(page, [&page](const AgentRecord& agent) {
     const Registry::Agent* const known = page.master.registry().agent(agent.id);
-    if (agent.state != AgentState::Unreachable || known == nullptr ||
-        !page.wants("slave_id", to_string(agent.id))) {
-      return;
-    }
+    if (agent.state != AgentState::Unreachable || known == nullptr) return;
     page.json.open_object(JsonWriter::Shape::Flat);
     page.json.key("id").text(to_string(agent.id));
     page.json.key("hostname").text(known->info->hostname.view());

@@ -116,6 +116,12 @@ HttpResponse readiness(bool ready, const std::string& why_not) {
   return {.headers = {{"Content-Type", "text/plain"}}, .body = "ok\n"};
 }
 
+void StateCounts::write_present(JsonWriter& json) const {
+  for (std::size_t i = 0; i < counts_.size(); ++i) {
+    if (counts_[i] > 0) json.key(to_string(static_cast<TaskState>(i))).number(counts_[i]);
+  }
+}
+
 void StateCounts::write(JsonWriter& json) const {
   for (int i = 0; i < kTaskStates; ++i) {
     json.key(to_string(static_cast<TaskState>(i))).number(counts_[static_cast<std::size_t>(i)]);

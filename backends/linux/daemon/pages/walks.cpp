@@ -3,6 +3,8 @@
 #include <numeric>
 #include <span>
 
+#include "api/codec/ids.hpp"
+
 namespace meseta {
 
 namespace {
@@ -55,6 +57,19 @@ void walk_agents(const Page& page, std::function<void(const AgentRecord&)> visit
   });
 }
 
+void walk_chosen_agents(const Page& page, std::function<void(const AgentRecord&)> visit) {
+  const std::string id = page.request.parameter("slave_id");
+  const std::string name = page.request.parameter("agent");
+  walk_agents(page, [id, name, visit = std::move(visit), by_id = api::agent_id(id),
+                     by_name = api::agent_id(name)](const AgentRecord& agent) {
+    if (!id.empty() && agent.id != by_id) return;
+    if (name.empty() || agent.id == by_name ||
+        (agent.info && same_name(agent.info->hostname.view(), name))) {
+      visit(agent);
+    }
+  });
+}
+
 void walk_frameworks(const Page& page, std::function<void(const FrameworkRecord&)> visit) {
   page.steps.once([&page, visit = std::move(visit)] {
     walk(page, copied(page.master.frameworks().ordered()), Order::OldestFirst,
@@ -65,12 +80,33 @@ void walk_frameworks(const Page& page, std::function<void(const FrameworkRecord&
   });
 }
 
-void walk_tasks(const Page& page, FrameworkId of, VisitTask visit, Order order) {
-  page.steps.once([&page, of, visit = std::move(visit), order] {
-    const Slot framework = page.master.frameworks().find(of);
-    if (framework == kNoSlot) return;
-    walk_tasks(page, page.master.frameworks()[framework].tasks.entries(), visit, order);
-  });
+void walk_tasks(const Page& page, FrameworkId of, VisitTask visit, std::function<bool()> more) {
+  // The list may be cleaned between steps, so the place in it is a launch.
+  page.steps.add(
+      [&page, of, visit = std::move(visit), more = std::move(more), before = UINT32_MAX]() mutable {
+        const Slot framework = page.master.frameworks().find(of);
+        if (framework == kNoSlot || (more && !more())) return false;
+        const std::vector<Roster::Entry>& all = page.master.frameworks()[framework].tasks.entries();
+        const auto last = std::partition_point(
+            all.begin(), all.end(), [&](Roster::Entry entry) { return entry.generation < before; });
+        if (last == all.begin()) return false;
+        const std::span<const Roster::Entry> part(
+            last - std::min(last - all.begin(), kWalkedAtOnce), last);
+        before = part.front().generation;
+        prefetch_tasks(page, part, true);
+        walk_tasks(page, std::vector(part.begin(), part.end()), visit, Order::NewestFirst);
+        return true;
+      });
+}
+
+void prefetch_tasks(const Page& page, std::span<const Roster::Entry> which, bool descriptions) {
+  const TaskTable& table = page.master.task_table();
+  for (const Roster::Entry entry : which) __builtin_prefetch(&table[entry.slot]);
+  if (!descriptions) return;
+  for (const Roster::Entry entry : which) table[entry.slot].info.prefetch();
+  for (const Roster::Entry entry : which) {
+    if (table.lives(entry)) table[entry.slot].info->payload.prefetch();
+  }
 }
 
 void walk_tasks(const Page& page, std::vector<Roster::Entry> which, VisitTask visit, Order order) {

@@ -13,8 +13,10 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -41,12 +43,16 @@ void walk(const Page& page, std::vector<Entry> entries, Order order, Visit visit
 }
 
 void walk_agents(const Page& page, std::function<void(const AgentRecord&)> visit);
+// Those that the parameters choose: `slave_id`, and `agent`, which is an id or a hostname.
+void walk_chosen_agents(const Page& page, std::function<void(const AgentRecord&)> visit);
 void walk_frameworks(const Page& page, std::function<void(const FrameworkRecord&)> visit);
 
-// The tasks of a framework that have not ended. One step copies their list: eight bytes per task.
+// The tasks of a framework that have not ended, the newest first, while `more` says so.
 using VisitTask = std::function<void(const ShownTask&)>;
-void walk_tasks(const Page& page, FrameworkId of, VisitTask visit,
-                Order order = Order::NewestFirst);
+void walk_tasks(const Page& page, FrameworkId of, VisitTask visit, std::function<bool()> more = {});
+// So many tasks are loaded side by side, which is faster than one after the other.
+inline constexpr std::ptrdiff_t kWalkedAtOnce = 64;
+void prefetch_tasks(const Page& page, std::span<const Roster::Entry> which, bool descriptions);
 // Visits the task at once, if it has not ended.
 void visit_task(const Page& page, Roster::Entry place, const VisitTask& visit);
 // Those of these tasks (ShownTask::place) that have not ended.

@@ -15,7 +15,6 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kRecordMax = 64U << 20U;  // Bytes.
 constexpr std::size_t kRedirectionsMax = 5;
 constexpr std::chrono::seconds kSilenceBeforeDoubt(2);
 
@@ -28,6 +27,7 @@ class Records final : public RecordStream {
         is_replaced_(std::move(is_replaced)) {}
 
   void set_timeout(Duration timeout) override { timeout_ = timeout; }
+  void allow_bytes(std::size_t most) { bytes_max_ = most; }
   void interrupt() override {
     boost::asio::post(io_, [this] { connection_->socket()->cut(); });
   }
@@ -52,7 +52,7 @@ class Records final : public RecordStream {
 
   Result<std::string> next() override {
     for (;;) {
-      auto record = api::take_record(connection_->body(), kRecordMax);
+      auto record = api::take_record(connection_->body(), bytes_max_);
       if (!record) return refuse("invalid record in the answer");
       if (*record) return **std::move(record);
       TRY(read_some());
@@ -61,14 +61,13 @@ class Records final : public RecordStream {
 
   // All that comes, of an answer that ends.
   std::string rest() {
-    while (connection_->body().size() < kRecordMax && read_some()) continue;
+    while (connection_->body().size() < bytes_max_ && read_some()) continue;
     return std::move(connection_->body());
   }
   Result<void> pass_on(const HttpClient::TakePart& take) {
     while (!whole()) {
       if (const auto read = read_some(); !read) {
-        return refuse(address_ + ": the connection was lost before the end of the answer: " +
-                      read.error().message);
+        return refuse(address_ + ": " + HttpClient::kLostText + ": " + read.error().message);
       }
       const std::string part = std::exchange(connection_->body(), {});
       if (!part.empty()) TRY(take(part));
@@ -149,6 +148,7 @@ class Records final : public RecordStream {
   std::shared_ptr<ClientConnection> connection_;
   Duration timeout_;  // For each step.
   HttpClient::IsReplaced is_replaced_;
+  std::size_t bytes_max_ = HttpClient::kBytesMax;
   std::string address_;
   HttpResponse head_;
   // Of an upload. A write can still be under way after the answer.
@@ -207,10 +207,11 @@ Result<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
   const auto answer = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(answer);
   HttpResponse response = (*answer)->head();
+  (*answer)->allow_bytes(bytes_max_);
   response.body = (*answer)->rest();
-  if (!(*answer)->whole())
-    return refuse(addresses_.front() + ": the connection was lost before the end of the answer");
-  return response;
+  if ((*answer)->whole()) return response;
+  if (response.body.size() < bytes_max_) return refuse(addresses_.front() + ": " + kLostText);
+  return refuse(addresses_.front() + ": " + kTooLongText + ": " + std::to_string(bytes_max_));
 }
 
 Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPart& next) const {
@@ -241,6 +242,7 @@ Result<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& reques
   TRY(records);
   if ((*records)->head().status != 200) (*records)->read_body();
   (*records)->set_timeout(timeouts_.record);
+  (*records)->allow_bytes(bytes_max_);
   return *std::move(records);
 }
 

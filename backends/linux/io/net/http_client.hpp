@@ -4,6 +4,7 @@
 // master only.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -41,6 +42,8 @@ class RecordStream {
 
 class HttpClient {
  public:
+  static constexpr std::size_t kBytesMax = 64U << 20U;  // Unless allow_bytes() changes it.
+
   // How long a server can be silent. Then the next address is tried.
   struct Timeouts {
     Duration answer = seconds(30);  // Also between parts of an answer.
@@ -58,6 +61,12 @@ class HttpClient {
   [[nodiscard]] const Caller& caller() const { return caller_; }
   void call_as(Caller caller) { caller_ = std::move(caller); }
   [[nodiscard]] const Timeouts& timeouts() const { return timeouts_; }
+
+  // The most bytes of an answer to ask(), and of a record.
+  void allow_bytes(std::size_t most) { bytes_max_ = most; }
+  // They are in the errors about a server that has begun to answer.
+  static constexpr const char* kLostText = "the connection was lost before the end of the answer";
+  static constexpr const char* kTooLongText = "the answer has more bytes than this client can take";
 
   // It is asked again and again while a master is silent. True ends the request or the stream.
   using IsReplaced = std::function<bool(const std::string& address)>;
@@ -85,6 +94,7 @@ class HttpClient {
   Caller caller_;
   Timeouts timeouts_;
   IsReplaced is_replaced_;
+  std::size_t bytes_max_ = kBytesMax;
 };
 
 }  // namespace meseta

@@ -61,7 +61,7 @@ EventStreams::EventStreams(Reactor& reactor, const Master& master, const MasterS
   send_heartbeats();
 }
 
-void EventStreams::subscribe(StateAnswers::Request request) {
+void EventStreams::subscribe(StateAnswers::Request request, bool with_state) {
   collect_news();
   if (all_.size() >= sources_.info.subscribers_max) {
     return request.exchange->answer(try_again("Too many subscribers: at most " +
@@ -80,7 +80,10 @@ void EventStreams::subscribe(StateAnswers::Request request) {
     subscriber->state = std::move(state);
     open(subscriber, *exchange);
   };
-  answers_.add(std::move(request));
+  if (with_state) return answers_.add(std::move(request));
+  request.begun();
+  request.written(std::make_shared<std::deque<std::string>>(
+      api::begin_state(request.query, request.encoding, sources_.heartbeat_interval).finish(true)));
 }
 
 void EventStreams::open(const Shared& subscriber, HttpExchange& exchange) {

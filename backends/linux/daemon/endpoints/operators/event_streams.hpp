@@ -27,7 +27,8 @@ class EventStreams {
   EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
                StateAnswers& answers);
 
-  void subscribe(StateAnswers::Request request);
+  // Without the state SUBSCRIBED has an empty one, and does not wait for other clients.
+  void subscribe(StateAnswers::Request request, bool with_state);
   [[nodiscard]] std::size_t subscribers() const { return open_.size(); }
 
  private:

@@ -216,8 +216,11 @@ void OperatorEndpoint::call(const HttpRequest& request,
   }
   if (const auto* const query = std::get_if<api::StateQuery>(&*read)) {
     const StateAnswers::Request waiting{*query, encoding, client, exchange};
-    return *query == api::StateQuery::Subscribe ? streams_.subscribe(waiting)
-                                                : answers_.add(waiting);
+    if (*query != api::StateQuery::Subscribe) return answers_.add(waiting);
+    const std::string state = request.parameter("state");
+    if (!state.empty() && state != "true" && state != "false")
+      return exchange->answer(refused(400, "state: expected true or false"));
+    return streams_.subscribe(waiting, state != "false");
   }
   exchange->answer(refused(
       501, "type: '" + std::get<api::UnknownCall>(*read).type +

@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-constexpr Duration kSnapshotStep = microseconds(500);
+constexpr Duration kSnapshotStep = microseconds(100);
 
 HttpResponse response_in_pieces(const UnreadAnswer& pieces, api::Encoding encoding) {
   HttpResponse response = encoded_response({}, encoding);
@@ -40,6 +40,8 @@ void StateAnswers::add(Request request) {
 void StateAnswers::step() {
   if (advance(waiting_.front())) {
     snapshot_.reset();
+    tasks_.reset();
+    epoch_.reset();
     waiting_.pop_front();
   }
   if (!waiting_.empty()) reactor_.between_turns([this] { step(); });
@@ -51,14 +53,21 @@ bool StateAnswers::advance(const Request& request) {
     return true;
   };
   const Master& master = sources_.master;
-  if (!master.leading() || (snapshot_ && master.epoch() != epoch_)) {
+  if (!master.leading() || (epoch_ && master.epoch() != *epoch_)) {
     return refuse_it("This master is no longer the leader");
   }
-  if (!snapshot_) {
+  if (!epoch_) {
     if (unread_bytes() > kUnreadMax)
       return refuse_it("Other clients have not read their answers yet");
     epoch_ = master.epoch();
-    snapshot_.emplace(sources_, request.client, request.query, request.encoding);
+    if (StateSnapshot::has_tasks(request.query)) tasks_.emplace(master, sources_.master_history);
+  }
+  if (!snapshot_) {
+    for (const Time end = reactor_.clock().now() + kSnapshotStep; tasks_ && tasks_->note_some();) {
+      if (reactor_.clock().now() >= end) return false;
+    }
+    snapshot_.emplace(sources_, request.client, request.query, request.encoding,
+                      tasks_ ? &*tasks_ : nullptr);
     if (request.begun) request.begun();
     return false;
   }

@@ -1,7 +1,7 @@
 // StateAnswers is the queue of clients that wait for the answer to a StateQuery.
 //
-// One answer is written at a time, half a millisecond between the engine's events. It stays in
-// memory until its client has read it. While too much is unread, other clients get 503.
+// One answer is written at a time, a tenth of a millisecond between the engine's events. It stays
+// in memory until its client has read it. While too much is unread, other clients get 503.
 #pragma once
 
 #include <cstddef>
@@ -50,8 +50,10 @@ class StateAnswers {
   Reactor& reactor_;
   const MasterSources& sources_;
   std::deque<Request> waiting_;
-  std::optional<StateSnapshot> snapshot_;  // For the first that waits.
-  Epoch epoch_;                            // Of the snapshot.
+  // For the first that waits. The tasks are copied before the instant of the snapshot.
+  std::optional<Epoch> epoch_;
+  std::optional<PresentTasks> tasks_;
+  std::optional<StateSnapshot> snapshot_;
   std::vector<UnreadAnswer::weak_type> unread_;
 };
 

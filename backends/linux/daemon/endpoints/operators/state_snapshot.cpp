@@ -1,6 +1,7 @@
 #include "backends/linux/daemon/endpoints/operators/state_snapshot.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "api/page_fields.hpp"
@@ -45,9 +46,10 @@ Text allocation_role(const FrameworkRecord& owner, const Operation& operation) {
 }  // namespace
 
 StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client,
-                             api::StateQuery query, api::Encoding encoding)
+                             api::StateQuery query, api::Encoding encoding, PresentTasks* tasks)
     : master_(sources.master),
       master_history_(sources.master_history),
+      tasks_(tasks),
       reader_(sources.read_as(client)),
       text_(api::begin_state(query, encoding, sources.heartbeat_interval)) {
   using Query = api::StateQuery;
@@ -57,7 +59,7 @@ StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client
     steps_.once([this] { text_.close(); });
   };
   const bool all = query == Query::State || query == Query::Subscribe;
-  if (all || query == Query::Tasks) add_part("get_tasks", &StateSnapshot::note_tasks);
+  if (has_tasks(query)) add_part("get_tasks", &StateSnapshot::note_tasks);
   if (all || query == Query::Executors) add_part("get_executors", &StateSnapshot::note_executors);
   if (all || query == Query::Frameworks)
     add_part("get_frameworks", &StateSnapshot::note_frameworks);
@@ -83,16 +85,13 @@ const FrameworkRecord* StateSnapshot::remember(const FrameworkRecord& framework)
 }
 
 void StateSnapshot::note_tasks() {
-  std::deque<Task> present;
+  tasks_->finish();
+  std::map<FrameworkId, const FrameworkRecord*> owners;
   std::deque<Task> unreachable;
   std::deque<Task> completed;
   const auto note = [&](const FrameworkRecord& framework) {
     const FrameworkRecord* const owner = remember(framework);
-    master_.task_table().for_each(framework.tasks, [&](Slot slot) {
-      const TaskRecord& task = master_.task_table()[slot];
-      present.push_back(
-          {owner, task.info, task.state, nullptr, task.status_uuid, task.status_state});
-    });
+    if (master_.frameworks().find(framework.id) != kNoSlot) owners[framework.id] = owner;
     for (const auto& [key, task] : master_history_.removed().of(framework.id).unreachable) {
       unreachable.push_back({owner, task->info, task->state(), task});
     }
@@ -108,7 +107,17 @@ void StateSnapshot::note_tasks() {
     if (master_.frameworks().find(ended.framework.id) == kNoSlot) note(ended.framework);
   });
   const auto write = [this](const Task& task) { write_task(task); };
-  add_list("tasks", std::move(present), write);
+  steps_.once([this] { text_.begin_list("tasks"); });
+  steps_.add([this, owners = std::move(owners)] {
+    const auto next = tasks_->take();
+    if (!next) return false;
+    const PresentTasks::Task& task = next->task;
+    if (const auto owner = owners.find(next->framework); task.info && owner != owners.end()) {
+      write_task(
+          {owner->second, task.info, task.state, nullptr, task.status_uuid, task.status_state});
+    }
+    return true;
+  });
   add_list("completed_tasks", std::move(completed), write);
   add_list("unreachable_tasks", std::move(unreachable), write);
 }

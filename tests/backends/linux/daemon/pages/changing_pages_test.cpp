@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/daemon/endpoints/operators/present_tasks.hpp"
 #include "backends/linux/daemon/pages/master_pages.hpp"
 #include "engine/resources/json_value.hpp"
 #include "tests/builders/acls.hpp"
@@ -130,6 +131,28 @@ class ChangingCluster {
     return value ? *value : JsonValue();
   }
 
+  // `between` is called after each step. Returns the tasks that were there at the instant.
+  template <class Between>
+  Names present_tasks(Between between) {
+    MasterHistory& history = pages_.master_history();
+    history.follow_news(const_cast<Master&>(m_.master()));
+    const auto read_news = [&] {
+      history.handled({.now = m_.now(), .event = {.body = bodies_.make(Teardown{})}}, {});
+    };
+    read_news();
+    PresentTasks present(m_.master(), history);
+    while (present.note_some()) {
+      between();
+      read_news();
+    }
+    present.finish();
+    Names names;
+    while (const auto next = present.take()) {
+      if (next->task.info) names.insert(next->task.info->name.str());
+    }
+    return names;
+  }
+
   [[nodiscard]] Names tasks() const { return {tasks_.begin(), tasks_.end()}; }
   [[nodiscard]] Names agents() const { return ids(agents_); }
   [[nodiscard]] Names frameworks() const { return ids(frameworks_); }
@@ -219,6 +242,14 @@ struct Story {
     if (next < changes.size()) cluster.change(changes[next++]);
   }
 };
+
+RC_GTEST_PROP(ChangingPages, TasksThatAreCopiedInStepsAreThoseOfTheLastInstant, ()) {
+  Story story;
+  const Names copied = story.cluster.present_tasks([&] {
+    for (int i = 0; i < 10; ++i) story.go_on();
+  });
+  RC_ASSERT(copied == story.cluster.tasks());
+}
 
 RC_GTEST_PROP(ChangingPages, TheStateHasAllLastingObjects, ()) {
   Story story;
