@@ -28,10 +28,14 @@ window.fetch = (address, options) => (fetched.push(`${address} ${options && opti
 """
 
 
-def main() -> None:
+def find_selenium() -> None:
     """Debian installs Selenium only for its own Python, which may not be the first in the PATH."""
     if not importlib.util.find_spec("selenium") and sys.executable != DEBIAN_PYTHON and os.path.exists(DEBIAN_PYTHON):
         os.execv(DEBIAN_PYTHON, [DEBIAN_PYTHON, *sys.orig_argv[1:]])
+
+
+def main() -> None:
+    find_selenium()
     unittest.main()
 
 

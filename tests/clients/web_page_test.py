@@ -94,9 +94,10 @@ class Page(BrowserCase):
         took = self.appearance() - begun
         print(f"The task appeared {took:.2f} s after the start of `meseta execute`.")
         self.assertLess(took, 10)
-        asked = self.script("return fetched")
-        self.assertEqual([one for one in asked if "SUBSCRIBE" in one or "state" in one.lower() or "tasks" in one.lower()],
-                         [f'http://127.0.0.1:{master.port}/api/v1 {{"type":"SUBSCRIBE"}}'])
+        asked = [one.split("/")[3] for one in self.script("return fetched")]
+        self.assertEqual({one.split("?")[0] for one in asked}, {"summary", "tasks", "services", "timeline"} |
+                         {"why" for one in asked if one.startswith("why")})
+        self.assertEqual([one for one in asked if one.startswith("tasks") and "limit=101" not in one], [])
 
         self.until(lambda: self.rows("Latest tasks", "State"), [["running"]])
         self.click("hello")
@@ -248,15 +249,20 @@ class Page(BrowserCase):
         self.click("Drain", "dialog")
         self.shows("dialog", "uthorized")
 
-    def test_a_hidden_tab_gives_its_connection_back(self) -> None:
+    def test_a_hidden_tab_asks_for_nothing(self) -> None:
         master = self.pair()
         self.open(master, "tasks")
         set_hidden = """Object.defineProperty(document, 'hidden', {value: arguments[0], configurable: true});
                         document.dispatchEvent(new Event('visibilitychange'))"""
         self.script(set_hidden, True)
-        self.until(lambda: self.text("#connection"), "connecting", patience=120)
+
+        def is_silent() -> bool:
+            before = self.script("return fetched.length")
+            time.sleep(1.5)
+            return self.script("return fetched.length") == before
+
+        self.until(is_silent, True)
         launched(self, master, "meanwhile", "sleep 600")
-        self.assertEqual(self.rows("Present tasks", "Task"), [])
         self.script(set_hidden, False)
         self.until(lambda: self.rows("Present tasks", "Task"), [["meanwhile"]])
 
@@ -280,7 +286,7 @@ class Page(BrowserCase):
         wait_until(lambda: leads(first))
         second = started(self, Daemon("master", "--standby", beside=first))
         self.open(first, "agents")
-        self.expected_errors = ["/api/v1 - Failed to load", "/slaves - Failed to load", "/services?instances=false - Failed to load"]
+        self.expected_errors = ["/summary?show=", "/services?instances=false - Failed to load"]
         first.stop(signal.SIGKILL)
         self.until(lambda: self.text("#connection"), "offline")
         wait_until(lambda: leads(second))

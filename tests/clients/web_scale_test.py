@@ -65,6 +65,11 @@ class Scale(BrowserCase):
         self.timed("Filter, nine keys", begun)
 
         self.go("tasks")
+        self.shows("main", "These are the 1,000 that were launched last")
+        self.driver.find_element("css selector", "input").send_keys("T0-3 staging")
+        self.until(lambda: self.rows("Present tasks", "Task"), [["t0-3"]])
+        self.driver.find_element("css selector", "input").send_keys("\b" * 12)
+        self.shows(".pager", "1 to 50 of 1,000")
         self.note_appearance("a[href$='/last']")
         begun = time.time()
         launch(framework, offers[0], ["last"])

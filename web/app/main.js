@@ -5,7 +5,7 @@ import {Cluster} from './data/cluster.js';
 import {Connection} from './data/connection.js';
 import {Explanations} from './data/explanations.js';
 import {Namespaces} from './data/namespaces.js';
-import {SAMPLE_MS, Timeline} from './data/timeline.js';
+import {Timeline} from './data/timeline.js';
 import {onKey, showKeys} from './parts/keys.js';
 import {address, badge} from './parts/widgets.js';
 import {routeOf, SECTIONS} from './routes.js';
@@ -38,12 +38,14 @@ function draw() {
   if (!shown || shown.hash !== location.hash) openView();
   app.explanations.begin();
   shown.view.update();
+  document.title = `${shown.view.title} - Meseta`;
   const now = performance.now();
   drawAfter = now + Math.max(DRAW_PAUSE_MIN_MS, PAUSE_PER_DRAW_TIME * (now - begun));
 }
 
 function drawFrame() {
-  const {live, problem} = app.connection;
+  const {live} = app.connection;
+  const problem = app.connection.trouble();
   fill(byId('connection'), badge(live ? 'live' : problem ? 'offline' : 'connecting'));
   fill(byId('problem'), problem && `${problem}. Trying again.`);
   fill(byId('theme'), `Theme: ${theme()}`);
@@ -57,7 +59,6 @@ function openView() {
   if (previous) previous.stop.abort();
   const stop = new AbortController();
   shown = {hash: location.hash, path, stop, view: view({...app, parameters, signal: stop.signal}, ...ids)};
-  document.title = `${shown.view.title} - Meseta`;
   links.forEach((link, index) => link.ariaCurrent = SECTIONS[index] === section ? 'page' : null);
   main.replaceChildren(shown.view.node);
   if (previous) main.focus({preventScroll: true});
@@ -74,10 +75,5 @@ byId('theme').addEventListener('click', () => {
 });
 addEventListener('keydown', onKey);
 addEventListener('hashchange', draw);
-setInterval(() => {
-  if (!app.connection.live) return;
-  app.timeline.sampleIfRefused();
-  changed();
-}, SAMPLE_MS);
 draw();
 app.connection.run();

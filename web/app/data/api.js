@@ -18,16 +18,12 @@ export async function request(path, options = {}) {
 
 export const withQuery = (path, parameters) => `${path}?${new URLSearchParams(parameters)}`;
 
-export async function page(path, parameters) {
-  return (await request(parameters ? withQuery(path, parameters) : path)).json();
+export async function page(path, parameters, options) {
+  return (await request(parameters ? withQuery(path, parameters) : path, options)).json();
 }
 
 // A call of the operator API.
-export function call(type, fields, signal) {
+export function call(type, fields) {
   const body = JSON.stringify({type, [type.toLowerCase()]: fields});
-  return request('api/v1', {method: 'POST', headers: {'Content-Type': 'application/json'}, body, signal});
-}
-
-export async function query(type) {
-  return (await (await call(type)).json())[type.toLowerCase()];
+  return request('api/v1', {method: 'POST', headers: {'Content-Type': 'application/json'}, body});
 }

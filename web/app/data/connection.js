@@ -1,84 +1,80 @@
-// The connection keeps a Cluster current: by the master's events, and by asking for what has no events.
-import {call, page, query} from './api.js';
-import {records} from './record_io.js';
+// The connection says whether the master answers, and asks again and again for what the page shows.
+import {page} from './api.js';
 import {repeat, sleep, whenVisible} from './repeat.js';
 
-const SILENCE_MAX_MS = 45000; // Three heartbeats.
+const SILENCE_MAX_MS = 45000;
 const RETRY_MAX_MS = 8000;
-const POLL_MIN_MS = 3000;
-const POLL_MS_PER_AGENT = 6;
-// A browser has six connections to a host for all its tabs, so hidden tabs give theirs back.
-const HIDDEN_MAX_MS = 10000;
+const PAUSE_MIN_MS = 500;
+const PAUSE_MAX_MS = 10000;
+const PAUSE_PER_ANSWER_TIME = 10; // So a page takes little of a master, whatever the size of its cluster.
+
+const pauseAfter = begun => Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MIN_MS, PAUSE_PER_ANSWER_TIME * (performance.now() - begun)));
 
 export class Connection {
   constructor(cluster, namespaces, changed) {
-    Object.assign(this, {cluster, namespaces, changed, live: false, problem: ''});
+    Object.assign(this, {cluster, namespaces, changed, live: false, problem: '', refusals: new Map()});
   }
 
   async run() {
-    for (let pause = 500; ; pause = Math.min(2 * pause, RETRY_MAX_MS)) {
-      await whenVisible();
-      try {
-        await this.follow();
-        this.problem = 'The master has ended the stream of events';
-      } catch (error) {
-        // The master redirects the page to the leader.
-        if (error.status === 307) return location.reload();
-        this.problem = error.status ? error.message : 'The master cannot be reached';
-      }
-      if (document.hidden) this.problem = '';
-      if (this.live) pause = 500;
+    for (let pause = PAUSE_MIN_MS; ; pause = Math.min(2 * pause, RETRY_MAX_MS)) {
+      const stop = new AbortController();
+      const error = await this.watch(stop.signal).catch(thrown => thrown);
+      stop.abort();
+      // The master redirects the page to the leader.
+      if (error.status === 307) return location.reload();
+      this.problem = error.status ? error.message : 'The master cannot be reached';
+      if (this.live) pause = PAUSE_MIN_MS;
       this.live = false;
       this.changed();
       await sleep(pause);
     }
   }
 
-  async follow() {
-    const stop = new AbortController();
-    let heard = performance.now();
-    let seen = heard;
-    const watch = setInterval(() => {
-      const now = performance.now();
-      if (!document.hidden) seen = now;
-      if (now - heard > SILENCE_MAX_MS || now - seen > HIDDEN_MAX_MS) stop.abort();
-    }, 1000);
-    try {
-      const response = await call('SUBSCRIBE', undefined, stop.signal);
-      for await (const event of records(response.body, () => heard = performance.now())) {
-        this.cluster.apply(event);
-        if (event.type === 'SUBSCRIBED') this.subscribed(stop.signal);
-        this.changed();
-      }
-    } finally {
-      clearInterval(watch);
-      stop.abort();
-    }
-  }
-
-  subscribed(signal) {
-    Object.assign(this, {live: true, problem: ''});
-    repeat(signal, () => Math.max(POLL_MIN_MS, POLL_MS_PER_AGENT * this.cluster.agents.size), () => this.poll());
-    repeat(signal, () => this.namespaces.pause(), () => this.namespaces.poll());
-  }
-
-  async poll() {
-    try {
-      const asked = performance.now();
-      const agents = await page('slaves');
-      this.cluster.setAgentStates(agents.slaves, asked);
-      this.cluster.setAbsentAgents(agents);
-      this.cluster.setExecutors(await query('GET_EXECUTORS'));
+  // It ends only by throwing.
+  async watch(signal) {
+    for (;;) {
+      await whenVisible();
+      const begun = performance.now();
+      this.cluster.setFrameworks(await page('summary', {show: 'frameworks'}, {signal: AbortSignal.timeout(SILENCE_MAX_MS)}));
+      if (!this.live) repeat(signal, () => this.namespaces.pause(), () => this.namespaces.poll());
+      Object.assign(this, {live: true, problem: ''});
       this.changed();
-    } catch {
-      // The stream notices if the master is lost, and the next poll tries again.
+      await sleep(pauseAfter(begun));
     }
   }
 
-  // For an agent that the reader looks at, which cannot wait for the next poll of a large cluster.
-  async pollAgent(id) {
-    const asked = performance.now();
-    this.cluster.setAgentStates((await page('slaves', {slave_id: id})).slaves, asked);
-    this.changed();
+  // What is wrong, if anything.
+  trouble() {
+    return this.problem || [...this.refusals.values()][0] || '';
+  }
+
+  // Calls `take` with each answer of `ask(options)` until `signal` is aborted. Returns a function that asks again at once.
+  follow(signal, ask, take) {
+    let stop = new AbortController();
+    const end = () => {
+      stop.abort();
+      this.refusals.delete(ask);
+    };
+    const start = headers => {
+      end();
+      if (signal.aborted) return;
+      const own = (stop = new AbortController()).signal;
+      let begun = 0;
+      repeat(own, () => pauseAfter(begun), async () => {
+        begun = performance.now();
+        if (!this.live) return;
+        const outcome = await ask({signal: own, headers}).then(answer => ({answer}), error => ({error}));
+        headers = {};
+        if (own.aborted) return;
+        this.refusals.delete(ask);
+        // watch() notices if the master is lost or does not lead.
+        if (!outcome.error) take(outcome.answer);
+        else if (outcome.error.status >= 400) this.refusals.set(ask, outcome.error.message);
+        this.changed();
+      });
+    };
+    signal.addEventListener('abort', end);
+    start({});
+    return () => start({'Cache-Control': 'no-cache'});
   }
 }

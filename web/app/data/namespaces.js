@@ -20,7 +20,7 @@ export class Namespaces {
     return (await request(parameters ? withQuery(path, parameters) : path, {headers: this.headers})).json();
   }
 
-  // It does not wait for a revision, as that would take a second one of the browser's six connections for each tab.
+  // It does not wait for a revision, as that would take one of the browser's six connections for each tab.
   async poll() {
     const {headers} = this;
     try {

@@ -31,8 +31,8 @@ export class Timeline {
   }
 
   sampleIfRefused() {
-    if (!this.refused) return;
-    const {total, used, running, waiting} = this.cluster.totals();
+    if (!this.refused || !this.cluster.totals) return;
+    const {total, used, running, waiting} = this.cluster.totals;
     const share = name => total[name] > 0 ? 100 * used[name] / total[name] : 0;
     this.add({time: Math.floor(Date.now() / 1000), cpus_percent: share('cpus'), mem_percent: share('mem'), running,
       waiting: waiting + this.namespaces.waiting});

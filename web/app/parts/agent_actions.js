@@ -6,17 +6,18 @@ import {confirmChange} from './dialog.js';
 
 const GRACE_MAX_SECONDS = 7 * 86400;
 
-export function agentActions({cluster, connection}, id) {
+// `find()` returns the agent, and `refresh()` reads it again.
+export function agentActions(id, find, refresh) {
   const change = async (type, fields) => {
     await call(type, {agent_id: {value: id}, ...fields});
-    await connection.pollAgent(id);
+    refresh();
   };
-  const hostname = () => cluster.agents.get(id).hostname;
+  const hostname = () => find().hostname;
   const buttonFor = (action, type, text) => element('button',
     {onclick: () => confirmChange(`${action} ${hostname()}?`, element('p', {}, text), action, () => change(type))}, action);
 
   function askToDrain() {
-    const {tasks} = cluster.usageOfAgent(id);
+    const {tasks} = find();
     const grace = element('input', {type: 'number', min: 0, max: GRACE_MAX_SECONDS, placeholder: 'That of each task'});
     confirmChange(`Drain ${hostname()}?`, [
       element('p', {}, `This kills ${number(tasks)} ${tasks === 1 ? 'task' : 'tasks'}. The agent is not offered until it is reactivated.`),

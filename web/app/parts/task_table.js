@@ -1,7 +1,9 @@
 // The table of tasks, which many views have.
-import {time} from '../common/format.js';
-import {hasEnded, isLive, lastMessage, sinceOf, waits} from '../data/records.js';
-import {agentLink, amount, badge, frameworkLink, link, RESOURCE_TITLES, sentence, stack, table} from './widgets.js';
+import {fill} from '../common/dom.js';
+import {number, time} from '../common/format.js';
+import {isLive, lastMessage, sinceOf, waits} from '../data/records.js';
+import {followTasks} from '../data/tasks.js';
+import {agentLink, amount, badge, frameworkLink, link, muted, RESOURCE_TITLES, sentence, stack, table} from './widgets.js';
 
 export function taskState(task) {
   if (task.preempted && task.state !== 'unreachable') return isLive(task) ? 'being preempted' : 'preempted';
@@ -10,7 +12,7 @@ export function taskState(task) {
 
 // `without`: titles of columns that say nothing in this view. `more`: further columns.
 export function taskTable({cluster, explanations}, {without = [], more = [], ...options}) {
-  const nameIn = (records, id, field) => records.has(id) ? records.get(id)[field] : id;
+  const nameOf = id => cluster.frameworks.has(id) ? cluster.frameworks.get(id).name : id;
   const resource = name => ({title: RESOURCE_TITLES[name], number: true, minor: true,
     value: task => task.resources[name], cell: task => amount(name, task.resources[name])});
   const why = task => waits(task) ? sentence(explanations.ofTask(task)) : !isLive(task) && lastMessage(task);
@@ -18,9 +20,9 @@ export function taskTable({cluster, explanations}, {without = [], more = [], ...
     {title: 'Task', value: task => task.id, cell: task => link(task.id, 'tasks', task.framework, task.id)},
     {title: 'Name', minor: true, value: task => task.name},
     {title: 'State', value: taskState, cell: task => badge(taskState(task))},
-    {title: 'Framework', minor: true, value: task => nameIn(cluster.frameworks, task.framework, 'name'),
+    {title: 'Framework', minor: true, value: task => nameOf(task.framework),
       cell: task => frameworkLink(cluster, task.framework)},
-    {title: 'Agent', value: task => nameIn(cluster.agents, task.agent, 'hostname'), cell: task => agentLink(cluster, task.agent)},
+    {title: 'Agent', value: task => task.hostname || task.agent, cell: agentLink},
     resource('cpus'),
     resource('mem'),
     ...more,
@@ -31,16 +33,26 @@ export function taskTable({cluster, explanations}, {without = [], more = [], ...
     columns: columns.filter(column => !without.includes(column.title)), ...options});
 }
 
-// Present tasks above ended ones, which would otherwise hide them. `wanted(task)` chooses the tasks.
-export function taskTables(app, wanted, options = {}) {
-  const present = taskTable(app, {title: 'Present tasks', ...options});
-  const ended = taskTable(app, {title: 'Ended tasks', pageSize: 20, ...options});
-  return {
-    node: stack(present.node, ended.node),
-    update() {
-      const tasks = app.cluster.tasksWhere(wanted);
-      present.show(tasks.filter(task => !hasEnded(task)));
-      ended.show(tasks.filter(hasEnded));
-    },
+// A table that asks for its tasks. `choice` and `limit`: see followTasks(). `wanted(task)` narrows the choice.
+export function followedTable(app, choice, {limit, wanted = () => true, ...options}) {
+  const list = taskTable(app, options);
+  const tasks = followTasks(app, choice, limit);
+  const note = muted();
+  list.node.append(note);
+  list.node.addEventListener('input', () => tasks.search(list.state.filter));
+  tasks.search(list.state.filter);
+  list.update = () => {
+    if (tasks.all) list.show(tasks.all.filter(wanted));
+    note.hidden = !tasks.more || options.filtered === false;
+    fill(note, `These are the ${number(tasks.limit)} that were launched ${choice.order === 'asc' ? 'first' : 'last'}. ` +
+      'The filter also finds the others, by id, name, state, framework or agent.');
   };
+  return list;
+}
+
+// Present tasks above ended ones, which would otherwise hide them.
+export function taskTables(app, choice, options = {}) {
+  const present = followedTable(app, {...choice, state: 'present'}, {title: 'Present tasks', ...options});
+  const ended = followedTable(app, {...choice, state: 'ended'}, {title: 'Ended tasks', pageSize: 20, ...options});
+  return {node: stack(present.node, ended.node), update: () => [present, ended].forEach(list => list.update())};
 }

@@ -48,10 +48,7 @@ export function showFacts(list, facts) {
     .map(([title, value]) => [element('dt', {}, title), element('dd', {}, value)]));
 }
 
-export function agentLink(cluster, id) {
-  const agent = cluster.agents.get(id);
-  return agent ? link(agent.hostname, 'agents', id) : muted(id);
-}
+export const agentLink = task => task.hostname ? link(task.hostname, 'agents', task.agent) : muted(task.agent);
 
 export function frameworkLink(cluster, id) {
   const framework = cluster.frameworks.get(id);

@@ -1,14 +1,16 @@
 // All frameworks, and one framework.
 import {element, fill} from '../common/dom.js';
 import {number, time} from '../common/format.js';
+import {followTotals} from '../data/cluster.js';
 import {RESOURCES} from '../data/records.js';
 import {taskTables} from '../parts/task_table.js';
 import {amount, badge, frameworkLink, heading, notice, RESOURCE_TITLES, sentence, showFacts, stack, table} from '../parts/widgets.js';
 
-export function frameworks({cluster}) {
-  const used = framework => cluster.usageOfFramework(framework.id);
+export function frameworks(app) {
+  const {cluster} = app;
+  followTotals(app);
   const resource = name => ({title: RESOURCE_TITLES[name], number: true, minor: name !== 'cpus',
-    value: framework => used(framework)[name], cell: framework => amount(name, used(framework)[name])});
+    value: framework => framework.used[name], cell: framework => amount(name, framework.used[name])});
   const tableOf = (title, sort, more) => table({title, sort, key: framework => framework.id, empty: 'None.', columns: [
     {title: 'Framework', value: framework => framework.name, cell: framework => frameworkLink(cluster, framework.id)},
     {title: 'State', value: framework => framework.state, cell: framework => badge(framework.state)},
@@ -18,7 +20,7 @@ export function frameworks({cluster}) {
     {title: 'Subscribed', number: true, minor: true, value: one => one.registered, cell: one => time(one.registered)},
   ]});
   const present = tableOf('Subscribed frameworks', 'Framework',
-    [{title: 'Tasks', number: true, value: framework => used(framework).tasks}, ...RESOURCES.map(resource)]);
+    [{title: 'Tasks', number: true, value: one => cluster.tasksOf(one) || 0, cell: one => cluster.tasksOf(one)}, ...RESOURCES.map(resource)]);
   const completed = tableOf('Completed frameworks', '-Subscribed', []);
   return {
     title: 'Frameworks',
@@ -36,7 +38,7 @@ export function framework(app, id) {
   const title = `Framework ${cluster.frameworks.has(id) ? cluster.frameworks.get(id).name : id}`;
   const problem = notice('warn');
   const facts = element('dl', {class: 'card'});
-  const tasks = taskTables(app, task => task.framework === id, {without: ['Framework']});
+  const tasks = taskTables(app, {framework_id: id}, {without: ['Framework']});
   return {
     title,
     node: stack(heading(title), problem, facts, tasks.node),
@@ -46,7 +48,7 @@ export function framework(app, id) {
       facts.hidden = !found;
       tasks.update();
       if (!found) return;
-      const used = cluster.usageOfFramework(id);
+      const {used} = found;
       const why = found.state !== 'completed' && explanations.ofFramework(found);
       showFacts(facts, {
         State: badge(found.state), Id: id, Roles: found.roles.join(', '), User: found.user, Principal: found.principal,

@@ -32,9 +32,10 @@ async function scheduledMachines() {
   })));
 }
 
-export function maintenance({cluster, signal}) {
+export function maintenance(app) {
   const problem = notice();
-  const agents = agentTable(cluster, {title: 'Agents out of service', empty: 'All agents are active. To drain one, open it under Agents.'});
+  const agents = agentTable(app, {title: 'Agents out of service', empty: 'All agents are active. To drain one, open it under Agents.'},
+    agent => agent.state !== 'active');
   const schedule = table({title: 'Schedule', key: machine => machine.name, sort: 'Start',
     empty: 'Nothing is scheduled. Announce maintenance with: meseta maintenance schedule', columns: [
       {title: 'Machine', value: machine => machine.name},
@@ -44,13 +45,13 @@ export function maintenance({cluster, signal}) {
       {title: 'Answers of frameworks', minor: true, value: machine => machine.answers},
     ]});
   schedule.show([]);
-  repeat(signal, PAUSE_MS, () => scheduledMachines().then(machines => {
+  repeat(app.signal, PAUSE_MS, () => scheduledMachines().then(machines => {
     schedule.show(machines);
     fill(problem);
   }).catch(error => fill(problem, `The schedule cannot be read: ${error.message}`)));
   return {
     title: 'Maintenance',
     node: stack(heading('Maintenance'), problem, agents.node, schedule.node),
-    update: () => agents.show(cluster.allAgents().filter(agent => agent.state !== 'active')),
+    update: agents.update,
   };
 }

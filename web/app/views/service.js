@@ -4,6 +4,7 @@ import {duration, megabytes} from '../common/format.js';
 import {serviceName} from '../data/other_services.js';
 import {hasEnded} from '../data/records.js';
 import {repeat} from '../data/repeat.js';
+import {followTasks} from '../data/tasks.js';
 import {serviceActions} from '../parts/service_actions.js';
 import {serviceLog} from '../parts/service_log.js';
 import {healthText, isUpdating, localTime, progress, serviceBadge} from '../parts/service_table.js';
@@ -12,6 +13,7 @@ import {signInButton} from '../parts/sign_in.js';
 import {taskTable, taskTables} from '../parts/task_table.js';
 import {badge, heading, link, notice, showFacts, stack, table} from '../parts/widgets.js';
 
+const TASKS_MAX = 200; // Of those that are present, and of those that have ended.
 const POLL_MIN_MS = 1000; // Or a millisecond for each instance.
 const USE_POLL_MIN_MS = 2000; // Likewise.
 
@@ -100,7 +102,7 @@ function factsOf(space, found) {
 }
 
 function ofNamespace(app, namespace, name) {
-  const {cluster, namespaces} = app;
+  const {namespaces} = app;
   let space = null;
   let use = {};
   let error = '';
@@ -110,6 +112,8 @@ function ofNamespace(app, namespace, name) {
   const facts = element('dl', {class: 'card'});
   const tables = tablesOf(() => space.framework_id, () => space.services[0].volumes.length > 0);
   const charts = useCharts(app.signal);
+  const followed = ['present', 'ended'].map(state =>
+    followTasks(app, () => space && space.framework_id && {framework_id: space.framework_id, service: name, state}, TASKS_MAX));
   const log = serviceLog(app.signal);
   const ended = taskTable(app, {title: 'Ended tasks', pageSize: 10, without: ['Name', 'Framework', 'CPUs', 'Memory']});
   const details = stack(facts, ['instances', 'runs', 'ends', 'events'].map(key => tables[key].node), charts.node, tables.volumes.node,
@@ -125,7 +129,7 @@ function ofNamespace(app, namespace, name) {
     details.hidden = !found;
     if (!found) return;
     showFacts(facts, factsOf(space, found));
-    const tasks = cluster.tasksWhere(task => task.framework === space.framework_id && task.id.startsWith(`${name}.`));
+    const tasks = followed.flatMap(one => one.all || []).filter(task => task.id.startsWith(`${name}.`));
     log.update(tasks);
     ended.show(tasks.filter(hasEnded));
     // Of two rows with the same second, the later one is first.
@@ -140,7 +144,9 @@ function ofNamespace(app, namespace, name) {
     if (!namespaces.find(namespace, name)) await namespaces.poll();
     if (!namespaces.find(namespace, name)) return;
     try {
+      const first = !space;
       space = await namespaces.detailsOf(namespace, name);
+      if (first) followed.forEach(one => one.refresh());
       error = '';
     } catch ({message}) {
       error = message;
@@ -157,7 +163,8 @@ function ofNamespace(app, namespace, name) {
 }
 
 function ofFramework(app, framework, name) {
-  const tasks = taskTables(app, task => task.framework === framework && serviceName(task) === name, {without: ['Name'], more: [
+  const wanted = task => serviceName(task) === name;
+  const tasks = taskTables(app, {framework_id: framework, service: name}, {wanted, without: ['Name'], more: [
     {title: 'Version', minor: true, value: task => task.discovery.version || ''},
     {title: 'Ports', minor: true, value: task => task.ports},
   ]});

@@ -1,13 +1,14 @@
 // All tasks, and one task with its sandbox.
 import {element, fill} from '../common/dom.js';
 import {time} from '../common/format.js';
-import {RESOURCES, taskKey, waits} from '../data/records.js';
+import {RESOURCES, waits} from '../data/records.js';
+import {followTasks} from '../data/tasks.js';
 import {sandboxBrowser} from '../parts/sandbox_browser.js';
 import {taskState, taskTables} from '../parts/task_table.js';
 import {agentLink, amount, badge, frameworkLink, heading, notice, RESOURCE_TITLES, sentence, showFacts, stack} from '../parts/widgets.js';
 
 export function tasks(app) {
-  const {node, update} = taskTables(app, () => true);
+  const {node, update} = taskTables(app, {});
   return {title: 'Tasks', node: stack(heading('Tasks'), node), update};
 }
 
@@ -20,7 +21,7 @@ function factsOf({cluster, explanations}, found) {
   return {
     State: [badge(taskState(found)), found.state === 'running' && found.healthy === true && ', healthy'],
     Name: found.name !== found.id && found.name,
-    Agent: agentLink(cluster, found.agent),
+    Agent: agentLink(found),
     Framework: frameworkLink(cluster, found.framework),
     Role: found.role,
     Priority: priorityText(explanations.ofTask(found)),
@@ -33,7 +34,8 @@ function factsOf({cluster, explanations}, found) {
 }
 
 export function task(app, framework, id) {
-  const {cluster, explanations} = app;
+  const {explanations} = app;
+  const latest = followTasks(app, {framework_id: framework, task_id: id}, 1);
   const why = notice('warn');
   const facts = element('dl', {class: 'card'});
   const history = element('dl', {class: 'card', 'aria-label': 'History'});
@@ -44,9 +46,9 @@ export function task(app, framework, id) {
     title: `Task ${id}`,
     node,
     update() {
-      const found = cluster.tasks.get(taskKey(framework, id));
+      const [found] = latest.all || [];
       details.hidden = !found;
-      if (!found) return fill(why, 'The master knows no task with this id.');
+      if (!found) return fill(why, latest.all ? 'The master knows no task with this id.' : '');
       fill(why, waits(found) && sentence(explanations.ofTask(found)));
       showFacts(facts, factsOf(app, found));
       history.hidden = found.statuses.length === 0;

@@ -1,26 +1,27 @@
 // What waits, and why. Outside of namespaces the master knows a task only after its launch, so before that its framework stands for it.
 import {fill} from '../common/dom.js';
-import {waits} from '../data/records.js';
+import {followTotals} from '../data/cluster.js';
 import {serviceTable, unknownWaits} from '../parts/service_table.js';
-import {taskTable} from '../parts/task_table.js';
+import {followedTable} from '../parts/task_table.js';
 import {frameworkLink, heading, notice, sentence, stack, table} from '../parts/widgets.js';
 
-// `withTasks`: whether to list frameworks that have tasks too, and may want more.
+// `withTasks`: whether to list frameworks that have tasks too, and may want more. It follows the totals.
 export function waitingTables(app, {withTasks = false, ...options}) {
   const {cluster, explanations, namespaces} = app;
-  const tasks = taskTable(app, {title: 'Waiting tasks', sort: 'Since', empty: 'No launched task waits.',
-    without: ['Name', 'Agent', 'CPUs', 'Memory'], ...options});
-  const tasksOf = framework => cluster.usageOfFramework(framework.id).tasks;
+  followTotals(app);
+  const tasks = followedTable(app, {state: 'waiting', order: 'asc'}, {title: 'Waiting tasks', sort: 'Since',
+    empty: 'No launched task waits.', without: ['Name', 'Agent', 'CPUs', 'Memory'], ...options});
+  const tasksOf = framework => cluster.tasksOf(framework);
   const frameworks = table({title: withTasks ? 'Offers to frameworks' : 'Frameworks without tasks', key: framework => framework.id,
     sort: 'Tasks', empty: 'No frameworks.', ...options, columns: [
       {title: 'Framework', value: framework => framework.name, cell: framework => frameworkLink(cluster, framework.id)},
-      {title: 'Tasks', number: true, minor: true, value: tasksOf},
+      {title: 'Tasks', number: true, minor: true, value: framework => tasksOf(framework) || 0, cell: tasksOf},
       {title: 'Why', cell: framework => sentence(explanations.ofFramework(framework))},
     ]});
   return {
     tables: [tasks, frameworks],
     update() {
-      tasks.show(cluster.tasksWhere(waits));
+      tasks.update();
       const isIdle = one => tasksOf(one) === 0 && !namespaces.hasFramework(one.id);
       frameworks.show([...cluster.frameworks.values()].filter(one => one.state !== 'completed' && (withTasks || isIdle(one))));
     },
