@@ -67,6 +67,7 @@ class Page(BrowserCase):
             self.until(lambda: self.figure("Running tasks"), str(sum(instances for _, instances, _ in SHOP[:count])))
         time.sleep(pause)
         self.until(lambda: self.figure("CPUs"), "16")
+        self.until(lambda: [row[0] for row in self.rows("Latest tasks", "State")].count("running"), 9)
         self.picture("overview", 890)
         self.go("services")
         self.until(lambda: self.rows("Services and jobs", "State"), [["ready"]] * len(SHOP))

@@ -48,6 +48,14 @@ HttpClient roomy(HttpClient client) {
   return client;
 }
 
+// A master writes all of its state for the operator API before it sends the first byte.
+HttpClient client_for_state(const MasterFinder& finder, const std::string& leader) {
+  constexpr int kTimesAsLong = 10;
+  MasterFinder::Options options = finder.options();
+  options.timeout = nanoseconds(kTimesAsLong * options.timeout.ns);
+  return roomy(std::make_shared<MasterFinder>(std::move(options))->leader_client(leader));
+}
+
 bool has_accounts(const HttpResponse& answer) {
   return HttpRequest{.headers = answer.headers}.header("WWW-Authenticate") == accounts::kChallenge;
 }
@@ -324,14 +332,23 @@ Result<Json> MasterQuery::call(const std::string& path, const std::string& json)
                 .body = json});
 }
 
-Result<Json> MasterQuery::read(const std::string& type) { return fetch(operator_call(type)); }
+Result<Json> MasterQuery::read(const std::string& type) {
+  if (type != "GET_STATE") return fetch(operator_call(type));
+  TRY(read("GET_MASTER"));  // Finds a master that answers.
+  auto answer = client_for_state(*finder_, leader_).ask(operator_call(type));
+  status_ = answer ? static_cast<int>(answer->status) : 0;
+  if (!answer) return refuse("cannot read the state: " + first_line_of(answer.error().message));
+  if (status_ != 200) return refuse(refusal_in(*answer));
+  body_ = std::move(answer->body);
+  return parse_body("/api/v1");
+}
 
 Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe(bool with_state) {
   leader_.clear();
   TRY(read("GET_MASTER"));  // Finds a master that answers.
   HttpRequest request = operator_call("SUBSCRIBE");
   if (!with_state) request.query = "state=false";
-  auto stream = client().listen(request);
+  auto stream = (with_state ? client_for_state(*finder_, leader_) : client()).listen(request);
   if (!stream) return refuse("cannot subscribe: " + first_line_of(stream.error().message));
   return stream;
 }

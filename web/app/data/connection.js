@@ -8,7 +8,23 @@ const PAUSE_MIN_MS = 500;
 const PAUSE_MAX_MS = 10000;
 const PAUSE_PER_ANSWER_TIME = 10; // So a page takes little of a master, whatever the size of its cluster.
 
-const pauseAfter = begun => Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MIN_MS, PAUSE_PER_ANSWER_TIME * (performance.now() - begun)));
+// The pause between two requests goes by the fastest of the last three answers, as one can be slow for other reasons.
+class Pace {
+  constructor() {
+    this.times = [0, 0, 0];
+  }
+
+  async measure(work) {
+    const begun = performance.now();
+    const result = await work();
+    this.times = [...this.times.slice(1), performance.now() - begun];
+    return result;
+  }
+
+  pause() {
+    return Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MIN_MS, PAUSE_PER_ANSWER_TIME * Math.min(...this.times)));
+  }
+}
 
 export class Connection {
   constructor(cluster, namespaces, changed) {
@@ -32,14 +48,13 @@ export class Connection {
 
   // It ends only by throwing.
   async watch(signal) {
-    for (;;) {
+    const ask = () => page('summary', {show: 'frameworks'}, {signal: AbortSignal.timeout(SILENCE_MAX_MS)});
+    for (const pace = new Pace(); ; await sleep(pace.pause())) {
       await whenVisible();
-      const begun = performance.now();
-      this.cluster.setFrameworks(await page('summary', {show: 'frameworks'}, {signal: AbortSignal.timeout(SILENCE_MAX_MS)}));
+      this.cluster.setFrameworks(await pace.measure(ask));
       if (!this.live) repeat(signal, () => this.namespaces.pause(), () => this.namespaces.poll());
       Object.assign(this, {live: true, problem: ''});
       this.changed();
-      await sleep(pauseAfter(begun));
     }
   }
 
@@ -59,11 +74,10 @@ export class Connection {
       end();
       if (signal.aborted) return;
       const own = (stop = new AbortController()).signal;
-      let begun = 0;
-      repeat(own, () => pauseAfter(begun), async () => {
-        begun = performance.now();
+      const pace = new Pace();
+      repeat(own, () => pace.pause(), async () => {
         if (!this.live) return;
-        const outcome = await ask({signal: own, headers}).then(answer => ({answer}), error => ({error}));
+        const outcome = await pace.measure(() => ask({signal: own, headers})).then(answer => ({answer}), error => ({error}));
         headers = {};
         if (own.aborted) return;
         this.refusals.delete(ask);

@@ -94,7 +94,13 @@ api::StateChange latest_change(const Page& page, const ShownTask& task) {
 void write_task(const Page& page, const ShownTask& task, bool details) {
   JsonWriter& json = page.json;
   const api::TaskDescription shown = MasterReader::task(task.framework, task.info, task.state);
-  const Past past = past_of(page, task);
+  const TaskRank rank(page.master, page.master_history, task.framework, task.info, task.state);
+  Past past = past_of(page, task);
+  if (details && rank.preemption && !past.changes.empty()) {
+    past.reported = std::vector(past.changes.begin(), past.changes.end());
+    past.reported.back().known = api::with_preemption(past.reported.back().known, *rank.preemption);
+    past.changes = past.reported;
+  }
   const std::vector<TaskState> states = past.states.list();
   json.open_object(JsonWriter::Shape::Flat);
   write_task_fields(shown.framework, task.info, states.back(), json);
@@ -106,7 +112,7 @@ void write_task(const Page& page, const ShownTask& task, bool details) {
   }
   json.key("role").text(task.role.view());
   json.key("user").text(shown.user.view());
-  TaskRank(page.master, page.master_history, task.framework, task.info, task.state).write(json);
+  rank.write(json);
   json.close();
 }
 

@@ -9,6 +9,7 @@ namespace meseta {
 namespace {
 
 constexpr Duration kSnapshotStep = microseconds(100);
+constexpr std::size_t kLongAnswerFrom = 100'000;  // Tasks.
 
 HttpResponse response_in_pieces(const UnreadAnswer& pieces, api::Encoding encoding) {
   HttpResponse response = encoded_response({}, encoding);
@@ -56,6 +57,9 @@ bool StateAnswers::advance(const Request& request) {
   if (!master.leading() || (epoch_ && master.epoch() != *epoch_)) {
     return refuse_it("This master is no longer the leader");
   }
+  // Else a client that gives up and tries again would wait behind its own requests.
+  if (master.tasks() >= kLongAnswerFrom && request.exchange->disconnected())
+    return refuse_it("The client has closed its connection");
   if (!epoch_) {
     if (unread_bytes() > kUnreadMax)
       return refuse_it("Other clients have not read their answers yet");
