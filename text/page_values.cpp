@@ -110,7 +110,10 @@ std::string separated(const std::vector<std::string>& texts, std::string_view se
 
 std::string shown_table(TableRows rows, std::size_t left) {
   for (std::vector<std::string>& row : rows) {
-    for (std::string& cell : row) cell = without_controls(cell);
+    for (std::string& cell : row) {
+      const bool plain = std::ranges::all_of(cell, [](char c) { return ' ' <= c && c <= '~'; });
+      if (!plain) cell = without_controls(cell);
+    }
   }
   return table(rows, left, 0);
 }

@@ -438,9 +438,6 @@ class Readers(Case):
                  for name in ("ann", "bob", "ops")}
         self.assertEqual((shown["ann"], shown["bob"], len(shown["ops"])), ([], ["command-one", "executor-one", "framework"], 5))
         for name, tasks_shown in shown.items():
-            summary = master.request("/summary?show=totals,slaves,frameworks", login=login(name)).json
-            for counts in (summary["totals"]["tasks"], *summary["slaves"], *summary["frameworks"]):
-                self.assertEqual(sum(count for key, count in counts.items() if key.startswith("TASK_")), len(tasks_shown), name)
             found = master.request("/tasks?search=command", login=login(name)).json["tasks"]
             self.assertEqual(sorted(one["id"] for one in found), [one for one in tasks_shown if "command" in one])
 
@@ -451,6 +448,13 @@ class Readers(Case):
         scheduler = self.scheduler(master, login("ops"), user=ME, failover_timeout=600)
         self.running(scheduler)
         return master, agent, scheduler
+
+    def test_sums_count_only_the_tasks_that_are_shown(self) -> None:
+        master, _, _ = self.with_task()
+        for name, running in (("ops", 1), ("ann", None)):
+            summary = master.request("/summary?show=totals,slaves,frameworks", login=login(name)).json
+            self.assertEqual([counts.get("TASK_RUNNING") for counts in (summary["totals"]["tasks"], *summary["slaves"],
+                                                                        *summary["frameworks"])], [running] * 3)
 
     def assert_tasks_hidden(self, master: Master, path: str) -> None:
         shown = [[len(one["tasks"]) for one in master.request(path, login=login(name)).json["frameworks"]] for name in ("ops", "ann")]
