@@ -20,7 +20,8 @@ export function frameworks(app) {
     {title: 'Subscribed', number: true, minor: true, value: one => one.registered, cell: one => time(one.registered)},
   ]});
   const present = tableOf('Subscribed frameworks', 'Framework',
-    [{title: 'Tasks', number: true, value: one => cluster.tasksOf(one) || 0, cell: one => cluster.tasksOf(one)}, ...RESOURCES.map(resource)]);
+    [{title: 'Tasks', number: true, value: one => cluster.tasksOf(one) || 0, cell: one => cluster.tasksOf(one)},
+      ...RESOURCES.map(resource)]);
   const completed = tableOf('Completed frameworks', '-Subscribed', []);
   return {
     title: 'Frameworks',
