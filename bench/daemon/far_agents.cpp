@@ -14,10 +14,13 @@
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"
 #include "engine/resources/text_form.hpp"
+#include "services/network_messages.hpp"
 
 namespace meseta::bench {
 
 namespace {
+
+constexpr services::Ip kFirstAgentIp = 0x7f000001;
 
 class NoStore final : public Store {
  public:
@@ -35,11 +38,11 @@ class NoStore final : public Store {
 // An agent with a connection to the master of its own.
 struct FarPair {
   FarPair(Reactor& reactor, SessionRouter& router, EventLog& log, HostLauncher& launcher,
-          const std::string& address, std::uint32_t index, const char* resources)
-      : master(reactor, router, log, {address}, {}),
+          const FarAgents& all, std::uint32_t index)
+      : master(reactor, router, log, all.masters, all.caller),
         agent({.info = make_ref(AgentInfo{.hostname = Text("agent-" + std::to_string(index)),
-                                          .resources = *parse_resources(resources),
-                                          .ip = Text("127.0.0.1"),
+                                          .resources = *parse_resources(all.resources),
+                                          .ip = Text(services::ip_text(kFirstAgentIp + index)),
                                           .port = Text("5051")}),
                .reports_transitions = true}),
         side(reactor) {
@@ -48,6 +51,7 @@ struct FarPair {
     reactor.loop().post(node, Boot{Boot::Role::Agent, index, 0, {}}, now);
     reactor.loop().post(node, LeaderIs{master.node(), Epoch{1}}, now);
     master.carry(side);
+    master.on_network([](std::string_view) {}, [] { return to_bytes(services::NetworkReport()); });
     // Real agents do not start at the same time, so their reports do not come together.
     reactor.after(milliseconds(index * 7 % 10'000), [this, &reactor, &launcher, node] {
       use.emplace(UseReporter::Options{reactor, side, launcher, agent, node, ""});
@@ -64,6 +68,10 @@ struct FarPair {
 
 void run_agents(std::uint16_t master, std::uint32_t number, const std::function<void()>& registered,
                 const char* resources) {
+  run_agents({.masters = {"127.0.0.1:" + std::to_string(master)}, .number = number, .resources = resources}, registered);
+}
+
+void run_agents(const FarAgents& agents, const std::function<void()>& registered) {
   Reactor reactor;
   SessionRouter router(reactor.loop(), reactor.clock());
   NoStore store(reactor);
@@ -71,11 +79,10 @@ void run_agents(std::uint16_t master, std::uint32_t number, const std::function<
   EventLog log(LogLevel::Off);
   AgentTransport transport(router, reactor.loop().dispatcher().bodies(), launcher);
   reactor.loop().attach(transport, store, launcher);
-  const std::string address = "127.0.0.1:" + std::to_string(master);
   std::vector<std::unique_ptr<FarPair>> pairs;
-  for (std::uint32_t i = 0; i < number; ++i) {
+  for (std::uint32_t i = 0; i < agents.number; ++i) {
     pairs.push_back(
-        std::make_unique<FarPair>(reactor, router, log, launcher, address, i, resources));
+        std::make_unique<FarPair>(reactor, router, log, launcher, agents, agents.first + i));
   }
   while (!std::all_of(pairs.begin(), pairs.end(),
                       [](const auto& pair) { return pair->agent.registered(); })) {

@@ -33,6 +33,10 @@
 // The same agents, with further resources for the role `services`. For each number on its input it
 // launches for so many milliseconds, and prints a line of latencies. See bench/services.py.
 //
+//     daemon --masters LIST --authority FILE [--agents N] [--tasks N] [--frameworks N]
+//
+// Plays the agents and frameworks of a large cluster, over TLS. See fleet.hpp and bench/scale.py.
+//
 //     daemon --protocols [--tasks N] [--agents N]
 //
 // Starts a daemon as for the first measurement, and prints its port. For `v1`, `classic` or `calls`
@@ -61,6 +65,7 @@
 #include "backends/linux/io/os/machine.hpp"
 #include "bench/daemon/child.hpp"
 #include "bench/daemon/far_agents.hpp"
+#include "bench/daemon/fleet.hpp"
 #include "bench/daemon/full_registry.hpp"
 #include "bench/daemon/idle_frameworks.hpp"
 #include "bench/daemon/idle_launcher.hpp"
@@ -92,6 +97,8 @@ struct Options {
   bool probe = false;
   bool protocols = false;
   std::string fill;
+  std::string masters;
+  std::string authority;
 };
 
 class WorkFolder {
@@ -363,6 +370,10 @@ Options parse(int argc, char** argv) {
       options.idle = true;
     } else if (name == "--fill" && i + 1 < argc) {
       options.fill = argv[++i];
+    } else if (name == "--masters" && i + 1 < argc) {
+      options.masters = argv[++i];
+    } else if (name == "--authority" && i + 1 < argc) {
+      options.authority = argv[++i];
     } else {
       CHECK(i + 1 < argc);
       const std::uint32_t value = number(argv[++i]);
@@ -387,6 +398,14 @@ int main(int argc, char** argv) {
   auto options = meseta::bench::parse(argc, argv);
   if (!options.fill.empty()) {
     meseta::bench::fill_registry(options.fill, options.agents.value_or(50'000));
+    return 0;
+  }
+  if (!options.masters.empty()) {
+    meseta::bench::play_fleet({.masters = options.masters,
+                               .authority = options.authority,
+                               .agents = options.agents.value_or(50),
+                               .tasks = options.tasks,
+                               .frameworks = options.frameworks});
     return 0;
   }
   if (options.protocols) {
