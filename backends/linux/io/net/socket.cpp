@@ -6,17 +6,17 @@
 #include <algorithm>
 #include <boost/asio/connect.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
+#include <boost/asio/ssl/context.hpp>
 #include <boost/asio/ssl/error.hpp>
-#include <boost/asio/ssl/stream.hpp>
 #include <cstring>
 #include <initializer_list>
 
 #include "backends/linux/io/net/address.hpp"
+#include "backends/linux/io/net/tls_stream.hpp"
 
 namespace meseta {
 
 namespace asio = boost::asio;
-namespace ssl = boost::asio::ssl;
 
 using asio::ip::tcp;
 using boost::system::error_code;
@@ -42,14 +42,11 @@ void close_on_exec(Socket::Native& socket) {
 
 }  // namespace
 
-struct Socket::TlsStream : ssl::stream<Native&> {
-  using ssl::stream<Native&>::stream;
-};
-
 Socket::Socket(Native socket, std::shared_ptr<const Tls> tls)
     : socket_(std::move(socket)),
       tls_(std::move(tls)),
-      tls_stream_(tls_ ? std::make_unique<TlsStream>(socket_, *tls_->context()) : nullptr),
+      tls_stream_(tls_ ? std::make_unique<TlsStream>(socket_, tls_->context()->native_handle())
+                       : nullptr),
       resolver_(socket_.get_executor()),
       shutdown_timer_(socket_.get_executor()),
       deadline_timer_(socket_.get_executor()) {
@@ -143,22 +140,24 @@ void Socket::verify_host() {
     SSL_set1_host(native, host_.c_str());
     SSL_set_tlsext_host_name(native, host_.c_str());  // The server may have a certificate per host.
   }
-  if (tls_->options().verify_server) tls_stream_->set_verify_mode(ssl::verify_peer);
+  if (tls_->options().verify_server) SSL_set_verify(native, SSL_VERIFY_PEER, nullptr);
 }
 
 void Socket::accept(Ready ready) {
   if (!tls_stream_) return ready({});
+  // Clients give up in the queue of a busy server. With their handshakes it would stay busy.
+  if (disconnected()) return ready(refuse("the client has disconnected"));
   if (tls_->options().require_client) {
-    tls_stream_->set_verify_mode(ssl::verify_peer | ssl::verify_fail_if_no_peer_cert);
+    SSL_set_verify(tls_stream_->native_handle(), SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
+                   nullptr);
   }
   handshake(false, std::move(ready));
 }
 
 void Socket::handshake(bool client, Ready ready) {
   expires_after(kHandshakeMax);
-  tls_stream_->async_handshake(
-      client ? ssl::stream_base::client : ssl::stream_base::server,
-      [self = shared_from_this(), ready = std::move(ready)](error_code error) {
+  tls_stream_->handshake(
+      client, [self = shared_from_this(), ready = std::move(ready)](error_code error, std::size_t) {
         if (!error) return ready({});
         self->peer_speaks_http_ = is_tls_error(error, {SSL_R_HTTP_REQUEST});
         if (is_tls_error(error, {SSL_R_WRONG_VERSION_NUMBER, SSL_R_PACKET_LENGTH_TOO_LONG})) {
@@ -171,12 +170,12 @@ void Socket::handshake(bool client, Ready ready) {
 }
 
 void Socket::read_some(const Parts<asio::mutable_buffer>& parts, Done done) {
-  if (secure()) return tls_stream_->async_read_some(parts, std::move(done));
+  if (secure()) return tls_stream_->read_some(parts.front(), std::move(done));
   socket_.async_read_some(parts, std::move(done));
 }
 
 void Socket::write_some(const Parts<asio::const_buffer>& parts, Done done) {
-  if (secure()) return tls_stream_->async_write_some(parts, std::move(done));
+  if (secure()) return tls_stream_->write_some(parts, std::move(done));
   socket_.async_write_some(parts, std::move(done));
 }
 
@@ -209,12 +208,12 @@ Socket::Ends Socket::ends() {
 
 void Socket::close() {
   if (std::exchange(closing_, true)) return;
-  if (!secure()) return cut();
+  if (!secure() || SSL_is_init_finished(tls_stream_->native_handle()) == 0) return cut();
   // With TLS the peer would take a missing shutdown message for lost data.
   shutdown_timer_.expires_after(span_of(kShutdownMax));
   shutdown_timer_.async_wait([self = shared_from_this()](error_code) { self->cut(); });
-  tls_stream_->async_shutdown(
-      [self = shared_from_this()](error_code) { self->shutdown_timer_.cancel(); });
+  tls_stream_->shut_down(
+      [self = shared_from_this()](error_code, std::size_t) { self->shutdown_timer_.cancel(); });
 }
 
 void Socket::probe_peer() {

@@ -24,6 +24,8 @@
 
 namespace meseta {
 
+class TlsStream;
+
 class Socket : public std::enable_shared_from_this<Socket> {
  public:
   using Protocol = boost::asio::generic::stream_protocol;
@@ -127,7 +129,6 @@ class Socket : public std::enable_shared_from_this<Socket> {
 
   using Timer =
       boost::asio::basic_waitable_timer<Clock, boost::asio::wait_traits<Clock>, executor_type>;
-  struct TlsStream;
 
   Native socket_;
   std::shared_ptr<const Tls> tls_;

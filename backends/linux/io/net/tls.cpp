@@ -109,6 +109,7 @@ Result<Tls::Loaded> Tls::read(const Options& options, const Loaded* in_force) {
   Loaded loaded;
   SSL_CTX* const native = loaded.context->native_handle();
   SSL_CTX_set_min_proto_version(native, TLS1_2_VERSION);
+  SSL_CTX_set_num_tickets(native, 1);  // To resume a session. Each costs both sides time.
   // Clients that have shown a certificate can resume their session only with this.
   SSL_CTX_set_session_id_context(native, reinterpret_cast<const unsigned char*>("meseta"), 6);
   if (in_force != nullptr) {  // OpenSSL would ask the terminal for the password of a key.
