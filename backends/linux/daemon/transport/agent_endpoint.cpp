@@ -136,6 +136,7 @@ void AgentEndpoint::handle(const HttpRequest& request,
   if (agents_.size() >= agents_max_) forget_others();
   std::shared_ptr<RemoteAgent>& agent = agents_[process];
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
+  by_node_[agent->node()] = agent.get();
   if (request.parameter("fields").empty()) older_.insert(agent->node());
   exchange->upgrade([this, agent, principal = identity->value_or(""),
                      encoding = *encoding](std::shared_ptr<FrameStream> stream) {
@@ -153,10 +154,9 @@ void AgentEndpoint::announce(const std::string& notice) {
 void AgentEndpoint::carry(SideMessages& side) {
   side_ = &side;
   side.reach_agents_by([this](NodeId node, std::string_view frame) {
-    for (const auto& [process, agent] : agents_) {
-      const auto session = agent->node() == node ? agent->newest() : nullptr;
-      if (session) session->send_side(frame);
-    }
+    const auto agent = by_node_.find(node);
+    if (agent == by_node_.end()) return;
+    if (const auto session = agent->second->newest()) session->send_side(frame);
   });
 }
 
@@ -183,6 +183,7 @@ void AgentEndpoint::forget_others() {
     // An agent that was not told its id yet is recognized by its node alone.
     if (agent.use_count() > 1 || master_.agents().by_node.contains(agent->node())) return false;
     older_.erase(agent->node());
+    by_node_.erase(agent->node());
     router_.remove_peer(agent->node());
     return true;
   });

@@ -76,6 +76,7 @@ class AgentEndpoint {
   SideMessages* side_ = nullptr;
   std::string notice_;
   std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;  // By the name of the process.
+  std::map<NodeId, RemoteAgent*> by_node_;                      // The same.
   std::set<NodeId> older_;
   std::size_t agents_max_ = kOthersMax;  // Above it, processes that are not agents are forgotten.
 };

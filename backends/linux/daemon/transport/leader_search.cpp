@@ -14,6 +14,9 @@ constexpr Duration kProbePauseMax = seconds(1);
 constexpr Duration kSlowProbePauseMax = seconds(3);
 constexpr Duration kDeniedProbePause = seconds(30);  // Each one is a line in the log of a master.
 constexpr Duration kProbeTimeout = seconds(10);
+constexpr std::int64_t kKeptPerFirstProbe =
+    30;  // Times the duration of a connection's first probe.
+constexpr Duration kProbeConnectionAgeMax = minutes(1);
 constexpr std::size_t kProbedMastersMax = 4 * kAddressesMax;
 
 }  // namespace
@@ -23,29 +26,40 @@ LeaderSearch::LeaderSearch(Reactor& reactor, Options options)
 
 void LeaderSearch::add(const std::string& address) {
   if (address.empty() || masters_.size() == kProbedMastersMax) return;
-  if (masters_.insert(address).second) probe(address, kProbePauseMin);
+  if (masters_.insert(address).second) probe(address, kProbePauseMin, {});
 }
 
-void LeaderSearch::probe(const std::string& address, Duration pause) {
-  if (options_.is_awaited(address)) return probe_after(address, pause);
-  probe_master(reactor_.io(), {address, options_.caller, options_.query, kProbeTimeout},
-               [weak = weak_from_this(), address, pause,
-                begun = reactor_.clock().now()](const ProbeAnswer& answer) {
-                 const auto self = weak.lock();
-                 if (!self) return;
-                 const Duration took = self->reactor_.clock().now() - begun;
-                 const bool denied = answer.status == 401 || answer.status == 403;
-                 self->probe_after(address, denied ? kDeniedProbePause
-                                                   : std::clamp(took, pause, kSlowProbePauseMax));
-                 self->add(answer.redirect);
-                 self->options_.heard(address, answer);
-               });
+void LeaderSearch::probe(const std::string& address, Duration pause, Kept kept) {
+  if (options_.is_awaited(address)) return probe_after(address, pause, {});
+  const Time begun = reactor_.clock().now();
+  if (begun >= kept.until) kept = {};
+  probe_master(
+      reactor_.io(),
+      {address, options_.caller, options_.query, kProbeTimeout, options_.caller.tls != nullptr,
+       kept.connection},
+      [weak = weak_from_this(), address, pause, begun, kept](const ProbeAnswer& answer) {
+        const auto self = weak.lock();
+        if (!self) return;
+        // A master can close an idle connection.
+        if (kept.connection && answer.status == 0) return self->probe(address, pause, {});
+        const Duration took = self->reactor_.clock().now() - begun;
+        const bool denied = answer.status == 401 || answer.status == 403;
+        const Time until =
+            kept.connection ? kept.until
+                            : begun + std::min(took * kKeptPerFirstProbe, kProbeConnectionAgeMax);
+        self->probe_after(address,
+                          denied ? kDeniedProbePause : std::clamp(took, pause, kSlowProbePauseMax),
+                          {denied || answer.leads() ? nullptr : answer.connection, until});
+        self->add(answer.redirect);
+        self->options_.heard(address, answer);
+      });
 }
 
-void LeaderSearch::probe_after(const std::string& address, Duration pause) {
-  reactor_.after(pause, [weak = weak_from_this(), address, pause] {
+void LeaderSearch::probe_after(const std::string& address, Duration pause, Kept kept) {
+  if (reactor_.clock().now() + pause >= kept.until) kept = {};
+  reactor_.after(pause, [weak = weak_from_this(), address, pause, kept] {
     if (const auto self = weak.lock())
-      self->probe(address, std::min(pause + pause / 2, kProbePauseMax));
+      self->probe(address, std::min(pause + pause / 2, kProbePauseMax), kept);
   });
 }
 

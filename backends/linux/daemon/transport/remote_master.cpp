@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::size_t kRedirectsMax = 5;
 constexpr std::size_t kRememberedTextsMax = 100;
+constexpr Duration kFoundConnectionAgeMax = seconds(5);
 constexpr std::uint32_t kOldestMasterEncoding = 10;
 
 // An older master names its encoding only in the text of its refusal.
@@ -100,7 +101,8 @@ void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t 
         }
         report(link.address + ": " + stream.error().message);
         fail(from);
-      });
+      },
+      address == found_ ? std::exchange(found_connection_, nullptr) : nullptr);
   if (!has_choice()) return;
   reactor_.after(kLeaderHeadStart, [this, &link, number = link.number] {
     if (link.number == number && link.give_up) search();
@@ -194,6 +196,14 @@ void RemoteMaster::end_search() {
 void RemoteMaster::hear(const std::string& address, const ProbeAnswer& answer) {
   if (answer.leads()) {
     end_search();
+    // A dial that follows at once saves the leader a second handshake.
+    found_ = address;
+    found_connection_ = answer.connection;
+    if (found_connection_) {
+      reactor_.after(kFoundConnectionAgeMax, [this, kept = std::weak_ptr(found_connection_)] {
+        if (kept.lock() == found_connection_) found_connection_ = nullptr;
+      });
+    }
     return turn_to(address, remember_text(leading_, address));
   }
   leading_.erase(address);

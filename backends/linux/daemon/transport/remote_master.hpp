@@ -99,6 +99,8 @@ class RemoteMaster final : public RemotePeer {
   NodeId node_;
   std::map<NodeId, Link> links_;
   std::shared_ptr<LeaderSearch> search_;
+  std::string found_;  // The leader that the search has just found, and the connection to it.
+  std::shared_ptr<ClientConnection> found_connection_;
   std::unique_ptr<MasterWatch> store_;
   std::function<void(std::string_view)> noticed_;
   std::function<void(std::string_view)> network_;

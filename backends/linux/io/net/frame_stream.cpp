@@ -23,6 +23,7 @@ namespace {
 
 constexpr std::size_t kSizeBytes = 4;
 constexpr std::size_t kFramePartBytes = 1U << 20U;
+constexpr std::size_t kKeptBufferBytes = 1U << 10U;
 constexpr AnswerLimits kUpgradeLimits{.head_bytes_max = 4'096};
 
 // The kernel probes a silent peer, and closes the connection if data is not acknowledged.
@@ -38,10 +39,10 @@ void set_keepalive(int socket) {
   set(IPPROTO_TCP, TCP_NODELAY, 1);
 }
 
-// One large frame does not keep its memory for the rest of the session.
+// A master has a session for each agent, and each begins with a large frame.
 void clear_buffer(std::string& buffer) {
   buffer.clear();
-  if (buffer.capacity() > kFramePartBytes) buffer.shrink_to_fit();
+  if (buffer.capacity() > kKeptBufferBytes) buffer.shrink_to_fit();
 }
 
 class FrameSocket final : public FrameStream, public std::enable_shared_from_this<FrameSocket> {
@@ -173,8 +174,10 @@ std::shared_ptr<FrameStream> make_frame_stream(std::shared_ptr<Socket> socket) {
 }
 
 std::function<void()> dial(Reactor& reactor, const std::string& address, const Caller& caller,
-                           const std::string& path, Dialed dialed) {
-  const auto connection = std::make_shared<ClientConnection>(reactor.io(), caller, kUpgradeLimits);
+                           const std::string& path, Dialed dialed,
+                           const std::shared_ptr<ClientConnection>& open) {
+  const auto connection =
+      open ? open : std::make_shared<ClientConnection>(reactor.io(), caller, kUpgradeLimits);
   const auto wanted = std::make_shared<bool>(true);
   const Dialed tell = [wanted, dialed = std::move(dialed)](auto stream,
                                                            const std::string& redirect) {
@@ -190,13 +193,19 @@ std::function<void()> dial(Reactor& reactor, const std::string& address, const C
     connection->socket()->expires_never();
     tell(make_frame_stream(connection->socket()), {});
   };
-  connection->socket()->connect(address, [=](const Result<void>& ready) {
+  const auto connected = [=](const Result<void>& ready) {
     if (!*wanted) return connection->socket()->cut();
     if (!ready) return answered(ready);
     const HttpHeaders upgrade{{"Connection", "Upgrade"}, {"Upgrade", "meseta"}};
     connection->ask(host_header(address), {.method = "GET", .path = path, .headers = upgrade},
                     answered);
-  });
+  };
+  if (open) {
+    open->socket()->expires_after(FrameStream::kSilenceMax);
+    connected({});
+  } else {
+    connection->socket()->connect(address, connected);
+  }
   return [wanted, socket = connection->socket()] {
     *wanted = false;
     socket->cut();

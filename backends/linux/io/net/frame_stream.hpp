@@ -44,6 +44,7 @@ class FrameStream {
   [[nodiscard]] virtual std::string peer() const = 0;    // Its IP address.
 };
 
+class ClientConnection;
 class Socket;
 
 [[nodiscard]] std::shared_ptr<FrameStream> make_frame_stream(std::shared_ptr<Socket> socket);
@@ -54,8 +55,9 @@ using Dialed =
     std::function<void(Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect)>;
 
 // Requests `path` at `address` (address.hpp), and calls `dialed` later. Until then the result gives
-// the request up, and `dialed` is not called.
+// the request up, and `dialed` is not called. `open`: a connection to that address, or null.
 std::function<void()> dial(Reactor& reactor, const std::string& address, const Caller& caller,
-                           const std::string& path, Dialed dialed);
+                           const std::string& path, Dialed dialed,
+                           const std::shared_ptr<ClientConnection>& open = nullptr);
 
 }  // namespace meseta

@@ -26,22 +26,30 @@ ProbeAnswer probe_answer_in(ClientConnection& connection) {
 
 void probe_master(boost::asio::io_context& io, const MasterProbe& probe,
                   std::function<void(const ProbeAnswer&)> done) {
-  const auto connection = std::make_shared<ClientConnection>(io, probe.caller);
-  const auto finish = [connection, done = std::move(done)](const ProbeAnswer& answer) {
-    connection->socket()->cut();
+  const auto connection =
+      probe.connection ? probe.connection : std::make_shared<ClientConnection>(io, probe.caller);
+  const auto finish = [connection, keeps = probe.keeps_connection,
+                       done = std::move(done)](ProbeAnswer answer) {
+    if (keeps && answer.status != 0 && connection->reuse()) {
+      connection->socket()->expires_never();
+      answer.connection = connection;
+    } else {
+      connection->socket()->cut();
+    }
     done(answer);
   };
   const auto answered = [connection, finish](const Result<void>& head) {
     if (!head) return finish({.why = head.error().message});
     connection->read_body(1, [=](const Result<void>&) { finish(probe_answer_in(*connection)); });
   };
-  connection->socket()->connect(probe.address, [=](const Result<void>& ready) {
+  const auto connected = [=](const Result<void>& ready) {
     if (!ready) return answered(ready);
     connection->socket()->expires_after(probe.timeout);
     const std::string query = probe.query.empty() ? "probe=1" : "probe=1&" + probe.query;
     connection->ask(host_header(probe.address), {.method = "GET", .path = "/peer", .query = query},
                     answered);
-  });
+  };
+  probe.connection ? connected({}) : connection->socket()->connect(probe.address, connected);
 }
 
 }  // namespace meseta
