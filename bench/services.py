@@ -6,6 +6,7 @@ docs/reference/performance.md has the method.
 
 import argparse
 import contextlib
+import getpass
 import itertools
 import json
 import os
@@ -13,6 +14,7 @@ import statistics
 import subprocess
 import sys
 import time
+import urllib.request
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -104,9 +106,9 @@ def probed_master(flags: argparse.Namespace) -> Iterator[tuple[Daemon, Probe]]:
         yield master, probe
 
 
-def lasting_services(master: Daemon, count: int, instances: int, version: int = 0) -> str:
+def lasting_services(master: Daemon, count: int, instances: int, version: int = 0, **update: int) -> str:
     return services_file(master, [{"name": f"{LASTING}-{index}", "instances": instances, "role": "services", **TASK,
-                                   "environment": {"VERSION": str(version)}, "update": {"healthy_for": "0s", "drain": "0s"}}
+                                   "environment": {"VERSION": str(version)}, "update": {"healthy_for": "0s", "drain": "0s", **update}}
                                   for index in range(count)])
 
 
@@ -203,7 +205,22 @@ def measure_use(flags: argparse.Namespace) -> None:
             show(figures)
 
 
-PARTS = {"start": measure_start, "one": measure_one_service, "many": measure_many_services, "use": measure_use}
+def measure_deployments(flags: argparse.Namespace) -> None:
+    """Each one replaces the ten instances of a service. The master's memory must level off."""
+    with probed_master(flags) as (master, _):
+        print(f"{flags.deployments:,} deployments of 10 instances: the master's MiB after each tenth", flush=True)
+        for version in range(1, flags.deployments + 1):
+            file = Path(lasting_services(master, 1, 10, version, at_once=10)).read_text()
+            urllib.request.urlopen(urllib.request.Request(f"http://127.0.0.1:{master.port}/services/bench/up", json.dumps(
+                {"user": getpass.getuser(), "file": file}).encode(), {"Content-Type": "application/json"}), timeout=60).close()
+            next(_ for _ in attempts("the deployment") if master.page(f"/services/bench/{LASTING}-0")["services"][0]["settled"])
+            if version * 10 // flags.deployments > (version - 1) * 10 // flags.deployments:
+                print(f"  {resident_mib(master):.1f}", end="", flush=True)
+        print(f"\n  {master.page('/metrics/snapshot')['master/tasks_killed']:,} instances have ended", flush=True)
+
+
+PARTS = {"start": measure_start, "one": measure_one_service, "many": measure_many_services, "use": measure_use,
+         "deployments": measure_deployments}
 
 
 def main() -> None:
@@ -218,14 +235,16 @@ def main() -> None:
     parser.add_argument("--instances", type=int, default=10_000, help="instances on them")
     parser.add_argument("--services", type=int, default=1_000, help="services of `many`")
     parser.add_argument("--updated", type=int, default=5, help="services that get a new version each second")
+    parser.add_argument("--deployments", type=int, default=5_000, help="new versions of one service, for `deployments`")
     parser.add_argument("--span", type=int, default=3_000, help="milliseconds of launches, for each case in each round")
     parser.add_argument("--rounds", type=int, default=5, help="measurements for a figure")
     parser.add_argument("--pin", action="store_true", help="launches have a processor of their own, as on a machine with many")
     parser.add_argument("--tiny", action="store_true", help="small numbers, as a test")
     if parser.parse_args().tiny:
-        parser.set_defaults(processes=2, agents=2, instances=6, services=3, updated=1, span=100, rounds=1, use_agents=2, use_span=100)
+        parser.set_defaults(processes=2, agents=2, instances=6, services=3, updated=1, span=100, rounds=1, use_agents=2, use_span=100,
+                            deployments=3)
     flags = parser.parse_args()
-    if min(flags.processes, flags.agents, flags.updated, flags.span, flags.rounds, flags.use_agents, flags.use_span) < 1:
+    if min(flags.processes, flags.agents, flags.updated, flags.span, flags.rounds, flags.use_agents, flags.use_span, flags.deployments) < 1:
         parser.error("expected positive numbers")
     if not flags.updated <= flags.services <= flags.instances or flags.processes > 128:
         parser.error("expected --updated <= --services <= --instances, and --processes <= 128")

@@ -1,6 +1,7 @@
 #include "backends/linux/daemon/pages/master_history.hpp"
 
 #include <algorithm>
+#include <set>
 #include <variant>
 
 #include "api/earlier_changes.hpp"
@@ -136,6 +137,7 @@ void MasterHistory::handled(const Handled& what, std::span<const Want> wants) {
     if (want.verb == Want::Verb::Persist) note_record(want, what.now);
   }
   count_removed();
+  forget_unshown(what.now);
   next_.handled(what, wants);
 }
 
@@ -266,11 +268,52 @@ bool MasterHistory::note_state(const TaskId& task, const StateChange& change) {
 
 void MasterHistory::forget_later(const TaskId& task) {
   ended_tasks_.push_back(task);
+  ++ends_unchecked_;
   if (ended_tasks_.size() <= kEndedTasksMax) return;
-  const TaskId oldest = ended_tasks_.front();
+  forget(ended_tasks_.front());
   ended_tasks_.pop_front();
-  const Known* const its = tasks_.find(oldest);
-  if (its != nullptr && is_terminal(its->changes.back().state)) tasks_.erase(oldest);
+}
+
+void MasterHistory::forget(const TaskId& task) {
+  const Known* const its = tasks_.find(task);
+  if (its != nullptr && is_terminal(its->changes.back().state)) tasks_.erase(task);
+}
+
+// It waits for a quarter of new tasks, so each task is looked at a few times only.
+void MasterHistory::forget_unshown(Time now) {
+  // Agents report the tasks of a removed framework when they have ended them.
+  constexpr Duration kLateUpdateMax = minutes(10);
+  if (ends_unchecked_ < std::max(kSpareEndedTasks, ended_tasks_.size() / 4)) return;
+  ends_unchecked_ = 0;
+  const std::size_t shown_max = master_.options().completed_tasks_per_framework_max;
+  std::set<FrameworkId> completed;
+  const Recent<CompletedFramework>& all = completed_frameworks_;
+  for (std::uint64_t n = all.added() - all.size(); n < all.added(); ++n)
+    completed.insert(all.nth(n)->framework.id);
+  Lookup<FrameworkId, std::size_t> newer;
+  Lookup<TaskId, bool> listed;  // The completed tasks of the frameworks that have too many.
+  const auto is_needed = [&](const TaskId& task) {
+    const std::size_t rank = newer[task.framework]++;
+    const bool recent = rank < shown_max + kSpareEndedTasks;
+    const Slot slot = master_.frameworks().find(task.framework);
+    if (slot == kNoSlot) {
+      if (recent && completed.contains(task.framework)) return true;
+      const Known* const its = tasks_.find(task);
+      return its != nullptr && now - its->changes.back().at < kLateUpdateMax;
+    }
+    if (recent) return true;
+    if (rank == shown_max + kSpareEndedTasks) {
+      for (const CompletedTask& one : master_.frameworks()[slot].completed.list())
+        listed.insert({task.framework, one.task->name}, true);
+    }
+    return listed.contains(task) || master_.task_table().find(slot, task.name) != kNoSlot ||
+           removed_.unreachable(task.framework, task.name) != nullptr;
+  };
+  std::deque<TaskId> kept;
+  for (auto task = ended_tasks_.rbegin(); task != ended_tasks_.rend(); ++task) {
+    is_needed(*task) ? kept.push_front(std::move(*task)) : forget(*task);
+  }
+  ended_tasks_ = std::move(kept);
 }
 
 // Its tasks are killed with it. Their last updates go to no framework.

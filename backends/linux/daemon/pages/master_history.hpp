@@ -26,6 +26,8 @@ namespace meseta {
 class MasterHistory final : public Observer {
  public:
   static constexpr std::size_t kEndedTasksMax = 100'000;  // Of all frameworks.
+  // It knows so many more ended tasks of a framework than the master keeps, for repeated updates.
+  static constexpr std::size_t kSpareEndedTasks = 200;
 
   // It passes all that it observes on to `next`, and calls `ended` once for each task that ends.
   using Ended = std::function<void(const StatusUpdate&)>;
@@ -104,6 +106,8 @@ class MasterHistory final : public Observer {
   bool note_state(const TaskId& task, const StateChange& change);
   void note_completed(FrameworkId id, Time now);
   void forget_later(const TaskId& task);
+  void forget(const TaskId& task);
+  void forget_unshown(Time now);
   void note_record(const Want& want, Time now);
 
   void read_news(const Handled& what, std::span<const Want> wants);
@@ -128,6 +132,7 @@ class MasterHistory final : public Observer {
   std::map<FrameworkId, Registration> frameworks_;
   Lookup<TaskId, Known> tasks_;
   std::deque<TaskId> ended_tasks_;  // In the order in which `tasks_` forgets them.
+  std::size_t ends_unchecked_ = 0;  // Since forget_unshown() has looked at them.
   Recent<CompletedFramework> completed_frameworks_;
   Master* source_ = nullptr;  // Of the news.
   NewsReader news_reader_;

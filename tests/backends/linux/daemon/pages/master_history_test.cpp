@@ -52,6 +52,15 @@ TEST_F(MasterHistoryTest, CountsARepeatedUpdateOnce) {
   EXPECT_EQ(ends_, std::vector{TaskState::Finished});
 }
 
+TEST_F(MasterHistoryTest, ForgetsTheTasksOfARemovedFrameworkWhenNoUpdateCanFollow) {
+  hear("old", TaskState::Killed, Time{1});
+  for (std::size_t i = 0; i < MasterHistory::kSpareEndedTasks; ++i) {
+    hear(std::to_string(i), TaskState::Killed, Time{} + hours(1));
+  }
+  EXPECT_EQ(reached("old", TaskState::Killed), nullptr);
+  EXPECT_NE(reached("0", TaskState::Killed), nullptr);
+}
+
 TEST_F(MasterHistoryTest, ForgetsTheOldestEndedTasks) {
   hear("lives", TaskState::Running, Time{1});
   for (std::size_t i = 0; i < MasterHistory::kEndedTasksMax; ++i) {
