@@ -39,6 +39,7 @@ endif()
 
 if(TARGET tiny_daemon)
   add_test(NAME bench.services COMMAND "${python}" bench/services.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  add_test(NAME bench.scale COMMAND "${python}" bench/scale.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.protocols COMMAND "${python}" bench/protocols.py --tasks 200 --agents 2 --rounds 1 --load $<TARGET_FILE:tiny_daemon>
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.serve COMMAND "${python}" bench/serve.py --agents 20 --tasks 200 --rounds 1 --seeds 0 --load $<TARGET_FILE:tiny_daemon>
@@ -47,8 +48,8 @@ if(TARGET tiny_daemon)
   add_test(NAME bench.traffic COMMAND "${python}" bench/traffic.py --seconds 0.1 --rounds 1 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.output COMMAND "${python}" bench/output.py --scale 0.01 --rounds 1 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(bench.traffic PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped: ")
-  set_tests_properties(bench.output bench.serve bench.traffic bench.services bench.set_up bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2
-                       ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+  set_tests_properties(bench.output bench.scale bench.serve bench.traffic bench.services bench.set_up bench.protocols
+                       PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2 ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
 endif()
 
 meseta_find(missing libssl-dev CMAKE OpenSSL 3)

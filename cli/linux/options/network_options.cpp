@@ -109,8 +109,9 @@ OptionFlags network_options() {
                        .standard = "none"},
                       read_socket_file, [](const Daemon::Options& o) { return o.socket_file; }),
           count_flag("max-connections",
-                     "Number of connections to keep open, at most half of the files that the "
-                     "daemon can open. With more, the longest idle one is closed.",
+                     "Number of connections to keep open, as far as the limit of open files "
+                     "allows. With more, the longest idle one is closed. A master with so many "
+                     "agents and frameworks refuses further ones, and still serves operators.",
                      connections_max, {1, 1'000'000}),
       });
 }

@@ -97,6 +97,7 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
     const bool subscribed = message.is<Subscribed>();
     if (subscribed && update_) return updated();
     if (subscribed) endpoint_.latest_[framework()] = this;
+    if (message.is<UpdateForward>()) allow_reconciliation(message.as<UpdateForward>().status);
     const std::vector<std::string> events = api::write_scheduler_events(message, subscriber());
     for (std::uint32_t left = events.empty() ? 0 : copies(message); left > 0; --left) {
       for (const std::string& event : events) write_record(event);
@@ -105,6 +106,14 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
     if (subscribed) send_heartbeat();
   }
   [[nodiscard]] bool parses_killing() const override { return true; }
+
+  // One RECONCILE can be answered with an update for each task, before the client can read one.
+  void allow_reconciliation(const StatusUpdate& status) {
+    constexpr std::size_t kBytesPerUpdate = 1U << 10U;
+    if (status.reason != StatusReason::Reconciliation) return;
+    if (const FrameworkRecord* const record = endpoint_.gate_.find(framework()))
+      stream_->allow_unsent(record->tasks.size() * kBytesPerUpdate);
+  }
 
   void write_record(const std::string& record) { stream_->write(api::with_size_line(record)); }
 

@@ -8,6 +8,7 @@
 #include <system_error>
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/containers/launcher/cgroup_delegation.hpp"
 #include "backends/linux/containers/private_network/agent_network.hpp"
 #include "backends/linux/daemon/accounts/agent_gate.hpp"
@@ -41,6 +42,12 @@ MasterOptions policy_of(const DaemonOptions& options) {
 bool is_open_page(std::string_view path) {
   return path == "/health" || path == "/healthz" || path == "/readyz" || path == "/leaderz" ||
          path == "/version";
+}
+
+// Whether an agent or a framework asks for a connection that lasts.
+bool opens_session(std::string_view path, const HttpRequest& request) {
+  if (path == "/peer") return !request.header("Upgrade").empty();
+  return path == "/api/v1/scheduler" && request.header("Mesos-Stream-Id").empty();
 }
 
 // To change the cluster must not be easier than to launch a task.
@@ -241,6 +248,7 @@ Result<void> Daemon::listen() {
                    .security_metrics =
                        [this](MetricWriter& out) {
                          security_watch_.write(out);
+                         limit_watch_.write(out);
                          messenger_->write_metrics(out);
                          if (local_master_) local_master_->write_upkeep(out);
                          if (network_link_) network_link_->write(out);
@@ -447,6 +455,13 @@ void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchang
     return transfers_->handle(request, exchange);
   if (local_master_ && local_master_->redirect(request, exchange)) return;
   const std::string_view path = route_of(request.path);
+  if (local_master_ && opens_session(path, request) && !http_.admits_lasting()) {
+    return exchange->answer(
+        refused(503, std::string(api::kTooManyText) +
+                         " agents and frameworks are connected: the master takes " +
+                         std::to_string(http_.connections_max()) +
+                         "; raise its --max-connections, or its limit of open files"));
+  }
   if (path == "/api/v1/executor") return agents_.executors().handle(request, exchange);
   if (path == "/api/v1" && agent_api_.handle(request, exchange)) return;
   if (local_master_ && local_master_->handle(path, request, exchange)) return;

@@ -20,6 +20,7 @@
 #include "backends/linux/daemon/log/engine_observer.hpp"
 #include "backends/linux/daemon/pages/daemon_pages.hpp"
 #include "backends/linux/daemon/process/daemon_options.hpp"
+#include "backends/linux/daemon/process/limit_watch.hpp"
 #include "backends/linux/daemon/process/local_agents.hpp"
 #include "backends/linux/daemon/process/local_master.hpp"
 #include "backends/linux/daemon/process/network_upkeep.hpp"
@@ -122,6 +123,7 @@ class Daemon {
   DaemonCalls daemon_calls_;
   AgentApi agent_api_;
   HttpServer http_;
+  LimitWatch limit_watch_{reactor_.clock(), log_, http_};
 };
 
 }  // namespace meseta

@@ -51,7 +51,13 @@ KnownSites sites_of(const DaemonOptions& options, std::uint16_t port, const std:
 
 // Tasks need the other half of the files.
 std::size_t connections_max(const DaemonOptions& options) {
-  return std::clamp<std::size_t>(file_limit() / 2, 1, options.connections_max);
+  constexpr std::size_t kOtherFiles = 1'024;  // The spare connections, the store, logs and so on.
+  const std::size_t files = file_limit();
+  const std::size_t links =
+      options.v0.enabled ? std::min<std::size_t>(options.v0.connections_max, files / 4) : 0;
+  const bool runs_tasks = options.agents > 0 || !options.infos.empty();
+  const std::size_t others = runs_tasks ? files / 2 : std::min(files / 2, kOtherFiles + links);
+  return std::clamp<std::size_t>(files - others, 1, options.connections_max);
 }
 
 }  // namespace meseta

@@ -33,7 +33,7 @@ struct DaemonOptions {
   std::uint16_t port = 5050;  // 0: chosen by the kernel.
   std::string socket_file;    // Also listens there, see socket_file.hpp; empty: does not.
   std::string hostname;       // For others; empty: that of this computer.
-  std::uint32_t connections_max = 20'000;  // At most half of the files that the process can open.
+  std::uint32_t connections_max = 20'000;  // Fewer if the process cannot open so many files.
   Security security;
 
   std::string master;    // Addresses of the remote masters; empty: the master is here.

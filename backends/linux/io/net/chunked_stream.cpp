@@ -24,7 +24,10 @@ void ChunkedStream::write(std::string text) {
   std::array<char, 2 * sizeof(std::size_t)> size{};
   unsent_.append(size.data(), std::to_chars(size.begin(), size.end(), text.size(), 16).ptr);
   unsent_.append("\r\n").append(text).append("\r\n");
-  if (unsent_.size() > unsent_max_) return cut();
+  if (unsent_.size() > unsent_max_ + allowed_) {
+    overflowed_();
+    return cut();
+  }
   if (std::exchange(writing_, true)) return;
   asio::post(socket_->get_executor(), [self = shared_from_this()] { self->write_next(); });
 }

@@ -20,9 +20,13 @@ class Socket;
 class ChunkedStream final : public HttpStream, public std::enable_shared_from_this<ChunkedStream> {
  public:
   // `head` is the status line with the headers. With more than `unsent_max` bytes that wait, the
-  // client is disconnected.
-  ChunkedStream(std::shared_ptr<Socket> socket, std::string head, std::size_t unsent_max)
-      : socket_(std::move(socket)), unsent_max_(unsent_max), sending_(std::move(head)) {}
+  // client is disconnected, and `overflowed` is called.
+  ChunkedStream(std::shared_ptr<Socket> socket, std::string head, std::size_t unsent_max,
+                std::function<void()> overflowed)
+      : socket_(std::move(socket)),
+        unsent_max_(unsent_max),
+        overflowed_(std::move(overflowed)),
+        sending_(std::move(head)) {}
 
   void start();  // Nothing is sent before.
 
@@ -31,6 +35,7 @@ class ChunkedStream final : public HttpStream, public std::enable_shared_from_th
   void close() override;
   void on_closed(std::function<void()> closed) override { closed_ = std::move(closed); }
   void cut() override;
+  void allow_unsent(std::size_t bytes) override { allowed_ = bytes; }
 
  private:
   void write_next();
@@ -40,6 +45,8 @@ class ChunkedStream final : public HttpStream, public std::enable_shared_from_th
 
   std::shared_ptr<Socket> socket_;
   std::size_t unsent_max_;
+  std::size_t allowed_ = 0;  // Besides those.
+  std::function<void()> overflowed_;
   std::string unsent_;
   std::string sending_;
   std::function<void()> closed_;

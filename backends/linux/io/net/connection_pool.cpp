@@ -1,12 +1,34 @@
 #include "backends/linux/io/net/connection_pool.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace meseta {
 
+ConnectionPool::ConnectionPool(std::size_t connections_max, std::function<void()> closed)
+    : connections_max_(connections_max),
+      spare_(std::min(connections_max, std::clamp<std::size_t>(connections_max / 8, 4, 256))),
+      closed_(std::move(closed)) {}
+
 std::shared_ptr<void> ConnectionPool::count(const std::shared_ptr<ConnectionPool>& pool) {
   ++pool->connections_;
   return {nullptr, [pool](void*) { --pool->connections_; }};
+}
+
+std::shared_ptr<void> ConnectionPool::count_lasting(const std::shared_ptr<ConnectionPool>& pool) {
+  ++pool->lasting_;
+  return {nullptr, [pool](void*) { --pool->lasting_; }};
+}
+
+// Streams of operators last too, and are not refused. So the spare places move up, once more.
+void ConnectionPool::make_room() {
+  const std::size_t most =
+      std::clamp(lasting_ + spare_, connections_max_, connections_max_ + 2 * spare_);
+  if (connections_ <= most) return;
+  Place& oldest = *(others_.size() > spare_ / 4 || useful_.empty() ? others_ : useful_).front();
+  oldest.leave();
+  oldest.close_();
+  closed_();
 }
 
 ConnectionPool::Place::Place(ConnectionPool& pool, std::function<void()> close)
@@ -15,10 +37,7 @@ ConnectionPool::Place::Place(ConnectionPool& pool, std::function<void()> close)
 void ConnectionPool::Place::wait() {
   if (in_ != &self_) return;
   enter();
-  if (kept() || pool_.connections_ <= pool_.connections_max_) return;
-  Place& oldest = *(pool_.others_.empty() ? pool_.useful_ : pool_.others_).front();
-  oldest.leave();
-  oldest.close_();
+  if (!kept()) pool_.make_room();
 }
 
 void ConnectionPool::Place::keep() {

@@ -5,6 +5,9 @@
 // too many connections, the server closes the one that has been idle for the longest time.
 // Connections on which it has accepted a call are closed only when there are no others, because
 // their clients have authenticated. One that is kept is never closed.
+//
+// Streams and upgraded connections last, and could take all places. So there are always some spare
+// places besides them, also above the limit, and the newest idle connections keep a part of these.
 #pragma once
 
 #include <cstddef>
@@ -16,10 +19,18 @@ namespace meseta {
 
 class ConnectionPool {
  public:
-  explicit ConnectionPool(std::size_t connections_max) : connections_max_(connections_max) {}
+  // `closed` is called for each connection that it closes.
+  explicit ConnectionPool(
+      std::size_t connections_max, std::function<void()> closed = [] {});
 
   // Counts a connection until the result is destroyed.
   [[nodiscard]] static std::shared_ptr<void> count(const std::shared_ptr<ConnectionPool>& pool);
+  // The same for one that is counted already, and lasts from now on.
+  [[nodiscard]] static std::shared_ptr<void> count_lasting(
+      const std::shared_ptr<ConnectionPool>& pool);
+
+  [[nodiscard]] std::size_t connections() const { return connections_; }
+  [[nodiscard]] bool has_room_for_lasting() const { return lasting_ < connections_max_; }
 
   // A connection's entry in the list of idle connections.
   class Place {
@@ -51,8 +62,13 @@ class ConnectionPool {
   };
 
  private:
+  void make_room();
+
   std::size_t connections_max_;
+  std::size_t spare_;
+  std::function<void()> closed_;
   std::size_t connections_ = 0;
+  std::size_t lasting_ = 0;
   std::list<Place*> others_;  // The longest idle first.
   std::list<Place*> useful_;
   std::list<Place*> kept_;

@@ -105,7 +105,9 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     response.chunked(true);
     std::ostringstream text;
     text << response.base();
-    auto stream = std::make_shared<ChunkedStream>(socket_, text.str(), limits_.unsent);
+    auto stream = std::make_shared<ChunkedStream>(
+        lasting_socket(), text.str(), limits_.unsent,
+        [shared = shared_] { shared->reached(ServerLimit::Unsent); });
     after_held([stream] { stream->start(); });
     return stream;
   }
@@ -134,10 +136,10 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     response->set(http::field::connection, "Upgrade");
     response->set(http::field::upgrade, "meseta");
     http::async_write(*socket_, *response,
-                      [self = shared_from_this(), response, upgraded = std::move(upgraded)](
-                          error_code error, std::size_t) {
+                      [self = shared_from_this(), response, upgraded = std::move(upgraded),
+                       socket = lasting_socket()](error_code error, std::size_t) {
                         if (error) return self->shut();
-                        upgraded(make_frame_stream(self->socket_));
+                        upgraded(make_frame_stream(socket));
                       });
   }
 
@@ -155,6 +157,14 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   static void set(const HttpHeaders& headers, Message& message) {
     for (const auto& [name, value] : headers) message.set(name, value);
     message.set("X-Content-Type-Options", "nosniff");  // Text of users is never taken for HTML.
+  }
+
+  // The connection counts as lasting while the result exists.
+  std::shared_ptr<Socket> lasting_socket() {
+    const auto counted = ConnectionPool::count_lasting({shared_, &shared_->connections});
+    return {std::make_shared<std::pair<std::shared_ptr<Socket>, std::shared_ptr<void>>>(socket_,
+                                                                                        counted),
+            socket_.get()};
   }
 
   void read() {

@@ -2,6 +2,7 @@
 // of the connection.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -31,6 +32,8 @@ class HttpStream {
   // close().
   virtual void on_closed(std::function<void()> closed) = 0;
   virtual void cut() = 0;  // Closes it at once, for a client that does not read.
+  // From now on so many bytes more than the limit of the server can wait for the client.
+  virtual void allow_unsent(std::size_t /*bytes*/) {}
 };
 
 class HttpExchange {

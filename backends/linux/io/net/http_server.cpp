@@ -47,6 +47,7 @@ struct HttpServer::Listener {
         service(std::move(its_service)) {}
 
   ~Listener() {
+    service.shared->reached = [](ServerLimit) {};  // Connections can outlive the server.
     error_code ignored;
     at_file.close(ignored);
     if (!file.empty()) remove_dead_socket(file);
@@ -64,6 +65,9 @@ struct HttpServer::Listener {
         if (acceptor.is_open()) accept(acceptor, tls);
       };
       // With too many open files an immediate retry would fail, too.
+      if (error == asio::error::no_descriptors ||
+          error == boost::system::errc::too_many_files_open_in_system)
+        service.shared->reached(ServerLimit::Files);
       if (error) return reactor.after(kAcceptPause, go_on);
       probe(socket.native_handle());
       serve(std::move(socket), tls);
@@ -148,5 +152,22 @@ Result<void> HttpServer::listen_at(const std::string& path) {
   listener_->accept(listener_->at_file, nullptr);
   return {};
 }
+
+void HttpServer::on_limit(std::function<void(ServerLimit)> reached) {
+  listener_->service.shared->reached = std::move(reached);
+}
+
+bool HttpServer::admits_lasting() {
+  const SharedLimits& shared = *listener_->service.shared;
+  if (shared.connections.has_room_for_lasting()) return true;
+  shared.reached(ServerLimit::Lasting);
+  return false;
+}
+
+std::size_t HttpServer::connections() const {
+  return listener_->service.shared->connections.connections();
+}
+
+std::size_t HttpServer::connections_max() const { return listener_->service.limits.connections; }
 
 }  // namespace meseta

@@ -23,6 +23,9 @@
 
 namespace meseta {
 
+enum class ServerLimit : std::uint8_t { Connections, Lasting, Files, Requests, Unsent };
+inline constexpr std::size_t kServerLimits = 5;
+
 class HttpServer {
  public:
   using Handler = std::function<void(const HttpRequest&, const std::shared_ptr<HttpExchange>&)>;
@@ -77,6 +80,13 @@ class HttpServer {
   // Listens on all addresses of the loopback network, at a port that the kernel chooses. Before
   // Linux 5.7 only root can do that, and others get 127.0.0.1 alone.
   [[nodiscard]] Result<std::uint16_t> listen_on_loopback();
+
+  // `reached` is called each time that a client is closed, refused or kept waiting by a limit.
+  void on_limit(std::function<void(ServerLimit)> reached);
+  // Whether there is room for one more stream or upgrade. If not, the caller refuses the request.
+  [[nodiscard]] bool admits_lasting();
+  [[nodiscard]] std::size_t connections() const;
+  [[nodiscard]] std::size_t connections_max() const;
 
  private:
   struct Listener;

@@ -109,6 +109,7 @@ void RequestReader::parse(Done done) {
   }
   if (in_parts_ && !request().body.empty()) return done({});
   if (!count_bytes()) {
+    shared_.reached(ServerLimit::Requests);
     return done(refused(
         503, std::string(api::kTooManyText) + " requests are being received; try again later"));
   }

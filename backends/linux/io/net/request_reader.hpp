@@ -21,10 +21,11 @@ class Socket;
 // Limits of all connections of a server together.
 struct SharedLimits {
   explicit SharedLimits(const HttpServer::Limits& limits)
-      : connections(limits.connections),
+      : connections(limits.connections, [this] { reached(ServerLimit::Connections); }),
         short_requests(limits.short_requests),
         long_requests(limits.long_requests) {}
 
+  std::function<void(ServerLimit)> reached = [](ServerLimit) {};
   ConnectionPool connections;
   ByteBudget short_requests;
   ByteBudget long_requests;

@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace meseta {
 namespace {
@@ -51,6 +52,22 @@ TEST_F(ConnectionPoolTest, ClosesUsefulOnesLastAndBusyOnesNever) {
   useful->place.leave();
   useful->place.wait();
   EXPECT_EQ(closed_, "osu");
+}
+
+TEST_F(ConnectionPoolTest, HasSparePlacesBesidesLastingConnections) {
+  std::vector<std::shared_ptr<void>> lasting;
+  while (pool_->has_room_for_lasting()) {
+    lasting.push_back(ConnectionPool::count(pool_));
+    lasting.push_back(ConnectionPool::count_lasting(pool_));
+  }
+  EXPECT_EQ(pool_->connections(), 2U);
+  const Connection a(*this, 'a');
+  const Connection b(*this, 'b');
+  EXPECT_EQ(closed_, "");
+  const Connection c(*this, 'c');
+  EXPECT_EQ(closed_, "a");
+  lasting.pop_back();
+  EXPECT_TRUE(pool_->has_room_for_lasting());
 }
 
 TEST(ByteBudget, IsSharedAndGivenBack) {

@@ -1,0 +1,59 @@
+#include "backends/linux/daemon/process/limit_watch.hpp"
+
+#include <string>
+
+#include "backends/linux/daemon/metrics/metric_writer.hpp"
+#include "backends/linux/io/os/machine.hpp"
+
+namespace meseta {
+
+namespace {
+
+struct LimitWords {
+  const char* name;
+  const char* effect;
+};
+
+// In the order of ServerLimit.
+constexpr std::array<LimitWords, kServerLimits> kLimitWords{{
+    {"connections", "an idle connection was closed; raise --max-connections or the open files"},
+    {"sessions", "an agent or a framework was refused; raise --max-connections or the open files"},
+    {"files", "new connections wait, as the process can open no more files"},
+    {"requests", "a request was refused, as too many bytes of requests are being received"},
+    {"unread_events", "a stream was ended, as its client does not read"},
+}};
+
+}  // namespace
+
+LimitWatch::LimitWatch(const Clock& clock, EventLog& log, HttpServer& server)
+    : clock_(clock), log_(log), server_(server) {
+  server_.on_limit([this](ServerLimit limit) { note(limit); });
+}
+
+void LimitWatch::note(ServerLimit limit) {
+  const auto index = static_cast<std::size_t>(limit);
+  Count& count = counts_.at(index);
+  ++count.times;
+  if (!count.lines.allows(clock_.now())) return;
+  log_.write(LogLevel::Warning, "limit_reached",
+             {{"limit", kLimitWords.at(index).name},
+              {"why", kLimitWords.at(index).effect},
+              {"connections_max", std::to_string(server_.connections_max())},
+              {"files_max", std::to_string(file_limit())},
+              {"skipped", count.lines.take_skipped()}});
+}
+
+void LimitWatch::write(MetricWriter& out) const {
+  out.add({"http/connections", "http_connections", "Open connections of clients and agents."}, {},
+          std::uint64_t{server_.connections()});
+  out.add({"http/connections_max", "http_connections_max",
+           "The limit of connections, by --max-connections and the limit of open files."},
+          {}, std::uint64_t{server_.connections_max()});
+  for (std::size_t i = 0; i < kServerLimits; ++i) {
+    out.add({"http/limits_reached/{limit}", "http_limits_reached_total",
+             "Times that a limit of the server was reached."},
+            {kLimitWords.at(i).name}, counts_.at(i).times);
+  }
+}
+
+}  // namespace meseta
