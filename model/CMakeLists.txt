@@ -8,7 +8,7 @@ meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD 
   INTERNAL external_kinds longest_chain other_work price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL external_figures loss_text money_figures
   COLD results/chart results/comparison results/loss_text results/money_figures results/summary_*)
-meseta_library(model_components FOLDER components INTERNAL booked_services route_news scenario_rule_index simulated_team
+meseta_library(model_components FOLDER components INTERNAL booked_services mean_latency route_news scenario_rule_index simulated_team
   DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
 # The simulator knows only the plain structs of a scenario, so it builds without the reader and protobuf.

@@ -9,6 +9,7 @@
 #include "engine/event/messages.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/components/mean_latency.hpp"
 #include "model/components/scenario_rule_index.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/scenario/priorities.hpp"
@@ -99,14 +100,6 @@ bool is_alone(const Scenario& scenario, const FrameworkSpec& framework) {
          scenario.network.clock_drift_ppm_max == 0 && framework.trace->durations.empty() &&
          !has_rules(scenario) && std::ranges::all_of(scenario.traces, fits_blocks) &&
          fits_limit(scenario, framework);
-}
-
-Duration mean_latency(const Distribution& latency) {
-  constexpr Site kMean{"jobs.latency"};
-  constexpr std::int64_t kDraws = 256;
-  Duration sum;
-  for (std::uint64_t i = 0; i < kDraws; ++i) sum = sum + draw(latency, Choices(0), kMean, 0, i);
-  return sum / kDraws;
 }
 
 CostSpec::OfMaster master_cost_of(const Scenario& scenario, std::string_view type) {

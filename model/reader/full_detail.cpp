@@ -51,6 +51,9 @@ std::optional<std::string> needs_full_detail(const Scenario& scenario) {
   if (!costs.master.empty() && costs.inbox_max < kLongestInbox) {
     return "costs.inbox_max loses updates, which are not repeated";
   }
+  if (!costs.master.empty() && costs.inbox_per_session_max < costs.inbox_max) {
+    return "costs.inbox_per_session_max loses updates, which are not repeated";
+  }
   if (scenario.policy.rate_limits != RateLimits{}) {
     return "policy.rate_limits count acknowledgements, which are left out";
   }

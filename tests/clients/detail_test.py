@@ -140,6 +140,7 @@ class Refusals(SimulationCase):
                 ({"network": {"session_breaks_per_hour": 1}}, "network.session_breaks_per_hour"),
                 ({"costs": {"receive": "1us"}}, "costs.receive"),
                 ({"costs": {"inbox_max": 10}}, "costs.inbox_max"),
+                ({"costs": {"inbox_per_session_max": 10}}, "costs.inbox_per_session_max"),
                 ({"policy": {"rate_limits": {"aggregate_default_qps": 10}}}, "policy.rate_limits")]:
             with self.subTest(words):
                 self.assertIn("detail is 'placement', but " + words, self.refusal("run", batch(**more)))

@@ -53,8 +53,8 @@ Duration DirectAgents::round_trip(const Agent& agent) const {
 Time DirectAgents::launch(const Launch& launch, std::span<const Ref<TaskInfo>> tasks, Time now) {
   Agent& agent = agents_[launch.agent.value];
   ++agent.messages;
-  const Time started =
-      now + round_trip(agent) + start_.draw(kDirectStart, agent.place.value, agent.messages);
+  const Time started = now + launch.delay + round_trip(agent) +
+                       start_.draw(kDirectStart, agent.place.value, agent.messages);
   Framework& framework = frameworks_[launch.framework];
   framework.id = launch.id;
   framework.tasks += static_cast<std::uint32_t>(tasks.size());

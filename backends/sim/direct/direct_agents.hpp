@@ -62,6 +62,7 @@ class DirectAgents {
     NodeId agent;
     std::uint32_t framework = 0;
     FrameworkId id;
+    Duration delay;  // In addition to the latencies and the time to start.
     bool recorded = false;
   };
 

@@ -38,11 +38,11 @@ void DirectCosts::reconcile(NodeId master, Time now) {
   }
 }
 
-Time DirectCosts::call(NodeId master, std::uint32_t framework, const Body& message, Time now) {
+Time DirectCosts::call(NodeId master, const Body& message, std::uint32_t unrecorded, Time now) {
   if (!costs_.used()) return now;
   const Time done = costs_.serve(master, message, now);
   if (message.is<Reconcile>() && message.as<Reconcile>().tasks.empty()) {
-    send(master, kind_of<UpdateForward>, agents_.tasks_of(framework), now);
+    send(master, kind_of<UpdateForward>, unrecorded, now);
   }
   return done;
 }

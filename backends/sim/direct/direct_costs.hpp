@@ -32,8 +32,9 @@ class DirectCosts {
     if (now >= due_) reconcile(master, now);
   }
 
-  // When the master is done with a call that is sent now.
-  [[nodiscard]] Time call(NodeId master, std::uint32_t framework, const Body& message, Time now);
+  // When the master is done with a call that is sent now, by a framework that has so many tasks of
+  // which the master has no record.
+  [[nodiscard]] Time call(NodeId master, const Body& message, std::uint32_t unrecorded, Time now);
   // When it is done with so many updates. Empty: handle them at once. Else call read() at that
   // time.
   [[nodiscard]] std::optional<Time> updates(NodeId master, TaskState state, std::int64_t tasks,

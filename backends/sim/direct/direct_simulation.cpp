@@ -6,6 +6,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/prefetch.hpp"
+#include "model/components/mean_latency.hpp"
 
 namespace meseta {
 
@@ -13,12 +14,6 @@ namespace {
 
 constexpr Site kToFramework{"direct.to_framework"};
 constexpr Site kFromFramework{"direct.from_framework"};
-
-// Preemption looks at each task. A limited inbox may end a session, and then the framework asks
-// about its tasks.
-bool needs_records(const Scenario& scenario, SimNetwork& network) {
-  return scenario.policy.preemption.enabled || network.inboxes().used();
-}
 
 constexpr auto kRunAlarm = static_cast<std::uint32_t>(master::AlarmKind::Run);
 constexpr auto kWakeAlarm = static_cast<std::uint32_t>(Driver::AlarmKind::Policy);
@@ -40,7 +35,8 @@ DirectSimulation::DirectSimulation(const Parts& parts, const Choices& choices)
       clock_(parts.clock),
       network_(parts.network),
       latency_(parts.scenario.network.latency, choices),
-      records_all_(needs_records(parts.scenario, parts.network)),
+      records_all_(parts.scenario.policy.preemption.enabled),
+      mean_latency_(mean_latency(parts.scenario.network.latency)),
       agents_(steps_, parts.usage, parts.checkers, choices, parts.scenario.network.latency,
               cast_.count(Boot::Role::Scheduler)),
       costs_(network_.master_costs(), agents_),
@@ -109,6 +105,8 @@ void DirectSimulation::take_step() {
       return report_start(node, step.session(), step.take_body());
     case Step::Death:
       return end(step.task(), step.state());
+    case Step::Report:
+      return send_end(step.task(), step.state());
     case Step::Ended:
       costs_.read();
       return report_end(step.task(), step.state());
@@ -151,8 +149,7 @@ void DirectSimulation::send(NodeId from, SessionId session, Body message) {
     return kill_task(to, message.as<KillTask>());
   }
   const bool of_agent = sender == Boot::Role::Agent || nodes_[to.value].role == Boot::Role::Agent;
-  if (of_agent || network_.inboxes().used())
-    return network_.send(from, session, std::move(message));
+  if (of_agent) return network_.send(from, session, std::move(message));
   Framework& framework = framework_at(sender == Boot::Role::Scheduler ? from : to);
   if (!framework.id.valid()) return carry(from, framework, session, std::move(message));
   if (sender == Boot::Role::Scheduler) return send_call(framework, session, std::move(message));
@@ -166,6 +163,7 @@ void DirectSimulation::carry(NodeId from, Framework& framework, SessionId sessio
   framework.session = session;
   const bool calls = from == framework.node;
   (calls ? framework.called : framework.told) = *arrival;
+  if (calls) framework.carried = *arrival;
   if (!calls) ++framework.news;
   steps_.add(*arrival, calls ? Step::Call : Step::News, framework.node, std::move(message),
              session);
@@ -174,7 +172,8 @@ void DirectSimulation::carry(NodeId from, Framework& framework, SessionId sessio
 // The calls that answer one event share the latency with which that would have come.
 void DirectSimulation::send_call(Framework& framework, SessionId session, Body message) {
   const std::uint32_t index = nodes_[framework.node.value].index;
-  const Time done = costs_.call(master_, index, message, clock_.now());
+  const std::uint32_t unrecorded = records_all_ ? 0 : agents_.tasks_of(index);
+  const Time done = costs_.call(master_, message, unrecorded, clock_.now());
   const Time arrival = done + latency_.draw(kToFramework, index, loop_.dispatcher().events()) +
                        latency_.draw(kFromFramework, index, ++framework.calls);
   framework.called = std::max(framework.called, arrival);

@@ -86,6 +86,7 @@ class DirectSimulation final : public Transport, private AlarmTaker {
     std::uint32_t news = 0;  // The number of messages on their way to it.
     Time told;               // When the last of them arrives.
     Time called;             // When its last call arrives.
+    Time carried;            // When the last one arrives that took a single latency.
     std::uint64_t calls = 0;
   };
   // The body of an event that nobody keeps. It needs neither memory nor a digest.
@@ -121,6 +122,7 @@ class DirectSimulation final : public Transport, private AlarmTaker {
 
   // direct_tasks.cpp: from the launch of a task to its end.
   [[nodiscard]] bool accept(Framework& framework, const Event& event);
+  [[nodiscard]] Duration owed_by(const Framework& framework) const;
   void run_task(NodeId agent, const Body& message);
   void kill_task(NodeId agent, const KillTask& kill);
   void record_victim(const Framework& framework, const Kill& kill);
@@ -130,6 +132,7 @@ class DirectSimulation final : public Transport, private AlarmTaker {
   void prefetch_ends();
   void take_end();
   void end(DirectTaskId id, TaskState state);
+  void send_end(DirectTaskId id, TaskState state);
   void report_end(DirectTaskId id, TaskState state);
   void describe(StatusUpdate& status, FrameworkId framework, NodeId node, AgentId agent,
                 const Text& task, TaskState state) const;
@@ -142,7 +145,8 @@ class DirectSimulation final : public Transport, private AlarmTaker {
   const SimClock& clock_;
   SimNetwork& network_;
   Latency latency_;
-  bool records_all_;  // The master keeps a record of each task.
+  bool records_all_;  // Preemption needs the record of each task.
+  Duration mean_latency_;
   DirectSteps steps_;
   DirectAgents agents_;
   DirectCosts costs_;

@@ -30,8 +30,9 @@ class DirectStep {
     Start,    // The tasks of an Accept or a RunTask start on the agent node().
     Started,  // The master has read the updates about that.
     // These have a task and its last state.
-    Death,  // It was killed, and ends.
-    Ended,  // The master has read the update about its end.
+    Death,   // It was killed, and ends.
+    Report,  // Its agent sends the update about its end.
+    Ended,   // The master has read the update about its end.
     // The framework node() may have asked to be woken now.
     Wake,
   };

@@ -33,12 +33,19 @@ bool DirectSimulation::accept(Framework& framework, const Event& event) {
 
   framework.id = m.frameworks[peer->slot].id;
   const std::uint32_t index = nodes_[framework.node.value].index;
-  const Time started = agents_.launch({agent->node, index, framework.id}, launched_, now);
+  const Time started = agents_.launch(
+      {.agent = agent->node, .framework = index, .id = framework.id, .delay = owed_by(framework)},
+      launched_, now);
   steps_.add(started, Step::Start, agent->node, event.body, event.session);
   loop_.count_sent(kind_of<RunTask>, launched_.size());
   costs_.send(master_, kind_of<RunTask>, std::ssize(launched_), now);
   launched_.clear();
   return true;
+}
+
+// The first calls of a framework have not paid for the latency of the update that answers them.
+Duration DirectSimulation::owed_by(const Framework& framework) const {
+  return clock_.now() <= framework.carried ? mean_latency_ : Duration{};
 }
 
 void DirectSimulation::run_task(NodeId agent, const Body& message) {
@@ -48,9 +55,12 @@ void DirectSimulation::run_task(NodeId agent, const Body& message) {
   const RunTask& run = message.as<RunTask>();
   const std::uint32_t index = *census_.find(run.framework);
   frameworks_[index].id = run.framework;
-  const Time started =
-      agents_.launch({.agent = agent, .framework = index, .id = run.framework, .recorded = true},
-                     {&run.task, 1}, now);
+  const Time started = agents_.launch({.agent = agent,
+                                       .framework = index,
+                                       .id = run.framework,
+                                       .delay = owed_by(frameworks_[index]),
+                                       .recorded = true},
+                                      {&run.task, 1}, now);
   steps_.add(started, Step::Start, agent, message, SessionId{});
 }
 
@@ -147,6 +157,14 @@ void DirectSimulation::end(DirectTaskId id, TaskState state) {
   DirectAgents::Task* const task = agents_.find(id);
   if (task == nullptr || task->over) return;
   agents_.end(*task, state, clock_.now());
+  // An agent sends no update of a task before the one about its start is acknowledged, which takes
+  // four latencies.
+  const Time free = agents_.group_of(*task).started + mean_latency_ * 4;
+  if (free > clock_.now()) return steps_.add(free, Step::Report, id, state);
+  send_end(id, state);
+}
+
+void DirectSimulation::send_end(DirectTaskId id, TaskState state) {
   const auto read = costs_.updates(master_, state, 1, clock_.now());
   if (read) return steps_.add(*read, Step::Ended, id, state);
   report_end(id, state);

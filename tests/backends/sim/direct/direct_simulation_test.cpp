@@ -87,6 +87,16 @@ TEST(DirectSimulation, ARoundTripTakesAsLongAsInFullDetail) {
               300);
 }
 
+TEST(DirectSimulation, SoDoTheFirstLaunchAndTheEndOfAVeryShortTask) {
+  for (const std::uint32_t tasks : {4, 400}) {
+    Scenario scenario = batch_on(1, tasks, {});
+    scenario.network.latency = Distribution::fixed(milliseconds(100));
+    const Duration full = Simulated(scenario, Detail::Full).to_end().census.latest;
+    const Duration direct = Simulated(scenario, Detail::Placement).to_end().census.latest;
+    EXPECT_NEAR(direct / milliseconds(1), full / milliseconds(1), full / milliseconds(50));
+  }
+}
+
 TEST(DirectSimulation, AnIdleYearHasNoEventsButCostsTheMasterItsReconciliations) {
   Scenario scenario = batch_on(10, 40, days(1000));
   scenario.costs.master = {{.type = Reconcile::kName, .base = microseconds(7)},
@@ -100,15 +110,18 @@ TEST(DirectSimulation, AnIdleYearHasNoEventsButCostsTheMasterItsReconciliations)
 }
 
 TEST(DirectSimulation, TheMasterIsAsBusyAsInFullDetail) {
-  Scenario scenario = batch_on(10, 1000, minutes(1));
-  for (const char* const type :
-       {Accept::kName, RunTask::kName, Update::kName, Ack::kName, UpdateForward::kName}) {
-    scenario.costs.master.push_back(
-        {.type = type, .base = microseconds(type == Accept::kName ? 0 : 20)});
+  for (const bool preempts : {false, true}) {
+    Scenario scenario = batch_on(10, 1000, minutes(1));
+    scenario.policy.preemption.enabled = preempts;
+    scenario.frameworks[0].polls_every = seconds(7);
+    for (const char* const type :
+         {RunTask::kName, Update::kName, Ack::kName, UpdateForward::kName}) {
+      scenario.costs.master.push_back({.type = type, .base = microseconds(20)});
+    }
+    const Duration full = Simulated(scenario, Detail::Full).to_end().busy();
+    const Duration direct = Simulated(scenario, Detail::Placement).to_end().busy();
+    EXPECT_NEAR(direct / microseconds(1), full / microseconds(1), full / microseconds(100));
   }
-  const Duration full = Simulated(scenario, Detail::Full).to_end().busy();
-  const Duration direct = Simulated(scenario, Detail::Placement).to_end().busy();
-  EXPECT_NEAR(direct / microseconds(1), full / microseconds(1), full / microseconds(100));
 }
 
 // The tasks end while their agent is away, before and after the master gives it up.
