@@ -111,6 +111,7 @@ def started(flags: argparse.Namespace, program: str, agents: int, tasks: int) ->
         leader = stack.enter_context(contextlib.closing(Master(program, flags.keys)))
         leader.await_metric("elected", 1)
         standby = stack.enter_context(contextlib.closing(Master(program, flags.keys, beside=leader)))
+        standby.stop()  # Played agents would ask it whenever they are slow themselves, and become slower still.
         load = stack.enter_context(subprocess.Popen(
             [flags.load, "--masters", f"127.0.0.1:{leader.port},127.0.0.1:{standby.port}", "--authority", leader.authority, "--agents",
              str(agents), "--tasks", str(tasks - each * SERVICES), "--frameworks", str(flags.frameworks)],
@@ -179,12 +180,15 @@ def measure_launches(flags: argparse.Namespace, small: Fleet, large: Fleet) -> N
 
 
 def measure_failover(flags: argparse.Namespace, fleet: Fleet) -> None:
+    fleet.standby.start()
+    fleet.ask("pause")
     with timed("failover, until each agent is offered", fleet.standby, "25 s of processor time"):
         fleet.leader.stop(signal.SIGKILL)
         fleet.ask("return")
         fleet.standby.await_metric("slaves_active", fleet.agents)
     fleet.standby.await_metric("tasks_running", fleet.tasks)
     show("agents that were marked unreachable", f"{fleet.standby.metric('slave_unreachable_completed'):.0f}", "0")
+    show("registrations that the master has handled", f"{fleet.standby.metric('messages_reregister_slave'):,.0f}")
     with timed("reconciliation of all tasks", fleet.standby):
         lost = fleet.ask("reconcile").strip()
     show("subscriptions that it has ended", lost)

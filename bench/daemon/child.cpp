@@ -55,8 +55,13 @@ double Child::resident_mib() const {
   return resident * static_cast<double>(sysconf(_SC_PAGESIZE)) / (1U << 20U);
 }
 
+void Child::pause() const { kill(pid_, SIGSTOP); }
+
+void Child::resume() const { kill(pid_, SIGCONT); }
+
 double Child::end() {
   kill(pid_, SIGTERM);
+  resume();
   rusage used{};
   wait4(pid_, nullptr, 0, &used);
   pid_ = 0;

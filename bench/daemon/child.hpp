@@ -21,6 +21,8 @@ class Child {
 
   [[nodiscard]] double cpu_seconds() const;  // Processor time so far.
   [[nodiscard]] double resident_mib() const;
+  void pause() const;
+  void resume() const;
   // Ends it. Returns the processor time of the process and its children.
   double end();
 

@@ -52,6 +52,7 @@ struct FarPair {
     reactor.loop().post(node, LeaderIs{master.node(), Epoch{1}}, now);
     master.carry(side);
     master.on_network([](std::string_view) {}, [] { return to_bytes(services::NetworkReport()); });
+    if (!all.report_use) return;
     // Real agents do not start at the same time, so their reports do not come together.
     reactor.after(milliseconds(index * 7 % 10'000), [this, &reactor, &launcher, node] {
       use.emplace(UseReporter::Options{reactor, side, launcher, agent, node, ""});
@@ -68,7 +69,10 @@ struct FarPair {
 
 void run_agents(std::uint16_t master, std::uint32_t number, const std::function<void()>& registered,
                 const char* resources) {
-  run_agents({.masters = {"127.0.0.1:" + std::to_string(master)}, .number = number, .resources = resources}, registered);
+  run_agents({.masters = {"127.0.0.1:" + std::to_string(master)},
+              .number = number,
+              .resources = resources},
+             registered);
 }
 
 void run_agents(const FarAgents& agents, const std::function<void()>& registered) {

@@ -17,6 +17,7 @@ struct FarAgents {
   std::uint32_t first = 0;  // In the name of the first agent.
   std::uint32_t number = 0;
   std::string resources;
+  bool report_use = true;  // For that each looks at all its tasks in each second.
 };
 
 // Calls `registered` when all agents are registered. Does not return.

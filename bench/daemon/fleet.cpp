@@ -1,5 +1,7 @@
 #include "bench/daemon/fleet.hpp"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -26,7 +28,8 @@ namespace meseta::bench {
 namespace {
 
 constexpr std::uint32_t kProbeAgents = 50;
-constexpr std::uint32_t kAgentsInProcess = 5'000;
+constexpr std::uint32_t kAgentsInProcess = 500;
+constexpr std::size_t kProcessesReturning = 2;
 constexpr std::size_t kStartingMax = 2'000;  // Tasks.
 
 // The agents of the probe are known by their disk.
@@ -36,11 +39,13 @@ constexpr const char* kOfOtherAgent =
 
 class Fleet {
  public:
-  Fleet(const FleetOptions& options, const HttpClient& masters)
+  Fleet(const FleetOptions& options, const HttpClient& masters, const std::deque<Child>& agents)
       : options_(options),
+        agents_(agents),
         masters_(masters),
         others_(options.agents - std::min(options.agents, kProbeAgents)),
-        payload_(api::describe({.name = "task", .command = "/bin/true", .cpus = 1, .mem = 256})->info) {}
+        payload_(
+            api::describe({.name = "task", .command = "/bin/true", .cpus = 1, .mem = 256})->info) {}
 
   void fill() {
     while (frameworks_.size() < options_.frameworks)
@@ -56,7 +61,8 @@ class Fleet {
     while (!starting_.empty()) hear();
   }
 
-  // It launches at its own pace, so a pause of the master counts for every launch that falls into it.
+  // It launches at its own pace, so a pause of the master counts for every launch that falls into
+  // it.
   void probe(std::chrono::milliseconds span) {
     if (!probe_) probe_.emplace(masters_, inbox_, "probe");
     latencies_.clear();
@@ -72,11 +78,20 @@ class Fleet {
     for (const double latency : latencies_) std::printf("%.3f ", latency);
   }
 
+  void pause() const {
+    for (std::size_t i = 1; i < agents_.size(); ++i) agents_[i].pause();
+  }
+
   void await_offers() {
     offered_.clear();
     subscribed_.clear();
     returning_ = true;
-    while (offered_.size() < others_ || subscribed_.size() < frameworks_.size()) hear();
+    std::size_t resumed = 1;
+    while (offered_.size() < others_ || subscribed_.size() < frameworks_.size()) {
+      const std::size_t due = offered_.size() / kAgentsInProcess + kProcessesReturning;
+      while (resumed <= due && resumed < agents_.size()) agents_[resumed++].resume();
+      hear();
+    }
   }
 
   void reconcile() {
@@ -154,6 +169,7 @@ class Fleet {
   }
 
   FleetOptions options_;
+  const std::deque<Child>& agents_;  // The first process is that of the probe.
   HttpClient masters_;
   std::uint32_t others_;  // Agents that are not those of the probe.
   Text payload_;
@@ -181,19 +197,26 @@ void play_fleet(const FleetOptions& options) {
   const auto tls = Tls::load({.authorities = options.authority});
   const auto addresses = parse_addresses(options.masters);
   CHECK(tls && addresses);
-  FarAgents part{.masters = *addresses, .caller = {.tls = *tls}};
+  FarAgents part{.masters = *addresses, .caller = {.tls = *tls}, .report_use = false};
   std::deque<Child> agents;
   for (; part.first < options.agents; part.first += part.number) {
     const bool of_probe = part.first == 0;
     part.number = std::min(of_probe ? kProbeAgents : kAgentsInProcess, options.agents - part.first);
     part.resources = of_probe ? kOfProbeAgent : kOfOtherAgent;
-    agents.emplace_back([&](const Child::Ready& ready) { run_agents(part, [&] { ready(0); }); });
+    agents.emplace_back([&](const Child::Ready& ready) {
+      run_agents(part, [&] {
+        // They stand for other machines, and must leave the master a processor.
+        if (!of_probe) ::setpriority(PRIO_PROCESS, 0, ::getpriority(PRIO_PROCESS, 0) + 8);
+        ready(0);
+      });
+    });
   }
   const auto masters = HttpClient::of(options.masters, part.caller, {minutes(5), minutes(5)});
   CHECK(masters.has_value());
-  Fleet fleet(options, *masters);
+  Fleet fleet(options, *masters, agents);
   for (std::string word = "registered"; std::cin; std::cin >> word) {
     if (word == "fill") fleet.fill();
+    if (word == "pause") fleet.pause();
     if (word == "return") fleet.await_offers();
     if (word == "reconcile") fleet.reconcile();
     if (int span = 0; word == "probe" && std::cin >> span)

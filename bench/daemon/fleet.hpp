@@ -5,8 +5,12 @@
 //
 //     fill         the frameworks launch the tasks, evenly over the agents, and keep other offers
 //     probe MS     a further framework launches short tasks for so long; prints their latencies
+//     pause        before a failover: the agents stop, but for those of the probe
 //     return       after a failover: the frameworks subscribe again, until each agent is offered
 //     reconcile    they ask for the states of all their tasks; prints how many subscriptions ended
+//
+// The agents come and return a thousand at a time. They share the processors of one machine, so
+// together they would take longer for their handshakes than their own timeouts allow.
 //
 // The probe's agents have a process of their own, so that it does not wait for the other played
 // ones. They are the first 50, and get no lasting tasks.
