@@ -44,7 +44,8 @@ class Master(Daemon):
                          beside=beside, log=subprocess.DEVNULL)
 
     def start(self) -> None:
-        self.command[0] = self.program
+        # Linux shares the processors among sessions first. Else the master would be one of dozens of busy processes.
+        self.command = ["setsid", self.program, *self.command[self.command.index("master"):]]
         super().start()
 
     def metric(self, name: str) -> float:
@@ -149,7 +150,7 @@ def measure_commands(flags: argparse.Namespace, master: Master) -> None:
             if not succeeded:
                 break
             rounds.append((time.monotonic() - begun, master.processor_seconds() - before, own))
-        assert rounds or master.program != MESETA or flags.may_fail, f"`meseta {command[0]}` has failed"
+        assert rounds or master.program != MESETA, f"`meseta {command[0]}` has failed"
         figure = "{:.2f} s; processor time: master {:.2f} s, command {:.2f} s"
         show(f"meseta {command[0]}", figure.format(*map(statistics.median, zip(*rounds, strict=True))) if rounds else "fails", "1 s")
 
@@ -222,7 +223,6 @@ def main() -> None:
     parser.add_argument("--rest", type=float, default=20, help="seconds in which nothing happens, before memory is read")
     parser.add_argument("--span", type=int, default=5_000, help="milliseconds of launches, for each case in each round")
     parser.add_argument("--rounds", type=int, default=3, help="measurements for a figure")
-    parser.add_argument("--may-fail", action="store_true", help="go on if a command fails, as with --older")
     parser.add_argument("--tiny", action="store_true", help="small numbers, as a test")
     if parser.parse_args().tiny:
         parser.set_defaults(agents=PROBE_AGENTS + 4, tasks=40, frameworks=2, rest=0.1, span=50, rounds=1)
@@ -238,7 +238,8 @@ def main() -> None:
                         "-subj", "/CN=master", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "key.pem", "-out", "cert.pem"],
                        cwd=keys, check=True, capture_output=True)
         # Systems prefer different key exchanges, and one can cost ten times as much as another.
-        Path(keys, "openssl.cnf").write_text(f"openssl_conf = a\n[a]\nssl_conf = b\n[b]\nsystem_default = c\n[c]\nGroups = {flags.group}\n")
+        sections = "openssl_conf = a\n[a]\nssl_conf = b\n[b]\nsystem_default = c\n[c]\n"
+        Path(keys, "openssl.cnf").write_text(f"{sections}Groups = {flags.group}\n")
         os.environ["OPENSSL_CONF"] = f"{keys}/openssl.cnf"
         measure(flags, MESETA, flags.agents)
         if flags.older:  # It uses half of its files for connections, and 20,000 at most.

@@ -155,7 +155,8 @@ class EndedTasks(unittest.TestCase):
             """The offer is used, so they end without being completed."""
             tasks = [{"name": "t", "task_id": {"value": str(name)}, "agent_id": offer["agent_id"], "command": {"value": "true"},
                       "resources": [scalar("cpus", 1)]} for name in names]
-            framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [{"type": "LAUNCH", "launch": {"task_infos": tasks}}]})
+            launch = {"type": "LAUNCH", "launch": {"task_infos": tasks}}
+            framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [launch]})
             framework.status_where(lambda status: status["task_id"]["value"] == str(names[-1]))
 
         before = wait_until(statuses)

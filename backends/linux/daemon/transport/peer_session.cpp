@@ -1,6 +1,7 @@
 #include "backends/linux/daemon/transport/peer_session.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "api/payload_priorities.hpp"
@@ -24,6 +25,7 @@ constexpr std::uint32_t kPreviousRelease = 7;
 
 constexpr std::uint32_t kUnansweredMax = 3;
 constexpr Duration kAnswerPatience = seconds(1);
+constexpr Duration kAnswerWayMax = seconds(10);
 constexpr std::size_t kRepeatedBytesMax = 1U << 20U;
 
 Body with_priorities_in_payloads(const Body& message, Bodies& bodies) {
@@ -108,6 +110,7 @@ void PeerSession::cut() {
 void PeerSession::send(const Body& message) {
   if (remote_.registered && message.is<AgentRegistered>())
     remote_.registered(message.as<AgentRegistered>().agent);
+  if (message.is<AgentRegistered>()) answer_awaited_until_ = reactor_.clock().now() + kAnswerWayMax;
   // An agent repeats its registration, but a large one may still be on its way.
   if (message.is<RegisterAgent>() && stream_->unsent() > kRepeatedBytesMax) return;
   Bodies& bodies = reactor_.loop().dispatcher().bodies();
@@ -128,6 +131,12 @@ void PeerSession::closed() {
   reactor_.after({}, [self = std::exchange(self_, nullptr)] {});
 }
 
+// Agents repeat their registrations while a master is busy, and each has all their tasks.
+bool PeerSession::repeats_answered(std::string_view frame) const {
+  return frame.size() == registration_bytes_ && reactor_.clock().now() < answer_awaited_until_ &&
+         std::hash<std::string_view>()(frame) == registration_hash_;
+}
+
 void PeerSession::receive(std::string_view frame) {
   unanswered_ = 0;
   if (frame.empty()) return;
@@ -141,7 +150,7 @@ void PeerSession::receive(std::string_view frame) {
     std::erase_if(trouble, [](char letter) { return letter < ' ' || letter > '~'; });
     router_.set_trouble(remote_.node, trouble);
   }
-  if (frame.front() != kMessage) return;
+  if (frame.front() != kMessage || repeats_answered(frame)) return;
   Bodies& bodies = reactor_.loop().dispatcher().bodies();
   Body message = decode_message(frame.substr(1), remote_.role, bodies, remote_.encoding);
   if (!message) {
@@ -150,6 +159,9 @@ void PeerSession::receive(std::string_view frame) {
     return cut();
   }
   if (message.is<RegisterAgent>()) {  // The principal is what was authenticated, not what it says.
+    registration_bytes_ = frame.size();
+    registration_hash_ = std::hash<std::string_view>()(frame);
+    answer_awaited_until_ = {};
     RegisterAgent greeting = message.as<RegisterAgent>();
     if (remote_.may_register && !remote_.may_register(greeting)) return cut();
     greeting.principal = remote_.principal;

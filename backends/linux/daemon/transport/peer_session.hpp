@@ -75,6 +75,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
  private:
   [[nodiscard]] Duration ping_interval() const;
   void expect_answers(Duration next);
+  [[nodiscard]] bool repeats_answered(std::string_view frame) const;
   void receive(std::string_view frame);
   void log_dropped(const std::string& why);
   void end();
@@ -85,7 +86,10 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   std::shared_ptr<FrameStream> stream_;
   Remote remote_;
   SessionId session_;
-  std::uint32_t unanswered_ = 0;       // Pings since the latest frame.
+  std::uint32_t unanswered_ = 0;        // Pings since the latest frame.
+  std::size_t registration_bytes_ = 0;  // Of the latest frame with one.
+  std::size_t registration_hash_ = 0;
+  Time answer_awaited_until_;          // The answer to it is on its way.
   std::shared_ptr<PeerSession> self_;  // Until the session has ended.
 };
 

@@ -78,6 +78,17 @@ Tls::Validity validity_of_chain(SSL_CTX* context) {
   return all;
 }
 
+// OpenSSL completes a certificate without a chain from the authorities. Else it would do that in
+// each handshake, and verify the signatures.
+void complete_chain_once(SSL_CTX* context) {
+  STACK_OF(X509)* chain = nullptr;
+  SSL_CTX_get0_chain_certs(context, &chain);
+  if (sk_X509_num(chain) > 0) return;
+  if (SSL_CTX_build_cert_chain(context, SSL_BUILD_CHAIN_FLAG_IGNORE_ERROR) > 0)
+    SSL_CTX_set_mode(context, SSL_MODE_NO_AUTO_CHAIN);
+  ERR_clear_error();
+}
+
 }  // namespace
 
 struct Tls::Loaded {
@@ -124,6 +135,7 @@ Result<Tls::Loaded> Tls::read(const Options& options, const Loaded* in_force) {
     }
   }
   TRY(read_authorities(options, *loaded.context));
+  if (loaded.validity) complete_chain_once(native);
   return loaded;
 }
 
