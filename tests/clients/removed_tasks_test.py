@@ -63,6 +63,9 @@ class RemovedCase(unittest.TestCase):
             for one in ("UNREACHABLE", "GONE", "GONE_BY_OPERATOR", "LOST"):
                 self.assertEqual(summary["TASK_" + one], sum(state == one for _, state in every))
 
+    def messages(self) -> dict[str, str]:
+        return {task["id"]: task["statuses"][-1]["message"] for task in self.api.page("/tasks?details=true")["tasks"]}
+
     def told(self, stream: Subscription, last: str = "TASK_UPDATED") -> list[str]:
         return [event["task_updated"]["state"] if "task_updated" in event else event["type"] for event in stream.until(last)]
 
@@ -90,7 +93,8 @@ class Unreachable(RemovedCase):
         self.assertEqual(self.told(stream, "TASK_ADDED"), ["TASK_UNREACHABLE", "AGENT_REMOVED", "AGENT_ADDED", "TASK_ADDED"])
         self.shows(tasks=[("web", "RUNNING")])
         framework.call("KILL", kill={"task_id": {"value": "web"}})
-        framework.state_of("web", "TASK_KILLED")
+        killed = framework.state_of("web", "TASK_KILLED")
+        self.assertEqual(self.messages(), {"web": killed["message"]})
 
     def test_it_is_gone_if_the_agent_is_marked_gone(self) -> None:
         self.start(*IMPATIENT)
@@ -100,6 +104,7 @@ class Unreachable(RemovedCase):
         stream.next("SUBSCRIBED")
         self.api.change("MARK_AGENT_GONE", agent_id=self.id)
         self.shows(completed_tasks=[("web", "GONE_BY_OPERATOR")])
+        self.assertEqual(self.messages(), {"web": "Agent was marked gone"})
         self.assertEqual(self.told(stream), ["TASK_GONE_BY_OPERATOR"])
         self.assertEqual(self.api.page("/metrics/snapshot")["master/tasks_gone_by_operator"], 1)
 
@@ -108,11 +113,13 @@ class Unreachable(RemovedCase):
         with_task(self, self.master, **AWARE)
         self.lose(self.agent)
         self.shows(unreachable_tasks=[("web", "UNREACHABLE")])
+        self.assertEqual(self.messages(), {"web": "Agent is unreachable"})
         stream = Subscription(self, self.api)
         stream.next("SUBSCRIBED")
         self.agent.start()
         self.assertEqual(self.told(stream), ["AGENT_ADDED", "TASK_GONE"])
         self.shows(completed_tasks=[("web", "GONE")])
+        self.assertEqual(self.messages(), {"web": "Agent reregistered without the task"})
 
     def test_it_is_killed_with_its_framework(self) -> None:
         self.start(*IMPATIENT)
@@ -127,6 +134,7 @@ class Unreachable(RemovedCase):
         self.api.change("TEARDOWN", framework_id=framework.info["id"])
         self.assertEqual(self.told(stream, "FRAMEWORK_REMOVED"), ["TASK_KILLED", "FRAMEWORK_REMOVED"])
         self.shows(completed_tasks=[("short", "FINISHED"), ("t0", "KILLED")])
+        self.assertEqual(self.messages(), {"short": "", "t0": "Framework was removed"})
         metrics = self.api.page("/metrics/snapshot")
         self.assertEqual((metrics["master/tasks_lost"], metrics["master/tasks_killed"]), (1, 0))
 
@@ -213,7 +221,8 @@ class Ended(RemovedCase):
         machine = {"hostname": "localhost", "ip": "127.0.0.1"}
         self.api.change("UPDATE_MAINTENANCE_SCHEDULE", schedule=schedule(machine))
         self.api.change("START_MAINTENANCE", machines=[machine])
-        framework.state_of("web", "TASK_GONE")
+        gone = framework.state_of("web", "TASK_GONE")
+        self.assertEqual(self.messages(), {"web": gone["message"]})
         self.shows(completed_tasks=[("web", "GONE")])
 
 

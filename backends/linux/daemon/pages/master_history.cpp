@@ -235,9 +235,8 @@ void MasterHistory::note_update(const StatusUpdate& status, Time at) {
     return note_update(gone, at);
   }
   StateChange change = change_of(status.state, at, status.details);
-  const bool failed = status.state == TaskState::Failed || status.state == TaskState::Error ||
-                      (status.state == TaskState::Killed && !change.healthy.value_or(true));
-  if (failed) change.known = api::with_message(change.known, status.message);
+  if (is_terminal(status.state) && status.state != TaskState::Finished && !status.message.empty())
+    change.known = api::with_message(change.known, status.message);
   const bool ended = note_state({status.framework, status.task}, change);
   // A framework that asks for an unknown task can be told that it is lost.
   const bool answer =
@@ -281,6 +280,7 @@ void MasterHistory::note_completed(FrameworkId id, Time now) {
   const std::size_t tasks_max = master_.options().completed_tasks_per_framework_max;
   CompletedFramework completed{
       {.id = id, .info = framework.info, .completed = framework.completed}, {now, now}, now, {}};
+  const Text message("Framework was removed");
   master_.task_table().for_each(framework.tasks, [&](Slot task_slot) {
     const TaskRecord& task = master_.task_table()[task_slot];
     const TaskState state = is_terminal(task.state) ? task.state : TaskState::Killed;
@@ -289,7 +289,8 @@ void MasterHistory::note_completed(FrameworkId id, Time now) {
         {.framework = id,
          .task = task.name,
          .state = state,
-         .reason = is_terminal(task.state) ? StatusReason::None : StatusReason::FrameworkRemoved},
+         .reason = is_terminal(task.state) ? StatusReason::None : StatusReason::FrameworkRemoved,
+         .message = is_terminal(task.state) ? Text() : message},
         now);
   });
   add_removed_tasks(completed);

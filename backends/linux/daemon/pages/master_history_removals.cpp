@@ -2,7 +2,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/page_fields.hpp"
 #include "backends/linux/daemon/pages/master_history.hpp"
+#include "engine/event/unreachable_status.hpp"
 
 namespace meseta {
 
@@ -15,9 +17,21 @@ bool is_removal_with_agent(const MasterNews& news) {
           status.reason == StatusReason::AgentRemovedByOperator);
 }
 
+// The news have no message, and a framework that is not connected gets no update.
+api::StateChange change_by_removal(TaskState state, StatusReason reason, Time at) {
+  const char* message = "Agent was removed";
+  if (state == TaskState::Unreachable) message = kAgentIsUnreachable;
+  if (state == TaskState::Gone) message = "Agent was shut down";
+  if (reason == StatusReason::AgentRemovedByOperator) message = "Agent was marked gone";
+  if (reason == StatusReason::AgentReregistered) message = "Agent reregistered without the task";
+  if (reason == StatusReason::FrameworkRemoved) message = "Framework was removed";
+  if (reason == StatusReason::None) return {state, at, std::nullopt, {}};
+  return {state, at, std::nullopt, api::with_message({}, Text(message))};
+}
+
 // A task that has ended keeps its state.
-RemovedTask changed_to(RemovedTask task, TaskState state, Time now) {
-  if (!is_terminal(task.state())) task.changes.push_back({state, now, std::nullopt, {}});
+RemovedTask changed_to(RemovedTask task, TaskState state, StatusReason reason, Time now) {
+  if (!is_terminal(task.state())) task.changes.push_back(change_by_removal(state, reason, now));
   return task;
 }
 
@@ -78,7 +92,7 @@ void MasterHistory::read_news(const Handled& what, std::span<const Want> wants) 
 
 RemovedTask MasterHistory::removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const {
   RemovedTask task{last.framework, last.agent, info, launch_of(last.framework, last.task), {}};
-  StateChange end{last.state, last.timestamp, std::nullopt, {}};
+  StateChange end = change_by_removal(last.state, last.reason, last.timestamp);
   for (const StateChange& change : changes(last.framework, last.task)) {
     if (change.state == last.state && last.timestamp == Time{}) end = change;
     // The others are from an earlier time at which the agent was unreachable.
@@ -152,7 +166,7 @@ void MasterHistory::end_unreachable(AgentId agent, TaskState state, StatusReason
     const Slot owner = master_.frameworks().find(task->framework);
     if (owner == kNoSlot) continue;
     announce(*task, master_.frameworks()[owner].info, state, reason, now);
-    RemovedTask changed = changed_to(*task, state, now);
+    RemovedTask changed = changed_to(*task, state, reason, now);
     if (is_terminal(changed.state())) add_ended(std::move(changed));
   }
 }
@@ -191,7 +205,8 @@ void MasterHistory::add_removed_tasks(CompletedFramework& completed) const {
   for (const auto& [key, task] : its.unreachable) {
     completed.removed.add(
         {completed.framework.completed.added() + completed.removed.added(),
-         std::make_shared<const RemovedTask>(changed_to(*task, TaskState::Killed, completed.at))},
+         std::make_shared<const RemovedTask>(
+             changed_to(*task, TaskState::Killed, StatusReason::FrameworkRemoved, completed.at))},
         master_.options().completed_tasks_per_framework_max);
   }
 }
