@@ -1,8 +1,12 @@
 """Compares the answers of `meseta up --dry-run` with what a real cluster then does."""
 
+import contextlib
+import http.client
+import http.server
 import json
 import re
 import signal
+import threading
 import unittest
 from typing import Any
 
@@ -70,6 +74,33 @@ class Fit(DryRunCase):
     def test_an_update_needs_room_for_its_extra_instance(self) -> None:
         self.zones("a")
         self.update_without_room()
+
+    def test_the_state_is_asked_for_again_after_a_503(self) -> None:
+        self.zones("a")
+        master, refusals = self.masters, [503]
+
+        class Front(http.server.BaseHTTPRequestHandler):
+            def do_POST(self) -> None:
+                body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                if b"GET_STATE" in body and refusals:
+                    status, text = refusals.pop(), b"no leader"
+                else:
+                    with contextlib.closing(http.client.HTTPConnection(master)) as connection:
+                        connection.request(self.command, self.path, body, dict(self.headers))
+                        answer = connection.getresponse()
+                        status, text = answer.status, answer.read()
+                self.send_response_only(status)
+                self.send_header("Content-Length", str(len(text)))
+                self.end_headers()
+                self.wfile.write(text)
+
+            do_GET = do_PUT = do_POST
+
+        front = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Front))
+        threading.Thread(target=front.serve_forever, args=(0.01,)).start()
+        self.addCleanup(front.shutdown)
+        self.assertIn("Fits: yes", self.dry(service(), flags=f"--master 127.0.0.1:{front.server_port}"))
+        self.assertEqual(refusals, [])
 
     def test_also_in_a_folder(self) -> None:
         self.zones("a")

@@ -48,6 +48,10 @@ class NextMaster(CommandTest):
                 if self.path.startswith("/peer"):
                     probes.append(self.path)
                     self.answer(204 if len(calls) in leads else 503, b"")
+                elif self.path == "/state":  # It falls silent in the middle.
+                    self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{")
+                    self.connection.settimeout(45)  # Less than the minute for which clients await a record.
+                    self.rfile.read()
                 else:
                     self.answer(200, b'{"slaves": [{"id": "S1", "hostname": "one"}]}')
 
@@ -106,6 +110,10 @@ class NextMaster(CommandTest):
     def test_an_election_is_awaited_only_until_the_timeout(self) -> None:
         self.masters = self.master(503)
         self.fails("no answer from a leading master", "weights", "--request-timeout", "2s")
+
+    def test_the_timeout_also_holds_within_a_printed_answer(self) -> None:
+        self.masters = self.master(200)
+        self.fails("timed out", "state", "--json", "--request-timeout", "1s")
 
     def test_execute_passes_over_masters_that_hang_or_know_no_leader(self) -> None:
         cluster = started(self, Cluster("--allocation-interval=20ms"))

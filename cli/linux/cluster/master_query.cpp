@@ -21,6 +21,7 @@
 #include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "cli/linux/options/store_flags.hpp"
+#include "engine/base/check.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -48,12 +49,24 @@ HttpClient roomy(HttpClient client) {
   return client;
 }
 
+// The finder's client for the leader, with other timeouts.
+HttpClient timed_client(const std::shared_ptr<MasterFinder>& finder, const std::string& leader,
+                        HttpClient::Timeouts timeouts) {
+  auto client = HttpClient::of(leader, finder->options().caller, timeouts);
+  CHECK(client.has_value());
+  if (finder->has_choice()) {
+    client->give_up_if(
+        [finder](const std::string& silent) { return !finder->rival_of(silent).empty(); });
+  }
+  return roomy(*std::move(client));
+}
+
 // A master writes all of its state for the operator API before it sends the first byte.
-HttpClient client_for_state(const MasterFinder& finder, const std::string& leader) {
+HttpClient client_for_state(const std::shared_ptr<MasterFinder>& finder,
+                            const std::string& leader) {
   constexpr int kTimesAsLong = 10;
-  MasterFinder::Options options = finder.options();
-  options.timeout = nanoseconds(kTimesAsLong * options.timeout.ns);
-  return roomy(std::make_shared<MasterFinder>(std::move(options))->leader_client(leader));
+  return timed_client(finder, leader,
+                      {.answer = nanoseconds(kTimesAsLong * finder->options().timeout.ns)});
 }
 
 bool has_accounts(const HttpResponse& answer) {
@@ -227,15 +240,16 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
     MasterFinder::Miss miss = leader ? MasterFinder::Miss() : leader.error();
     if (leader) {
-      auto answer = attempt(roomy(finder_->leader_client(*leader)));
+      leader_ = *leader;  // An attempt can make a client of its own for it.
+      auto answer = attempt(client());
       if (answer && answer->status != 503) {
-        leader_ = *leader;
         status_ = static_cast<int>(answer->status);
         if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
         remember_masters(login_, *answer);
         body_ = std::move(answer->body);
         return {};
       }
+      leader_.clear();
       finder_->put_last(*leader);
       miss.message = answer ? *leader + ": " + refusal_in(*answer) : answer.error().message;
       // An error about another address means that a standby still redirects to the last leader.
@@ -300,7 +314,10 @@ Result<void> MasterQuery::print(const std::string& path, const std::string& quer
       return {};
     return refuse(std::string("cannot write to stdout: ") + std::strerror(errno));
   };
-  const auto attempt = [&](const HttpClient& master) -> Result<HttpResponse> {
+  const Duration timeout = finder_->options().timeout;
+  const auto attempt = [&](const HttpClient&) -> Result<HttpResponse> {
+    const HttpClient master =
+        timed_client(finder_, leader_, {.answer = timeout, .record = timeout});
     std::string held;
     const auto take = [&](const std::string& part) -> Result<void> {
       held += part;
@@ -334,12 +351,13 @@ Result<Json> MasterQuery::call(const std::string& path, const std::string& json)
 
 Result<Json> MasterQuery::read(const std::string& type) {
   if (type != "GET_STATE") return fetch(operator_call(type));
-  TRY(read("GET_MASTER"));  // Finds a master that answers.
-  auto answer = client_for_state(*finder_, leader_).ask(operator_call(type));
-  status_ = answer ? static_cast<int>(answer->status) : 0;
-  if (!answer) return refuse("cannot read the state: " + first_line_of(answer.error().message));
-  if (status_ != 200) return refuse(refusal_in(*answer));
-  body_ = std::move(answer->body);
+  const auto attempt = [&](const HttpClient& master) {
+    // Only a master that answers gets the longer time.
+    auto answer = master.ask(operator_call("GET_MASTER"));
+    if (!answer || answer->status != 200) return answer;
+    return client_for_state(finder_, leader_).ask(operator_call(type));
+  };
+  TRY(try_masters(attempt, Repeat::Harmless, true));
   return parse_body("/api/v1");
 }
 
@@ -348,7 +366,7 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe(bool with_state) {
   TRY(read("GET_MASTER"));  // Finds a master that answers.
   HttpRequest request = operator_call("SUBSCRIBE");
   if (!with_state) request.query = "state=false";
-  auto stream = (with_state ? client_for_state(*finder_, leader_) : client()).listen(request);
+  auto stream = (with_state ? client_for_state(finder_, leader_) : client()).listen(request);
   if (!stream) return refuse("cannot subscribe: " + first_line_of(stream.error().message));
   return stream;
 }
