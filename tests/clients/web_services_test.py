@@ -15,6 +15,19 @@ TROUBLED = (service("big", resources="cpus:0.1;mem:50000", instances=2), service
             service("crash", f"echo '{MARKUP}' >&2; exit 3", backoff="1h", update={"failures": 1, "healthy_for": "5m"}), service("web"))
 ENTER = "\ue007"
 OTHERS = "Services of other schedulers"
+# As if the service's one ended task were 1,200.
+MANY_ENDED = """
+const real = window.fetch;
+window.fetch = async (address, options) => {
+  const url = new URL(address, location.href);
+  if (url.searchParams.get('state') !== 'ended') return real(address, options);
+  const search = url.searchParams.get('search') || '';
+  url.searchParams.delete('search');
+  const [task] = (await (await real(url, options)).json()).tasks;
+  const tasks = Array.from({length: 1200}, (_, at) => ({...task, id: at ? `crash.n${at}` : task.id}));
+  return Response.json({tasks: tasks.filter(one => one.id.includes(search)).slice(0, url.searchParams.get('limit'))});
+};
+"""
 
 
 class Services(BrowserCase, ServiceCase):
@@ -75,6 +88,20 @@ class Services(BrowserCase, ServiceCase):
         self.fits("overview")
         self.meseta("down", "once")
         self.until(lambda: self.rows("Services and jobs", "Service"), [["crash"], ["big"], ["ssd"], ["web"]])
+
+    def test_the_filter_finds_ended_tasks_beyond_the_first_thousand(self) -> None:
+        self.expected_errors = ["404"]  # The copies have no sandboxes.
+        master = self.pair()
+        self.start("up", self.file(TROUBLED[2]))
+        self.open(master, "services/shop/crash")
+        self.until(lambda: self.rows("Ended tasks", "State"), [["failed"]])
+        self.script(MANY_ENDED)
+        self.shows("main", "These are the 1,000 that were launched last")
+        words = self.driver.find_element("css selector", "[aria-label='Filter: Ended tasks']")
+        words.send_keys("n1199x")
+        self.shows("main", "No tasks.")
+        words.send_keys("\b")
+        self.until(lambda: self.rows("Ended tasks", "Task"), [["crash.n1199"]])
 
     def test_a_service_is_scaled_restarted_promoted_and_rolled_back(self) -> None:
         master = self.pair()

@@ -41,6 +41,7 @@ export function followedTable(app, choice, {limit, wanted = () => true, ...optio
   list.node.append(note);
   list.node.addEventListener('input', () => tasks.search(list.state.filter));
   tasks.search(list.state.filter);
+  list.tasks = tasks;
   list.update = () => {
     if (tasks.all) list.show(tasks.all.filter(wanted));
     note.hidden = !tasks.more || options.filtered === false;

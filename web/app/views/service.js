@@ -2,7 +2,6 @@
 import {element, fill} from '../common/dom.js';
 import {duration, megabytes} from '../common/format.js';
 import {serviceName} from '../data/other_services.js';
-import {hasEnded} from '../data/records.js';
 import {repeat} from '../data/repeat.js';
 import {followTasks} from '../data/tasks.js';
 import {serviceActions} from '../parts/service_actions.js';
@@ -10,10 +9,9 @@ import {serviceLog} from '../parts/service_log.js';
 import {healthText, isUpdating, localTime, progress, serviceBadge} from '../parts/service_table.js';
 import {fillCell, USE_COLUMNS, useCharts, withUse} from '../parts/service_use.js';
 import {signInButton} from '../parts/sign_in.js';
-import {taskTable, taskTables} from '../parts/task_table.js';
+import {followedTable, taskTables} from '../parts/task_table.js';
 import {badge, heading, link, notice, showFacts, stack, table} from '../parts/widgets.js';
 
-const TASKS_MAX = 200; // Of those that are present, and of those that have ended.
 const POLL_MIN_MS = 1000; // Or a millisecond for each instance.
 const USE_POLL_MIN_MS = 2000; // Likewise.
 
@@ -112,10 +110,12 @@ function ofNamespace(app, namespace, name) {
   const facts = element('dl', {class: 'card'});
   const tables = tablesOf(() => space.framework_id, () => space.services[0].volumes.length > 0);
   const charts = useCharts(app.signal);
-  const followed = ['present', 'ended'].map(state =>
-    followTasks(app, () => space && space.framework_id && {framework_id: space.framework_id, service: name, state}, TASKS_MAX));
+  const choice = state => () => space && space.framework_id && {framework_id: space.framework_id, service: name, state};
+  const wanted = task => task.id.startsWith(`${name}.`);
   const log = serviceLog(app.signal);
-  const ended = taskTable(app, {title: 'Ended tasks', pageSize: 10, without: ['Name', 'Framework', 'CPUs', 'Memory']});
+  const ended = followedTable(app, choice('ended'),
+    {title: 'Ended tasks', pageSize: 10, wanted, without: ['Name', 'Framework', 'CPUs', 'Memory']});
+  const followed = [followTasks(app, choice('present')), ended.tasks];
   const details = stack(facts, ['instances', 'runs', 'ends', 'events'].map(key => tables[key].node), charts.node, tables.volumes.node,
     log.node, tables.history.node, ended.node);
 
@@ -129,15 +129,16 @@ function ofNamespace(app, namespace, name) {
     details.hidden = !found;
     if (!found) return;
     showFacts(facts, factsOf(space, found));
-    const tasks = followed.flatMap(one => one.all || []).filter(task => task.id.startsWith(`${name}.`));
-    log.update(tasks);
-    ended.show(tasks.filter(hasEnded));
+    log.update(followed.flatMap(one => one.all || []).filter(wanted));
+    ended.update();
     // Of two rows with the same second, the later one is first.
     const rows = {...withUse(found, use), ends: found.ends.filter(one => one.failed).reverse(),
       events: found.events.map((one, number) => ({...one, number})).reverse()};
     for (const [key, one] of Object.entries(tables)) one.show(rows[key]);
     charts.show(use);
-    for (const one of [ended, ...Object.values(tables)]) one.node.hidden = one.rows.length === 0;
+    for (const one of Object.values(tables)) one.node.hidden = one.rows.length === 0;
+    // The master may have found nothing for the filter, which the reader must be able to change.
+    ended.node.hidden = ended.rows.length === 0 && !ended.state.filter && !ended.node.contains(document.activeElement);
   }
 
   repeat(app.signal, () => Math.max(POLL_MIN_MS, tables.instances.rows.length), async () => {
