@@ -12,7 +12,7 @@ set(costs accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 pr
           docker_fault_steps 50 docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 35
           dry_run 15 external_check 20 external_commands 25 external_correct 40 external_go 85 external_guide 55 external_java 40
           external_mistakes 25 external_processes 30 fetch 20 hosted_framework 25 hosted_state 35 identity 20 image_cases 30
-          jvm_masters 30 large_cluster 15 listings_client 20 logs 35 master_events 70 mesos_go 20 operating 20 passing_errors 35 port_mapping 15
+          jvm_masters 30 listings_client 20 logs 35 master_events 70 mesos_go 20 operating 20 passing_errors 35 port_mapping 15
           priorities_upgrade 55 readme 70 registry 20 serve_time 15 service_commands 25 service_drain 20 service_use 25 shop 70 spark 40
           stay_up 25
           store_faults 100 store_finding 20 store_served 25 store_guide 20 store_handover 55 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15

@@ -13,8 +13,10 @@ from command_case import CommandTest, Running
 from releases import RELEASES
 from served import Served
 from served_tasks import with_running_tasks
+from sizes import sized
 
-AGENTS, FRAMEWORKS, TASKS = 2_000, 4, 180_000  # /state has more than 64 MB.
+AGENTS, FRAMEWORKS, TASKS = sized(600, 2_000), 4, sized(52_000, 180_000)  # The list of tasks is cut from 50,001.
+STATE_BYTES_MIN = sized(16, 64) << 20  # More than a command holds before it prints, or than other answers can have.
 
 
 class Large(CommandTest):
@@ -44,12 +46,12 @@ class Large(CommandTest):
 
     def test_the_whole_state(self) -> None:
         state = self.ok("state", "--json")
-        self.assertGreater(len(state), 64 << 20)
+        self.assertGreater(len(state), STATE_BYTES_MIN)
         self.assertEqual(sum(len(one["tasks"]) for one in json.loads(state)["frameworks"]), TASKS)
         with subprocess.Popen([MESETA, "events", "--json", "--master", self.masters], stdout=subprocess.PIPE) as events:
             first = events.stdout.readline()
             events.kill()
-        self.assertGreater(len(first), 64 << 20)
+        self.assertGreater(len(first), STATE_BYTES_MIN)
         self.assertEqual(first.count(b'"status_update_state"'), TASKS)
 
     def test_filters_choose_before_the_limit(self) -> None:
@@ -60,7 +62,8 @@ class Large(CommandTest):
         newest_first = tasks(f"limit=-1&slave_id={agent['id']}")
         self.assertEqual([place for _, place in newest_first], [agent["id"]] * agent["TASK_RUNNING"])
         self.assertEqual(tasks(f"limit=5&offset=2&order=asc&state=present&slave_id={agent['id']}"), newest_first[::-1][2:7])
-        self.assertEqual([name for name, _ in tasks("search=RUNN+12345")], ["12345"] * FRAMEWORKS)
+        last = str(TASKS // FRAMEWORKS - 1)
+        self.assertEqual([name for name, _ in tasks(f"search=RUNN+{last}")], [last] * FRAMEWORKS)
         self.assertEqual([name for name, _ in tasks("service=1234")], ["1234"] * FRAMEWORKS)
         self.assertEqual(tasks("state=ended") + tasks("state=waiting") + tasks("slave_id=none"), [])
         self.assertEqual([one["id"] for one in self.master.page(f"/slaves?agent={agent['hostname'].upper()}")["slaves"]], [agent["id"]])
