@@ -17,7 +17,7 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import Cluster, Daemon, closed_port, meseta, started
+from cluster import Cluster, Daemon, closed_port, leads, meseta, started
 from framework import scalar
 from mock_agents import NO_PINGS, MockAgents, read_head
 from waiting import PATIENCE, wait_until
@@ -40,7 +40,9 @@ def metric(daemon: Daemon, name: str) -> int:
 class Limits(unittest.TestCase):
     def logging_master(self, *flags: str) -> tuple[Daemon, Path]:
         log = self.enterContext(tempfile.NamedTemporaryFile())
-        return started(self, Daemon("master", "--log-level", "warning", *NO_PINGS, *flags, log=log)), Path(log.name)
+        master = started(self, Daemon("master", "--log-level", "warning", *NO_PINGS, *flags, log=log))
+        wait_until(lambda: leads(master))
+        return master, Path(log.name)
 
     def connected(self, master: Daemon) -> socket.socket:
         return self.enterContext(socket.create_connection(("127.0.0.1", master.port), timeout=PATIENCE))
@@ -115,7 +117,7 @@ class Tls(unittest.TestCase):
                 connection = self.enterContext(contextlib.closing(http.client.HTTPSConnection("127.0.0.1", master.port, context=context)))
                 connection.request("GET", "/healthz")
                 connection.getresponse().read()
-            return int(Path(f"/proc/{master.process.pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGESIZE")
+            return int(Path(f"/proc/{master.process.pid}/status").read_text().split("RssAnon:")[1].split()[0]) * 1024
 
         before = bytes_after(20)
         if "jemalloc" not in Path(f"/proc/{master.process.pid}/maps").read_text():

@@ -190,8 +190,8 @@ class Metrics(MetricsCase):
         for daemon, sections in ((cluster.master, ["Every master", "The leading master"]), (cluster.standby, ["Every master"]),
                                  (cluster.agent, ["Agent"])):
             page = daemon.page("/metrics/snapshot")
-            self.assert_listed(page, metrics("Machine", *sections))
-            self.assert_same(self.families_of(daemon), families("Machine", *sections) | besides)
+            self.assert_listed(page, metrics("Connections", "Machine", *sections))
+            self.assert_same(self.families_of(daemon), families("Connections", "Machine", *sections) | besides)
             zeros = expanded(" ".join(key for section in sections for row in rows(METRICS, section)
                                       if row[2].startswith("always 0") for key in names(row[0])))
             self.assertEqual({key: page[key] for key in zeros}, dict.fromkeys(zeros, 0))
