@@ -106,9 +106,11 @@ def probed_master(flags: argparse.Namespace) -> Iterator[tuple[Daemon, Probe]]:
         yield master, probe
 
 
-def lasting_services(master: Daemon, count: int, instances: int, version: int = 0, **update: int) -> str:
+def lasting_services(master: Daemon, count: int, instances: int, version: int = 0, **more: int) -> str:
+    update: dict[str, object] = {"healthy_for": "0s", "drain": "0s"}
+    update.update(more)
     return services_file(master, [{"name": f"{LASTING}-{index}", "instances": instances, "role": "services", **TASK,
-                                   "environment": {"VERSION": str(version)}, "update": {"healthy_for": "0s", "drain": "0s", **update}}
+                                   "environment": {"VERSION": str(version)}, "update": update}
                                   for index in range(count)])
 
 
