@@ -6,7 +6,7 @@ meseta_borrow(borrowed backends/linux/io/client api_stream)
 meseta_borrow(borrowed backends/linux/io/coordination coordinator master_finder master_watch store_url
               zookeeper/zookeeper_coordinator zookeeper/zookeeper_session)
 meseta_borrow(borrowed backends/linux/io/net address client_connection http_client http_message master_probe probe_race request_pipeline
-              socket socket_file tls)
+              socket socket_file tls tls_stream)
 meseta_borrow(borrowed backends/linux/io/os owner percent read_file)
 if(MESETA_WITH_ETCD)
   meseta_borrow(borrowed backends/linux/io/coordination/etcd etcd_answer etcd_connections etcd_coordinator etcd_gateway etcd_watch)
