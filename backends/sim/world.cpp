@@ -48,6 +48,11 @@ SimStore::Options store_options(const World::Options& options) {
   return options.host == nullptr ? SimStore::Options{} : SimStore::Options{.compacted_min = 8};
 }
 
+std::uint32_t processes_of(const ScenarioComponents& cast) {
+  return cast.count(Boot::Role::Master) + cast.count(Boot::Role::Agent) +
+         cast.count(Boot::Role::Scheduler);
+}
+
 void add_new(std::vector<FrameworkId>& ids, FrameworkId id) {
   const bool known = std::find(ids.begin(), ids.end(), id) != ids.end();
   if (id.valid() && !known) ids.push_back(id);
@@ -115,11 +120,8 @@ World::World(const Scenario& scenario, Census& census, Options options)
   limited_ = network_.inboxes().used() && scenario.policy.rate_limits != RateLimits{};
   if (limited_) network_.inboxes().ask(*this);
 
-  std::uint32_t count = 0;
-  for (const Boot::Role role : {Boot::Role::Master, Boot::Role::Agent, Boot::Role::Scheduler}) {
-    count += cast_.count(role);
-  }
-  processes_.resize(count);
+  processes_.resize(processes_of(cast_));
+
   if (options_.host != nullptr) {
     options_.host->adopt(*this);
     return;

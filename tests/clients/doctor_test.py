@@ -39,6 +39,7 @@ class Doctor(unittest.TestCase):
         agent.stop(signal.SIGKILL)
         wait_until(lambda: findings(standby) == {"store_room": f"master 127.0.0.1:{leader.port}", "agent": "agent node-1",
                                                  "secrets_key": f"master 127.0.0.1:{standby.port}"})
+        wait_until(lambda: len(findings(leader)) == 3)  # It learns of the standby a little later.
         said = meseta("doctor", "--master", f"127.0.0.1:{leader.port}").stdout
         self.assertIn("3 findings in 2 masters and 1 agent.\nNot checked: backups", said)
         self.assertIn("  Give all masters the same file as --secrets-key.", said)

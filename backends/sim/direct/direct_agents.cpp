@@ -76,10 +76,10 @@ Time DirectAgents::launch(const Launch& launch, std::span<const Ref<TaskInfo>> t
 }
 
 void DirectAgents::add_task(const Launch& launch, Slot group, const TaskInfo& info, Time now) {
-  using Outcome = TaskScript::Outcome;
+  using End = TaskScript::Outcome;
   const std::optional<TaskScript> script = decode_task_script(info.payload);
-  CHECK(script && script->outcome != Outcome::LaunchFail);  // No load of a scenario has another.
-  const bool ends = script->outcome == Outcome::Finish || script->outcome == Outcome::Fail;
+  CHECK(script && script->outcome != End::LaunchFail);  // No load of a scenario has another.
+  const bool ends = script->outcome == End::Finish || script->outcome == End::Fail;
   if (free_ == kNoTask) {
     CHECK(tasks_.size() < kNoTask);  // There are no more groups than tasks.
     free_slot(tasks_.add());
@@ -92,7 +92,7 @@ void DirectAgents::add_task(const Launch& launch, Slot group, const TaskInfo& in
           .group = group & kNoTask,
           .recorded = launch.recorded,
           .awaited = ends,
-          .fails = script->outcome == Outcome::Fail,
+          .fails = script->outcome == End::Fail,
           .obeys = ends && !script->lingers};
   if (!rosters_.empty()) rosters_[launch.agent.value].add({slot, task.generation}, lives());
   Group& its = groups_[group];

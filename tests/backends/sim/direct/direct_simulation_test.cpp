@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <cstdint>
+#include <cstdlib>
 #include <memory>
 #include <span>
 #include <tuple>
@@ -68,6 +69,10 @@ Scenario batch_on(std::uint32_t agents, std::uint32_t tasks, Duration runs) {
   return scenario;
 }
 
+void expect_near(Duration value, Duration expected, Duration error) {
+  EXPECT_LE(std::abs((value - expected).ns), error.ns) << value.ns << " and " << expected.ns;
+}
+
 TEST(DirectSimulation, TheMasterKeepsNoRecordOfAnUndisturbedTask) {
   Simulated run(batch_on(10, 100, minutes(1)), Detail::Placement);
   EXPECT_EQ(run.until(seconds(30)).world->usage().running(), 40);
@@ -83,8 +88,7 @@ TEST(DirectSimulation, ARoundTripTakesAsLongAsInFullDetail) {
   Simulated direct(scenario, Detail::Placement);
   // Each of the 100 rounds has four latencies.
   EXPECT_GT(full.to_end().census.latest, seconds(139));
-  EXPECT_NEAR(direct.to_end().census.latest / milliseconds(1), full.census.latest / milliseconds(1),
-              300);
+  expect_near(direct.to_end().census.latest, full.census.latest, milliseconds(300));
 }
 
 TEST(DirectSimulation, SoDoTheFirstLaunchAndTheEndOfAVeryShortTask) {
@@ -93,7 +97,7 @@ TEST(DirectSimulation, SoDoTheFirstLaunchAndTheEndOfAVeryShortTask) {
     scenario.network.latency = Distribution::fixed(milliseconds(100));
     const Duration full = Simulated(scenario, Detail::Full).to_end().census.latest;
     const Duration direct = Simulated(scenario, Detail::Placement).to_end().census.latest;
-    EXPECT_NEAR(direct / milliseconds(1), full / milliseconds(1), full / milliseconds(50));
+    expect_near(direct, full, full / 50);
   }
 }
 
@@ -120,7 +124,7 @@ TEST(DirectSimulation, TheMasterIsAsBusyAsInFullDetail) {
     }
     const Duration full = Simulated(scenario, Detail::Full).to_end().busy();
     const Duration direct = Simulated(scenario, Detail::Placement).to_end().busy();
-    EXPECT_NEAR(direct / microseconds(1), full / microseconds(1), full / microseconds(100));
+    expect_near(direct, full, full / 100);
   }
 }
 
