@@ -101,7 +101,7 @@ Result<planning::RenderedAnswer> ask_buy(const Flags& flags) {
                                "pack the tasks of one state"
                              : ": nothing is simulated; expected goals, and no --skip-goals"));
   }
-  if (simulated) suggest_speed(*question);
+  if (simulated) suggest_detail(*question);
   return simulated ? ask_buy_by_simulation(*question, flags) : ask_buy_by_packing(*question, flags);
 }
 

@@ -100,7 +100,7 @@ Result<planning::Question> read_question(const CommandLine& line, const Flags& f
                             .shown = std::make_shared<planning::RunCount>(terminal())};
 }
 
-void suggest_speed(const planning::Question& question) {
+void suggest_detail(const planning::Question& question) {
   for (const std::string& hint : planning::speed_hints(question.plan.scenario)) complain(hint);
 }
 

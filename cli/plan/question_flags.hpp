@@ -16,7 +16,7 @@ namespace meseta::cli {
 [[nodiscard]] Result<planning::Question> read_question(const CommandLine& line, const Flags& flags);
 
 // Before the simulations of a question: tells the user which settings would shorten them.
-void suggest_speed(const planning::Question& question);
+void suggest_detail(const planning::Question& question);
 [[nodiscard]] Flag goal_flag();
 
 // The values of a repeatable flag, each of which can be a list with commas.

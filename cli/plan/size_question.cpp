@@ -22,7 +22,7 @@ Result<planning::RenderedAnswer> ask_size(const Flags& flags) {
   }
   const auto setting = planning::Setting::read(*question, flags);
   TRY(setting);
-  suggest_speed(*question);
+  suggest_detail(*question);
   return planning::answer_size(*question, *setting,
                                {.share_per_million = *share, .prove = flags.has("prove")});
 }

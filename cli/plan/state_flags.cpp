@@ -14,7 +14,7 @@ cli::Flag StateSource::flag() {
 
 Result<StateSource> StateSource::read(const Question& question, const cli::Flags& flags) {
   auto source = of(question, flags.get("at"));
-  if (source && !source->recorded()) cli::suggest_speed(question);
+  if (source && !source->recorded()) cli::suggest_detail(question);
   return source;
 }
 

@@ -8,7 +8,8 @@ import statistics
 import unittest
 from typing import Any
 
-from detail_test import FIGURES, LIGHT, Fields
+from detail_test import LIGHT, Fields
+from random_scenarios import FIGURES
 from simulated import SimulationCase
 
 
