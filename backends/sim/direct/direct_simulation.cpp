@@ -119,7 +119,10 @@ void DirectSimulation::take_step() {
 
 bool DirectSimulation::take(NodeId from, const Want& want) {
   Node& node = nodes_[from.value];
-  const bool runs = node.role == Boot::Role::Master && want.kind == kRunAlarm;
+  // Runs and timeouts of offers often fall on one instant. Only in one queue do they have the order
+  // of the full detail, on which it can depend whether a framework ever holds all offers at once.
+  const bool runs =
+      node.role == Boot::Role::Master && want.kind == kRunAlarm && !cast_.master().offer_timeout;
   const bool wakes = node.role == Boot::Role::Scheduler && want.kind == kWakeAlarm;
   if (!runs && !wakes) return false;
   const Time at = want.verb == Want::Verb::Disarm
