@@ -41,15 +41,17 @@ void FarFramework::subscribe() {
     auto events = masters_.listen(request);
     if (!events) std::this_thread::sleep_for(std::chrono::milliseconds(200));
     TRY(events);
-    const auto leader = HttpClient::of((*events)->address(), masters_.caller(), masters_.timeouts());
+    const auto leader =
+        HttpClient::of((*events)->address(), masters_.caller(), masters_.timeouts());
     TRY(leader);
     return ApiStream::Opened{*std::move(events), *leader};
   };
-  receiver_ = std::thread([this, open, call = codec_.write(bodies_.make(Subscribe{.info = info_}))] {
-    const auto received = [this](std::string record) { inbox_.add({this, std::move(record)}); };
-    stream_->run(call, {.open = open, .received = received});
-    inbox_.add({this, std::nullopt});
-  });
+  receiver_ =
+      std::thread([this, open, call = codec_.write(bodies_.make(Subscribe{.info = info_}))] {
+        const auto received = [this](std::string record) { inbox_.add({this, std::move(record)}); };
+        stream_->run(call, {.open = open, .received = received});
+        inbox_.add({this, std::nullopt});
+      });
 }
 
 api::FrameworkCodec::Message FarFramework::read(const std::string& record) {
