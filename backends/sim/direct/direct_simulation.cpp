@@ -72,7 +72,7 @@ void DirectSimulation::step() {
   ring(master_, kRunAlarm);
 }
 
-// With many frameworks, the next one that is woken is in no cache.
+// With many frameworks, the processor's cache does not hold the next framework to wake.
 void DirectSimulation::prefetch_wakes() const {
   constexpr std::size_t kAhead = 2;
   constexpr std::size_t kCachedMax = 100;

@@ -89,7 +89,7 @@ class DirectSimulation final : public Transport, private AlarmTaker {
     Time carried;            // When the last one arrives that took a single latency.
     std::uint64_t calls = 0;
   };
-  // The body of an event that nobody keeps. It needs neither memory nor a digest.
+  // A body that is used again for each event of its type, which saves an allocation.
   template <class T>
   struct Reused {
     Reused() {

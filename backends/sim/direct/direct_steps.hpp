@@ -1,8 +1,8 @@
 // DirectSteps is the queue of what the direct simulation does next.
 //
 // A step is no event: it has no number, and most have no body. Steps of one instant are done in the
-// order in which they were added. None can be removed: the one that takes a step sees whether it
-// still holds.
+// order in which they were added. A step cannot be removed, so the caller of pop() must check
+// whether it is still valid.
 #pragma once
 
 #include <cstdint>
@@ -74,7 +74,7 @@ class DirectSteps {
     }
   }
 
-  // No step may be earlier than the last one that was popped.
+  // `at` must not be before the time of the last popped step.
   void add(Time at, Kind kind, NodeId node, Body body, SessionId session) {
     push(at, kind, node, reinterpret_cast<std::uintptr_t>(body.release()), session.value);
   }

@@ -5,7 +5,7 @@
 // Those of a later span are only collected. They are sorted when that span has the next end, and
 // what is added to it from then on goes into a heap.
 //
-// The order is (time, slot). No entry may be earlier than the last one that was popped.
+// The order is (time, slot). A new entry must not be earlier than the last popped entry.
 #pragma once
 
 #include <cstddef>
@@ -49,7 +49,7 @@ class TaskEnds {
   Entries sorted_;          // Of that span, the latest first.
   Entries heap_;            // Of that span, too.
   std::map<std::int64_t, Span> later_;
-  // The one that was added to last. The tasks of a job often end together.
+  // The span of the latest add(). The tasks of a job often end in the same span.
   std::map<std::int64_t, Span>::iterator added_ = later_.end();
   Time next_ = kTimeMax;
 };

@@ -25,7 +25,7 @@ class ConnectionPool {
 
   // Counts a connection until the result is destroyed.
   [[nodiscard]] static std::shared_ptr<void> count(const std::shared_ptr<ConnectionPool>& pool);
-  // The same for one that is counted already, and lasts from now on.
+  // Counts a connection as lasting, too, once it has become a stream or was upgraded.
   [[nodiscard]] static std::shared_ptr<void> count_lasting(
       const std::shared_ptr<ConnectionPool>& pool);
 
