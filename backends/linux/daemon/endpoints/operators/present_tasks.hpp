@@ -3,9 +3,8 @@
 //     note_some() ... note_some()   finish()   take() ... take()
 //        the engine runs between    the instant
 //
-// The master's history says which tasks have had an update meanwhile. Only these, and those that
-// were launched meanwhile, are read at the instant. The master must lead in the same epoch until
-// then.
+// Tasks that are launched or updated during the copy are read at its end; MasterHistory names the
+// updated ones. The master must lead in the same epoch until then.
 #pragma once
 
 #include <cstdint>
