@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <tuple>
 #include <utility>
 
 #include "engine/event/declared_services.hpp"
@@ -13,6 +12,7 @@
 #include "services/instance_launch.hpp"
 #include "services/instance_shape.hpp"
 #include "services/misfits.hpp"
+#include "services/offer_ranking.hpp"
 #include "services/rollout.hpp"
 #include "services/suspicion.hpp"
 
@@ -39,27 +39,25 @@ struct OfferPool::Candidate {
   bool limited = false;        // A launch of this service has: it gets one instance at a time.
   bool untried = false;        // After a failed launch: the service has no instance there.
   bool kept = false;           // It is the room of a predecessor.
-  std::tuple<std::uint32_t, bool, bool, bool, std::uint32_t, bool, std::uint32_t, std::uint32_t,
-             std::size_t>
-      rank = {};
 
-  // Returns whether the rank has changed.
-  bool rank_again(const InstanceCounts& counts) {
-    const std::tuple present(failures, failing, leaves, !kept, counts.places.staying.in(in_place),
-                             untried, counts.hosts.staying.in(on_host),
-                             counts.hosts.all.in(on_host), offer);
-    return std::exchange(rank, present) != present;
+  [[nodiscard]] OfferRanking::Rank rank(const InstanceCounts& counts, std::size_t number) const {
+    return {.failures = failures,
+            .failing = failing,
+            .leaves = leaves,
+            .not_kept = !kept,
+            .in_place = counts.places.staying.in(in_place),
+            .untried = untried,
+            .on_host = counts.hosts.staying.in(on_host),
+            .all_on_host = counts.hosts.all.in(on_host),
+            .candidate = number};
   }
-  // One instance on a known agent is enough to show whether the version can start.
-  static void forget_untried(std::vector<Candidate>& heap, const InstanceCounts& counts) {
-    for (Candidate& one : heap) {
-      one.untried = false;
-      one.rank_again(counts);
-    }
-    std::make_heap(heap.begin(), heap.end());
+  // Both arguments must outlive the result.
+  static OfferRanking ranking(const std::vector<Candidate>& all, const InstanceCounts& counts) {
+    std::vector<std::uint32_t> places;
+    places.reserve(all.size());
+    for (const Candidate& one : all) places.push_back(one.in_place);
+    return {places, [&](std::size_t number) { return all[number].rank(counts, number); }};
   }
-  // The lowest rank is at the top of a heap.
-  bool operator<(const Candidate& other) const { return rank > other.rank; }
 };
 
 void OfferPool::add(std::span<const Offer> offers, Time now) {
@@ -254,18 +252,11 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
   const Quantities amounts = resources_of(task).scalars();
   const Resources disk = disk_of(task.data.megabytes);
   InstanceCounts counts(service);
-  std::vector<Candidate> left = candidates(service, task, counts);
-  for (Candidate& one : left) one.rank_again(counts);
-  std::make_heap(left.begin(), left.end());
+  std::vector<Candidate> all = candidates(service, task, counts);
+  OfferRanking left = Candidate::ranking(all, counts);
   std::vector<Placed> placed;
-  while (placed.size() < count && !left.empty()) {
-    // Ranks only grow, so the first is the best if its own is up to date.
-    std::pop_heap(left.begin(), left.end());
-    Candidate* const best = &left.back();
-    if (best->rank_again(counts)) {
-      std::push_heap(left.begin(), left.end());
-      continue;
-    }
+  for (auto next = left.best(); next && placed.size() < count; next = left.best()) {
+    const Candidate* const best = &all[*next];
     Offer& offer = held_[best->offer].offer;
     auto share = offer.resources.contains(disk)
                      ? share_of(offer.resources - disk, amounts, task.ports, turn + placed.size())
@@ -298,17 +289,16 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       counts.hosts.add(best->on_host, true);
       if (rules_ != nullptr) rules_->add(service, *offer.info);
       placed.push_back({best->offer, best->place, *std::move(share)});
-      if (best->limited) {
-        left.pop_back();
-      } else {
-        std::push_heap(left.begin(), left.end());
+      if (best->limited) left.drop_best();
+      // One instance on a known agent is enough to show whether the version can start.
+      if (placed.size() == 1 && !service.suspects.failures.empty()) {
+        for (Candidate& one : all) one.untried = false;
+        left.rank_again();
       }
-      if (placed.size() == 1 && !service.suspects.failures.empty())
-        Candidate::forget_untried(left, counts);
       continue;
     }
     if (best->kept) held_[best->offer].outgrown = true;
-    left.pop_back();
+    left.drop_best();
   }
   placed.size() == count ? clear_misfits(service) : sum_up_misfits(service);
   return placed;
