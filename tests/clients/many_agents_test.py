@@ -99,6 +99,45 @@ class Limits(unittest.TestCase):
         self.assertGreater(metric(master, "http/limits_reached/files"), 0)
 
 
+class Reconciliation(unittest.TestCase):
+    """With so many tasks the master writes its answers in parts."""
+
+    NAMES = [str(number) for number in range(3_000)]
+
+    def setUp(self) -> None:
+        self.master = started(self, Daemon("master", *NO_PINGS))
+        wait_until(lambda: leads(self.master))
+        MockAgents(self, "--resources", "cpus:3000;mem:3000").add(self.master, 20_000)
+        self.framework = self.master.framework(failover_timeout=600)
+        self.framework.subscribe()
+        self.addCleanup(self.framework.disconnect)
+        self.framework.next("SUBSCRIBED")
+        self.offer = self.framework.next("OFFERS")["offers"]["offers"][0]
+        self.launch(self.NAMES)
+        wait_until(lambda: metric(self.master, "master/tasks_staging") == len(self.NAMES))
+
+    def launch(self, names: list[str]) -> None:
+        tasks = [{"name": "t", "task_id": {"value": name}, "agent_id": self.offer["agent_id"], "command": {"value": "true"},
+                  "resources": [scalar("cpus", 1), scalar("mem", 1)]} for name in names]
+        launch = {"type": "LAUNCH", "launch": {"task_infos": tasks}}
+        self.framework.call("ACCEPT", accept={"offer_ids": [self.offer["id"]], "operations": [launch]})
+
+    def test_later_events_follow_all_answers(self) -> None:
+        for _ in range(3):
+            self.framework.call("RECONCILE", reconcile={"tasks": []})
+        self.launch(["late"])  # The offer is used, so it ends at once.
+        told: list[str] = []
+        self.framework.status_where(lambda status: told.append(status["task_id"]["value"]) or told[-1] == "late")
+        self.assertEqual(told, self.NAMES * 3 + ["late"])
+
+    def test_a_scheduler_that_is_replaced_meanwhile_is_told_why(self) -> None:
+        successor = self.master.framework(**self.framework.info)
+        self.framework.call("RECONCILE", reconcile={"tasks": []})
+        successor.subscribe()
+        self.addCleanup(successor.disconnect)
+        self.assertIn("failed over", self.framework.next("ERROR")["error"]["message"])
+
+
 class Tls(unittest.TestCase):
     def setUp(self) -> None:
         folder = self.enterContext(tempfile.TemporaryDirectory())

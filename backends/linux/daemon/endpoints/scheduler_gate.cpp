@@ -9,6 +9,7 @@
 #include "backends/linux/accounts/task_limits.hpp"
 #include "backends/linux/accounts/teams.hpp"
 #include "backends/linux/containers/hooks/task_hooks.hpp"
+#include "backends/linux/daemon/endpoints/event_backlog.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
 #include "backends/linux/daemon/log/refused_operations.hpp"
@@ -233,7 +234,34 @@ Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
       call.content);
 }
 
+// The answers to a reconciliation of many tasks are written between turns, and later events wait
+// behind them. A tap must see each event at its time.
 void SchedulerGate::Session::send(const Body& message) {
+  constexpr std::size_t kTasksAnsweredAtOnceMax = 1'000;
+  const bool waits = backlog_ && !backlog_->empty();
+  const bool answers = message.is<UpdateForward>() &&
+                       message.as<UpdateForward>().status.reason == StatusReason::Reconciliation;
+  if (!waits && (!answers || tap() != nullptr)) return send_now(message);
+  const FrameworkRecord* const record = gate_.find(framework());
+  const std::size_t tasks = record == nullptr ? 0 : record->tasks.size();
+  if (!waits && tasks <= kTasksAnsweredAtOnceMax) return send_now(message);
+  if (!message.is<FrameworkError>()) return send_later(message, tasks);
+  backlog_->write_all();
+  send_now(message);  // The session may end with it.
+}
+
+// What waits when the master ends the session is lost, as with a connection that breaks.
+void SchedulerGate::Session::send_later(const Body& message, std::size_t waiting_max) {
+  if (!backlog_) {
+    backlog_ = std::make_shared<EventBacklog>(gate_.options_.reactor, [this](const Body& event) {
+      const FrameworkRecord* const record = gate_.find(framework());
+      if (record != nullptr && record->session == session_) send_now(event);
+    });
+  }
+  backlog_->add(message, waiting_max);
+}
+
+void SchedulerGate::Session::send_now(const Body& message) {
   if (message.is<UpdateForward>()) return send_update(message.as<UpdateForward>().status);
   if (message.is<Subscribed>() && !framework().valid()) {
     subscriber_.framework = message.as<Subscribed>().framework;

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -24,6 +25,7 @@
 
 namespace meseta {
 
+class EventBacklog;
 class SchedulerTap;
 namespace accounts {
 class AccountPolicy;
@@ -148,6 +150,8 @@ class SchedulerGate::Session : public RemoteSession {
 
  private:
   CallFate submit_body(Body call);
+  void send_later(const Body& message, std::size_t waiting_max);
+  void send_now(const Body& message);
   void send_update(StatusUpdate status);
 
   SchedulerGate& gate_;
@@ -155,6 +159,7 @@ class SchedulerGate::Session : public RemoteSession {
   Ref<FrameworkInfo> info_;
   api::ForeignAgentIds foreign_agents_;
   api::Subscriber subscriber_;
+  std::shared_ptr<EventBacklog> backlog_;  // Null until it is needed.
 };
 
 }  // namespace meseta
