@@ -4,7 +4,6 @@
 #include <functional>
 
 #include "engine/base/check.hpp"
-#include "engine/base/vectors.hpp"
 
 namespace meseta {
 
@@ -37,7 +36,9 @@ void ArrivalTimes::pop() {
   ++given_;
   if (!drawn_.empty()) {
     drawn_.pop_back();
-    if (drawn_.empty()) discard(drawn_);
+    // The tasks that have arrived need the memory.
+    if (drawn_.size() <= drawn_.capacity() / 2)
+      drawn_ = std::vector<Duration>(drawn_.begin(), drawn_.end());
   }
   if (!done()) next_ = after(next_);
 }

@@ -35,6 +35,7 @@ SIMULATIONS = [
     Simulation(4, SMALL_C2M + " --set detail=placement"),
     Simulation(2, SMALL_FAILOVER),
     Simulation(2, "run bench/simulator/arrivals.yaml"),
+    Simulation(4, "run bench/simulator/arrivals.yaml --set detail=placement"),
     Simulation(2, "run scenarios/quickstart.yaml"),
     Simulation(2, "run scenarios/openb.yaml"),
     Simulation(1, "run scenarios/openb-tight.yaml --set detail=full"),
