@@ -154,10 +154,24 @@ Time MasterCosts::serve_updates(NodeId master, TaskState state, std::int64_t tas
   Server& server = server_of(master);
   const Time start = std::max(server.free, now);
   load_.wait_max = std::max(load_.wait_max, start - now);
-  Duration each = prices_[kind_of<Update>].base + prices_[kind_of<Ack>].base;
-  if (state == TaskState::Running || state == TaskState::Killed) each = each + transition_;
+  const Duration each = update_to(state);
   load_.busy[kind_of<Update>] = load_.busy[kind_of<Update>] + each * tasks;
   return server.free = start + each * tasks;
+}
+
+Duration MasterCosts::update_to(TaskState state) const {
+  const Duration own = prices_[kind_of<Update>].base + prices_[kind_of<Ack>].base;
+  return state == TaskState::Running || state == TaskState::Killed ? own + transition_ : own;
+}
+
+void MasterCosts::count_left_out(TaskState state, std::int64_t tasks, Time now) {
+  if (!used_) return;
+  const Time start = std::max(left_out_done_, now);
+  load_.left_out_wait_max = std::max(load_.left_out_wait_max, start - now);
+  Duration each = update_to(state) + prices_[kind_of<UpdateForward>].base;
+  if (state == TaskState::Running)
+    each = each + prices_[kind_of<Accept>].per_item + prices_[kind_of<RunTask>].base;
+  left_out_done_ = start + each * tasks;
 }
 
 void MasterCosts::occupy(NodeId master, Duration work, Time now) {

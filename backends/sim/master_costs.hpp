@@ -35,6 +35,7 @@ namespace meseta {
 struct MasterLoad {
   std::array<Duration, kKinds> busy{};  // By the kind of the message.
   Duration wait_max;                    // Of a message, behind others.
+  Duration left_out_wait_max = {};      // The same for those of count_left_out().
 };
 
 class MasterCosts {
@@ -73,6 +74,10 @@ class MasterCosts {
     return cost;
   }
 
+  // Counts the messages by which so many tasks would reach this state, if their job does not reach
+  // the master at all. They wait only for each other, and delay nothing.
+  void count_left_out(TaskState state, std::int64_t tasks, Time now);
+
   [[nodiscard]] const MasterLoad& load() const { return load_; }
 
  private:
@@ -89,6 +94,8 @@ class MasterCosts {
   [[nodiscard]] Duration spend(const Body& message, Duration more);
   // Of an update and its acknowledgement for each task.
   [[nodiscard]] Duration updates_of(const std::vector<AllotmentPart>& parts) const;
+  // Of the update about this state, and of what follows from it.
+  [[nodiscard]] Duration update_to(TaskState state) const;
   [[nodiscard]] Server& server_of(NodeId master);
 
   bool used_ = false;
@@ -98,6 +105,7 @@ class MasterCosts {
   Duration transition_;  // The cost of an update that is left out.
   Duration run_;         // Of the allocator, after REVIVE.
   Time latest_run_;
+  Time left_out_done_;
   MasterLoad load_;
 };
 

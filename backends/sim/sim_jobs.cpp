@@ -9,7 +9,8 @@
 namespace meseta {
 
 SimJobs::SimJobs(Options options, World& world, const ProcessControl& control,
-                 const SimClock& clock, SimLauncher& launcher, Checkers& checkers, Census& census)
+                 const SimClock& clock, SimLauncher& launcher, Checkers& checkers, Census& census,
+                 MasterCosts& costs)
     : options_(options),
       world_(world),
       control_(control),
@@ -17,6 +18,7 @@ SimJobs::SimJobs(Options options, World& world, const ProcessControl& control,
       launcher_(launcher),
       checkers_(checkers),
       census_(census),
+      costs_(costs),
       doer_(launcher.agenda().enroll(*this)) {}
 
 void SimJobs::meet(std::uint32_t agent, AgentId id) {
@@ -144,6 +146,7 @@ void SimJobs::due(std::uint64_t what, std::uint32_t mark, Time) {
   Job& job = found->second;
   if (!std::exchange(job.launched, true)) return launch(found->first, job);
   for (const Piece& piece : job.pieces.all()) end(job, piece, job.state);
+  count_messages(job, job.state);
   jobs_.erase(found);
 }
 
@@ -164,12 +167,21 @@ void SimJobs::for_runs(const Job& job, const Piece& piece, Act act) const {
 
 void SimJobs::launch(std::uint64_t id, Job& job) {
   for (const Piece& piece : job.pieces.all()) begin(job, piece);
+  count_messages(job, TaskState::Running);
   if (job.state == TaskState::Killed) return plan(id, job, job.ends);
   const TaskScript script = decode_task_script(job.tasks[0]->payload).value_or(TaskScript{});
   if (script.outcome == TaskScript::Outcome::Hang) return;
   if (script.outcome == TaskScript::Outcome::Fail) job.state = TaskState::Failed;
   job.ends = after(job.placed, job.delay + script.runs);
   plan(id, job, job.ends);
+}
+
+// In the other case the master is charged for the calls that allot the room.
+void SimJobs::count_messages(const Job& job, TaskState state) {
+  if (!options_.alone) return;
+  std::int64_t tasks = 0;
+  for (const Piece& piece : job.pieces.all()) tasks += piece.tasks();
+  costs_.count_left_out(state, tasks, world_.now());
 }
 
 void SimJobs::begin(const Job& job, const Piece& piece) {

@@ -14,6 +14,7 @@
 #include "backends/sim/checkers/checkers.hpp"
 #include "backends/sim/checkers/range_capacity.hpp"
 #include "backends/sim/faults/process_control.hpp"
+#include "backends/sim/master_costs.hpp"
 #include "backends/sim/sim_launcher.hpp"
 #include "model/workload/census.hpp"
 #include "model/workload/job_host.hpp"
@@ -33,7 +34,7 @@ class SimJobs final : public JobHost, private Agenda::Doer {
 
   // The other arguments must outlive this.
   SimJobs(Options options, World& world, const ProcessControl& control, const SimClock& clock,
-          SimLauncher& launcher, Checkers& checkers, Census& census);
+          SimLauncher& launcher, Checkers& checkers, Census& census, MasterCosts& costs);
 
   [[nodiscard]] bool joins_tasks() const override { return options_.joins; }
   void meet(std::uint32_t agent, AgentId id) override;
@@ -69,6 +70,7 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   // Its tasks on these agents do not start.
   void drop(Job& job, const std::set<std::uint32_t>& agents);
   void launch(std::uint64_t id, Job& job);
+  void count_messages(const Job& job, TaskState state);
   void begin(const Job& job, const Piece& piece);
   // Without `state` the computer has ended, so nothing is reported.
   void end(const Job& job, const Piece& piece, std::optional<TaskState> state);
@@ -89,6 +91,7 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   SimLauncher& launcher_;
   Checkers& checkers_;
   Census& census_;
+  MasterCosts& costs_;
   Agenda::DoerId doer_;
   std::vector<Agent> agents_;  // By number.
   std::map<NodeId, std::uint32_t> numbers_;

@@ -93,8 +93,8 @@ World::World(const Scenario& scenario, Census& census, Options options)
       const SimJobs::Options jobs{.framework = i,
                                   .joins = options_.joins_tasks && !has_rules(scenario),
                                   .alone = way == JobWay::Blocks};
-      jobs_.push_back(
-          std::make_shared<SimJobs>(jobs, *this, control, clock_, launcher_, checkers_, census_));
+      jobs_.push_back(std::make_shared<SimJobs>(jobs, *this, control, clock_, launcher_, checkers_,
+                                                census_, network_.master_costs()));
       census_.host_jobs(i, jobs_.back());
     }
   }

@@ -38,6 +38,11 @@ bool has_cost(const Scenario& scenario, std::string_view type) {
 }
 
 std::string saturation_warning(const MasterLoad& load) {
+  if (load.left_out_wait_max >= kSaturationMin) {
+    return "the master would be saturated: the messages of jobs would wait up to " +
+           to_text(load.left_out_wait_max) +
+           " for it, but with detail: placement they do not; set detail=full to see the effect";
+  }
   if (load.wait_max < kSaturationMin) return {};
   MasterWork work;
   for (Kind kind = 0; kind < kKinds; ++kind) work.add(kind_name(kind), load.busy[kind].ns);

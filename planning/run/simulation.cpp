@@ -215,6 +215,12 @@ void Simulation::fill_more(Summary& summary) const {
   }
   const std::string warning = cost_warning(scenario_, summary, world_.master_load());
   if (!warning.empty()) summary.warnings.push_back(warning);
+  // Each span of a scenario is at most ten years, so no earlier sum can have reached the limit.
+  if (world_.end() > kTimeMax - days(3'660)) {
+    summary.warnings.emplace_back(
+        "the simulated clock ends after 292 years, and this run came so close that its results "
+        "can be wrong; use more agents, less work or a `duration`");
+  }
   if (victims_) victims_->fill(summary, world_.usage().total());
   if (cards_) summary.gpu = cards_->use(world_.now());
   const Failover& failover = world_.failover();

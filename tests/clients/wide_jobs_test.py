@@ -42,6 +42,20 @@ class JobCase(SimulationCase):
 
 
 class WideJobs(JobCase):
+    def test_a_run_says_that_its_jobs_would_saturate_the_master(self) -> None:
+        def warnings(gap: int) -> str:
+            scenario = self.logged([(gap * i, 1, 8000, 1) for i in range(20)])
+            scenario["cluster"] = [{"name": "node", "count": 250, "resources": "cpus:128;mem:262144"}]
+            return str(self.summary(scenario, *LIGHT)["warnings"])
+        self.assertIn("the master would be saturated", warnings(0))
+        self.assertNotIn("saturated", warnings(60))
+
+    def test_a_run_says_that_it_has_reached_the_end_of_the_clock(self) -> None:
+        def warnings(jobs: int) -> str:
+            return str(self.summary(self.logged([(0, 150_000_000, 64, 1)] * jobs), *LIGHT)["warnings"])
+        self.assertIn("clock ends after 292 years", warnings(70))
+        self.assertNotIn("clock", warnings(55))
+
     def test_the_events_of_a_job_do_not_depend_on_its_width(self) -> None:
         def run(wide: int) -> Any:
             scenario = self.logged([(1000 * i, 900, wide, 1) for i in range(20)])
