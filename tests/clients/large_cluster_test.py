@@ -71,7 +71,7 @@ class Large(CommandTest):
 
     def test_wrong_parameters_are_refused(self) -> None:
         for path in ("/tasks?state=running", "/tasks?search=" + "x" * 257, "/frameworks?task_limit=-1", "/summary?show=all",
-                     "/summary?slave_id=a"):
+                     "/summary?slave_id=a", "/tasks?details=1"):
             with self.assertRaises(urllib.error.HTTPError, msg=path) as refusal:
                 self.master.page(path)
             self.assertEqual(refusal.exception.code, 400)

@@ -4,6 +4,7 @@
 import contextlib
 import http.client
 import os
+import re
 import resource
 import socket
 import ssl
@@ -72,6 +73,38 @@ class Limits(unittest.TestCase):
         wait_until(lambda: all(f"limit_reached limit={limit} " in log.read_text() for limit in ("sessions", "connections")))
         connections[0].close()
         wait_until(lambda: answer_to(agents.head).startswith(b"HTTP/1.1 101"))
+
+    def test_streams_of_events_leave_room_for_operators_and_for_those_who_return(self) -> None:
+        master, _ = self.logging_master("--max-connections", "8")
+        agents = MockAgents(self)
+        connections = [agents.add(master, 20_000 + number) for number in range(7)]
+        framework = master.framework(failover_timeout=600)
+        framework.subscribe()
+        self.addCleanup(framework.disconnect)
+        framework.next("SUBSCRIBED")
+
+        def subscribe() -> int:
+            connection = self.enterContext(contextlib.closing(http.client.HTTPConnection("127.0.0.1", master.port, timeout=PATIENCE)))
+            connection.request("POST", "/api/v1?state=false", '{"type": "SUBSCRIBE"}', {"Content-Type": "application/json"})
+            return self.enterContext(connection.getresponse()).status
+
+        self.assertEqual([subscribe() for _ in range(12)], [200] * 4 + [503] * 8)
+        self.assertEqual(metric(master, "http/limits_reached/sessions"), 8)
+        successor = master.framework(**framework.info)
+        successor.subscribe()
+        self.addCleanup(successor.disconnect)
+        successor.next("SUBSCRIBED")
+        connections[0].close()
+        wait_until(lambda: metric(master, "master/slaves_active") == 6)
+
+        def is_admitted(process: int) -> bool:
+            connection = self.connected(master)
+            connection.sendall(re.sub(rb"process=\w+", b"process=%d" % process, agents.head))
+            return read_head(connection).startswith(b"HTTP/1.1 101")
+
+        wait_until(lambda: is_admitted(100))
+        self.assertFalse(is_admitted(101))
+        self.assertTrue(is_admitted(2))  # It still has a connection.
 
     def test_idle_connections_of_frameworks_do_not_keep_operators_out(self) -> None:
         master, _ = self.logging_master("--max-connections", "8")

@@ -157,6 +157,14 @@ std::optional<HttpResponse> SchedulerEndpoint::refusal(const HttpRequest& head) 
   return identity ? std::nullopt : std::optional(identity.error());
 }
 
+bool SchedulerEndpoint::has_session(const HttpRequest& request) const {
+  const auto encoding = encoding_of(request);
+  if (!encoding) return false;
+  const auto call = api::read_scheduler_call(request.body, *encoding,
+                                             [](FrameworkId) { return api::TaskDefaults(); });
+  return call && find(call->framework) != nullptr;
+}
+
 void SchedulerEndpoint::handle(const HttpRequest& request,
                                const std::shared_ptr<HttpExchange>& exchange) {
   HttpResponse response = respond(request, exchange, std::nullopt);

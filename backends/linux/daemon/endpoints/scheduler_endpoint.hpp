@@ -25,6 +25,8 @@ class SchedulerEndpoint {
 
   // The answer to a framework that must authenticate and has not, before its call is read.
   [[nodiscard]] std::optional<HttpResponse> refusal(const HttpRequest& head) const;
+  // Whether the framework that the call names has a subscription.
+  [[nodiscard]] bool has_session(const HttpRequest& request) const;
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
   // For a namespace of this master, which is authenticated as the principal that it names.
   void handle_namespace(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange,

@@ -72,6 +72,8 @@ struct DaemonInfo {
   std::uint32_t subscribers_max = 256;                  // Of the operator API's events.
   std::uint32_t completed_executors_max = UINT32_MAX;   // Of each framework, in an agent's /state.
   ListedRoles roles;
+  // Whether the server has a connection for a subscriber, besides so many whose streams will open.
+  std::function<bool(std::size_t)> admits_subscriber = [](std::size_t) { return true; };
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

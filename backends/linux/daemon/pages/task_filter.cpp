@@ -27,6 +27,9 @@ Result<TaskFilter> TaskFilter::of(const HttpRequest& request) {
   if (state == "ended") filter.kind_ = Kind::Ended;
   if (!state.empty() && filter.kind_ == Kind::Any)
     return refuse("state: expected present, waiting or ended");
+  const std::string details = request.parameter("details");
+  if (!details.empty() && details != "true" && details != "false")
+    return refuse("details: expected true or false");
   if (const std::string id = request.parameter("slave_id"); !id.empty())
     filter.agent_ = api::agent_id(id);
   filter.service_ = request.parameter("service");

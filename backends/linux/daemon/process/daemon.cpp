@@ -255,7 +255,8 @@ Result<void> Daemon::listen() {
                        },
                    .subscribers_max = options_.subscribers_max,
                    .completed_executors_max = options_.completed_executors_max,
-                   .roles = options_.roles});
+                   .roles = options_.roles,
+                   .admits_subscriber = std::bind_front(&HttpServer::admits_observer, &http_)});
   return {};
 }
 
@@ -450,17 +451,23 @@ HttpServer::Admission Daemon::admission(const HttpRequest& head) {
   return {.refusal = {}, .body = kOtherBodyMax};
 }
 
+bool Daemon::admits_session(std::string_view path, const HttpRequest& request) {
+  const MasterEndpoints& endpoints = local_master_->endpoints();
+  return http_.admits_session(endpoints.operators().subscribers(),
+                              endpoints.replaces_session(path, request));
+}
+
 void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
   if (transfers_ && request.path == VolumeTransfers::kRoute)
     return transfers_->handle(request, exchange);
   if (local_master_ && local_master_->redirect(request, exchange)) return;
   const std::string_view path = route_of(request.path);
-  if (local_master_ && opens_session(path, request) && !http_.admits_lasting()) {
-    return exchange->answer(
-        refused(503, std::string(api::kTooManyText) +
-                         " agents and frameworks are connected: the master takes " +
-                         std::to_string(http_.connections_max()) +
-                         "; raise its --max-connections, or its limit of open files"));
+  if (local_master_ && opens_session(path, request) && !admits_session(path, request)) {
+    return exchange->answer(refused(
+        503, std::string(api::kTooManyText) +
+                 " agents, frameworks and streams of events are connected: the master takes " +
+                 std::to_string(http_.connections_max()) +
+                 "; raise its --max-connections, or its limit of open files"));
   }
   if (path == "/api/v1/executor") return agents_.executors().handle(request, exchange);
   if (path == "/api/v1" && agent_api_.handle(request, exchange)) return;

@@ -85,6 +85,7 @@ class Daemon {
   // On an agent it also limits the request to the tasks of that team.
   [[nodiscard]] std::optional<HttpResponse> refusal_for_team(HttpRequest& head) const;
   [[nodiscard]] HttpServer::Admission admission(const HttpRequest& head);
+  [[nodiscard]] bool admits_session(std::string_view path, const HttpRequest& request);
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
   void show(std::string_view path, const HttpRequest& request,
             const std::shared_ptr<HttpExchange>& exchange);

@@ -17,7 +17,9 @@ struct LimitWords {
 // In the order of ServerLimit.
 constexpr std::array<LimitWords, kServerLimits> kLimitWords{{
     {"connections", "an idle connection was closed; raise --max-connections or the open files"},
-    {"sessions", "an agent or a framework was refused; raise --max-connections or the open files"},
+    {"sessions",
+     "an agent, a framework or a stream of events was refused; raise --max-connections or the open "
+     "files"},
     {"files", "new connections wait, as the process can open no more files"},
     {"requests", "a request was refused, as too many bytes of requests are being received"},
     {"unread_events", "a stream was ended, as its client does not read"},

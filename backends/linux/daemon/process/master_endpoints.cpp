@@ -49,6 +49,10 @@ HttpServer::Admission MasterEndpoints::admission(std::string_view path,
   return {.refusal = {}, .body = is_long ? OperatorEndpoint::kBodyMax : kOtherBodyMax};
 }
 
+bool MasterEndpoints::replaces_session(std::string_view path, const HttpRequest& request) const {
+  return path == "/peer" ? agents_.has_session(request) : schedulers_.has_session(request);
+}
+
 bool MasterEndpoints::handle(std::string_view path, const HttpRequest& request,
                              const std::shared_ptr<HttpExchange>& exchange) {
   if (path == "/api/v1/scheduler") return schedulers_.handle(request, exchange), true;

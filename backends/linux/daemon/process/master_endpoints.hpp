@@ -38,6 +38,8 @@ class MasterEndpoints {
 
   [[nodiscard]] HttpServer::Admission admission(std::string_view path,
                                                 const HttpRequest& head) const;
+  // Whether the request opens a session for an agent or a framework that has one.
+  [[nodiscard]] bool replaces_session(std::string_view path, const HttpRequest& request) const;
   // False if the path is not for frameworks, operators or browsers.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);

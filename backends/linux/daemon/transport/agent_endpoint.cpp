@@ -172,6 +172,11 @@ bool AgentEndpoint::is_from_agent(const HttpRequest& request) const {
          encoding_of_peer(request.parameter("version")) && login_.authenticate(request);
 }
 
+bool AgentEndpoint::has_session(const HttpRequest& request) const {
+  const auto agent = agents_.find(request.parameter("process"));
+  return agent != agents_.end() && agent->second->newest() != nullptr;
+}
+
 bool AgentEndpoint::is_older(AgentId agent) const {
   const Slot slot = master_.agents().find(agent);
   return slot != kNoSlot && older_.contains(master_.agents()[slot].node);

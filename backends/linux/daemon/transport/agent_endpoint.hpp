@@ -38,6 +38,7 @@ class AgentEndpoint {
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
   // Whether the request is for /peer, by an agent that this master would accept as the leader.
   [[nodiscard]] bool is_from_agent(const HttpRequest& request) const;
+  [[nodiscard]] bool has_session(const HttpRequest& request) const;  // Its sender.
 
   // For a cluster with accounts. The first argument is the principal of the agent.
   struct Guard {

@@ -20,7 +20,15 @@ std::shared_ptr<void> ConnectionPool::count_lasting(const std::shared_ptr<Connec
   return {nullptr, [pool](void*) { --pool->lasting_; }};
 }
 
-// Streams of operators last too, and are not refused. So the spare places move up, once more.
+bool ConnectionPool::has_room_for_session(std::size_t observers, bool replaces) const {
+  const std::size_t overlap = replaces ? std::max<std::size_t>(spare_ / 4, 1) : 0;
+  return lasting_ < connections_max_ + std::min(observers, spare_) + overlap;
+}
+
+bool ConnectionPool::has_room_for_observer(std::size_t coming) const {
+  return lasting_ + coming < connections_max_ + spare_;
+}
+
 void ConnectionPool::make_room() {
   const std::size_t most =
       std::clamp(lasting_ + spare_, connections_max_, connections_max_ + 2 * spare_);

@@ -8,6 +8,8 @@
 //
 // Streams and upgraded connections last, and could take all places. So there are always some spare
 // places besides them, also above the limit, and the newest idle connections keep a part of these.
+// The limit is for the sessions of agents and frameworks. Observers, whose streams last too, have
+// as many places of their own as are spare, and can take those that sessions leave.
 #pragma once
 
 #include <cstddef>
@@ -30,7 +32,10 @@ class ConnectionPool {
       const std::shared_ptr<ConnectionPool>& pool);
 
   [[nodiscard]] std::size_t connections() const { return connections_; }
-  [[nodiscard]] bool has_room_for_lasting() const { return lasting_ < connections_max_; }
+  // `observers` of the lasting connections are no sessions. `replaces`: the new one ends another.
+  [[nodiscard]] bool has_room_for_session(std::size_t observers, bool replaces) const;
+  // `coming`: so many others have been admitted, but do not last yet.
+  [[nodiscard]] bool has_room_for_observer(std::size_t coming) const;
 
   // A connection's entry in the list of idle connections.
   class Place {

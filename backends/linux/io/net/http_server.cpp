@@ -37,6 +37,11 @@ void probe(int socket) {
   set(IPPROTO_TCP, TCP_KEEPCNT, 4);
 }
 
+bool counted_unless(bool has_room, const SharedLimits& shared) {
+  if (!has_room) shared.reached(ServerLimit::Lasting);
+  return has_room;
+}
+
 }  // namespace
 
 struct HttpServer::Listener {
@@ -157,11 +162,14 @@ void HttpServer::on_limit(std::function<void(ServerLimit)> reached) {
   listener_->service.shared->reached = std::move(reached);
 }
 
-bool HttpServer::admits_lasting() {
+bool HttpServer::admits_session(std::size_t observers, bool replaces) {
   const SharedLimits& shared = *listener_->service.shared;
-  if (shared.connections.has_room_for_lasting()) return true;
-  shared.reached(ServerLimit::Lasting);
-  return false;
+  return counted_unless(shared.connections.has_room_for_session(observers, replaces), shared);
+}
+
+bool HttpServer::admits_observer(std::size_t coming) {
+  const SharedLimits& shared = *listener_->service.shared;
+  return counted_unless(shared.connections.has_room_for_observer(coming), shared);
 }
 
 std::size_t HttpServer::connections() const {

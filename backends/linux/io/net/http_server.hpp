@@ -84,7 +84,9 @@ class HttpServer {
   // `reached` is called each time that a client is closed, refused or kept waiting by a limit.
   void on_limit(std::function<void(ServerLimit)> reached);
   // Whether there is room for one more stream or upgrade. If not, the caller refuses the request.
-  [[nodiscard]] bool admits_lasting();
+  // connection_pool.hpp explains the arguments.
+  [[nodiscard]] bool admits_session(std::size_t observers, bool replaces);
+  [[nodiscard]] bool admits_observer(std::size_t coming);
   [[nodiscard]] std::size_t connections() const;
   [[nodiscard]] std::size_t connections_max() const;
 

@@ -67,6 +67,11 @@ void EventStreams::subscribe(StateAnswers::Request request, bool with_state) {
     return request.exchange->answer(try_again("Too many subscribers: at most " +
                                               std::to_string(sources_.info.subscribers_max)));
   }
+  if (!sources_.info.admits_subscriber(all_.size() - open_.size())) {
+    return request.exchange->answer(
+        try_again("Too many subscribers for the connections that are left: raise the master's "
+                  "--max-connections, or its limit of open files"));
+  }
   const auto subscriber = std::make_shared<Subscriber>(
       Subscriber{.client = request.client, .encoding = request.encoding});
   all_.push_back(subscriber);

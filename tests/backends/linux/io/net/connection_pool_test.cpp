@@ -56,7 +56,7 @@ TEST_F(ConnectionPoolTest, ClosesUsefulOnesLastAndBusyOnesNever) {
 
 TEST_F(ConnectionPoolTest, HasSparePlacesBesidesLastingConnections) {
   std::vector<std::shared_ptr<void>> lasting;
-  while (pool_->has_room_for_lasting()) {
+  while (pool_->has_room_for_session(0, false)) {
     lasting.push_back(ConnectionPool::count(pool_));
     lasting.push_back(ConnectionPool::count_lasting(pool_));
   }
@@ -67,7 +67,20 @@ TEST_F(ConnectionPoolTest, HasSparePlacesBesidesLastingConnections) {
   const Connection c(*this, 'c');
   EXPECT_EQ(closed_, "a");
   lasting.pop_back();
-  EXPECT_TRUE(pool_->has_room_for_lasting());
+  EXPECT_TRUE(pool_->has_room_for_session(0, false));
+}
+
+TEST(ConnectionPool, ObserversHavePlacesOfTheirOwnAndThoseThatSessionsLeave) {
+  const auto pool = std::make_shared<ConnectionPool>(8);  // With 4 spare places.
+  std::vector<std::shared_ptr<void>> lasting;
+  while (pool->has_room_for_observer(0)) lasting.push_back(ConnectionPool::count_lasting(pool));
+  EXPECT_EQ(lasting.size(), 12U);
+  EXPECT_FALSE(pool->has_room_for_session(12, false));
+  EXPECT_TRUE(pool->has_room_for_session(4, true));
+  lasting.pop_back();
+  EXPECT_FALSE(pool->has_room_for_observer(1));
+  EXPECT_TRUE(pool->has_room_for_session(4, false));
+  EXPECT_FALSE(pool->has_room_for_session(3, false));
 }
 
 TEST(ByteBudget, IsSharedAndGivenBack) {
