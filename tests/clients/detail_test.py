@@ -14,7 +14,7 @@ from typing import Any
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA
-from random_scenarios import disagreements, random_scenario
+from random_scenarios import beyond_chance, disagreements, random_scenario
 from simulated import SimulationCase
 
 Fields = dict[str, Any]
@@ -54,16 +54,20 @@ class ShippedScenarios(SimulationCase):
 
 
 class RandomScenarios(SimulationCase):
+    def in_both_details(self, number: int, seeds: int) -> list[list[Fields]]:
+        return [[self.summary(random_scenario(number), "--seed", str(seed + 1), *detail) for seed in range(seeds)]
+                for detail in ((), LIGHT)]
+
     def test_waits_and_use_agree_with_the_full_detail(self) -> None:
-        """Four seeds do not show the whole spread, so one scenario in a hundred may differ by chance."""
-        count = 200 if os.environ.get("FULL_SIZE") else 8
-        differing = {}
-        for number in range(count):
-            full, light = ([self.summary(random_scenario(number), "--seed", str(seed), *detail) for seed in range(1, 5)]
-                           for detail in ((), LIGHT))
-            if found := disagreements(full, light):
-                differing[number] = found
-        self.assertLessEqual(len(differing), count // 100, differing)
+        """Four seeds do not show the whole spread, so a scenario that differs gets more."""
+        for number in range(200 if os.environ.get("FULL_SIZE") else 8):
+            with self.subTest(number):
+                if disagreements(*self.in_both_details(number, 4)):
+                    self.assertEqual(beyond_chance(*self.in_both_details(number, 24)), [])
+
+    def test_frameworks_that_share_a_rule_race_as_in_full_detail(self) -> None:
+        """An offer can overtake the news of the end that has freed its room. Without that race the median wait is a quarter longer."""
+        self.assertEqual(beyond_chance(*self.in_both_details(23, 24)), [])
 
 
 class Direct(SimulationCase):

@@ -21,6 +21,17 @@ def disagreements(full: list[Fields], direct: list[Fields]) -> list[str]:
     return found
 
 
+def beyond_chance(full: list[Fields], direct: list[Fields]) -> list[str]:
+    """The same for many seeds: by more than three standard errors, which shrink with their number while the spread grows."""
+    found = []
+    for group, figure, slack in FIGURES:
+        truth, values = ([run[group][figure] for run in runs] for runs in (full, direct))
+        mean, error = statistics.mean(truth), ((statistics.variance(truth) + statistics.variance(values)) / len(truth)) ** 0.5
+        if abs(statistics.mean(values) - mean) > max(mean / 100, slack, 3 * error):
+            found.append(f"{group}.{figure}: {statistics.mean(values)}, in full detail {mean}; standard error {error}")
+    return found
+
+
 def _framework(draw: random.Random, number: int, cpus: int, has_cards: bool) -> Fields:
     """It asks for a third of the cluster's CPUs, give or take a half."""
     size = draw.choice([0.5, 1, 2, 4])

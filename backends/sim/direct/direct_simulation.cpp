@@ -26,6 +26,18 @@ std::uint64_t content_of(const Event& event) {
          static_cast<std::uint64_t>(status.state);
 }
 
+// Whether a rule of one framework can count the tasks of another.
+bool frameworks_share_rules(const Scenario& scenario) {
+  if (scenario.rules.empty()) return false;
+  std::uint64_t with_rules = 0;
+  for (const FrameworkSpec& one : scenario.frameworks) {
+    const bool lacks = one.rules.empty() && ((one.batch && one.batch->task.rules.empty()) ||
+                                             (one.service && one.service->task.rules.empty()));
+    if (!lacks) with_rules += one.count;
+  }
+  return with_rules > 1;
+}
+
 }  // namespace
 
 DirectSimulation::DirectSimulation(const Parts& parts, const Choices& choices)
@@ -36,6 +48,7 @@ DirectSimulation::DirectSimulation(const Parts& parts, const Choices& choices)
       network_(parts.network),
       latency_(parts.scenario.network.latency, choices),
       records_all_(parts.scenario.policy.preemption.enabled),
+      carries_all_(frameworks_share_rules(parts.scenario)),
       mean_latency_(mean_latency(parts.scenario.network.latency)),
       agents_(steps_, parts.usage, parts.checkers, choices, parts.scenario.network.latency,
               cast_.count(Boot::Role::Scheduler)),
@@ -154,7 +167,8 @@ void DirectSimulation::send(NodeId from, SessionId session, Body message) {
   const bool of_agent = sender == Boot::Role::Agent || nodes_[to.value].role == Boot::Role::Agent;
   if (of_agent) return network_.send(from, session, std::move(message));
   Framework& framework = framework_at(sender == Boot::Role::Scheduler ? from : to);
-  if (!framework.id.valid()) return carry(from, framework, session, std::move(message));
+  if (carries_all_ || !framework.id.valid())
+    return carry(from, framework, session, std::move(message));
   if (sender == Boot::Role::Scheduler) return send_call(framework, session, std::move(message));
   const Duration delay = costs_.send(from, message, clock_.now());
   send_news(framework, session, std::move(message), delay);

@@ -7,8 +7,9 @@
 // A message that comes at once leaves its latency to the answer. So each round trip takes as long
 // as in full detail, with half of the steps. But until a framework launches its first task, its
 // messages take as long as in full detail, so that a seed decides the race for the empty cluster in
-// the same way. Updates have no uuid, so none is acknowledged or repeated. The master keeps no
-// record of most tasks (unrecorded_tasks.hpp).
+// the same way. They always do if frameworks share placement rules, as it then matters whether one
+// hears of a task's end before another is offered its room. Updates have no uuid, so none is
+// acknowledged or repeated. The master keeps no record of most tasks (unrecorded_tasks.hpp).
 //
 // All else stays with the loop: elections, the registration of agents and their loss. So these
 // happen as in full detail. Each call of a component counts as an event, and an observer sees it.
@@ -146,6 +147,7 @@ class DirectSimulation final : public Transport, private AlarmTaker {
   SimNetwork& network_;
   Latency latency_;
   bool records_all_;  // Preemption needs the record of each task.
+  bool carries_all_;  // Each message of a framework or to one has its own latency.
   Duration mean_latency_;
   DirectSteps steps_;
   DirectAgents agents_;

@@ -45,7 +45,7 @@ bool DirectSimulation::accept(Framework& framework, const Event& event) {
 
 // The first calls of a framework have not paid for the latency of the update that answers them.
 Duration DirectSimulation::owed_by(const Framework& framework) const {
-  return clock_.now() <= framework.carried ? mean_latency_ : Duration{};
+  return !carries_all_ && clock_.now() <= framework.carried ? mean_latency_ : Duration{};
 }
 
 void DirectSimulation::run_task(NodeId agent, const Body& message) {
@@ -215,6 +215,9 @@ void DirectSimulation::update_master(NodeId agent) {
 void DirectSimulation::update_framework(Framework& framework) {
   const UpdateForward& update = forward_.node.value;
   loop_.count_sent(kind_of<UpdateForward>, 1);
+  if (carries_all_) {
+    return carry(master_, framework, framework.session, loop_.dispatcher().bodies().make(update));
+  }
   costs_.send(master_, kind_of<UpdateForward>, 1, clock_.now());
   if (framework.news > 0) {
     return send_news(framework, framework.session, loop_.dispatcher().bodies().make(update), {});
