@@ -48,10 +48,13 @@ class Master(Daemon):
         self.command = ["setsid", self.program, *self.command[self.command.index("master"):]]
         super().start()
 
-    def metric(self, name: str) -> float:
+    def get(self, path: str) -> bytes:
         context = ssl.create_default_context(cafile=self.authority)
-        with urllib.request.urlopen(f"https://127.0.0.1:{self.port}/metrics/snapshot", timeout=300, context=context) as answer:
-            return float(json.load(answer)[f"master/{name}"])
+        with urllib.request.urlopen(f"https://127.0.0.1:{self.port}{path}", timeout=300, context=context) as answer:
+            return bytes(answer.read())
+
+    def metric(self, name: str) -> float:
+        return float(json.loads(self.get("/metrics/snapshot"))[f"master/{name}"])
 
     def await_metric(self, name: str, value: int) -> None:
         next(_ for _ in attempts(f"{value} {name}", patience=600, pause_max=1) if self.metric(name) == value)
@@ -126,9 +129,10 @@ def started(flags: argparse.Namespace, program: str, agents: int, tasks: int) ->
         file.write_text(json.dumps({"services": [{"name": f"{LASTING}-{index}", "instances": each, "role": "services", "command": "true",
                                                   "resources": "cpus:0.01;mem:8", "update": {"healthy_for": "0s"}}
                                                  for index in range(SERVICES)]}))
-        with timed("launch of the tasks", leader):
+        with timed("launch of the instances of services", leader):
             assert leader.run("up", str(file), *NAMESPACE, "--wait", "0s")[1]
             leader.await_metric("tasks_running", each * SERVICES)
+        with timed("launch of the other tasks", leader):
             fleet.ask("fill")
             leader.await_metric("tasks_running", tasks)
         yield fleet
@@ -145,6 +149,7 @@ def measure_commands(flags: argparse.Namespace, master: Master) -> None:
     for command in COMMANDS:
         rounds = []
         for _ in range(flags.rounds):
+            time.sleep(0 if flags.tiny else 1)  # Else a large master would give the answer of the round before.
             begun, before = time.monotonic(), master.processor_seconds()
             own, succeeded = master.run(*command)
             if not succeeded:
@@ -180,6 +185,20 @@ def measure_launches(flags: argparse.Namespace, small: Fleet, large: Fleet) -> N
     show("memory after the commands", large.leader.memory())
 
 
+def measure_reconciliation(fleet: Fleet) -> None:
+    """The frameworks ask in turn."""
+    waits: list[float] = []
+    with timed("reconciliation of all tasks", fleet.standby), ThreadPoolExecutor(1) as pool:
+        lost = pool.submit(fleet.ask, "reconcile")
+        while not waits or not lost.done():
+            begun = time.monotonic()
+            fleet.standby.get("/health")
+            waits.append(time.monotonic() - begun)
+            time.sleep(0.02)
+    show("longest wait of a health check meanwhile", f"{max(waits):.2f} s")
+    show("subscriptions that it has ended", lost.result().strip())
+
+
 def measure_failover(flags: argparse.Namespace, fleet: Fleet) -> None:
     fleet.standby.start()
     fleet.ask("pause")
@@ -190,9 +209,7 @@ def measure_failover(flags: argparse.Namespace, fleet: Fleet) -> None:
     fleet.standby.await_metric("tasks_running", fleet.tasks)
     show("agents that were marked unreachable", f"{fleet.standby.metric('slave_unreachable_completed'):.0f}", "0")
     show("registrations that the master has handled", f"{fleet.standby.metric('messages_reregister_slave'):,.0f}")
-    with timed("reconciliation of all tasks", fleet.standby):
-        lost = fleet.ask("reconcile").strip()
-    show("subscriptions that it has ended", lost)
+    measure_reconciliation(fleet)
     measure_rest(flags, fleet.standby)
 
 
