@@ -1,5 +1,5 @@
 // EventBacklog holds events for one scheduler, and writes them in order between the turns of the
-// engine. So a call that is answered with very many events does not delay other clients.
+// engine. So other clients are served while a call is answered with very many events.
 #pragma once
 
 #include <cstddef>
