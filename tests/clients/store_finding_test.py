@@ -92,6 +92,7 @@ class EachStore(FindingCase):
         self.await_text("agent", self.url + ": ")
         self.assertTrue(has_agent(master))
         self.assertNotIn("reregistered_time", master.page("/slaves")["slaves"][0])
+        master.stop(signal.SIGKILL)  # To end orderly it would wait for the store, for up to a quarter of its timeout.
 
 
 class OnZooKeeper(EachStore):

@@ -158,8 +158,9 @@ std::optional<HttpResponse> SchedulerEndpoint::refusal(const HttpRequest& head) 
 }
 
 bool SchedulerEndpoint::has_session(const HttpRequest& request) const {
+  constexpr std::size_t kReadTwiceMax = 64U << 10U;  // Bytes. A subscription has far fewer.
   const auto encoding = encoding_of(request);
-  if (!encoding) return false;
+  if (!encoding || request.body.size() > kReadTwiceMax) return false;
   const auto call = api::read_scheduler_call(request.body, *encoding,
                                              [](FrameworkId) { return api::TaskDefaults(); });
   return call && find(call->framework) != nullptr;
