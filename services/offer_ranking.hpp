@@ -1,8 +1,9 @@
 // OfferRanking finds the best offer for each next instance of a service, in logarithmic time.
 //
-// An instance makes the rank of its agent worse, and that of all agents in its place. So each place
-// has a queue of its own, whose order that does not change, and the places are queued by their best
-// offers. Ranks only get worse, so an entry is brought up to date only when it is first.
+// An instance makes the rank of its agent worse, and that of all agents in its place. The order
+// within the place stays the same for all other agents. So each place has its own queue of offers,
+// and another queue has the places, by their best offers. Ranks only get worse, so an entry is
+// brought up to date only when it is first.
 #pragma once
 
 #include <compare>
@@ -26,8 +27,8 @@ class OfferRanking {
     bool not_kept = false;
     std::uint32_t in_place = 0;
     bool untried = false;
-    std::uint32_t on_host = 0;
-    std::uint32_t all_on_host = 0;  // With those that are being replaced.
+    std::uint32_t on_host = 0;      // Instances of the service that stay on the agent.
+    std::uint32_t all_on_host = 0;  // The same, plus the instances that are being replaced.
     std::size_t candidate = 0;
 
     auto operator<=>(const Rank&) const = default;

@@ -215,7 +215,7 @@ void Simulation::fill_more(Summary& summary) const {
   }
   const std::string warning = cost_warning(scenario_, summary, world_.master_load());
   if (!warning.empty()) summary.warnings.push_back(warning);
-  // Each span of a scenario is at most ten years, so no earlier sum can have reached the limit.
+  // A job of a trace runs for ten years at most. If it starts this late, its end can overflow.
   if (world_.end() > kTimeMax - days(3'660)) {
     summary.warnings.emplace_back(
         "the simulated clock ends after 292 years, and this run came so close that its results "

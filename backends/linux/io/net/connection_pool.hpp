@@ -8,8 +8,10 @@
 //
 // Streams and upgraded connections last, and could take all places. So there are always some spare
 // places besides them, also above the limit, and the newest idle connections keep a part of these.
-// The limit is for the sessions of agents and frameworks. Observers, whose streams last too, have
-// as many places of their own as are spare, and can take those that sessions leave.
+//
+// A session is the connection of an agent or a framework, and an observer is a stream of events.
+// With a limit of 800 there are 100 spare connections. Then sessions and observers together can
+// have 900, of which at most 800 are sessions.
 #pragma once
 
 #include <cstddef>
