@@ -55,6 +55,12 @@ class AllocatorBooks {
       const OfferDiagnosisQuery& query, Time now) const {
     return diagnose(query, now);
   }
+  // The same in steps, each of which examines at most `agents_max` agents. The last one returns the
+  // diagnosis, without `blocked`. The allocator can change between steps: an agent counts as it was
+  // in its step.
+  [[nodiscard]] Result<std::optional<OfferDiagnosis>> diagnose_step(
+      const OfferDiagnosisQuery& query, Time now, std::size_t agents_max,
+      DiagnosisProgress& progress) const;
 
   using Stats = AllocatorStats;
   [[nodiscard]] Stats stats() const;

@@ -76,6 +76,21 @@ std::vector<ClientSlot> Allocator::Inquiry::clients() const {
 }
 
 Result<OfferDiagnosis> Allocator::Inquiry::answer() {
+  DiagnosisProgress progress;
+  // Another inquiry, as blocked() needs the order of clients restored.
+  auto whole = Inquiry(state_, question_, now_).step(SIZE_MAX, progress);
+  if (!whole) return refuse(whole.error().message);
+  OfferDiagnosis answer = **std::move(whole);
+  const std::vector<ClientSlot> asked = clients();
+  for (std::size_t i = 0; i < answer.clients.size(); ++i) {
+    if (answer.clients[i].own.empty()) answer.clients[i].blocked = blocked(asked[i]);
+  }
+  return answer;
+}
+
+Result<std::optional<OfferDiagnosis>> Allocator::Inquiry::step(std::size_t agents_max,
+                                                               DiagnosisProgress& progress) {
+  CHECK(agents_max > 0);
   const auto valid = check();
   if (!valid) return refuse(valid.error().message);
   OfferDiagnosis answer;
@@ -89,7 +104,15 @@ Result<OfferDiagnosis> Allocator::Inquiry::answer() {
     if (!state_.frameworks[slot].active) own.insert(own.begin(), OfferObstacle::NotConnected);
   }
   const std::size_t listed = std::min<std::size_t>(asked.size(), question_.clients_max);
-  for (std::size_t i = 0; i < listed; ++i) answer.clients.push_back(about(asked[i]));
+  for (std::size_t i = 0; i < listed; ++i) {
+    const ClientDiagnosis& why = answer.clients.emplace_back(about(asked[i]));
+    if (!why.own.empty()) continue;
+    if (!examine(asked[i], agents_max, progress.clients[{why.framework, why.role}]))
+      return std::nullopt;
+  }
+  for (ClientDiagnosis& why : answer.clients) {
+    if (why.own.empty()) add_reasons(std::move(progress.clients[{why.framework, why.role}]), why);
+  }
   answer.clients_left = static_cast<std::uint32_t>(asked.size() - listed);
   return answer;
 }
@@ -106,8 +129,6 @@ ClientDiagnosis Allocator::Inquiry::about(ClientSlot slot) {
   if (!why.own.empty()) return why;
   why.at_limit = at_limit({slot, now_, question_.demand});
   why.paused = state_.paused;
-  why.blocked = blocked(slot);
-  add_reasons(slot, why);
   return why;
 }
 
@@ -128,32 +149,45 @@ void Allocator::Inquiry::add_others(ClientSlot client, AgentSlot slot, ObstacleD
   found.first_role = state_.clients[other].role;
 }
 
-void Allocator::Inquiry::add_reasons(ClientSlot client, ClientDiagnosis& why) {
-  const Ask ask{client, now_, question_.demand};
-  std::map<OfferObstacle, std::map<std::pair<Slot, Resources>, SimilarAgents>> found;
-  const auto count = [&](AgentSlot slot) {
-    const AgentEntry& agent = state_.agents[slot];
-    SimilarAgents one{agent.total, 1, state_.agent_ids[slot], look(ask, slot).obstacle};
-    const std::optional<Time> next = opens(ask, slot, one.obstacle);
-    if (next && !why.paused) why.next = std::min(why.next.value_or(*next), *next);
-    if (one.obstacle.kind == OfferObstacle::None) {
-      one.obstacle.when = next;
-      add_others(client, slot, one.obstacle);
-    }
-    const OfferObstacle kind = one.obstacle.kind;
-    const std::pair<Slot, Resources> key{state_.exclusions.class_of(slot), agent.total};
-    const auto [at, fresh] = found[kind].try_emplace(key, one);
-    if (fresh) return;
-    one.agents += at->second.agents;
-    at->second.agents = one.agents;
-    if (example_before(one, at->second)) at->second = std::move(one);
-  };
+bool Allocator::Inquiry::examine(ClientSlot client, std::size_t& budget,
+                                 DiagnosisProgress::Findings& found) {
   if (question_.agent) {
-    count(state_.agent_slot(*question_.agent));
-  } else {
-    state_.present.for_each(count);
+    count(client, state_.agent_slot(*question_.agent), found);
+    return true;
   }
-  for (auto& [kind, classes] : found) {
+  for (; found.slots < state_.agent_ids.size(); ++found.slots) {
+    const auto slot = static_cast<AgentSlot>(found.slots);
+    if (!state_.present.test(slot)) continue;
+    if (budget == 0) return false;
+    --budget;
+    count(client, slot, found);
+  }
+  return true;
+}
+
+void Allocator::Inquiry::count(ClientSlot client, AgentSlot slot,
+                               DiagnosisProgress::Findings& found) {
+  const Ask ask{client, now_, question_.demand};
+  const AgentEntry& agent = state_.agents[slot];
+  SimilarAgents one{agent.total, 1, state_.agent_ids[slot], look(ask, slot).obstacle};
+  const std::optional<Time> next = opens(ask, slot, one.obstacle);
+  if (next) found.next = std::min(found.next.value_or(*next), *next);
+  if (one.obstacle.kind == OfferObstacle::None) {
+    one.obstacle.when = next;
+    add_others(client, slot, one.obstacle);
+  }
+  const std::pair<Slot, Resources> key{state_.exclusions.class_of(slot), agent.total};
+  const auto [at, fresh] = found.groups[one.obstacle.kind].try_emplace(key, one);
+  if (fresh) return;
+  one.agents += at->second.agents;
+  at->second.agents = one.agents;
+  if (example_before(one, at->second)) at->second = std::move(one);
+}
+
+void Allocator::Inquiry::add_reasons(DiagnosisProgress::Findings found,
+                                     ClientDiagnosis& why) const {
+  if (!why.paused) why.next = found.next;
+  for (auto& [kind, classes] : found.groups) {
     ObstacleSummary& reason = why.reasons.emplace_back(ObstacleSummary{.kind = kind});
     for (auto& [key, of] : classes) {
       reason.agents += of.agents;
@@ -171,6 +205,12 @@ void Allocator::Inquiry::add_reasons(ClientSlot client, ClientDiagnosis& why) {
 Result<OfferDiagnosis> AllocatorBooks::diagnose(const OfferDiagnosisQuery& question,
                                                 Time now) const {
   return Inquiry(*state_, question, now).answer();
+}
+
+Result<std::optional<OfferDiagnosis>> AllocatorBooks::diagnose_step(
+    const OfferDiagnosisQuery& question, Time now, std::size_t agents_max,
+    DiagnosisProgress& progress) const {
+  return Inquiry(*state_, question, now).step(agents_max, progress);
 }
 
 }  // namespace meseta

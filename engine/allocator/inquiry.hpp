@@ -24,6 +24,7 @@ class AllocatorBooks::Inquiry {
   ~Inquiry();
 
   Result<OfferDiagnosis> answer();
+  Result<std::optional<OfferDiagnosis>> step(std::size_t agents_max, DiagnosisProgress& progress);
 
  private:
   struct Ask {
@@ -43,7 +44,10 @@ class AllocatorBooks::Inquiry {
   [[nodiscard]] Result<void> check() const;
   [[nodiscard]] std::vector<ClientSlot> clients() const;
   ClientDiagnosis about(ClientSlot client);
-  void add_reasons(ClientSlot client, ClientDiagnosis& why);
+  // Takes the agents that it examines from `budget`. False if that ends before the last agent.
+  bool examine(ClientSlot client, std::size_t& budget, DiagnosisProgress::Findings& found);
+  void count(ClientSlot client, AgentSlot slot, DiagnosisProgress::Findings& found);
+  void add_reasons(DiagnosisProgress::Findings found, ClientDiagnosis& why) const;
   void add_others(ClientSlot client, AgentSlot agent, ObstacleDetails& found);
 
   // inquiry_obstacles.cpp: all obstacles but time and other clients.

@@ -12,9 +12,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "engine/base/id.hpp"
@@ -129,6 +131,18 @@ struct OfferDiagnosisQuery {
 struct OfferDiagnosis {
   std::vector<ClientDiagnosis> clients;  // By role and framework. Empty: none is subscribed.
   std::uint32_t clients_left = 0;        // The number of clients that are not listed.
+};
+
+// How far a diagnosis in steps has come. Only the allocator reads and changes it.
+struct DiagnosisProgress {
+  struct Findings {
+    // By obstacle, then by the class of exclusions and the total.
+    std::map<OfferObstacle, std::map<std::pair<std::uint32_t, Resources>, SimilarAgents>> groups;
+    std::optional<Time> next;
+    std::size_t slots = 0;  // The agents in so many slots are counted.
+  };
+
+  std::map<std::pair<FrameworkId, Text>, Findings> clients;
 };
 
 // The names of frameworks and agents in a printed diagnosis. By default these are their ids.

@@ -91,15 +91,25 @@ void check_reasons(const ClientDiagnosis& said, OfferDiagnosisOracle& oracle,
   RC_ASSERT(said.next == next);
 }
 
+void check_steps(const AllocatorBooks& allocator, const OfferDiagnosisQuery& query, Time now,
+                 std::size_t agents, const OfferDiagnosis& whole) {
+  DiagnosisProgress progress;
+  for (; agents > 2; agents -= 2) RC_ASSERT(!*allocator.diagnose_step(query, now, 2, progress));
+  std::optional<OfferDiagnosis> last = *allocator.diagnose_step(query, now, 2, progress);
+  RC_ASSERT(last.has_value());
+  last->clients.front().blocked = whole.clients.front().blocked;
+  RC_ASSERT(lines(*last, now, {}) == lines(whole, now, {}));
+}
+
 }  // namespace
 
 void AllocatorPair::check_client(OfferDiagnosisOracle& oracle, const OracleClient& client,
                                  const Quantities& demand) const {
-  const auto answer = allocator_.diagnose({.framework = client.first,
-                                           .role = Text(client.second),
-                                           .demand = demand,
-                                           .classes_max = OfferDiagnosisQuery::kListedMax},
-                                          now_);
+  const OfferDiagnosisQuery query{.framework = client.first,
+                                  .role = Text(client.second),
+                                  .demand = demand,
+                                  .classes_max = OfferDiagnosisQuery::kListedMax};
+  const auto answer = allocator_.diagnose(query, now_);
   RC_ASSERT(answer.has_value());
   RC_ASSERT(answer->clients.size() == 1U);
   const ClientDiagnosis& said = answer->clients.front();
@@ -115,6 +125,7 @@ void AllocatorPair::check_client(OfferDiagnosisOracle& oracle, const OracleClien
     RC_ASSERT(oracle.binds(one, OfferObstacle::Limit, client));
   }
   check_reasons(said, oracle, client, demand);
+  check_steps(allocator_, query, now_, oracle.agents().size(), *answer);
   if (said.next) RC_ASSERT(allocator_.next_run(now_).value_or(kTimeMax) <= *said.next);
 }
 

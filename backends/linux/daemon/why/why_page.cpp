@@ -17,10 +17,11 @@ constexpr std::size_t kDiagnosedMax = 16;  // Frameworks of a role. Each costs a
 
 class WhyPage {
  public:
-  WhyPage(const MasterSources& sources, const Subject& client, Time now)
+  WhyPage(const MasterSources& sources, const Subject& client, Diagnoses& diagnoses, Time now)
       : master_(sources.master),
         master_history_(sources.master_history),
         view_(master_, client),
+        diagnoses_(diagnoses),
         now_(now) {}
 
   HttpResponse answer(const HttpRequest& request) {
@@ -152,7 +153,8 @@ class WhyPage {
     for (const FrameworkRecord* const framework : frameworks) {
       for (const Text& own : framework->info->roles) {
         if (own.view() != role && !is_ancestor(role, own.view())) continue;
-        if (diagnosed < kDiagnosedMax && diagnose(*framework, own)) ++diagnosed;
+        if (diagnosed + diagnoses_.unfinished() < kDiagnosedMax && diagnose(*framework, own))
+          ++diagnosed;
       }
     }
     if (closest_) return of_client(*closest_);
@@ -179,11 +181,11 @@ class WhyPage {
     return count;
   }
 
-  // Keeps the client that comes closest to an offer. False if no agent had to be looked at.
+  // Keeps the client that comes closest to an offer. True if all agents were looked at.
   bool diagnose(const FrameworkRecord& framework, const std::optional<Text>& role) {
-    const auto found =
-        master_.allocator()->diagnose({.framework = framework.id, .role = role}, now_);
-    if (!found) return false;  // The framework has been removed.
+    if (master_.frameworks().find(framework.id) == kNoSlot) return false;
+    const auto* const found = diagnoses_.find(*master_.allocator(), framework.id, role, now_);
+    if (found == nullptr) return false;
     for (const ClientDiagnosis& client : found->clients) {
       const std::size_t offers = offers_of(framework, client.role);
       const bool waits =
@@ -256,6 +258,7 @@ class WhyPage {
   const Master& master_;
   const MasterHistory& master_history_;
   View view_;
+  Diagnoses& diagnoses_;
   Time now_;
   const FrameworkRecord* owner_ = nullptr;  // The framework that the answer is about, if any.
   std::optional<ClientDiagnosis> closest_;
@@ -268,9 +271,11 @@ class WhyPage {
 
 }  // namespace
 
-HttpResponse why_page(const MasterSources& sources, const HttpRequest& request,
-                      const Subject& client, Time now) {
-  return WhyPage(sources, client, now).answer(request);
+std::optional<HttpResponse> why_page(const MasterSources& sources, const HttpRequest& request,
+                                     const Subject& client, Diagnoses& diagnoses, Time now) {
+  HttpResponse response = WhyPage(sources, client, diagnoses, now).answer(request);
+  if (diagnoses.unfinished() > 0) return std::nullopt;
+  return response;
 }
 
 }  // namespace meseta

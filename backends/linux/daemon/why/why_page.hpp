@@ -6,13 +6,18 @@
 // What the client may not see is unknown to it.
 #pragma once
 
+#include <optional>
+
 #include "backends/linux/daemon/pages/master_sources.hpp"
+#include "backends/linux/daemon/why/diagnoses.hpp"
 #include "backends/linux/io/net/http_message.hpp"
 
 namespace meseta {
 
-// The master must be the leader.
-[[nodiscard]] HttpResponse why_page(const MasterSources& sources, const HttpRequest& request,
-                                    const Subject& client, Time now);
+// The master must be the leader. Nothing if `diagnoses` need more steps: call it again after them.
+[[nodiscard]] std::optional<HttpResponse> why_page(const MasterSources& sources,
+                                                   const HttpRequest& request,
+                                                   const Subject& client, Diagnoses& diagnoses,
+                                                   Time now);
 
 }  // namespace meseta

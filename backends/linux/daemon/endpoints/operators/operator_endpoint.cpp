@@ -7,7 +7,6 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
-#include "backends/linux/daemon/why/why_page.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "services/offer_share.hpp"
@@ -166,7 +165,8 @@ OperatorEndpoint::OperatorEndpoint(const Parts& parts, MasterSources sources)
     : parts_(parts),
       sources_(std::move(sources)),
       answers_(parts.reactor, sources_),
-      streams_(parts.reactor, parts.master, sources_, answers_) {}
+      streams_(parts.reactor, parts.master, sources_, answers_),
+      why_(parts.reactor, sources_) {}
 
 bool OperatorEndpoint::takes_long_body(std::string_view path, const HttpRequest& head) const {
   const OperatorRoute* const route = find_operator_route(path, head);
@@ -185,7 +185,7 @@ bool OperatorEndpoint::handle(std::string_view path, const HttpRequest& request,
   } else if (route->path.starts_with("/api/v1")) {
     call(request, exchange);
   } else if (request.method == "GET") {
-    exchange->answer(get(*route, request));
+    get(*route, request, exchange);
   } else {
     change(*route, path, request, answer_to(exchange));
   }
@@ -227,17 +227,17 @@ void OperatorEndpoint::call(const HttpRequest& request,
                "' is not a call of a master; calls about containers go to the agent's /api/v1"));
 }
 
-HttpResponse OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest& request) const {
+void OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest& request,
+                           const std::shared_ptr<HttpExchange>& exchange) {
   const auto identity = parts_.daemon_calls.logins().readers.authenticate(request);
-  if (!identity) return identity.error();
+  if (!identity) return exchange->answer(identity.error());
   const Subject client = subject_of(request);
   if (route.query) {
-    return with_callback(json_response(policy_answer(sources_, client, *route.query, {})),
-                         ScriptCallback(request));
+    return exchange->answer(with_callback(
+        json_response(policy_answer(sources_, client, *route.query, {})), ScriptCallback(request)));
   }
-  if (route.path == "/why")
-    return why_page(sources_, request, client, parts_.reactor.loop_clock().now());
-  return parts_.settings.get(route.path, client);
+  if (route.path == "/why") return why_.add(request, client, exchange);
+  exchange->answer(parts_.settings.get(route.path, client));
 }
 
 void OperatorEndpoint::change(const OperatorRoute& route, std::string_view path,

@@ -16,6 +16,7 @@
 #include "backends/linux/daemon/endpoints/daemon_calls.hpp"
 #include "backends/linux/daemon/endpoints/operators/event_streams.hpp"
 #include "backends/linux/daemon/endpoints/operators/master_settings.hpp"
+#include "backends/linux/daemon/endpoints/operators/why_answers.hpp"
 
 namespace meseta {
 
@@ -47,7 +48,8 @@ class OperatorEndpoint {
 
  private:
   void call(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
-  [[nodiscard]] HttpResponse get(const OperatorRoute& route, const HttpRequest& request) const;
+  void get(const OperatorRoute& route, const HttpRequest& request,
+           const std::shared_ptr<HttpExchange>& exchange);
   void change(const OperatorRoute& route, std::string_view path, const HttpRequest& request,
               const OperatorSession::Answer& answer);
 
@@ -55,6 +57,7 @@ class OperatorEndpoint {
   MasterSources sources_;
   StateAnswers answers_;
   EventStreams streams_;
+  WhyAnswers why_;
 };
 
 }  // namespace meseta

@@ -1,0 +1,26 @@
+#include "backends/linux/daemon/why/diagnoses.hpp"
+
+namespace meseta {
+
+const OfferDiagnosis* Diagnoses::find(const AllocatorBooks& allocator, FrameworkId framework,
+                                      const std::optional<Text>& role, Time now) {
+  const Query query{framework, role};
+  if (!finished_.contains(query)) step(allocator, query, advanced_ ? SIZE_MAX : kAgentsAtOnce, now);
+  const auto found = finished_.find(query);
+  return found == finished_.end() ? nullptr : &found->second;
+}
+
+void Diagnoses::advance(const AllocatorBooks& allocator, Time now) {
+  advanced_ = true;
+  step(allocator, unfinished_.begin()->first, kAgentsAtOnce, now);
+}
+
+void Diagnoses::step(const AllocatorBooks& allocator, Query query, std::size_t agents, Time now) {
+  auto made = allocator.diagnose_step({.framework = query.first, .role = query.second}, now, agents,
+                                      unfinished_[query]);
+  if (made && !*made) return;
+  unfinished_.erase(query);
+  if (made) finished_.emplace(std::move(query), **std::move(made));
+}
+
+}  // namespace meseta
