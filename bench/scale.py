@@ -69,13 +69,13 @@ class Master(Daemon):
         now, peak = (int(status[key].split()[0]) * 1024 / 1e9 for key in ("VmRSS", "VmHWM"))
         return f"{now:.2f} GB, at most {peak:.2f} GB"
 
-    def run(self, *command: str) -> tuple[float, bool]:
-        """Returns the processor time of the command, and whether it has succeeded."""
+    def run(self, *command: str) -> tuple[float, bool, int]:
+        """Returns the processor time of the command, whether it has succeeded, and the bytes of its memory."""
         # It stands for another machine, and so leaves the processors to the master.
         with subprocess.Popen(["nice", "-n", "10", self.program, *command, "--master", f"127.0.0.1:{self.port}", "--ssl-enabled",
                                "--ssl-ca-file", self.authority], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
             _, status, used = os.wait4(process.pid, 0)
-            return used.ru_utime + used.ru_stime, status == 0
+            return used.ru_utime + used.ru_stime, status == 0, used.ru_maxrss * 1024
 
 
 class Fleet:
@@ -151,13 +151,24 @@ def measure_commands(flags: argparse.Namespace, master: Master) -> None:
         for _ in range(flags.rounds):
             time.sleep(0 if flags.tiny else 1)  # Else a large master would give the answer of the round before.
             begun, before = time.monotonic(), master.processor_seconds()
-            own, succeeded = master.run(*command)
+            own, succeeded, _ = master.run(*command)
             if not succeeded:
                 break
             rounds.append((time.monotonic() - begun, master.processor_seconds() - before, own))
         assert rounds or master.program != MESETA, f"`meseta {command[0]}` has failed"
         figure = "{:.2f} s; processor time: master {:.2f} s, command {:.2f} s"
         show(f"meseta {command[0]}", figure.format(*map(statistics.median, zip(*rounds, strict=True))) if rounds else "fails", "1 s")
+
+
+def measure_copies(master: Master) -> None:
+    """These commands make a model of the cluster."""
+    folder = master.folder.name
+    for name, command in {"scenario from": ("scenario", "from", "--out", f"{folder}/copy.yaml"),
+                          "up --dry-run": ("up", f"{folder}/bench.yaml", *NAMESPACE, "--dry-run")}.items():
+        begun = time.monotonic()
+        _, succeeded, memory = master.run(*command)
+        assert succeeded or master.program != MESETA, f"`meseta {name}` has failed"
+        show(f"meseta {name}", f"{time.monotonic() - begun:.1f} s, {memory / 1e9:.2f} GB" if succeeded else "fails")
 
 
 def probe(flags: argparse.Namespace, fleet: Fleet, beside_commands: bool) -> list[float]:
@@ -222,6 +233,8 @@ def measure(flags: argparse.Namespace, program: str, agents: int) -> None:
             measure_commands(flags, fleet.leader)
         if small:
             measure_launches(flags, small, fleet)
+        if "commands" in flags.only:
+            measure_copies(fleet.leader)
         if "failover" in flags.only:
             measure_failover(flags, fleet)
     print(f"  load of the machine: {os.getloadavg()[1]:.1f}", flush=True)

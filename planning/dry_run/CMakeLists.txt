@@ -1,1 +1,1 @@
-meseta_library(planning_dry_run DEPS planning api COLD *)
+meseta_library(planning_dry_run DEPS planning api COLD * !cluster_image)

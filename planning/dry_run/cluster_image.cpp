@@ -2,78 +2,56 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
+#include <unordered_map>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "planning/dry_run/image_settings.hpp"
-#include "planning/import/master_pages.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
 
 namespace {
 
-// What an image takes from /state, as GET_STATE lacks priorities and flags.
-struct StatePage final : MasterStateHandler {
-  struct Rank {
-    Time since;
-    std::optional<Priority> priority;
-  };
-
-  void add_flags(MasterFlags all) override { flags = std::move(all); }
-
-  void add_agent(MasterAgent agent) override {
-    if (!agent.connected) return;
-    AgentInfo info{.hostname = Text(agent.hostname)};
-    for (const auto& [name, value] : agent.attributes) {
-      const auto one = parse_attributes(name + ":" + value);
-      if (one && !one->list.empty()) info.attributes.list.push_back(one->list.front());
-    }
-    info.domain = Text(agent.region + (agent.zone.empty() ? "" : "/") + agent.zone);
-    info.ip = Text(agent.ip);
-    connected[agent.id] = std::move(info);
+// Nothing if it is not connected.
+std::optional<AgentInfo> connected_info(const MasterAgent& agent) {
+  if (!agent.connected) return std::nullopt;
+  AgentInfo info{.hostname = Text(agent.hostname)};
+  for (const auto& [name, value] : agent.attributes) {
+    const auto one = parse_attributes(name + ":" + value);
+    if (one && !one->list.empty()) info.attributes.list.push_back(one->list.front());
   }
+  info.domain = Text(agent.region + (agent.zone.empty() ? "" : "/") + agent.zone);
+  info.ip = Text(agent.ip);
+  return info;
+}
 
-  void add_recovered_agent(const std::string& /*hostname*/) override { ++recovered; }
-  void add_framework(MasterFramework one) override { frameworks.push_back(std::move(one)); }
-
-  void add_task(MasterTask task) override {
-    ranks[{task.framework, task.id}] = {
-        Time{} + milliseconds(std::llround(task.since_seconds * 1000)), task.priority};
-    // Only a master that preempts shows a priority of 0 that it has not lowered to that.
-    shows_preemption = shows_preemption || (task.priority == 0 && !task.asked_other_priority);
-  }
-
-  MasterFlags flags;
-  bool shows_preemption = false;
-  std::map<std::string, AgentInfo> connected;  // By id.
-  std::size_t recovered = 0;
-  std::vector<MasterFramework> frameworks;
-  std::map<std::pair<std::string, std::string>, Rank> ranks;  // By framework and task.
-};
-
-// Makes the agents and tasks of an image from GET_STATE, which has their exact resources.
+// Makes the agents and tasks of an image from states that have their exact resources.
 class ImageBuilder final : public MasterStateHandler {
  public:
-  ImageBuilder(StatePage& page, ClusterImage& into)
-      : page_(page), into_(into), absent_(page.recovered) {
-    for (const MasterFramework& framework : page.frameworks) {
-      FrameworkInfo& info = into_.frameworks[framework_of(framework.id).number].info;
-      info.name = Text(framework.name);
-      info.principal = Text(framework.principal);
-      for (const std::string& role : framework.roles) info.roles.emplace_back(role);
-    }
+  ImageBuilder(std::string changed, ClusterImage& into)
+      : changed_(std::move(changed)), into_(into) {}
+
+  void add_flags(MasterFlags all) override { flags_.merge(all); }
+  void add_recovered_agent(const std::string& /*hostname*/) override { ++absent_; }
+
+  void add_framework(MasterFramework framework) override {
+    FrameworkInfo& info = into_.frameworks[framework_of(framework.id).number].info;
+    info.name = Text(framework.name);
+    info.principal = Text(framework.principal);
+    for (const std::string& role : framework.roles) framework_of(framework.id, role);
   }
 
   void add_agent(MasterAgent agent) override {
     const Resources total = exact(agent.resources);
     const Resources used = exact(agent.used);
-    auto info = page_.connected.extract(agent.id);
+    auto info = connected_info(agent);
     if (!info || total.empty()) {
       ++absent_;
       return;
     }
-    info.mapped().resources = total.non_revocable();
+    info->resources = total.non_revocable();
     const AgentId id{kImageEpoch, static_cast<std::uint32_t>(into_.agents.size())};
     const bool offered = !agent.drained && !agent.deactivated;
     if (!offered) into_.records.emplace_back(AgentDeactivated{id});
@@ -81,7 +59,7 @@ class ImageBuilder final : public MasterStateHandler {
     agents_[agent.id] = id.number;
     into_.agents.push_back(
         {.id = agent.id,
-         .registration = {.agent = id, .info = make_ref(std::move(info.mapped())), .total = total},
+         .registration = {.agent = id, .info = make_ref(*std::move(info)), .total = total},
          .offered = offered,
          .unseen = used});
   }
@@ -97,30 +75,38 @@ class ImageBuilder final : public MasterStateHandler {
   }
 
   void add_task(MasterTask task) override {
+    // Only a master that preempts shows a priority of 0 that it has not lowered to that.
+    shows_preemption_ = shows_preemption_ || (task.priority == 0 && !task.asked_other_priority);
     ImageAgent* const agent = find_agent(task.agent);
     if (agent == nullptr || !task.live()) return;
     const std::string role = role_of(task.resources);
     const FrameworkId framework = framework_of(task.framework, role);
+    Resources resources = take_resources(task.resources, *agent);
+    const bool killing = task.state == MasterTask::State::Killing;
+    // A master that preempts shows the priority of each task, and a drain ends tasks.
+    if (task.framework != changed_ && !task.priority && agent->offered && !killing)
+      return lasting_[{agent->registration.agent, role}].add(resources);
     TaskInfo info{.name = Text(task.id),
                   .agent = agent->registration.agent,
-                  .resources = make_ref(take_resources(task.resources, *agent)),
+                  .resources = make_ref(std::move(resources)),
                   .role = Text(role)};
-    const StatePage::Rank rank = page_.ranks[{task.framework, task.id}];
-    info.priority = rank.priority;
+    info.priority = task.priority;
     for (const RegisterAgent::Hosted& one : agent->registration.executors) {
       if (one.framework == framework && one.executor->name.view() == task.executor)
         info.executor = one.executor;
     }
-    const bool killing = task.state == MasterTask::State::Killing;
+    const Time since = Time{} + milliseconds(std::llround(task.since_seconds * 1000));
     agent->registration.tasks.push_back({.framework = framework,
                                          .task = make_ref(std::move(info)),
                                          .state = killing ? TaskState::Killing : TaskState::Running,
-                                         .since = rank.since});
+                                         .since = since});
   }
 
   // After the last task.
   Result<void> finish() {
     if (error_) return refuse(error_->message);
+    apply_master_flags(flags_, shows_preemption_, into_);
+    for (const auto& [key, sum] : lasting_) hold(into_.agents[key.first.number], key.second, sum);
     if (absent_ > 0) {
       into_.gaps.push_back(counted(absent_, "agent") +
                            " without a connection, or without resources that you may see");
@@ -180,9 +166,14 @@ class ImageBuilder final : public MasterStateHandler {
   }
 
   Resources exact(const MasterResources& resources) {
+    if (!resources.list) return {};
+    // Most tasks have the same resources as others.
+    if (parsed_.size() == kParsedMax) parsed_.clear();
+    const auto [found, fresh] = parsed_.try_emplace(value_text(*resources.list));
+    if (!fresh) return found->second;
     Result<Resources> read = resources.exact();
     if (!read && !error_) error_ = read.error();
-    return std::move(read).value_or(Resources());
+    return found->second = std::move(read).value_or(Resources());
   }
 
   Resources take_resources(const MasterResources& held, ImageAgent& agent) {
@@ -204,14 +195,79 @@ class ImageBuilder final : public MasterStateHandler {
                                                .custom = true})});
   }
 
-  StatePage& page_;
+  static constexpr std::size_t kParsedMax = 10'000;
+
+  std::string changed_;
   ClusterImage& into_;
-  std::size_t absent_;
+  MasterFlags flags_;
+  bool shows_preemption_ = false;
+  std::size_t absent_ = 0;
+  std::unordered_map<std::string, Resources> parsed_;             // By their JSON.
+  std::map<std::pair<AgentId, std::string>, Resources> lasting_;  // By agent and role.
   std::optional<Refusal> error_;
   std::map<std::string, std::size_t> agents_;
   std::map<std::pair<std::string, std::string>, std::size_t> frameworks_;  // By id, or by role.
   std::map<std::string, Quantities> used_;                                 // By role.
 };
+
+// An older master has exact resources only in GET_STATE, and flags and priorities only in /state.
+// This reads /state first, and then passes on what GET_STATE has, completed.
+class JoinedStates final : public MasterStateHandler {
+ public:
+  explicit JoinedStates(MasterStateHandler& next) : next_(next) {}
+
+  void begin_answer() { in_answer_ = true; }
+
+  void add_flags(MasterFlags flags) override { next_.add_flags(std::move(flags)); }
+  void add_recovered_agent(const std::string& hostname) override {
+    if (!in_answer_) next_.add_recovered_agent(hostname);
+  }
+  void add_framework(MasterFramework framework) override {
+    if (!in_answer_) next_.add_framework(std::move(framework));
+  }
+  void add_executor(MasterExecutor executor) override {
+    if (in_answer_) next_.add_executor(std::move(executor));
+  }
+
+  void add_agent(MasterAgent agent) override {
+    const auto known = agents_.try_emplace(agent.id, agent).first;
+    if (!in_answer_) return;
+    known->second.resources = std::move(agent.resources);
+    known->second.used = std::move(agent.used);
+    next_.add_agent(known->second);
+  }
+
+  void add_task(MasterTask task) override {
+    auto own = std::tie(task.since_seconds, task.priority, task.asked_other_priority);
+    own = ranks_.try_emplace({task.framework, task.id}, own).first->second;
+    if (in_answer_) next_.add_task(std::move(task));
+  }
+
+ private:
+  using Rank = std::tuple<double, std::optional<Priority>, bool>;
+
+  MasterStateHandler& next_;
+  bool in_answer_ = false;
+  std::map<std::string, MasterAgent> agents_;                  // By id.
+  std::map<std::pair<std::string, std::string>, Rank> ranks_;  // By framework and task.
+};
+
+Result<void> read_exact_state(const AskMaster& ask, Json page, ImageBuilder& builder) {
+  // The reader objects to sums that are too large and to hidden resources. An image uses no sums,
+  // and counts an agent without resources as absent.
+  std::optional<Refusal> ignored;
+  if (is_state_part(page)) {
+    read_master_state(page, builder, ignored);
+    return {};
+  }
+  JoinedStates joined(builder);
+  read_master_state(page, joined, ignored);
+  const auto answer = ask("GET_STATE", "");
+  TRY(answer);
+  joined.begin_answer();
+  read_master_state(*answer, joined, ignored);
+  return {};
+}
 
 // No page shows groups. The tasks of a built-in executor are taken for one.
 void form_groups(RegisterAgent& agent) {
@@ -233,25 +289,15 @@ void form_groups(RegisterAgent& agent) {
 
 }  // namespace
 
-Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now) {
+Result<ClusterImage> read_cluster_image(const AskMaster& ask, const std::string& changed,
+                                        Time now) {
   ClusterImage cluster{.now = now};
-  // The reader objects to sums that are too large and to hidden resources. An image uses no sums,
-  // and counts an agent without resources as absent.
-  std::optional<Refusal> ignored;
-  const auto state = ask("/state");
-  TRY(state);
-  StatePage page;
-  read_master_state(*state, page, ignored);
-  apply_master_flags(page.flags, page.shows_preemption, cluster);
-
-  const auto answer = ask("GET_STATE");
-  TRY(answer);
-  ImageBuilder builder(page, cluster);
-  read_master_state(*answer, builder, ignored);
+  ImageBuilder builder(changed, cluster);
+  TRY(for_each_state_part(ask, [&](Json part) { return read_exact_state(ask, part, builder); }));
   TRY(builder.finish());
   for (ImageAgent& agent : cluster.agents) form_groups(agent.registration);
 
-  const auto roles_page = ask("/roles");
+  const auto roles_page = ask("/roles", "");
   TRY(roles_page);
   std::optional<Refusal> error;
   const MasterRoles roles = read_master_roles(*roles_page, error).value_or(MasterRoles());
@@ -259,7 +305,7 @@ Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now) {
   TRY(apply_master_roles(roles, cluster));
   builder.add_unseen(roles);
 
-  if (const auto schedule = ask("/maintenance/schedule")) {
+  if (const auto schedule = ask("/maintenance/schedule", "")) {
     cluster.records.emplace_back(read_master_schedule(*schedule));
   } else {
     cluster.gaps.push_back("the maintenance schedule: " + schedule.error().message);

@@ -4,7 +4,6 @@
 // Unlike a scenario it has the ports, reservations and volumes of each task.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -12,7 +11,7 @@
 #include "engine/event/records.hpp"
 #include "engine/event/registration_messages.hpp"
 #include "engine/master/options.hpp"
-#include "text/page_values.hpp"
+#include "planning/import/master_pages.hpp"
 
 namespace meseta::planning {
 
@@ -27,7 +26,7 @@ struct ImageAgent {
 };
 
 struct ImageFramework {
-  std::string id;  // The real one. Empty: it stands for the unseen tasks of a role.
+  std::string id;  // The real one. Empty: it stands for the summed or unseen tasks of a role.
   FrameworkInfo info;
   bool pauses_lending = false;
 };
@@ -43,9 +42,9 @@ struct ClusterImage {
   bool hides_victims = false;     // The real master may preempt tasks that this one does not.
 };
 
-// Gets a path, or makes a call of the operator API. An answer is valid until the next one.
-using AskMaster = std::function<Result<Json>(const std::string& what)>;
-
-[[nodiscard]] Result<ClusterImage> read_cluster_image(const AskMaster& ask, Time now);
+// `changed`: the id of the framework that will act. The tasks of others that nothing can end are
+// summed up, as one executor for each agent and role.
+[[nodiscard]] Result<ClusterImage> read_cluster_image(const AskMaster& ask,
+                                                      const std::string& changed, Time now);
 
 }  // namespace meseta::planning

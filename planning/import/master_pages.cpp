@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/json_form.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -142,6 +143,7 @@ class MasterStateReader {
     }
     for (const Json task : list_in(page, "orphan_tasks"))
       read_task(task, mesos_id(task, "framework_id"));
+    if (is_state_part(page)) return read_allocations(page);
     return lists_tasks ? StateFound::WithTaskList : StateFound::WithoutTaskList;
   }
 
@@ -162,6 +164,18 @@ class MasterStateReader {
   }
 
  private:
+  StateFound read_allocations(Json part) {
+    for (const Json agent : list_in(part, "slaves")) {
+      const std::string id = text_in(agent, "id");
+      for (const Json one : list_in(agent, "executors"))
+        read_executor(one, text_in(one, "framework_id"), id);
+      for (const Json task : list_in(agent, "tasks"))
+        read_task(task, text_in(task, "framework_id"), id, number_in(task, "start_time"));
+    }
+    read_unreachable(list_in(part, "unreachable_tasks"));
+    return StateFound::WithTaskList;
+  }
+
   // False if it is left out of the sums.
   bool add_scalar(const std::string& name, Json value, const std::string& owner, SeenAmounts& to) {
     if (to.find(name) == nullptr) {
@@ -327,13 +341,18 @@ class MasterStateReader {
   }
 
   void read_task(Json task, const std::string& framework) {
+    std::string agent = mesos_id(task, "slave_id");
+    if (agent.empty()) agent = mesos_id(task, "agent_id");
+    read_task(task, framework, std::move(agent), number_in(task, "/statuses/0/timestamp"));
+  }
+
+  void read_task(Json task, const std::string& framework, std::string agent, double since) {
     MasterTask made{.id = task_id(task),
                     .framework = framework,
-                    .agent = mesos_id(task, "slave_id"),
+                    .agent = std::move(agent),
                     .executor = mesos_id(task, "executor_id"),
                     .state = mesos_task_state(text_in(task, "state")),
-                    .since_seconds = number_in(task, "/statuses/0/timestamp")};
-    if (made.agent.empty()) made.agent = mesos_id(task, "agent_id");
+                    .since_seconds = since};
     if (made.live()) {
       read_allocation(task, made.id, made.resources);
       made.priority = numbers_.priority(task, "priority", made.id);
@@ -437,6 +456,23 @@ StateFound read_master_state(Json page, MasterStateHandler& handler,
     return StateFound::No;
   }
   return reader.read_page(page);
+}
+
+bool is_state_part(Json page) { return json_at(page, "next_part").has_value(); }
+
+Result<void> for_each_state_part(const AskMaster& ask,
+                                 const std::function<Result<void>(Json)>& take) {
+  std::set<std::string> asked;
+  for (std::string part = "first"; !part.empty();) {
+    const bool is_id = part.find_first_of(" &#%\r\n") == std::string::npos;
+    if (!is_id || !asked.insert(part).second)
+      return refuse("/state: next_part is " + quote_input(part) + "; expected a further agent");
+    const auto page = ask("/state", "part=" + part);
+    TRY(page);
+    part = text_in(*page, "next_part");
+    TRY(take(*page));
+  }
+  return {};
 }
 
 std::optional<MasterRoles> read_master_roles(Json page, std::optional<Refusal>& error) {

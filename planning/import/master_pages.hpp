@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -107,6 +108,15 @@ class MasterStateHandler {
 enum class StateFound : std::uint8_t { No, WithoutTaskList, WithTaskList };
 
 StateFound read_master_state(Json page, MasterStateHandler& handler, std::optional<Refusal>& error);
+
+// Gets a page with a query, or makes a call of the operator API. An answer is valid until the next.
+using AskMaster = std::function<Result<Json>(const std::string& what, const std::string& query)>;
+
+// Gets /state in parts, each of which is a state with some of the agents, and has the exact
+// resources of their tasks. Mesos and older masters answer with all of /state, which has only sums.
+[[nodiscard]] Result<void> for_each_state_part(const AskMaster& ask,
+                                               const std::function<Result<void>(Json)>& take);
+[[nodiscard]] bool is_state_part(Json page);
 
 // The maps are by role, and amounts are thousandths.
 struct MasterRoles {

@@ -82,7 +82,7 @@ class Fit(DryRunCase):
         class Front(http.server.BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-                if b"GET_STATE" in body and refusals:
+                if self.path == "/state?part=first" and refusals:
                     status, text = refusals.pop(), b"no leader"
                 else:
                     with contextlib.closing(http.client.HTTPConnection(master)) as connection:

@@ -98,7 +98,7 @@ class LiveMaster(ImportTest):
             self.imported(*sources, flags=() if sources else at)
             self.assertEqual((self.drains("a1"), self.drains("a2")), (False, True))
             self.assertEqual((self.fits("cpus:1"), self.fits("cpus:1", "--framework", "db")), (10, 6))
-            self.assertEqual("may have a persistent volume" in self.losses(), answer not in sources)
+            self.assertEqual("may have a persistent volume" in self.losses(), sources not in ([], [answer]))
             self.assertEqual(self.summary()["tasks"]["running"], 2)
 
     def test_a_master_that_does_not_answer_is_an_error(self) -> None:

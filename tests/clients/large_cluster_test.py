@@ -4,12 +4,14 @@
 import json
 import re
 import subprocess
+import tempfile
 import unittest
 import unittest.mock
 import urllib.error
 
 from cluster import MESETA, RESOURCES, Daemon, launched, meseta, started, wait_until
 from command_case import CommandTest, Running
+from master_client import subscribed
 from releases import RELEASES
 from served import Served
 from served_tasks import with_running_tasks
@@ -54,6 +56,15 @@ class Large(CommandTest):
         self.assertGreater(len(first), STATE_BYTES_MIN)
         self.assertEqual(first.count(b'"status_update_state"'), TASKS)
 
+    def test_an_import_reads_the_state_in_parts(self) -> None:
+        first = self.master.page("/state?part=first")
+        self.assertIn(sum(len(agent["tasks"]) for agent in first["slaves"]), range(20_000, 21_000))
+        self.assertEqual(self.master.page(f"/state?part={first['next_part']}")["slaves"][0]["id"], first["next_part"])
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        ran = meseta("scenario", "from", "--master", self.masters, "--out", f"{folder}/cluster.yaml")
+        self.assertIn(f"{AGENTS:,} agents, 4 frameworks, {TASKS:,} running tasks", ran.stdout, ran.stderr)
+        self.assertNotIn("more than their listed tasks", ran.stderr)
+
     def test_filters_choose_before_the_limit(self) -> None:
         def tasks(query: str) -> list[tuple[str, str]]:
             return [(one["id"], one["slave_id"]) for one in self.master.page(f"/tasks?{query}")["tasks"]]
@@ -71,10 +82,18 @@ class Large(CommandTest):
 
     def test_wrong_parameters_are_refused(self) -> None:
         for path in ("/tasks?state=running", "/tasks?search=" + "x" * 257, "/frameworks?task_limit=-1", "/summary?show=all",
-                     "/summary?slave_id=a", "/tasks?details=1"):
+                     "/summary?slave_id=a", "/tasks?details=1", "/state?part=2"):
             with self.assertRaises(urllib.error.HTTPError, msg=path) as refusal:
                 self.master.page(path)
             self.assertEqual(refusal.exception.code, 400)
+
+
+class Why(unittest.TestCase):
+    def test_a_diagnosis_in_steps_counts_each_agent(self) -> None:
+        master = started(self, Served('{name: cards, cluster: [{name: agent, count: 300, resources: "cpus:1;mem:64;gpus:1"}]}'))
+        wait_until(lambda: master.page("/metrics/snapshot").get("master/slaves_active") == 300)
+        subscribed(self, master, role="eng")
+        self.assertIn("GPU_RESOURCES, which it needs for all 300 agents", master.run("why", "--role", "eng"))
 
 
 class Released(unittest.TestCase):

@@ -9,6 +9,7 @@
 #include "engine/base/try.hpp"
 #include "model/scenario/forms.hpp"
 #include "planning/import/imported_scenario.hpp"
+#include "planning/import/master_pages.hpp"
 #include "planning/import/snapshot_reader.hpp"
 #include "text/file.hpp"
 #include "text/output_file.hpp"
@@ -78,11 +79,12 @@ Result<void> read_import_sources(const Flags& flags, planning::SnapshotReader& r
   if (files.empty()) {
     auto master = MasterQuery::of(flags);
     TRY(master);
-    for (const char* const path : {"/state", "/roles"}) {
-      const auto page = master->get(path);
-      TRY(page);
-      TRY(reader.add(*page, path));
-    }
+    TRY(planning::for_each_state_part(
+        [&](const std::string& path, const std::string& query) { return master->get(path, query); },
+        [&](Json part) { return reader.add(part, "/state"); }));
+    const auto roles = master->get("/roles");
+    TRY(roles);
+    TRY(reader.add(*roles, "/roles"));
   } else if (flags.has("master") && flags.source("master").empty()) {
     return refuse("--master is given together with files; expected one of them");
   }

@@ -116,10 +116,10 @@ Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
   if (change.owner.in_cluster) change.owner.name = view->space;
   if (view) change.framework_id = view->framework_id;
   const auto cluster = planning::read_cluster_image(
-      [&](const std::string& what) {
-        return what.starts_with('/') ? master->get(what) : master->read(what);
+      [&](const std::string& what, const std::string& query) {
+        return what.starts_with('/') ? master->get(what, query) : master->read(what);
       },
-      Time{utc_now()});
+      change.framework_id, Time{utc_now()});
   TRY(cluster);
   const auto outcome = planning::try_change(*cluster, std::move(change));
   TRY(outcome);

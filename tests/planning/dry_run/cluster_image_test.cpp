@@ -36,11 +36,11 @@ Result<ClusterImage> image_with_roles(const char* roles) {
   const std::map<std::string, std::string> pages{
       {"/state", kImageState}, {"GET_STATE", kImageAnswer}, {"/roles", roles}};
   simdjson::dom::parser parser;
-  const auto ask = [&](const std::string& what) -> Result<Json> {
+  const auto ask = [&](const std::string& what, const std::string&) -> Result<Json> {
     if (!pages.contains(what)) return refuse("forbidden");
     return parser.parse(pages.at(what)).value();
   };
-  return read_cluster_image(ask, Time{});
+  return read_cluster_image(ask, "", Time{});
 }
 
 TEST(ClusterImage, JoinsThePagesOfAMaster) {
@@ -70,6 +70,61 @@ TEST(ClusterImage, NamesWhatIsHiddenAndKeepsItsRoom) {
   EXPECT_EQ(
       to_string(image.agents.at(0).registration.executors.at(0).executor->resources.scalars()),
       "cpus:2");
+}
+
+// An agent with two tasks of the framework `f`, and one of `own`.
+std::string image_part(const std::string& agent, const std::string& next, const std::string& rank) {
+  const auto cpus = [](const std::string& value) {
+    return R"([{"name": "cpus", "type": "SCALAR", "scalar": {"value": )" + value + "}}]";
+  };
+  const auto task = [&](const std::string& id, const std::string& framework) {
+    return R"({"state": "TASK_RUNNING", "start_time": 7, "role": "shop", "id": ")" + agent + id +
+           R"(", "framework_id": ")" + framework + R"(", "resources": )" + cpus("1") + rank + "}";
+  };
+  return R"({"next_part": ")" + next + R"(", "slaves": [{"active": true, "id": ")" + agent +
+         R"(", "total_resources": )" + cpus("4") + R"(, "allocated_resources": )" + cpus("3") +
+         R"(, "tasks": [)" + task("1", "f") + "," + task("2", "f") + "," + task("3", "own") +
+         "]}]}";
+}
+
+Result<ClusterImage> image_of_parts(const std::string& rank, const std::string& after_b = "") {
+  const std::map<std::string, std::string> pages{{"/state?part=first", image_part("a", "b", rank)},
+                                                 {"/state?part=b", image_part("b", after_b, rank)},
+                                                 {"/roles?", kImageRoles}};
+  simdjson::dom::parser parser;
+  const auto ask = [&](const std::string& what, const std::string& query) -> Result<Json> {
+    if (!pages.contains(what + "?" + query)) return refuse("forbidden");
+    return parser.parse(pages.at(what + "?" + query)).value();
+  };
+  return read_cluster_image(ask, "own", Time{});
+}
+
+TEST(ClusterImage, SumsUpTheTasksOfOthersThatNothingCanEnd) {
+  const ClusterImage image = unwrap(image_of_parts(""));
+
+  ASSERT_EQ(image.agents.size(), 2U);
+  const RegisterAgent& agent = image.agents[1].registration;
+  ASSERT_EQ(agent.tasks.size(), 1U);
+  EXPECT_EQ(agent.tasks[0].task->name.str(), "b3");
+  EXPECT_EQ(agent.tasks[0].since, Time{} + seconds(7));
+  ASSERT_EQ(agent.executors.size(), 1U);
+  EXPECT_EQ(to_string(agent.executors[0].executor->resources.scalars()), "cpus:2");
+  EXPECT_EQ(image.frameworks.at(agent.executors[0].framework.number).info.roles.at(0).str(),
+            "shop");
+}
+
+TEST(ClusterImage, KeepsEachTaskOfAMasterThatPreempts) {
+  const ClusterImage image = unwrap(image_of_parts(R"(, "priority": 0)"));
+
+  EXPECT_TRUE(image.options.preemption.enabled);
+  EXPECT_EQ(image.agents.at(1).registration.tasks.size(), 3U);
+}
+
+TEST(ClusterImage, IsRefusedIfThePartsNeverEnd) {
+  const auto image = image_of_parts("", "b");
+
+  ASSERT_FALSE(image);
+  EXPECT_EQ(image.error().message, "/state: next_part is 'b'; expected a further agent");
 }
 
 TEST(ClusterImage, IsRefusedForAnInvalidWeight) {

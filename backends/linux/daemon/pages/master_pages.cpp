@@ -22,9 +22,14 @@ constexpr std::array<std::string_view, 7> kPages{"/state", "/slaves", "/framewor
 // All that these pages depend on. Browsers add others, which differ in each request.
 constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",    "limit", "offset",
                                      "order",    "agent",        "task_limit", "show",  "state",
-                                     "service",  "search",       "details"};
+                                     "service",  "search",       "details",    "part"};
+
+bool wants_part(std::string_view path, const HttpRequest& request) {
+  return path == "/state" && !request.parameter("part").empty();
+}
 
 Result<void> check_parameters(std::string_view path, const HttpRequest& request) {
+  if (wants_part(path, request)) TRY(first_agent_of_part(request));
   if (path == "/tasks") TRY(TaskFilter::of(request));
   if (path == "/frameworks") TRY(task_limit_of(request));
   if (path != "/summary") return {};
@@ -156,6 +161,10 @@ HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& 
 }
 
 void MasterPages::add_steps(std::string_view path, const Page& page) const {
+  if (wants_part(path, page.request)) {
+    if (!*first_agent_of_part(page.request)) page.steps.once([this, &page] { write_flags(page); });
+    return write_state_part(page);
+  }
   const bool all = path == "/state";
   if (all) {
     page.steps.once([this, &page] {

@@ -1,6 +1,6 @@
 // MasterPages are the pages of a master, as JSON.
 //
-//     /state              the master, its agents and its frameworks
+//     /state              the master, its agents and its frameworks   ?part=
 //     /slaves             agents                                      ?slave_id=&agent=
 //     /frameworks         with their present and completed tasks      ?framework_id=&task_limit=
 //     /tasks              the newest first  ?framework_id=&task_id=&limit=100&offset=0&order=asc

@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -60,6 +61,9 @@ struct SummaryParts {
 // The parameter `task_limit` of /frameworks.
 [[nodiscard]] Result<std::uint64_t> task_limit_of(const HttpRequest& request);
 
+// The parameter `part` of /state. Nothing for the first part.
+[[nodiscard]] Result<std::optional<AgentId>> first_agent_of_part(const HttpRequest& request);
+
 // Each adds steps that write one or more members of the page's JSON object.
 void write_slaves(const Page& page, bool full);  // `full`: also resources as the API has them.
 void write_recovered_slaves(const Page& page);
@@ -68,6 +72,7 @@ void write_unreachable_slaves(const Page& page);
 void write_frameworks(const Page& page, std::uint64_t task_limit);
 void write_completed_frameworks(const Page& page, std::uint64_t task_limit);
 void write_tasks(const Page& page);  // Its parameters must make a TaskFilter.
+void write_state_part(const Page& page);
 void write_roles(const Page& page);
 void write_summary(const Page& page);  // Of /state-summary.
 void write_sums(const Page& page, SummaryParts parts);

@@ -268,6 +268,24 @@ RC_GTEST_PROP(ChangingPages, TheStateHasAllLastingObjects, ()) {
   RC_ASSERT(has_all(both(shown(owner, "tasks"), shown(owner, "completed_tasks")), tasks));
 }
 
+TEST(ChangingPages, ThePartsOfTheStateHaveEachLastingAgentOnce) {
+  ChangingCluster cluster;
+  for (int i = 0; i < 3; ++i) cluster.launch();
+  for (int i = 0; i < 1'100; ++i) cluster.add_agent();
+  const JsonValue first = cluster.page("/state", "part=first", [] {});
+  const std::string next = first.find("next_part")->text;
+  cluster.drop_agent(999);
+  ASSERT_FALSE(cluster.agents().contains(next));
+  cluster.drop_agent(5);
+  const JsonValue second = cluster.page("/state", "part=" + next, [] {});
+
+  EXPECT_EQ(shown(first, "slaves").size(), 1'000U);
+  EXPECT_EQ(shown(first.find("slaves")->items.at(0), "tasks"), cluster.tasks());
+  EXPECT_TRUE(once(both(shown(first, "slaves"), shown(second, "slaves")), cluster.agents()));
+  EXPECT_EQ(shown(second, "frameworks"), Names{cluster.framework()});
+  EXPECT_EQ(second.find("next_part")->text, "");
+}
+
 RC_GTEST_PROP(ChangingPages, AllTasksAreListedInAnyOrder, ()) {
   Story story;
   const Names tasks = story.cluster.tasks();
@@ -321,8 +339,10 @@ TEST(ChangingPages, HiddenObjectsAreOnNoPage) {
         named = named || value.text == cluster.framework() || value.text == "t1";
         for (const JsonValue& item : value.items) look(item);
       };
-      look(cluster.page(path, "", [] {}));
-      EXPECT_EQ(named, !hidden) << path;
+      for (const char* const query : {"", "part=first"}) {
+        look(cluster.page(path, query, [] {}));
+        EXPECT_EQ(std::exchange(named, false), !hidden) << path << '?' << query;
+      }
     }
   }
 }
