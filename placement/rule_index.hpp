@@ -38,6 +38,8 @@ enum class Rule : std::uint8_t {
 // `cordoned`, `taint`, `host-port` and so on.
 [[nodiscard]] std::string_view name_of(Rule rule);
 
+[[nodiscard]] bool tolerates(const Rules& rules, const Taint& taint);
+
 struct RuleViolation {
   Rule rule = Rule::Gone;
   std::uint32_t item = 0;  // Which of several rules of this sort.

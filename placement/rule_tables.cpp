@@ -28,6 +28,8 @@ const std::string* label_of(const std::vector<Label>& labels, const std::string&
   return nullptr;
 }
 
+}  // namespace
+
 bool tolerates(const Rules& rules, const Taint& taint) {
   return std::any_of(rules.tolerations.begin(), rules.tolerations.end(),
                      [&](const Toleration& one) {
@@ -36,8 +38,6 @@ bool tolerates(const Rules& rules, const Taint& taint) {
                               (!one.effect || one.effect == taint.effect);
                      });
 }
-
-}  // namespace
 
 bool RuleTables::Kind::is_in(std::uint32_t tally) const {
   return std::binary_search(member_of.begin(), member_of.end(), tally);
@@ -210,7 +210,8 @@ std::optional<RuleViolation> RuleTables::taint_violation(const Rules& rules,
                                                          std::uint32_t agent) const {
   const std::vector<Taint>& taints = layout.classes[layout.agents[agent].of_class].terms.taints;
   for (std::uint32_t i = 0; i < taints.size(); ++i) {
-    if (!tolerates(rules, taints[i])) return RuleViolation{Rule::Taint, i};
+    if (taints[i].effect != Effect::PreferNoSchedule && !tolerates(rules, taints[i]))
+      return RuleViolation{Rule::Taint, i};
   }
   return std::nullopt;
 }

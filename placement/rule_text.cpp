@@ -23,7 +23,8 @@ constexpr std::array<Comparison, 8> kComparisons{{{"==", Condition::Kind::Equals
                                                   {"notin", Condition::Kind::In, true},
                                                   {">", Condition::Kind::Greater, false},
                                                   {"<", Condition::Kind::Less, false}}};
-constexpr std::array<std::string_view, 2> kEffects{":NoSchedule", ":NoExecute"};
+constexpr std::array<std::string_view, 3> kEffects{":NoSchedule", ":NoExecute",
+                                                   ":PreferNoSchedule"};
 
 std::string_view without_blanks(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
@@ -93,7 +94,8 @@ Result<Toleration> parse_toleration(std::string_view text) {
   text = without_blanks(text);
   if (const std::size_t colon = text.find(':'); colon != std::string_view::npos) {
     const auto* const effect = std::find(kEffects.begin(), kEffects.end(), text.substr(colon));
-    if (effect == kEffects.end()) return refuse("expected NoSchedule or NoExecute after the colon");
+    if (effect == kEffects.end())
+      return refuse("expected NoSchedule, NoExecute or PreferNoSchedule after the colon");
     made.effect = static_cast<Effect>(effect - kEffects.begin());
     text = text.substr(0, colon);
   }
@@ -150,7 +152,7 @@ std::string to_string(const Condition& condition) {
 std::string to_string(const Toleration& toleration) {
   std::string text = toleration.key.empty() ? "*" : toleration.key;
   if (toleration.value) text += "=" + *toleration.value;
-  if (toleration.effect) text += kEffects[toleration.effect == Effect::NoSchedule ? 0 : 1];
+  if (toleration.effect) text += kEffects.at(static_cast<std::size_t>(*toleration.effect));
   return text;
 }
 

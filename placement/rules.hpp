@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/visit_since.hpp"
 #include "placement/condition.hpp"
 
 namespace meseta::placement {
@@ -19,6 +20,8 @@ namespace meseta::placement {
 inline constexpr std::string_view kOwnName = "$name";
 // A task that tolerates this taint can go to cordoned agents.
 inline constexpr std::string_view kCordonTaint = "node.kubernetes.io/unschedulable";
+// An agent with this label stays in each plan. The value says which mark asks for that.
+inline constexpr std::string_view kKeptLabel = ".kept";
 
 struct Label {
   std::string name;
@@ -32,8 +35,9 @@ struct Label {
   }
 };
 
-// Both keep new tasks away. They differ in the tolerations that fit them.
-enum class Effect : std::uint8_t { NoSchedule, NoExecute };
+// The first two keep new tasks away, and differ in the tolerations that fit them. The last only
+// lowers the score of an agent.
+enum class Effect : std::uint8_t { NoSchedule, NoExecute, PreferNoSchedule };
 
 struct Taint {
   std::string key;
@@ -141,6 +145,51 @@ struct BoundVolume {
   }
 };
 
+struct PreferredAgents {
+  Selector all;
+  std::int64_t weight = 1;
+
+  friend bool operator==(const PreferredAgents&, const PreferredAgents&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("all", self.all);
+    v("weight", self.weight);
+  }
+};
+
+struct PreferredNeighbours {
+  Selector tasks;
+  std::string per;
+  std::int64_t weight = 1;  // For each such task in the place. Negative: it prefers to be apart.
+
+  friend bool operator==(const PreferredNeighbours&, const PreferredNeighbours&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("tasks", self.tasks);
+    v("per", self.per);
+    v("weight", self.weight);
+  }
+};
+
+// What the scores of kube-scheduler look at. It forbids no agent, and only plans use it.
+struct Preferences {
+  std::vector<PreferredAgents> agents;
+  std::vector<PreferredNeighbours> neighbours;
+  std::vector<SpreadRule> spread;
+  bool default_spread = false;  // Over hosts and zones, among the tasks with the same labels.
+  std::string assumed;          // Resources that count for containers without requests.
+
+  friend bool operator==(const Preferences&, const Preferences&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("agents", self.agents);
+    v("neighbours", self.neighbours);
+    v("spread", self.spread);
+    v("default_spread", self.default_spread);
+    v("assumed", self.assumed);
+  }
+};
+
 struct Rules {
   std::string name;
   std::vector<Label> labels;
@@ -155,6 +204,10 @@ struct Rules {
   bool every_agent = false;  // The task ends with its agent, and each new agent gets one.
   bool preempts = true;      // If the cluster has preemption.
   bool replaced = true;      // If not, nothing starts the task again when a drain ends it.
+  Preferences prefers = {};
+  std::string why_not_replaced = {};
+  std::string replacement = {};  // Its `cpus`, `mem` and `disk`. Empty: those of the task.
+  std::string keeps_agent = {};  // The mark for which autoscalers do not remove the task's agent.
 
   friend bool operator==(const Rules&, const Rules&) = default;
   template <class Self, class V>
@@ -172,6 +225,10 @@ struct Rules {
     v("every_agent", self.every_agent);
     v("preempts", self.preempts);
     v("replaced", self.replaced);
+    visit_since(19, v, "prefers", self.prefers);
+    visit_since(19, v, "why_not_replaced", self.why_not_replaced);
+    visit_since(19, v, "replacement", self.replacement);
+    visit_since(19, v, "keeps_agent", self.keeps_agent);
   }
 };
 

@@ -57,6 +57,40 @@ placement::Neighbours build_neighbours(const Message& from, const Building& buil
   return {parse_items(from, "tasks", from.tasks(), condition_of, building), from.per()};
 }
 
+placement::SpreadRule build_spread_rule(const scenario::SpreadRule& from,
+                                        const Building& building) {
+  placement::Neighbours counted = build_neighbours(from, building);
+  return {.tasks = std::move(counted.tasks),
+          .per = std::move(counted.per),
+          .skew_max = from.has_skew_max() || from.has_tasks_max() ? from.skew_max() : 1,
+          .tasks_max = from.tasks_max(),
+          .places_min = from.places_min(),
+          .honors_constraints = from.honors_constraints(),
+          .honors_taints = from.honors_taints()};
+}
+
+placement::Preferences build_preferences(const scenario::Preferences& from,
+                                         const Building& building) {
+  placement::Preferences made{.default_spread = from.default_spread(), .assumed = from.assumed()};
+  for (const auto& one : from.agents())
+    made.agents.push_back(
+        {parse_items(one, "all", one.all(), condition_of, building), one.weight()});
+  for (const auto& one : from.neighbours()) {
+    placement::Neighbours near = build_neighbours(one, building);
+    const std::int64_t weight = one.weight();
+    made.neighbours.push_back(
+        {std::move(near.tasks), std::move(near.per), one.apart() ? -weight : weight});
+  }
+  for (const auto& one : from.spread()) {
+    if (one.has_tasks_max() || one.places_min() > 1) {
+      building.refuse(one, one.has_tasks_max() ? "tasks_max" : "places_min",
+                      "a preference sets no limit; expected this rule in spread, beside prefers");
+    }
+    made.spread.push_back(build_spread_rule(one, building));
+  }
+  return made;
+}
+
 placement::Rules build_rule_set(const scenario::Rules& from, const Building& building) {
   placement::Rules made{
       .name = from.name(),
@@ -69,23 +103,17 @@ placement::Rules build_rule_set(const scenario::Rules& from, const Building& bui
           parse_items(from, "host_ports", from.host_ports(), placement::parse_host_port, building),
       .every_agent = from.every_agent(),
       .preempts = from.preempts(),
-      .replaced = from.replaced()};
+      .replaced = from.replaced(),
+      .prefers = build_preferences(from.prefers(), building),
+      .why_not_replaced = from.why_not_replaced(),
+      .replacement = from.replacement(),
+      .keeps_agent = from.keeps_agent()};
   for (const auto& one : from.volumes())
     made.volumes.push_back({build_any_of(one.any_of(), building)});
   for (const auto& one : from.affinity()) made.affinity.push_back(build_neighbours(one, building));
   for (const auto& one : from.anti_affinity())
     made.anti_affinity.push_back(build_neighbours(one, building));
-  for (const auto& one : from.spread()) {
-    placement::Neighbours counted = build_neighbours(one, building);
-    made.spread.push_back(
-        {.tasks = std::move(counted.tasks),
-         .per = std::move(counted.per),
-         .skew_max = one.has_skew_max() || one.has_tasks_max() ? one.skew_max() : 1,
-         .tasks_max = one.tasks_max(),
-         .places_min = one.places_min(),
-         .honors_constraints = one.honors_constraints(),
-         .honors_taints = one.honors_taints()});
-  }
+  for (const auto& one : from.spread()) made.spread.push_back(build_spread_rule(one, building));
   return made;
 }
 

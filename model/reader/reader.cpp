@@ -36,9 +36,16 @@ std::vector<GoalSpec> build_goals(const scenario::Scenario& from, const Building
 void build_origin(const scenario::Scenario& from, Scenario& made) {
   constexpr std::array kSystems{"", "kubernetes", "slurm", "mesos"};
   made.imported_from = kSystems.at(static_cast<std::size_t>(from.imported_from()));
+  made.imported_at = from.imported_at();
+  made.most_allocated = from.most_allocated();
   for (const scenario::Loss& loss : from.losses()) {
-    made.losses.push_back({loss.what(), loss.tasks(), loss.agents(),
-                           static_cast<ImportLoss::Errs>(loss.errs() - scenario::Loss::EITHER)});
+    made.losses.push_back({loss.what(),
+                           loss.tasks(),
+                           loss.agents(),
+                           static_cast<ImportLoss::Errs>(loss.errs() - scenario::Loss::EITHER),
+                           {loss.rules().begin(), loss.rules().end()},
+                           {loss.roles().begin(), loss.roles().end()},
+                           loss.of_evictions()});
   }
 }
 

@@ -74,6 +74,11 @@ struct ImportLoss {
   std::uint64_t tasks = 0;  // That it concerns, like `agents`.
   std::uint64_t agents = 0;
   Errs errs = Errs::Either;
+  // Unless both are empty, it counts only for an answer that places a task with one of these sets
+  // of rules, or of one of these roles.
+  std::vector<std::string> rules = {};
+  std::vector<std::string> roles = {};
+  bool of_evictions = false;  // It counts only for an answer that evicts tasks.
 
   friend bool operator==(const ImportLoss&, const ImportLoss&) = default;
   template <class Self, class V>
@@ -82,6 +87,9 @@ struct ImportLoss {
     v("tasks", self.tasks);
     v("agents", self.agents);
     v("errs", self.errs);
+    visit_since(19, v, "rules", self.rules);
+    visit_since(19, v, "roles", self.roles);
+    visit_since(19, v, "of_evictions", self.of_evictions);
   }
 };
 
@@ -107,6 +115,8 @@ struct Scenario {
   ExternalSpec external = {};  // Not encoded.
   Detail detail = Detail::Full;
   bool allotments = true;  // False only in histories that were recorded without them.
+  std::string imported_at = {};
+  bool most_allocated = false;
 
   friend bool operator==(const Scenario&, const Scenario&) = default;
   template <class Self, class V>
@@ -129,6 +139,8 @@ struct Scenario {
     visit_since(13, v, "currency", self.currency);
     visit_since(14, v, "detail", self.detail);
     visit_since(15, v, "allotments", self.allotments);
+    visit_since(19, v, "imported_at", self.imported_at);
+    visit_since(19, v, "most_allocated", self.most_allocated);
   }
 };
 

@@ -140,6 +140,8 @@ struct ClusterSnapshot {
   std::unordered_map<std::string, std::uint32_t> known_rules;  // For add_rules().
   std::vector<placement::Budget> budgets;
   std::string currency;
+  std::string date;  // Of its data, as in `2025-03-14`. Empty: unknown.
+  bool most_allocated = false;
 
   // Sets that differ only in their names get the same number. A name need not be valid or unique.
   [[nodiscard]] std::uint32_t add_rules(placement::Rules set);

@@ -195,6 +195,8 @@ std::string seen_origin_text(const ClusterSnapshot& snapshot) {
   text +=
       snapshot.system == SeenSystem::Mesos ? "mesos" : content_key(system_name(snapshot.system));
   text += snapshot.currency.empty() ? "\n" : "\ncurrency: " + yaml_word(snapshot.currency) + "\n";
+  if (!snapshot.date.empty()) text += "imported_at: " + json_quoted(snapshot.date) + "\n";
+  if (snapshot.most_allocated) text += "most_allocated: true\n";
   const char* head =
       "\n# What can make an answer wrong. Remove an entry if it does not apply.\nlosses:\n";
   for (const auto& [what, loss] : snapshot.losses) {
