@@ -147,6 +147,36 @@ struct RecordedFigures {
   friend bool operator==(const RecordedFigures&, const RecordedFigures&) = default;
 };
 
+// The waits of the jobs of one account or QOS.
+struct GroupWaits {
+  std::string name;
+  Spread waiting;
+  Spread recorded;            // Of those with a recorded wait.
+  Spread simulated;           // Of the same jobs.
+  std::uint64_t limited = 0;  // Jobs that have waited for a limit.
+
+  friend bool operator==(const GroupWaits&, const GroupWaits&) = default;
+};
+
+// The jobs that one limit of Slurm has kept from starting.
+struct LimitWaits {
+  std::string limit;
+  std::vector<std::string> jobs;
+  Duration mean;  // Of their waits for it.
+
+  friend bool operator==(const LimitWaits&, const LimitWaits&) = default;
+};
+
+// How far the mean wait of a scenario without changes is from that of its log.
+struct ReplayError {
+  std::uint64_t jobs = 0;  // 0: it was not measured.
+  Duration recorded;
+  Duration simulated;
+  Duration error;  // The mean over the jobs of the error of their accounts, without signs.
+
+  friend bool operator==(const ReplayError&, const ReplayError&) = default;
+};
+
 // The longest chain of jobs that wait for each other. No cluster runs all of them in less time.
 struct CriticalPath {
   std::uint64_t jobs = 0;          // 0: no job waits for another.
@@ -206,6 +236,10 @@ struct Summary {
   RecordedFigures recorded = {};
   CriticalPath critical_path = {};
   std::vector<LossSummary> losses = {};
+  std::vector<GroupWaits> accounts = {};  // Those with the most jobs first, like the next two.
+  std::vector<GroupWaits> qos = {};
+  std::vector<LimitWaits> limits = {};
+  ReplayError replay = {};
 
   friend bool operator==(const Summary&, const Summary&) = default;
 };

@@ -19,6 +19,7 @@
 #include "model/scenario/network.hpp"
 #include "model/scenario/policy.hpp"
 #include "model/traces/trace.hpp"
+#include "model/workload/slurm_policy.hpp"
 
 namespace meseta {
 
@@ -117,6 +118,7 @@ struct Scenario {
   bool allotments = true;  // False only in histories that were recorded without them.
   std::string imported_at = {};
   bool most_allocated = false;
+  std::optional<SlurmPolicy> slurm = {};
 
   friend bool operator==(const Scenario&, const Scenario&) = default;
   template <class Self, class V>
@@ -141,6 +143,7 @@ struct Scenario {
     visit_since(15, v, "allotments", self.allotments);
     visit_since(19, v, "imported_at", self.imported_at);
     visit_since(19, v, "most_allocated", self.most_allocated);
+    visit_since(19, v, "slurm", self.slurm);
   }
 };
 

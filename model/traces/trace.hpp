@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/fields.hpp"
 #include "engine/resources/priority.hpp"
@@ -34,6 +35,29 @@ struct TraceNode {
 
 enum class TraceOutcome : std::uint8_t { Finished, Failed };
 
+// What the accounting of a batch system knows of a job. Empty and 0 mean unknown.
+struct JobAccounting {
+  Text account;
+  Text user;
+  Text qos;
+  Text partition;
+  Text reservation;
+  std::uint32_t nodes = 0;
+  std::optional<std::uint32_t> billing;  // What each second adds to usage. Without: its CPUs.
+
+  friend bool operator==(const JobAccounting&, const JobAccounting&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("account", self.account);
+    v("user", self.user);
+    v("qos", self.qos);
+    v("partition", self.partition);
+    v("reservation", self.reservation);
+    v("nodes", self.nodes);
+    v("billing", self.billing);
+  }
+};
+
 struct TraceJob {
   std::string name;
   Duration submit;
@@ -59,6 +83,7 @@ struct TraceJob {
   // It is submitted `think` after these jobs of its trace have ended, and not before `submit`.
   std::vector<std::uint32_t> after = {};
   Duration think = {};
+  JobAccounting accounting = {};
 
   friend bool operator==(const TraceJob&, const TraceJob&) = default;
   template <class Self, class V>
@@ -83,6 +108,7 @@ struct TraceJob {
     visit_since(13, v, "recorded_wait", self.recorded_wait);
     visit_since(13, v, "after", self.after);
     visit_since(13, v, "think", self.think);
+    visit_since(19, v, "accounting", self.accounting);
   }
 };
 

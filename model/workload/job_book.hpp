@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -29,6 +31,13 @@ class JobBook {
     const TraceJob* recorded = nullptr;  // Valid as long as the policy of its framework.
   };
 
+  // A limit has kept a job from starting.
+  struct Limited {
+    std::string limit;  // The last one, such as `cpus of account physics`.
+    Duration waited;    // Before `since`.
+    Time since = kTimeMax;
+  };
+
   // Jobs are numbered in the order of these calls.
   void add(std::optional<Duration> runs, const TraceJob* recorded = nullptr) {
     jobs_.push_back({.runs = runs, .recorded = recorded});
@@ -42,6 +51,9 @@ class JobBook {
 
   [[nodiscard]] const std::vector<Job>& jobs() const { return jobs_; }
 
+  [[nodiscard]] std::map<std::uint32_t, Limited>& limited() { return limited_; }  // By job.
+  [[nodiscard]] const std::map<std::uint32_t, Limited>& limited() const { return limited_; }
+
   // The chains decide when the jobs of this framework are submitted.
   void follow(std::shared_ptr<JobChains> chains, std::uint32_t framework) {
     chains_ = std::move(chains);
@@ -54,6 +66,7 @@ class JobBook {
   std::vector<Job> jobs_;
   std::shared_ptr<JobChains> chains_;
   std::uint32_t framework_ = 0;
+  std::map<std::uint32_t, Limited> limited_;
 };
 
 }  // namespace meseta

@@ -31,6 +31,9 @@
 
 namespace meseta {
 
+class SlurmScheduler;
+struct SlurmPolicy;
+
 class JobRunner final : public LoadFollower {
  public:
   // Without backfilling, a job that is out of reach is passed when no job has run for so long.
@@ -68,6 +71,8 @@ class JobRunner final : public LoadFollower {
     // none lost.
     bool alone = false;
     bool loses_agents = false;
+    // If it is set, a SlurmScheduler decides in place of the queue. It must outlive the runner.
+    const SlurmPolicy* slurm = nullptr;
   };
 
   // `policy` can be null. `classes` and `census` must outlive the runner.
@@ -160,6 +165,7 @@ class JobRunner final : public LoadFollower {
   std::unique_ptr<JobPolicy> policy_;
   std::unique_ptr<JobStarter> starter_;
   JobQueue queue_;
+  std::shared_ptr<SlurmScheduler> slurm_;
   HeldOffers held_;
   std::unique_ptr<OfferCollector> collector_;
   std::vector<Job> jobs_;

@@ -68,6 +68,7 @@ struct SeenPast {
   std::optional<Duration> estimate;
   std::optional<Duration> deadline;
   bool failed = false;
+  JobAccounting accounting = {};
 };
 
 struct SeenTask {
@@ -142,6 +143,8 @@ struct ClusterSnapshot {
   std::string currency;
   std::string date;  // Of its data, as in `2025-03-14`. Empty: unknown.
   bool most_allocated = false;
+  std::optional<SlurmPolicy> slurm;
+  bool backfills = true;
 
   // Sets that differ only in their names get the same number. A name need not be valid or unique.
   [[nodiscard]] std::uint32_t add_rules(placement::Rules set);

@@ -29,7 +29,8 @@ struct GoalRun {
 
   std::uint64_t seed = 0;
   std::vector<Value> goals;
-  std::string violation;  // The first invariant that was violated. Empty: none.
+  std::string violation;   // The first invariant that was violated. Empty: none.
+  Duration job_wait = {};  // The mean.
 
   [[nodiscard]] static GoalRun of(const RunPlan& plan, std::uint64_t seed);
   // It has met all goals and violated nothing.
@@ -40,6 +41,7 @@ struct GoalRun {
     v("seed", self.seed);
     v("goals", self.goals);
     v("violation", self.violation);
+    v("job_wait", self.job_wait);
   }
 };
 

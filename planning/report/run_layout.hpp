@@ -31,6 +31,13 @@ struct RunLayout {
     Duration to;  // `from` if it has no duration. Later than any run if it does not heal.
     std::vector<std::uint32_t> agents;  // Ascending.
   };
+  // A job as it ran in the real cluster.
+  struct RecordedJob {
+    Duration submit;
+    Duration wait;
+    std::optional<Duration> runs;
+    std::int64_t cpus_milli = 0;
+  };
 
   std::vector<Agent> agents;
   std::vector<Framework> frameworks;
@@ -39,6 +46,9 @@ struct RunLayout {
   std::optional<Duration> duration;
   bool any_jobs = false;  // Of the frameworks, like `only_jobs`.
   bool only_jobs = false;
+  std::vector<RecordedJob> recorded = {};
+  std::string imported_from = {};  // As in the scenario, like the next.
+  std::string imported_at = {};
 };
 
 RunLayout layout_of(const Scenario& scenario);

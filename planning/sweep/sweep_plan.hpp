@@ -30,6 +30,7 @@ struct SweepPlan {
   Duration take_over_after;
   bool json = false;
   bool speaks = true;  // False for all ranks but the first.
+  ReplayError replay = {};
 
   [[nodiscard]] std::size_t runs() const { return cells.size() * seeds.count(); }
   [[nodiscard]] std::size_t cell_of(std::size_t run) const { return run / seeds.count(); }
