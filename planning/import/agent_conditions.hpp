@@ -19,6 +19,9 @@ void each_agent_condition(Set& set, const Visit& visit) {
   for (auto& condition : set.constraints) visit(condition);
   of_all(set.any_of);
   for (auto& volume : set.volumes) of_all(volume.any_of);
+  for (auto& preferred : set.prefers.agents) {
+    for (auto& condition : preferred.all) visit(condition);
+  }
 }
 
 // Each rule with `tasks` and `per`.
@@ -27,6 +30,8 @@ void each_place_rule(Set& set, const Visit& visit) {
   for (auto& rule : set.affinity) visit(rule);
   for (auto& rule : set.anti_affinity) visit(rule);
   for (auto& rule : set.spread) visit(rule);
+  for (auto& rule : set.prefers.neighbours) visit(rule);
+  for (auto& rule : set.prefers.spread) visit(rule);
 }
 
 [[nodiscard]] inline std::set<std::string> properties_in(

@@ -71,7 +71,10 @@ void drop_unused_attributes(ClusterSnapshot& snapshot) {
   snapshot.lose(
       "left out all attributes and labels that no rule names, as the scenario would be too large",
       "", {Errs::Either, 0, snapshot.agents.size()});
-  const std::set<std::string> asked = properties_in(snapshot.rules);
+  std::set<std::string> asked = properties_in(snapshot.rules);
+  // Plans look at these without a rule.
+  asked.insert({std::string(placement::kKeptLabel), "kubernetes.io/hostname", "kubernetes.io/arch",
+                "topology.kubernetes.io/zone"});
   for (SeenAgent& agent : snapshot.agents) {
     std::erase_if(agent.attributes, [&](const auto& one) { return !asked.contains(one.first); });
     std::erase_if(agent.terms.labels, [&](const auto& one) { return !asked.contains(one.name); });
@@ -136,6 +139,11 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
 
 Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportOptions& options) {
   if (snapshot.error) return tl::unexpected(*snapshot.error);
+  if (options.most_allocated && snapshot.system != SeenSystem::Kubernetes) {
+    return refuse("--most-allocated: the cluster is of " + system_name(snapshot.system) +
+                  "; expected one of Kubernetes");
+  }
+  snapshot.most_allocated = options.most_allocated;
   TRY(simplify_snapshot(snapshot, options.simplify));
   snapshot.currency = options.currency;
   if (options.prices) TRY(set_prices(snapshot, *options.prices));

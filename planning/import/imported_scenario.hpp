@@ -20,6 +20,7 @@ struct ImportOptions {
   SimplifyOptions simplify;
   std::optional<PriceTable> prices = {};
   std::string currency = {};  // Empty: that of the prices.
+  bool most_allocated = false;
 };
 
 struct ImportedScenario {

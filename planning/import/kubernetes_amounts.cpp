@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "engine/resources/quantity.hpp"
 #include "planning/import/cluster_snapshot.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -127,6 +128,17 @@ std::int64_t scenario_milli(std::string_view name, std::int64_t amount, Rounding
   return (amount * 1000 + (rounding == Rounding::Up ? kMebibyte - 1 : 0)) / kMebibyte;
 }
 
+std::string scenario_text(const Amounts& amounts) {
+  std::vector<std::string> entries;
+  for (const char* const name : {"cpu", "memory", "ephemeral-storage"}) {
+    const auto found = amounts.find(name);
+    if (found == amounts.end() || found->second <= 0) continue;
+    entries.push_back(scenario_name(name) + ":" +
+                      to_string(Quantity{scenario_milli(name, found->second, Rounding::Up)}));
+  }
+  return separated(entries, ";");
+}
+
 // Init containers run one by one before the others. Those that always restart keep running.
 Amounts pod_requests(Field pod, const Amounts& defaults) {
   const Field spec = pod["spec"];
@@ -152,6 +164,13 @@ Amounts pod_requests(Field pod, const Amounts& defaults) {
   for (const auto& [name, amount] : read_amounts(spec["resources"]["requests"])) all[name] = amount;
   add_amounts(all, read_amounts(spec["overhead"]));
   return all;
+}
+
+Amounts assumed_requests(Field pod, Amounts defaults, const Amounts& requests) {
+  defaults.insert({{"cpu", 100}, {"memory", 200 * kMebibyte}});
+  Amounts more = pod_requests(pod, defaults);
+  for (const auto& [name, amount] : requests) more[name] -= std::min(more[name], amount);
+  return more;
 }
 
 }  // namespace meseta::planning::kubernetes

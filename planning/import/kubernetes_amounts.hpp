@@ -33,7 +33,12 @@ enum class Rounding : std::uint8_t { Down, Up };
 [[nodiscard]] std::int64_t scenario_milli(std::string_view name, std::int64_t amount,
                                           Rounding rounding);
 
+// Its `cpus`, `mem` and `disk`, rounded up, as in `cpus:0.1;mem:200`. Empty if all are 0.
+[[nodiscard]] std::string scenario_text(const Amounts& amounts);
+
 // What the scheduler counts for a pod. A container gets `defaults` for what it does not name.
 [[nodiscard]] Amounts pod_requests(Field pod, const Amounts& defaults);
+// What its scores add to these `requests` for containers that request no CPU or no memory.
+[[nodiscard]] Amounts assumed_requests(Field pod, Amounts defaults, const Amounts& requests);
 
 }  // namespace meseta::planning::kubernetes

@@ -93,6 +93,9 @@ bool Facts::read(Field object, std::string_view kind, const std::string& space) 
     keep_amounts(read_amounts(object["overhead"]["podFixed"]), fact);
     fact.constraints = read_node_labels(object["scheduling"]["nodeSelector"]);
     fact.tolerations = read_tolerations(object["scheduling"]["tolerations"]);
+  } else if (is_one_of(kind, {"HorizontalPodAutoscaler", "ScaledObject"})) {
+    read_autoscaler(object["spec"], kind == "ScaledObject", space);
+    return true;
   } else if (kind == "LimitRange") {
     read_limit_range(object, space);
     return true;
@@ -117,6 +120,16 @@ void Facts::read_limit_range(Field range, const std::string& space) {
   }
 }
 
+void Facts::read_autoscaler(Field spec, bool of_keda, const std::string& space) {
+  const Field target = spec["scaleTargetRef"];
+  const std::string kind(target["kind"].text("Deployment"));
+  const auto least = spec[of_keda ? "minReplicaCount" : "minReplicas"].integer(0, kReplicasMax);
+  const auto most = spec[of_keda ? "maxReplicaCount" : "maxReplicas"].integer();
+  add(kAutoscalerFact, kind + "/" + space + "/" + target["name"].scalar()).labels = {
+      {".min", std::to_string(least.value_or(1))},
+      {".max", std::to_string(most.value_or(of_keda ? 100 : 0))}};
+}
+
 void Facts::learn(const PodShape& pod) {
   if (find("Namespace", pod.space) == nullptr) add("Namespace", pod.space).labels = {{kUnread, ""}};
   if (find_label(pod.rules.labels, kTerminating) != nullptr) has_terminating_pods_ = true;
@@ -137,6 +150,12 @@ const Facts::Fact* Facts::find(std::string_view kind, std::string_view name) con
   const ByName& facts = all(kind);
   const auto found = facts.find(name);
   return found == facts.end() ? nullptr : &found->second;
+}
+
+std::int64_t Facts::number(std::string_view kind, std::string_view name,
+                           std::string_view label) const {
+  const Fact* const fact = find(kind, name);
+  return fact == nullptr ? 0 : fact_number(*fact, label);
 }
 
 Amounts Facts::amounts(std::string_view kind, std::string_view name) const {
@@ -178,6 +197,7 @@ Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
   bool tests_labels = false;
   for (const Condition& one : *term.space_selector) {
     if (one.property != kSpaceNameLabel) {
+      if (term.weight != 0) continue;  // A preference makes no answer wrong.
       tests_labels = true;
       add(kSelectedSpaceLabelFact, one.property);
     } else if (one.kind != Condition::Kind::Exists) {
@@ -230,11 +250,19 @@ SeenAmounts Facts::resolve(PodShape& pod) {
   for (PodTerm& term : std::exchange(pod.terms, {})) {
     if (!term.space_selector || !term.space_selector->empty())
       term.neighbours.tasks.push_back(spaces_of(term, pod));
-    (term.apart ? pod.rules.anti_affinity : pod.rules.affinity)
-        .push_back(std::move(term.neighbours));
+    if (term.weight == 0) {
+      (term.apart ? pod.rules.anti_affinity : pod.rules.affinity)
+          .push_back(std::move(term.neighbours));
+    } else {
+      pod.rules.prefers.neighbours.push_back({std::move(term.neighbours.tasks),
+                                              std::move(term.neighbours.per),
+                                              term.apart ? -term.weight : term.weight});
+    }
   }
-  for (placement::SpreadRule& rule : pod.rules.spread) {
-    if (has_terminating_pods_) rule.tasks.push_back(negated(having(kTerminating)));
+  for (auto* const rules : {&pod.rules.spread, &pod.rules.prefers.spread}) {
+    for (placement::SpreadRule& rule : *rules) {
+      if (has_terminating_pods_) rule.tasks.push_back(negated(having(kTerminating)));
+    }
   }
   return needs_of(pod);
 }

@@ -16,9 +16,11 @@ namespace meseta::planning::kubernetes {
 
 // Kinds of facts that are no objects.
 inline constexpr const char* kCardsFact = "Cards";  // The only resource that `gpus` stands for.
+inline constexpr const char* kAutoscalerFact = "Autoscaler";  // Of `kind/namespace/name`.
 inline constexpr const char* kDroppedLabelFact = "DroppedLabel";
 inline constexpr const char* kSelectedSpaceLabelFact = "SelectedNamespaceLabel";
 
+inline constexpr std::int64_t kReplicasMax = 1'000'000;
 inline constexpr const char* kRoundedRequests = "rounded requests up to a thousandth of a MiB";
 
 class Facts {
@@ -38,6 +40,9 @@ class Facts {
   Fact& add(const std::string& kind, const std::string& name) { return facts_[kind][name]; }
   [[nodiscard]] const Fact* find(std::string_view kind, std::string_view name) const;
   [[nodiscard]] const ByName& all(std::string_view kind) const;
+  // 0 if there is no such fact or label.
+  [[nodiscard]] std::int64_t number(std::string_view kind, std::string_view name,
+                                    std::string_view label) const;
   // The overhead of a runtime class, or the default requests in a namespace.
   [[nodiscard]] Amounts amounts(std::string_view kind, std::string_view name) const;
 
@@ -48,6 +53,7 @@ class Facts {
 
  private:
   void read_limit_range(Field range, const std::string& space);
+  void read_autoscaler(Field spec, bool of_keda, const std::string& space);
   void resolve_priority(PodShape& pod);
   [[nodiscard]] Condition spaces_of(const PodTerm& term, PodShape& pod);
   [[nodiscard]] SeenAmounts needs_of(PodShape& pod) const;

@@ -3,6 +3,7 @@
 #include <unordered_set>
 
 #include "placement/matcher.hpp"
+#include "planning/import/agent_conditions.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -70,7 +71,7 @@ void drop_own_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& bud
   for (const auto& [name, budget] : budgets) note(budget.budget.tasks);
   for (const PodGroup& group : groups) {
     for (const PodTerm& term : group.shape.terms) note(term.neighbours.tasks);
-    for (const placement::SpreadRule& rule : group.shape.rules.spread) note(rule.tasks);
+    each_place_rule(group.shape.rules, [&](const auto& rule) { note(rule.tasks); });
   }
   for (PodGroup& group : groups) {
     std::erase_if(group.shape.rules.labels, [&](const placement::Label& label) {

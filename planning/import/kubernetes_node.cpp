@@ -55,7 +55,7 @@ void read_standing(Field node, SeenAgent& agent) {
   for (const Field taint : node["spec"]["taints"].items()) {
     const auto effect = taint["effect"].choice({"NoSchedule", "NoExecute", "PreferNoSchedule"});
     std::string key = read_key(taint["key"]);
-    if (effect == "PreferNoSchedule" || (cordoned && key == placement::kCordonTaint)) continue;
+    if (cordoned && key == placement::kCordonTaint) continue;
     agent.terms.taints.push_back({std::move(key), read_value(taint["value"]), effect_of(effect)});
   }
 }

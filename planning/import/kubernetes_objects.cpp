@@ -87,6 +87,7 @@ class ClusterReader {
       return object["message"].refuse("objects instead of this error of the API server");
     if (metadata["name"].text().empty()) return metadata["name"].refuse("metadata.name");
     const std::string space(metadata["namespace"].text("default"));
+    note_time(metadata["creationTimestamp"]);
     if (kind == "Pod") return add_pod(object, space);
     const std::string name = space + "/" + metadata["name"].scalar();
     // Other projects have kinds with the same names, such as the `Node` of a storage system.
@@ -95,6 +96,8 @@ class ClusterReader {
                         group.find(".k8s.io/") == std::string_view::npos;
     if (kind == "Node" && !custom) {
       into_.agents.push_back(read_node(object));
+      for (const Field condition : object["status"]["conditions"].items())
+        note_time(condition["lastHeartbeatTime"]);
       if (!object["spec"] || !metadata["labels"] || !object["status"]["allocatable"]["pods"]) {
         into_.lose("nodes lack fields that each real one has, so taints or limits can be missing",
                    into_.agents.back().name, {Errs::Either, 0, 1});
@@ -134,6 +137,16 @@ class ClusterReader {
     return kinds_.contains(kind) || kinds_.contains(kind + "List");
   }
 
+  void note_time(Field time) {
+    constexpr std::string_view kForm = "0000-00-00";
+    const auto fits = [](char c, char form) {
+      return form == '-' ? c == '-' : c >= '0' && c <= '9';
+    };
+    if (!time || !time.json().is_string()) return;
+    const std::string_view day = time.text().substr(0, kForm.size());
+    if (day > into_.date && std::ranges::equal(day, kForm, fits)) into_.date = day;
+  }
+
   void add_pod(Field pod, const std::string& space) {
     const Field metadata = pod["metadata"];
     const Field status = pod["status"];
@@ -170,6 +183,7 @@ class ClusterReader {
                          .terminating = terminating});
       groups_.back().shape.rules.name =
           space + "." + (owner.name.empty() ? name : std::string(owner.name));
+      groups_.back().shape.rules.prefers.default_spread = has_default_spread(pod, owner.kind);
       apply_state(groups_.back());
       if (!pod["spec"]["schedulerName"]) {
         groups_.back()

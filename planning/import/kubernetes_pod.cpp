@@ -7,6 +7,8 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
+constexpr const char* kPreferred = "preferredDuringSchedulingIgnoredDuringExecution";
+
 bool is_inline_disk(std::string_view source) {
   return is_one_of(source, {"awsElasticBlockStore", "azureDisk", "cinder", "gcePersistentDisk",
                             "iscsi", "rbd", "vsphereVolume"});
@@ -26,31 +28,48 @@ Selector read_term_selector(Field term, const Labels& own) {
   return all;
 }
 
-void read_pod_terms(Field list, bool apart, PodShape& pod) {
-  for (const Field term : list.items()) {
-    if (apart && !term["labelSelector"]) continue;
-    PodTerm made{.apart = apart,
-                 .neighbours = {read_term_selector(term, pod.rules.labels),
-                                node_property(read_key(term["topologyKey"]))}};
-    for (const Field space : term["namespaces"].items()) made.spaces.push_back(read_value(space));
-    if (term["namespaceSelector"])
-      made.space_selector = read_label_selector(term["namespaceSelector"]);
-    if (made.spaces.empty() && !made.space_selector) made.spaces = {pod.space};
-    pod.terms.push_back(std::move(made));
+std::int64_t read_weight(Field preferred) {
+  return preferred["weight"].integer(1, 100).value_or(1);
+}
+
+void read_pod_term(Field term, PodTerm made, PodShape& pod) {
+  if ((made.apart || made.weight != 0) && !term["labelSelector"]) return;
+  made.neighbours = {read_term_selector(term, pod.rules.labels),
+                     node_property(read_key(term["topologyKey"]))};
+  for (const Field space : term["namespaces"].items()) made.spaces.push_back(read_value(space));
+  if (term["namespaceSelector"])
+    made.space_selector = read_label_selector(term["namespaceSelector"]);
+  if (made.spaces.empty() && !made.space_selector) made.spaces = {pod.space};
+  pod.terms.push_back(std::move(made));
+}
+
+void read_affinity(Field affinity, PodShape& pod) {
+  pod.rules.any_of = read_node_terms(affinity["nodeAffinity"][kRequired]);
+  for (const Field one : affinity["nodeAffinity"][kPreferred].items()) {
+    Selector all = read_node_term(one["preference"]);
+    if (!all.empty()) pod.rules.prefers.agents.push_back({std::move(all), read_weight(one)});
+  }
+  for (const bool apart : {false, true}) {
+    const Field terms = affinity[apart ? "podAntiAffinity" : "podAffinity"];
+    for (const Field term : terms[kRequired].items()) read_pod_term(term, {.apart = apart}, pod);
+    for (const Field one : terms[kPreferred].items())
+      read_pod_term(one["podAffinityTerm"], {.apart = apart, .weight = read_weight(one)}, pod);
   }
 }
 
 void read_spread(Field rule, PodShape& pod) {
-  if (rule["whenUnsatisfiable"].choice({"DoNotSchedule", "ScheduleAnyway"}) != "DoNotSchedule")
-    return;
+  const bool required =
+      rule["whenUnsatisfiable"].choice({"DoNotSchedule", "ScheduleAnyway"}) == "DoNotSchedule";
+  const std::int64_t places = required ? rule["minDomains"].integer(1).value_or(1) : 1;
+  auto& rules = required ? pod.rules.spread : pod.rules.prefers.spread;
   Selector tasks = read_term_selector(rule, pod.rules.labels);
   // Here an empty selector counts no pod. The node must still have the key.
   tasks.push_back(tasks.empty() ? having(kNothing) : one_of(kNamespace, {pod.space}));
-  pod.rules.spread.push_back(
+  rules.push_back(
       {.tasks = std::move(tasks),
        .per = node_property(read_key(rule["topologyKey"])),
        .skew_max = static_cast<std::uint32_t>(rule["maxSkew"].integer(1).value_or(1)),
-       .places_min = static_cast<std::uint32_t>(rule["minDomains"].integer(1).value_or(1)),
+       .places_min = static_cast<std::uint32_t>(places),
        .honors_constraints = rule["nodeAffinityPolicy"].choice({"Honor", "Ignore"}) == "Honor",
        .honors_taints = rule["nodeTaintsPolicy"].choice({"Ignore", "Honor"}) == "Honor"});
 }
@@ -173,11 +192,10 @@ PodShape read_pod(Field pod, const std::string& space, const Labels& labels,
     if (find_label(rules.labels, label.name) == nullptr) rules.labels.push_back(label);
   }
   rules.constraints = read_node_labels(spec["nodeSelector"]);
-  rules.any_of = read_node_terms(spec["affinity"]["nodeAffinity"][kRequired]);
   rules.tolerations = read_tolerations(spec["tolerations"]);
   rules.preempts = spec["preemptionPolicy"].choice({"PreemptLowerPriority", "Never"}) != "Never";
-  read_pod_terms(spec["affinity"]["podAffinity"][kRequired], false, made);
-  read_pod_terms(spec["affinity"]["podAntiAffinity"][kRequired], true, made);
+  rules.prefers.assumed = scenario_text(assumed_requests(pod, defaults, made.requests));
+  read_affinity(spec["affinity"], made);
   for (const Field rule : spec["topologySpreadConstraints"].items()) read_spread(rule, made);
   const bool host_network = spec["hostNetwork"].is_true();
   for (const Field container : spec["initContainers"].items()) {
@@ -189,6 +207,12 @@ PodShape read_pod(Field pod, const std::string& space, const Labels& labels,
   for (const Field volume : spec["volumes"].items()) read_pod_volume(volume, made);
   read_pod_losses(spec, made);
   return made;
+}
+
+bool has_default_spread(Field pod, std::string_view owner_kind) {
+  return pod["spec"]["topologySpreadConstraints"].items().empty() &&
+         is_one_of(owner_kind, {"ReplicaSet", "StatefulSet", "ReplicationController", "Deployment",
+                                "Rollout", "DeploymentConfig"});
 }
 
 StorageClassName storage_class_of(Field claim) {

@@ -20,6 +20,7 @@ struct PodTerm {
   placement::Neighbours neighbours;
   std::vector<std::string> spaces;
   std::optional<Selector> space_selector;
+  std::int64_t weight = 0;  // 0: it is required.
 };
 
 // The name of a storage class. Absent: the default class.
@@ -40,6 +41,8 @@ struct PodShape {
 // `labels` are those that a controller adds, and `defaults` the requests of a limit range.
 [[nodiscard]] PodShape read_pod(Field pod, const std::string& space, const Labels& labels = {},
                                 const Amounts& defaults = {});
+// Whether the scheduler spreads the pod by its default constraints.
+[[nodiscard]] bool has_default_spread(Field pod, std::string_view owner_kind);
 [[nodiscard]] StorageClassName storage_class_of(Field claim);
 
 // Pods with the same fingerprint have the same shape, and it is much cheaper. Without

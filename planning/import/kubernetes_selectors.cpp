@@ -118,18 +118,22 @@ Selector read_node_labels(Field map) {
   return all;
 }
 
+Selector read_node_term(Field term) {
+  Selector all;
+  for (const Field one : term["matchExpressions"].items()) {
+    all.push_back(read_expression(one, node_property(read_key(one["key"]))));
+  }
+  for (const Field one : term["matchFields"].items()) {
+    if (one["key"].text() != "metadata.name") one["key"].refuse("metadata.name");
+    all.push_back(read_expression(one, "hostname"));
+  }
+  return all;
+}
+
 std::vector<Selector> read_node_terms(Field selector) {
   std::vector<Selector> any;
   for (const Field term : selector["nodeSelectorTerms"].items()) {
-    Selector all;
-    for (const Field one : term["matchExpressions"].items()) {
-      all.push_back(read_expression(one, node_property(read_key(one["key"]))));
-    }
-    for (const Field one : term["matchFields"].items()) {
-      if (one["key"].text() != "metadata.name") one["key"].refuse("metadata.name");
-      all.push_back(read_expression(one, "hostname"));
-    }
-    // An empty term selects no node.
+    Selector all = read_node_term(term);
     if (!all.empty()) any.push_back(std::move(all));
   }
   if (selector && any.empty()) any.push_back({having(kNothing)});
@@ -137,6 +141,7 @@ std::vector<Selector> read_node_terms(Field selector) {
 }
 
 placement::Effect effect_of(std::string_view name) {
+  if (name == "PreferNoSchedule") return placement::Effect::PreferNoSchedule;
   return name == "NoExecute" ? placement::Effect::NoExecute : placement::Effect::NoSchedule;
 }
 
@@ -145,7 +150,7 @@ std::vector<placement::Toleration> read_tolerations(Field list) {
   for (const Field one : list.items()) {
     const auto effect = one["effect"].choice({"", "NoSchedule", "NoExecute", "PreferNoSchedule"});
     const auto test = one["operator"].choice({"Equal", "Exists", "Gt", "Lt"});
-    if (effect == "PreferNoSchedule" || test == "Gt" || test == "Lt") continue;
+    if (test == "Gt" || test == "Lt") continue;
     // Each pod gets these two. They open no node, as it has the same taint with NoSchedule.
     if (effect == "NoExecute" && one["tolerationSeconds"] &&
         is_one_of(one["key"].text(),

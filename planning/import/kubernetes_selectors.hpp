@@ -39,6 +39,8 @@ inline constexpr const char* kNothing = ".nothing";  // No task and no agent has
 [[nodiscard]] Selector read_label_selector(Field selector);
 // A map such as `nodeSelector`.
 [[nodiscard]] Selector read_node_labels(Field map);
+// Empty for an empty term, which selects no node.
+[[nodiscard]] Selector read_node_term(Field term);
 // The alternatives in its `nodeSelectorTerms`. None if the selector is missing.
 [[nodiscard]] std::vector<Selector> read_node_terms(Field selector);
 

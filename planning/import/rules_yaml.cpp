@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cstdlib>
 #include <vector>
 
 #include "engine/resources/json_value.hpp"
@@ -22,6 +23,21 @@ class RuleWriter {
     text.append("    ").append(name) += ": ";
     add_all(items, brackets);
     text += '\n';
+  }
+
+  void word(const char* name, const std::string& value) {
+    if (!value.empty())
+      text.append("    ").append(name).append(": ").append(yaml_word(value)) += '\n';
+  }
+
+  void preferences(const placement::Preferences& prefers) {
+    if (prefers == placement::Preferences()) return;
+    text += "    prefers:\n";
+    list("  agents", prefers.agents);
+    list("  neighbours", prefers.neighbours);
+    list("  spread", prefers.spread);
+    word("  default_spread", prefers.default_spread ? "true" : "");
+    word("  assumed", prefers.assumed);
   }
 
  private:
@@ -67,6 +83,18 @@ class RuleWriter {
   void add(const placement::Neighbours& rule) {
     open_place(rule.per, rule.tasks);
     text += '}';
+  }
+
+  void add(const placement::PreferredAgents& rule) {
+    text += "{all: ";
+    add_all(rule.all);
+    text += ", weight: " + std::to_string(rule.weight) + "}";
+  }
+
+  void add(const placement::PreferredNeighbours& rule) {
+    open_place(rule.per, rule.tasks);
+    text += ", weight: " + std::to_string(std::abs(rule.weight));
+    text += rule.weight < 0 ? ", apart: true}" : "}";
   }
 
   void add(const placement::SpreadRule& rule) {
@@ -115,9 +143,13 @@ std::string rules_yaml(std::span<const placement::Rules> sets) {
     to.list("affinity", set.affinity);
     to.list("anti_affinity", set.anti_affinity);
     to.list("spread", set.spread);
+    to.preferences(set.prefers);
     if (set.every_agent) to.text += "    every_agent: true\n";
     if (!set.preempts) to.text += "    preempts: false\n";
     if (!set.replaced) to.text += "    replaced: false\n";
+    to.word("why_not_replaced", set.why_not_replaced);
+    to.word("replacement", set.replacement);
+    to.word("keeps_agent", set.keeps_agent);
   }
   return std::move(to.text);
 }

@@ -296,6 +296,7 @@ class SnapshotRenamer {
   void each_label(const Key& key, const Value& value) {
     const auto of_labels = [&](std::vector<placement::Label>& labels) {
       for (placement::Label& label : labels) {
+        if (label.name == placement::kKeptLabel) continue;  // Its value is a well-known mark.
         key(label.name);
         value(label.value);
       }

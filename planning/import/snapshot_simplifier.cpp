@@ -56,6 +56,7 @@ void round_agent(SeenAgent& agent, ClusterSnapshot& snapshot) {
 }
 
 bool closes_for_all(const placement::Taint& taint) {
+  if (taint.effect == placement::Effect::PreferNoSchedule) return false;
   return taint.key == placement::kCordonTaint || taint.key == "node.kubernetes.io/not-ready" ||
          taint.key == "node.kubernetes.io/unreachable" ||
          taint.key == "node-role.kubernetes.io/control-plane" ||

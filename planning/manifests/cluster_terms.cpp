@@ -4,11 +4,13 @@
 #include <set>
 
 #include "placement/matcher.hpp"
+#include "planning/import/agent_conditions.hpp"
 
 namespace meseta::planning::kubernetes {
 
 namespace {
 
+// Without those of preferences, which make no answer wrong.
 std::vector<Condition*> node_conditions(placement::Rules& rules) {
   std::vector<Condition*> all;
   const auto add = [&](Selector& selector) {
@@ -33,10 +35,8 @@ void use_own_properties(placement::Rules& rules, const Scenario& cluster) {
       key.erase(0, key.find_last_of("./") + 1);
     }
   };
-  for (Condition* const one : node_conditions(rules)) translate(one->property);
-  for (placement::Neighbours& term : rules.affinity) translate(term.per);
-  for (placement::Neighbours& term : rules.anti_affinity) translate(term.per);
-  for (placement::SpreadRule& rule : rules.spread) translate(rule.per);
+  each_agent_condition(rules, [&](Condition& one) { translate(one.property); });
+  each_place_rule(rules, [&](auto& rule) { translate(rule.per); });
 }
 
 void check_node_labels(PodShape& pod, const Scenario& cluster) {
@@ -76,6 +76,7 @@ void check_pod_labels(PodShape& pod, const Facts& facts) {
 void check_resource_taints(PodShape& pod, const Scenario& cluster) {
   for (const AgentClass& agents : cluster.cluster) {
     for (const placement::Taint& taint : agents.terms.taints) {
+      if (taint.effect == placement::Effect::PreferNoSchedule) continue;
       const auto names_it = [&](const placement::Toleration& one) {
         return one.key.empty() || one.key == taint.key;
       };

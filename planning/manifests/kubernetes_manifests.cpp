@@ -12,8 +12,6 @@ namespace meseta::planning::kubernetes {
 
 namespace {
 
-constexpr std::int64_t kReplicasMax = 1'000'000;
-
 bool is_workload(Field object, std::string_view kind) {
   if (is_one_of(kind, {"Rollout", "DeploymentConfig"}))
     return static_cast<bool>(object["spec"]["template"]);
@@ -167,10 +165,6 @@ void ManifestReader::add(Field object, std::string_view kind, const std::string&
       at = positions_.try_emplace(std::string(kind) + "/" + space + "/" + name, at).first->second;
     waiting_.resize(std::max(waiting_.size(), at + 1));
     waiting_[at] = {source, std::string(kind), space, name, value_text(object.json())};
-  } else if (kind == "HorizontalPodAutoscaler") {
-    const Field target = spec["scaleTargetRef"];
-    replicas_min_[target["kind"].scalar() + "/" + space + "/" + target["name"].scalar()] =
-        spec["minReplicas"].integer(0, kReplicasMax).value_or(1);
   } else if (kind == "Kustomization" && !spec) {
     object["kind"].refuse("the output of `kubectl kustomize`");
   } else if (!facts_.read(object, kind, space)) {
@@ -229,13 +223,17 @@ void ManifestReader::add_workload(Field object, const Waiting& workload) {
   const Field spec = kind == "CronJob" ? object["spec"]["jobTemplate"]["spec"] : object["spec"];
   const Field pod = kind == "Pod" ? object : spec["template"];
   check_depth_of_rules(spec, pod, kind != "Pod");
-  std::int64_t pods = wanted_pods(spec, kind);
-  if (pods > 0) pods = std::max(pods, replicas_min_[kind + "/" + space + "/" + name]);
-  const auto count = static_cast<std::uint32_t>(pods);
+  const auto scale = [&, target = kind + "/" + space + "/" + name](const char* bound) {
+    return static_cast<std::uint32_t>(
+        std::clamp<std::int64_t>(facts_.number(kAutoscalerFact, target, bound), 0, kReplicasMax));
+  };
+  auto count = static_cast<std::uint32_t>(wanted_pods(spec, kind));
+  if (count > 0) count = std::max(count, scale(".min"));
   PodShape shape =
       read_pod(pod, space, controller_labels(kind, name), facts_.amounts("LimitRange", space));
   shape.rules.name = name;
   shape.rules.replaced = kind != "Pod";
+  shape.rules.prefers.default_spread = has_default_spread(pod, kind);
   if (kind == "DaemonSet") make_daemon(pod["spec"], shape.rules);
   for (const Field claim : spec["volumeClaimTemplates"].items()) {
     std::erase(shape.claims, space + "/" + claim["metadata"]["name"].scalar());
@@ -258,7 +256,8 @@ void ManifestReader::add_workload(Field object, const Waiting& workload) {
   into_.workloads.push_back(
       {kind, name, space, count, demand_of(std::move(needs), shape), std::move(shape.rules)});
   into_.workloads.back().autoscaled =
-      !spec["replicas"] || (count > 0 && replicas_min_[kind + "/" + space + "/" + name] > 0);
+      !spec["replicas"] || (count > 0 && scale(".min") + scale(".max") > 0);
+  into_.workloads.back().count_max = scale(".max");
   if (kind == "Deployment") read_update_strategy(spec["strategy"], into_.workloads.back());
 }
 

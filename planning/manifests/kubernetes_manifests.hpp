@@ -39,8 +39,7 @@ class ManifestReader {
   Manifests& into_;
   Facts facts_;
   std::vector<Waiting> waiting_;
-  std::map<std::string, std::size_t> positions_;  // By `kind/namespace/name`, like the next.
-  std::map<std::string, std::int64_t> replicas_min_;
+  std::map<std::string, std::size_t> positions_;  // By `kind/namespace/name`.
   std::map<std::string, std::uint64_t> skipped_;  // By kind.
   std::vector<std::string> without_requests_;
 };

@@ -27,6 +27,8 @@ struct WantedWorkload {
   // How many tasks can be missing during an update: the larger of the two, rounded down.
   std::uint32_t unavailable_max = 0;
   std::uint32_t unavailable_percent = 100;
+  std::string refusal = {};     // Why the API server makes none of its pods, as a clause. Or empty.
+  std::uint32_t count_max = 0;  // The maximum of its autoscaler. 0: it has none.
 };
 
 struct Manifests {

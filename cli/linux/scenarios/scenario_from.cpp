@@ -50,7 +50,8 @@ Result<planning::ImportOptions> import_options(const Flags& flags) {
       .scenario_path = path.string(),
       .task_path = (path.parent_path() / path.stem()).string() + "-tasks.csv",
       .anonymous = flags.has("anonymous"),
-      .simplify = {.all_agents = flags.has("all-agents")}};
+      .simplify = {.all_agents = flags.has("all-agents")},
+      .most_allocated = flags.has("most-allocated")};
   if (const auto attributes = flags.get("domain-from")) {
     auto names = listed_names(*attributes);
     if (!names || names->empty() || names->size() > kDomainPartsMax) {
@@ -156,6 +157,9 @@ std::vector<Command> scenario_commands() {
                     "domains, and all attributes, labels and taints, by numbers."},
            {.name = "all-agents",
             .help = "Let drained, cordoned and deactivated agents take new tasks."},
+           {.name = "most-allocated",
+            .help = "Plan for a kube-scheduler with the scoring strategy MostAllocated, which "
+                    "fills nodes. Only for Kubernetes."},
            {.name = "prices",
             .value = "FILE",
             .help = "CSV table with a column of instance types, classes or nodes, and one such as "
