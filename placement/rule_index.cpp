@@ -104,6 +104,18 @@ std::optional<RuleViolation> RuleIndex::violation(std::uint32_t kind, std::uint3
   if (const auto found = lasting_violation(kind, agent)) return found;
   const auto& limit = layout().classes[layout().agents[agent].of_class].terms.tasks_max;
   if (limit && tasks_on(agent) >= *limit) return RuleViolation{Rule::TasksMax};
+  return violation_by_tasks(kind, agent);
+}
+
+bool RuleIndex::minds_tasks(std::uint32_t kind) const {
+  const RuleTables::Kind& of = tables_->kinds[kind];
+  return !layout().kinds[kind].host_ports.empty() || !of.anti_affinity.empty() ||
+         !of.shunned_by.empty() || !of.spread.empty() || !of.affinity.empty();
+}
+
+std::optional<RuleViolation> RuleIndex::violation_by_tasks(std::uint32_t kind,
+                                                           std::uint32_t agent) const {
+  const RuleTables::Kind& of = tables_->kinds[kind];
   if (const auto found = port_violation(kind, agent)) return found;
   for (std::uint32_t i = 0; i < of.anti_affinity.size(); ++i) {
     if (beside(of.anti_affinity[i], agent) > 0) return RuleViolation{Rule::AntiAffinity, i};
@@ -195,6 +207,19 @@ bool RuleIndex::selects_itself(std::uint32_t kind) const {
 
 std::vector<std::uint32_t> RuleIndex::kinds_of(const Selector& selector) const {
   return tables_->kinds_of(selector);
+}
+
+bool RuleIndex::selects(const Selector& selector, std::uint32_t agent) const {
+  return tables_->meets(selector, agent);
+}
+
+bool RuleIndex::counts_for(const SpreadRule& rule, std::uint32_t kind, std::uint32_t agent) const {
+  const bool cordoned =
+      standings_[agent] != Standing::Open && !tables_->kinds[kind].tolerates_cordon;
+  const std::optional<RuleViolation> first = lasting_violation(kind, agent);
+  if (rule.honors_taints && (cordoned || (first && first->rule == Rule::Taint))) return false;
+  if (!rule.honors_constraints || !first || first->rule == Rule::Volume) return true;
+  return !tables_->constraint_violation(layout().kinds[kind], agent);
 }
 
 const std::string* RuleIndex::property(std::uint32_t agent, const std::string& name) const {

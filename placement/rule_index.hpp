@@ -87,6 +87,10 @@ class RuleIndex {
   // The same of Taint, Constraint and Volume, which never change.
   [[nodiscard]] std::optional<RuleViolation> lasting_violation(std::uint32_t kind,
                                                                std::uint32_t agent) const;
+  // The same from HostPort on, and whether the kind can have such a violation at all.
+  [[nodiscard]] std::optional<RuleViolation> violation_by_tasks(std::uint32_t kind,
+                                                                std::uint32_t agent) const;
+  [[nodiscard]] bool minds_tasks(std::uint32_t kind) const;
   // With its present standing the agent never gets more tasks of this kind, whatever else runs.
   [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t agent) const;
   // As in `taint gpu=true:NoSchedule`. The arguments are those for which the violation was given.
@@ -99,6 +103,11 @@ class RuleIndex {
   [[nodiscard]] bool selects_itself(std::uint32_t kind) const;
   // In increasing order.
   [[nodiscard]] std::vector<std::uint32_t> kinds_of(const Selector& selector) const;
+  [[nodiscard]] bool selects(const Selector& selector, std::uint32_t agent) const;
+  // Whether the agent's tasks count for a spread of the kind, by `honors_constraints` and
+  // `honors_taints`.
+  [[nodiscard]] bool counts_for(const SpreadRule& rule, std::uint32_t kind,
+                                std::uint32_t agent) const;
   // Null if the agent lacks it.
   [[nodiscard]] const std::string* property(std::uint32_t agent, const std::string& name) const;
 

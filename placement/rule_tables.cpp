@@ -195,13 +195,15 @@ std::vector<std::uint32_t> RuleTables::kinds_of(const Selector& selector) {
   return found;
 }
 
+bool RuleTables::meets(const Selector& selector, std::uint32_t agent) {
+  return std::all_of(selector.begin(), selector.end(), [&](const Condition& one) {
+    return matcher_.holds_for(one, property(agent, one.property));
+  });
+}
+
 bool RuleTables::meets_any(const std::vector<Selector>& alternatives, std::uint32_t agent) {
   for (const Selector& selector : alternatives) {
-    std::size_t met = 0;
-    while (met < selector.size() &&
-           matcher_.holds_for(selector[met], property(agent, selector[met].property)))
-      ++met;
-    if (met == selector.size()) return true;
+    if (meets(selector, agent)) return true;
   }
   return alternatives.empty();
 }

@@ -57,6 +57,9 @@ class RuleTables {
   [[nodiscard]] std::optional<RuleViolation> lasting_violation(std::uint32_t kind,
                                                                std::uint32_t agent);
   [[nodiscard]] std::vector<std::uint32_t> kinds_of(const Selector& selector);
+  [[nodiscard]] bool meets(const Selector& selector, std::uint32_t agent);
+  [[nodiscard]] std::optional<RuleViolation> constraint_violation(const Rules& rules,
+                                                                  std::uint32_t agent);
 
   const Layout layout;
   std::vector<Kind> kinds;
@@ -78,8 +81,6 @@ class RuleTables {
   [[nodiscard]] bool meets_any(const std::vector<Selector>& alternatives, std::uint32_t agent);
   [[nodiscard]] std::optional<RuleViolation> taint_violation(const Rules& rules,
                                                              std::uint32_t agent) const;
-  [[nodiscard]] std::optional<RuleViolation> constraint_violation(const Rules& rules,
-                                                                  std::uint32_t agent);
   [[nodiscard]] std::optional<RuleViolation> look(const Rules& rules, std::uint32_t agent);
 
   Matcher matcher_;

@@ -29,9 +29,6 @@ std::vector<Flag> packed_plan_flags() {
 Result<planning::PackedPlan> read_packed_plan(const planning::Question& question,
                                               const Flags& flags, bool with_empty_classes) {
   const Scenario& scenario = question.plan.scenario;
-  if (flags.has("seeds") && question.seeds.count() > 1) {
-    return refuse("--seeds: the plan is for one state of the cluster; expected one seed");
-  }
   const auto kept = planning::agents_matching(scenario, listed_values(flags, "keep"), {});
   if (!kept) return refuse("--keep" + kept.error().message.substr(kept.error().message.find(':')));
   const auto domains =
@@ -41,6 +38,9 @@ Result<planning::PackedPlan> read_packed_plan(const planning::Question& question
   TRY(effort);
   auto source = planning::StateSource::read(question, flags);
   TRY(source);
+  if (flags.has("seeds") && question.seeds.count() > 1 && !source->of_kubernetes()) {
+    return refuse("--seeds: the plan is for one state of the cluster; expected one seed");
+  }
   auto state = source->first();
   TRY(state);
   return planning::PackedPlan{*source,

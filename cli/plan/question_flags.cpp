@@ -97,7 +97,8 @@ Result<planning::Question> read_question(const CommandLine& line, const Flags& f
                             .jobs = *jobs,
                             .json = flags.has("json"),
                             .out = flags.get("out"),
-                            .shown = std::make_shared<planning::RunCount>(terminal())};
+                            .shown = std::make_shared<planning::RunCount>(terminal()),
+                            .seeds_given = flags.has("seeds")};
 }
 
 void suggest_detail(const planning::Question& question) {

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
 #include "placement/rule_text.hpp"
 #include "text/known_names.hpp"
 #include "text/re2_matchers.hpp"
@@ -108,6 +109,12 @@ placement::Rules build_rule_set(const scenario::Rules& from, const Building& bui
       .why_not_replaced = from.why_not_replaced(),
       .replacement = from.replacement(),
       .keeps_agent = from.keeps_agent()};
+  const Resources needs = parse_resources(made.replacement).value_or(Resources());
+  if (!needs.simple() || needs.gpus() > Quantity{} || !needs.ports().empty()) {
+    building.refuse(
+        from, "replacement",
+        "replacement is " + quote_input(made.replacement) + "; expected only cpus, mem and disk");
+  }
   for (const auto& one : from.volumes())
     made.volumes.push_back({build_any_of(one.any_of(), building)});
   for (const auto& one : from.affinity()) made.affinity.push_back(build_neighbours(one, building));

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "model/results/loss_text.hpp"
+#include "planning/answers/system_words.hpp"
 #include "planning/questions/estimate.hpp"
 #include "planning/report/figure_words.hpp"
 #include "text/readable.hpp"
@@ -52,6 +53,7 @@ std::string answer_json(const Question& question, const Answer& answer,
     json.number(question.seeds.first + i);
   }
   json.close();
+  if (answer.scheduler_seeds > 0) json.key("scheduler_seeds").number(answer.scheduler_seeds);
   figures(json);
   json.key("notes").open_array();
   for (const std::string& note : answer.notes) json.text(note);
@@ -85,7 +87,7 @@ std::vector<PageChart> charts_in_words(std::vector<PageChart> charts) {
 }
 
 std::string answer_page(const Question& question, const Answer& answer) {
-  FigurePage page{.title = question.plan.scenario.name + ": " + question_in_words(answer),
+  FigurePage page{.title = question.plan.scenario.name + ": " + answer.title,
                   .command = question.command,
                   .headlines = answer.headlines,
                   .charts = charts_in_words(answer.charts),
@@ -116,18 +118,26 @@ void Answer::Table::add(const std::function<std::vector<std::string>()>& make) {
 RenderedAnswer render_answer(const Question& question, Answer answer,
                              const std::function<void(JsonWriter&)>& figures) {
   answer.sentence = with_capital(answer.sentence);
-  const std::vector<ImportLoss>& lost = question.plan.scenario.losses;
+  const Scenario& scenario = question.plan.scenario;
+  const std::vector<ImportLoss>& lost =
+      answer.import_losses ? *answer.import_losses : scenario.losses;
   answer.losses.insert(answer.losses.begin(), lost.begin(), lost.end());
   answer.sentence += doubt_of_answer(loss_summaries(answer.losses));
   if (!answer.losses.empty() && answer.certainty.starts_with(kExactWord)) {
     answer.certainty.replace(0, kExactWord.size(), "Computed");
   }
-  RenderedAnswer rendered{
-      .output = question.json ? answer_json(question, answer, figures) : answer_text(answer),
-      .folder = question.out,
-      .status = answer.status};
+  if (!scenario.imported_at.empty())
+    answer.notes.push_back("The data are from " + scenario.imported_at + ".");
+  // Programs get the same words for each system.
+  const std::string json =
+      question.json || question.out ? answer_json(question, answer, figures) : "";
+  answer.title = question_in_words(answer);
+  use_system_words(scenario, answer);
+  RenderedAnswer rendered{.output = question.json ? json : answer_text(answer),
+                          .folder = question.out,
+                          .status = answer.status};
   if (!question.out) return rendered;
-  rendered.json = question.json ? rendered.output : answer_json(question, answer, figures);
+  rendered.json = json;
   rendered.page = answer_page(question, answer);
   return rendered;
 }

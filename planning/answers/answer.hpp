@@ -39,6 +39,10 @@ struct Answer {
   std::string title = {};  // The question in words. Empty: the usual one of the subcommand.
   AgentPicture agents = {};
   std::vector<ImportLoss> losses = {};  // Besides those of the scenario, such as of manifests.
+  std::optional<std::vector<ImportLoss>> import_losses =
+      {};                               // Those of the scenario that count. Without: all.
+  std::uint64_t scheduler_seeds = 0;    // With which kube-scheduler has placed the tasks.
+  std::vector<std::string> names = {};  // In its texts, besides those of the scenario.
 };
 
 // The forms of an answer that its question asks for.

@@ -1,16 +1,19 @@
 // `meseta plan buy` for the tasks of one state.
 
 #include "planning/answers/buy_answer.hpp"
+#include "planning/answers/concerned_tasks.hpp"
+#include "planning/answers/likely_answer.hpp"
+#include "planning/money/money_text.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 #include "planning/search/agent_facts.hpp"
-#include "planning/search/purchase.hpp"
+#include "planning/search/likely_purchase.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
 
 namespace {
 
-// Returns notes and losses.
+// Returns what the answer must add.
 Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
   const Manifests& files = future.files;
   const std::size_t running = state.tasks.size();
@@ -26,6 +29,11 @@ Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
         "The files add " + counted(added.tasks.size(), "task") +
         (added.replaced.empty() ? "."
                                 : ", and replace " + with_separators(added.replaced.size()) + "."));
+  }
+  for (const WantedWorkload& workload : files.workloads) {
+    remarks.names.push_back(workload.name);
+    if (workload.refusal.empty()) continue;
+    remarks.sentence += " No task of " + workload.name + " is made, as " + workload.refusal + ".";
   }
   if (!future.waiting) return remarks;
   if (unlisted > 0) {
@@ -73,19 +81,56 @@ void write_purchase(JsonWriter& json, const PackedPlan& input, const Purchase& f
   json.close();
 }
 
+// Those of the control plane stay, and those that a mark keeps from autoscalers.
+Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
+  const ClusterState& state = input.state;
+  Selection kept = input.kept;
+  std::map<std::string, std::uint64_t> marks;
+  const auto keep = [&](std::size_t agent, const std::string& mark) {
+    if (mark.empty() || kept[agent]) return;
+    kept[agent] = true;
+    ++marks[mark];
+  };
+  for (std::size_t i = 0; i < state.agents.size(); ++i) {
+    const AgentClass& agents = state.scenario.cluster[state.agents[i].of_class];
+    if (is_control_plane(agents)) kept[i] = true;
+    keep(i, autoscaler_mark(agents));
+  }
+  for (const ClusterState::Task& task : state.tasks) {
+    const placement::Rules& rules = state.rules(state.shapes[task.shape].kind);
+    if (task.agent != kNowhere && !rules.every_agent) keep(task.agent, rules.keeps_agent);
+  }
+  for (const auto& [mark, agents] : marks)
+    remarks.notes.push_back("The mark " + mark + " keeps " + counted(agents, "agent") + ".");
+  return kept;
+}
+
+void add_scheduler_to_purchase(const ClusterState& state, const LikelyPurchase& likely,
+                               const Purchase& best, Answer& answer) {
+  describe_scheduler(state.scenario, likely.seeds, answer);
+  if (likely.found.mix) answer.certainty += " The mix holds with each seed.";
+  if (best.price < likely.found.price)
+    answer.sentence +=
+        " The best packing found costs " + monthly_text(best.price, state.scenario.currency) + ".";
+  ConcernedTasks concerned(state);
+  concerned.add_running();
+  answer.import_losses = concerned.losses(false);
+}
+
 }  // namespace
 
 RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
                               const FutureTasks& future) {
-  const Answer remarks = add_future_tasks(future, input.state);
+  Answer remarks = add_future_tasks(future, input.state);
   const ClusterState& state = input.state;
   const Scenario& scenario = state.scenario;
-  Purchase::Options options{choice_of_classes(scenario), input.kept, input.domains,
-                            input.effort_percent};
-  for (std::size_t i = 0; i < state.agents.size(); ++i) {
-    if (is_control_plane(scenario.cluster[state.agents[i].of_class])) options.kept[i] = true;
-  }
-  const Purchase found = Purchase::of(state, options);
+  const Purchase::Options options{choice_of_classes(scenario), kept_in_purchase(input, remarks),
+                                  input.domains, input.effort_percent};
+  const Purchase best = Purchase::of(state, options);
+  std::optional<LikelyPurchase> likely;
+  if (const auto seeds = scheduler_seeds(input.source); seeds && best.mix)
+    likely = LikelyPurchase::of(state, options, best, *seeds);
+  const Purchase& found = likely ? likely->found : best;
   const BoughtMix bought{scenario, options.choice, found.mix, found.bound};
   Answer answer = bought.answer("holds the tasks");
   if (!found.mix) {
@@ -94,7 +139,8 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
     answer.sentence += "; " + counted(found.exposed.size(), "task") +
                        " would have no place after the loss of their " + input.domains.noun;
   }
-  answer.sentence += ".";
+  answer.sentence += "." + remarks.sentence;
+  answer.names = remarks.names;
   if (!found.too_small.empty()) answer.notes.push_back(found.too_small_text(scenario));
   answer.notes.insert(answer.notes.end(), remarks.notes.begin(), remarks.notes.end());
   if (std::ranges::count(options.kept, false) > 0) {
@@ -106,12 +152,20 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
   if (future.waiting) answer.losses.clear();  // They include tasks whose agent is missing.
   answer.losses.insert(answer.losses.end(), remarks.losses.begin(), remarks.losses.end());
   answer.certainty += bought.bound_text();
-  if (found.mix)
+  if (likely) {
+    add_scheduler_to_purchase(state, *likely, best, answer);
+  } else if (found.mix) {
     answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";
+  }
   answer.agents = picture_of_purchase(state, found);
   return render_answer(question, std::move(answer), [&](JsonWriter& json) {
     json.key("method").text("packing");
     bought.write(json);
+    if (likely) {
+      json.key("best_packing").open_object();
+      bought.write(json, *best.mix);
+      json.close();
+    }
     write_purchase(json, input, found);
   });
 }

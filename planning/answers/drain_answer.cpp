@@ -1,11 +1,10 @@
 #include "planning/answers/drain_answer.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "engine/base/try.hpp"
-#include "planning/answers/move_list.hpp"
-#include "planning/moves/certainty.hpp"
+#include "planning/answers/drain_sample.hpp"
+#include "planning/answers/likely_answer.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/goal_runs.hpp"
 #include "text/readable.hpp"
@@ -13,58 +12,6 @@
 namespace meseta::planning {
 
 namespace {
-
-constexpr std::array kDrainedNames{KnownName::Cpus, KnownName::Mem, KnownName::Disk,
-                                   KnownName::Gpus};
-
-struct DrainUse {
-  Quantities used;
-  Quantities total;
-
-  [[nodiscard]] double share(KnownName name) const {
-    const auto all = static_cast<double>(total.get(name).milli);
-    return all == 0 ? 0 : static_cast<double>(used.get(name).milli) / all;
-  }
-
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    v("used", self.used);
-    v("total", self.total);
-  }
-};
-
-struct DrainSample {
-  StateFacts facts;
-  MoveList moves;
-  std::uint64_t unplaced = 0;
-  std::uint64_t held = 0;  // Those of them that cannot be evicted.
-  std::uint64_t by_hand = 0;
-  std::uint64_t ended = 0;
-  std::uint64_t can_return = 0;
-  std::vector<std::uint32_t> full_before;  // By agent, see fullness_of_agents().
-  std::vector<std::uint32_t> full_after;
-  std::uint64_t unplaced_after_waiting = 0;
-  bool sure = false;
-  DrainUse before;
-  DrainUse after;
-
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    v("facts", self.facts);
-    v("moves", self.moves);
-    v("held", self.held);
-    v("by_hand", self.by_hand);
-    v("full_before", self.full_before);
-    v("full_after", self.full_after);
-    v("ended", self.ended);
-    v("can_return", self.can_return);
-    v("unplaced_after_waiting", self.unplaced_after_waiting);
-    v("sure", self.sure);
-    v("unplaced", self.unplaced);
-    v("before", self.before);
-    v("after", self.after);
-  }
-};
 
 struct DrainFigures {
   struct Use {
@@ -87,24 +34,10 @@ struct DrainFigures {
   std::optional<std::uint64_t> shown_seed;
   GoalRuns with;  // The agents. Both are empty if no goals are checked.
   GoalRuns without;
+  const LikelyDrain* likely = nullptr;
 
   [[nodiscard]] bool safe() const { return unplaced.max == 0 && by_hand.max == 0; }
 };
-
-// The used part of the fullest resource of each agent, in thousandths.
-std::vector<std::uint32_t> fullness_of_agents(const Arrangement& cluster) {
-  const ClusterState& state = cluster.state();
-  std::vector<std::uint32_t> parts;
-  for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
-    DrainUse use{.total = state.agents[agent].total.scalars()};
-    for (const std::uint32_t task : cluster.tasks_on(agent))
-      use.used += state.tasks[task].held.scalars();
-    double most = 0;
-    for (const KnownName name : kDrainedNames) most = std::max(most, use.share(name));
-    parts.push_back(static_cast<std::uint32_t>(1000 * std::min(most, 1.0)));
-  }
-  return parts;
-}
 
 AgentPicture picture_of_drain(const DrainSample& sample, const Scenario& scenario,
                               const std::vector<bool>& removed) {
@@ -121,60 +54,20 @@ AgentPicture picture_of_drain(const DrainSample& sample, const Scenario& scenari
   return picture;
 }
 
-DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed,
-                          bool pictured) {
-  DrainSample sample;
-  std::vector<std::uint32_t> agents;
-  for (std::uint32_t i = 0; i < removed.size(); ++i) {
-    if (removed[i]) agents.push_back(i);
-    if (!state.agents[i].up) continue;
-    sample.before.total += state.agents[i].total.scalars();
-    if (!removed[i]) sample.after.total += state.agents[i].total.scalars();
-  }
-  Arrangement cluster(state);
-  const MoveOptions options{.preempt = true, .explain = true, .by_hand = true};
-  if (pictured) sample.full_before = fullness_of_agents(cluster);
-  const Moves moves = drain(cluster, agents, options);
-  if (pictured) sample.full_after = fullness_of_agents(cluster);
-  sample.moves = MoveList::of(cluster, moves);
-  sample.unplaced = moves.unplaced;
-  sample.ended = moves.ended;
-  for (const Move& move : moves.all) {
-    if (move.evicted_before == kNowhere) ++sample.held;
-    if (!move.preempted && !cluster.rules_of(move.task).replaced) ++sample.by_hand;
-    const std::uint32_t from = state.tasks[move.task].agent;
-    if (!cluster.has_rules() || move.preempted || from == kNowhere) continue;
-    if (!cluster.violation(cluster.shape_of(move.task), from)) ++sample.can_return;
-  }
-  for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
-    const Quantities held = state.tasks[task].held.scalars();
-    const std::uint32_t agent = cluster.agent_of(task);
-    sample.before.used += held;
-    if (agent != kNowhere && !removed[agent]) sample.after.used += held;
-  }
-  if (moves.unplaced > 0) return sample;
-  cluster.roll_back(0);
-  sample.sure = moves.victims == 0 && surely_drained(cluster, agents);
-  if (!sample.sure && place_waiting(cluster) > 0) {
-    sample.unplaced_after_waiting = drain(cluster, agents, options).unplaced;
-  }
-  return sample;
-}
-
 DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Scenario& scenario,
-                              const std::vector<bool>& removed) {
+                              const std::vector<bool>& removed, const LikelyDrain* likely) {
+  const auto estimate = [&](auto get) { return Estimate::of(samples, get, likely != nullptr); };
   DrainFigures figures{
-      .moved = Estimate::of(
-          samples, [](const DrainSample& one) { return one.moves.all.size() - one.unplaced; }),
-      .unplaced = Estimate::of(samples, std::mem_fn(&DrainSample::unplaced)),
-      .by_hand = Estimate::of(samples, std::mem_fn(&DrainSample::by_hand)),
-      .held = Estimate::of(samples, std::mem_fn(&DrainSample::held)),
-      .stranded =
-          Estimate::of(samples, [](const DrainSample& one) { return one.unplaced - one.held; }),
-      .victims = Estimate::of(samples, [](const DrainSample& one) { return one.moves.victims; }),
+      .moved = estimate([](const DrainSample& one) { return one.moves.all.size() - one.unplaced; }),
+      .unplaced = estimate(std::mem_fn(&DrainSample::unplaced)),
+      .by_hand = estimate(std::mem_fn(&DrainSample::by_hand)),
+      .held = estimate(std::mem_fn(&DrainSample::held)),
+      .stranded = estimate([](const DrainSample& one) { return one.unplaced - one.held; }),
+      .victims = estimate([](const DrainSample& one) { return one.moves.victims; }),
       .sure = std::ranges::all_of(samples, &DrainSample::sure),
-      .lacks_room = can_lack_room(scenario.losses),
-      .shown = &*std::ranges::max_element(samples, {}, &DrainSample::unplaced)};
+      .lacks_room = can_lack_room(likely != nullptr ? likely->losses : scenario.losses),
+      .shown = &*std::ranges::max_element(samples, {}, &DrainSample::unplaced),
+      .likely = likely};
   std::size_t agent = 0;
   for (const AgentClass& agents : scenario.cluster) {
     for (std::uint32_t i = 0; i < agents.count; ++i) {
@@ -205,9 +98,46 @@ Result<void> run_drain_goals(const Question& question, const std::vector<bool>& 
   return {};
 }
 
+std::string places_after_drain(const DrainFigures& figures) {
+  const Estimate& unplaced = figures.unplaced;
+  if (figures.sure) return " and every task has a place";
+  if (unplaced.likely == 0) {
+    const std::vector<DrainSample>& all = figures.likely->samples;
+    const auto good =
+        static_cast<std::uint64_t>(std::ranges::count(all, 0U, &DrainSample::unplaced));
+    if (good == all.size()) return " and every task is likely to have a place";
+    return " and every task is likely to have a place, but " +
+           with_some_seeds(all.size() - good, all.size()) + " there is none for up to " +
+           counted(figures.shown->unplaced, "task");
+  }
+  if (unplaced.max == 0) return " and every task has a place if the scheduler chooses well";
+  std::string text;
+  if (figures.held.max > 0) {
+    text += (figures.stranded.max > 0 ? ", " : " and ") + figures.held.words("task") +
+            " cannot be evicted";
+  }
+  if (figures.stranded.max > 0)
+    text += " and there is no place for " + figures.stranded.words("task");
+  if (figures.likely == nullptr ||
+      static_cast<double>(figures.likely->best_unplaced) >= *unplaced.likely)
+    return text;
+  return text + "; the best packing found leaves " +
+         (figures.likely->best_unplaced == 0 ? "none"
+                                             : with_separators(figures.likely->best_unplaced));
+}
+
+std::string not_replaced_after_drain(const DrainFigures& figures) {
+  if (figures.by_hand.max == 0) return "";
+  const std::string begin = "; it is not safe, as " + figures.by_hand.words("task");
+  for (const MoveList::Entry& move : figures.shown->moves.all) {
+    if (!move.why_not_replaced.empty() && !move.preempted)
+      return begin + " would not be replaced (" + move.task + ": " + move.why_not_replaced + ")";
+  }
+  return begin + " must be started again by hand";
+}
+
 std::string sentence_of_drain(const DrainFigures& figures) {
   const Estimate& moved = figures.moved;
-  const Estimate& unplaced = figures.unplaced;
   std::string text = figures.agents.size() == 1
                          ? "Without " + figures.agents.front()
                          : "Without these " + counted(figures.agents.size(), "agent");
@@ -216,19 +146,7 @@ std::string sentence_of_drain(const DrainFigures& figures) {
   if (const Estimate& victims = figures.victims; victims.max > 0) {
     text += ", " + victims.words("task") + (victims.is_one() ? " is" : " are") + " preempted";
   }
-  if (figures.held.max > 0) {
-    text += (figures.stranded.max > 0 ? ", " : " and ") + figures.held.words("task") +
-            " cannot be evicted";
-  }
-  if (figures.stranded.max > 0)
-    text += " and there is no place for " + figures.stranded.words("task");
-  if (unplaced.max == 0) {
-    text += figures.sure ? " and every task has a place"
-                         : " and every task has a place if the scheduler chooses well";
-  }
-  if (figures.by_hand.max > 0)
-    text +=
-        "; it is not safe, as " + figures.by_hand.words("task") + " must be started again by hand";
+  text += places_after_drain(figures) + not_replaced_after_drain(figures);
   if (figures.with.all.empty()) return text + ".";
   return text + "; " + figures.without.of_all(figures.without.good()) +
          " seeds meet the goals (before: " + with_separators(figures.with.good()) + ").";
@@ -329,6 +247,11 @@ void write_drain(JsonWriter& json, const DrainFigures& figures, const std::vecto
     json.close();
   }
   if (figures.shown_seed) json.key("tasks_seed").number(*figures.shown_seed);
+  if (figures.likely != nullptr) {
+    json.key("best_packing").open_object(JsonWriter::Shape::Flat);
+    json.key("unplaced").number(figures.likely->best_unplaced);
+    json.close();
+  }
   json.key("safe").boolean(figures.safe());
   json.key("certain").boolean(figures.safe() && figures.sure && !figures.lacks_room);
   figures.shown->moves.write(json.key("tasks"));
@@ -340,15 +263,25 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
                                     const DrainOptions& options) {
   const RunPlan& plan = question.plan;
   const std::vector<bool>& removed = options.removed;
-  const auto samples = source.each<DrainSample>([&](const ClusterState& state) {
-    return look_at_drain(state, removed, question.out.has_value());
-  });
-  TRY(samples);
-
-  DrainFigures figures = figures_of_drain(*samples, plan.scenario, removed);
-  if (!source.recorded()) {
+  const bool pictured = question.out.has_value();
+  std::optional<LikelyDrain> likely;
+  std::vector<DrainSample> of_states;
+  if (const auto seeds = scheduler_seeds(source)) {
+    const auto state = source.first();
+    TRY(state);
+    likely = LikelyDrain::of(*state, removed, pictured, *seeds);
+  } else {
+    auto all = source.each<DrainSample>(
+        [&](const ClusterState& state) { return look_at_drain(state, removed, pictured); });
+    TRY(all);
+    of_states = *std::move(all);
+  }
+  const std::vector<DrainSample>& samples = likely ? likely->samples : of_states;
+  DrainFigures figures =
+      figures_of_drain(samples, plan.scenario, removed, likely ? &*likely : nullptr);
+  if (!source.recorded() || samples.size() > 1) {
     figures.shown_seed =
-        question.seeds.first + static_cast<std::uint64_t>(figures.shown - samples->data());
+        question.seeds.first + static_cast<std::uint64_t>(figures.shown - samples.data());
   }
   const bool has_goals = !plan.goals.empty() && !options.skip_goals;
   if (has_goals) {
@@ -356,9 +289,16 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
     TRY(ran);
   }
   Answer answer = answer_of_drain(figures);
-  if (question.out) answer.agents = picture_of_drain(*figures.shown, plan.scenario, removed);
+  const auto is_likely = [&](const DrainSample& one) {
+    return static_cast<double>(one.unplaced) == figures.unplaced.likely;
+  };
+  const DrainSample& drawn = likely ? *std::ranges::find_if(samples, is_likely) : *figures.shown;
+  if (pictured) answer.agents = picture_of_drain(drawn, plan.scenario, removed);
+  if (likely) answer.import_losses = likely->losses;
   source.describe(answer, {.exact = figures.sure, .preempts = true});
-  if (figures.held.max == 0 || figures.stranded.max > 0) {
+  if (likely && !figures.sure) {
+    describe_scheduler(plan.scenario, samples.size(), answer);
+  } else if (figures.held.max == 0 || figures.stranded.max > 0) {
     answer.certainty +=
         placement_certainty(figures.unplaced.max == 0, figures.sure, figures.lacks_room);
   }

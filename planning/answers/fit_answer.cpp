@@ -6,9 +6,12 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
+#include "planning/answers/concerned_tasks.hpp"
 #include "planning/answers/fit_sample.hpp"
+#include "planning/answers/likely_answer.hpp"
 #include "planning/answers/move_list.hpp"
 #include "planning/questions/estimate.hpp"
+#include "text/page_values.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -26,6 +29,7 @@ struct FitFigures {
     Estimate fit;
     std::string limit;
     bool counted;
+    Estimate held_back;
 
     [[nodiscard]] bool guessed() const { return !counted && fit.max > 0; }
   };
@@ -37,7 +41,17 @@ struct FitFigures {
   std::vector<Domain> domains;  // The worst first.
   Estimate peaceful;
   Estimate after_waiting;
-  FitSample shown;  // That of the first seed.
+  FitSample shown;  // That of the first seed, or the first in which kube-scheduler fits the most.
+
+  struct Likely {
+    std::uint64_t seeds = 0;
+    std::uint64_t best_now = 0;  // These three are of the best packing or seed.
+    std::uint64_t best_after = UINT64_MAX;
+    std::uint64_t best_unplaced = 0;
+    bool moves = false;  // Some loss moves a task.
+    std::vector<ImportLoss> losses;
+  };
+  std::optional<Likely> likely;
 };
 
 template <class Get>
@@ -47,11 +61,13 @@ std::string commonest_limit(const std::vector<FitSample>& samples, Get get) {
   return std::ranges::max_element(seeds, {}, [](const auto& one) { return one.second; })->first;
 }
 
-FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& domains) {
+FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& domains,
+                          bool outcomes) {
+  const auto estimate = [&](auto get) { return Estimate::of(samples, get, outcomes); };
   FitFigures figures{
-      .now = Estimate::of(samples, [](const FitSample& one) { return one.now.tasks; }),
+      .now = estimate([](const FitSample& one) { return one.now.tasks; }),
       .limit = commonest_limit(samples, [](const FitSample& one) { return one.now.limit; }),
-      .after = Estimate::of(samples, [](const FitSample& one) {
+      .after = estimate([](const FitSample& one) {
         return std::ranges::min(one.losses, {}, &FitLoss::fit).fit();
       })};
   // A guarantee is no bound in a seed in which it is used up.
@@ -64,23 +80,64 @@ FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& 
   for (const auto& [name, values] : bounds) figures.bounds.emplace_back(name, Estimate::of(values));
   for (std::size_t i = 0; i < domains.list.size(); ++i) {
     const auto figure = [&](auto field) {
-      return Estimate::of(samples,
-                          [&](const FitSample& one) { return std::invoke(field, one.losses[i]); });
+      return estimate([&](const FitSample& one) { return std::invoke(field, one.losses[i]); });
     };
     figures.domains.push_back(
         {&domains.list[i], figure(&FitLoss::lost), figure(&FitLoss::unplaced),
          figure(&FitLoss::room), figure(&FitLoss::fit),
          commonest_limit(samples, [i](const FitSample& one) { return one.losses[i].limit; }),
-         std::ranges::all_of(samples,
-                             [i](const FitSample& one) { return one.losses[i].counted; })});
+         std::ranges::all_of(samples, [i](const FitSample& one) { return one.losses[i].counted; }),
+         figure(&FitLoss::held_back)});
   }
   std::ranges::stable_sort(figures.domains, {}, [](const FitFigures::Domain& one) {
     return std::pair(-one.unplaced.mean, one.fit.mean);
   });
-  figures.peaceful = Estimate::of(samples, std::mem_fn(&FitSample::peaceful));
-  figures.after_waiting = Estimate::of(samples, std::mem_fn(&FitSample::after_waiting));
+  figures.peaceful = estimate(std::mem_fn(&FitSample::peaceful));
+  figures.after_waiting = estimate(std::mem_fn(&FitSample::after_waiting));
   figures.shown = std::move(samples.front());
   return figures;
+}
+
+FitFigures figures_of_likely_fit(ClusterState& state, const WantedTask& task,
+                                 const FailureDomains& domains, const SchedulerSeeds& seeds) {
+  std::vector<FitSample> samples = look_at_likely_fit(state, task, domains, seeds);
+  const auto count_now = [](const FitSample& one) { return one.now.tasks; };
+  ConcernedTasks concerned(state);
+  concerned.add_running();
+  concerned.add_role(task.role);
+  FitFigures::Likely likely{.seeds = samples.size() - 1,
+                            .best_now = std::ranges::max_element(samples, {}, count_now)->now.tasks,
+                            .losses = concerned.losses(false)};
+  for (std::size_t i = 0; i < domains.list.size(); ++i) {
+    std::uint64_t fit = 0;
+    std::uint64_t unplaced = UINT64_MAX;
+    for (const FitSample& one : samples) {
+      fit = std::max(fit, one.losses[i].fit());
+      unplaced = std::min(unplaced, one.losses[i].unplaced);
+      likely.moves = likely.moves || one.losses[i].moved > 0;
+    }
+    likely.best_after = std::min(likely.best_after, fit);
+    likely.best_unplaced = std::max(likely.best_unplaced, unplaced);
+  }
+  samples.pop_back();
+  std::ranges::stable_sort(samples, std::greater<>(), count_now);
+  FitFigures figures = figures_of_fit(std::move(samples), domains, true);
+  figures.likely = std::move(likely);
+  return figures;
+}
+
+// Empty if the best packing is no better than the likely result.
+std::string bound_of_fit(const FitFigures& figures) {
+  const FitFigures::Likely& bound = *figures.likely;
+  std::vector<std::string> gains;
+  if (static_cast<double>(bound.best_now) > *figures.now.likely)
+    gains.push_back("has room for " + with_separators(bound.best_now) + " now");
+  if (static_cast<double>(bound.best_after) > *figures.after.likely) {
+    gains.push_back("has room for " + with_separators(bound.best_after) + " after a loss");
+  } else if (static_cast<double>(bound.best_unplaced) < *figures.domains.front().unplaced.likely) {
+    gains.push_back("leaves " + with_separators(bound.best_unplaced) + " without room");
+  }
+  return gains.empty() ? "" : " The best packing found " + separated(gains, ", and ") + ".";
 }
 
 std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& domains) {
@@ -91,7 +148,7 @@ std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& dom
   text += now.is_one() ? " fits now" : " fit now";
   if (figures.peaceful.mean < now.mean)
     text += " by preemption (" + figures.peaceful.text() + " without)";
-  if (figures.shown.order_decides && now.max > 0) text += " in the order tried";
+  if (figures.shown.order_decides && now.max > 0 && !figures.likely) text += " in the order tried";
   if (!figures.shown.cut_short) text += ", limited by " + limit_in_words(figures.limit);
   if (figures.shown.has_rules && figures.after_waiting.mean < now.mean)
     text += ", or " + figures.after_waiting.text() + " after the waiting tasks";
@@ -99,8 +156,11 @@ std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& dom
   const Estimate& after = figures.after;
   text += (after.max == 0 ? "none" : after.words("task")) +
           (after.max == 0 || after.is_one() ? " fits" : " fit");
-  if (worst.unplaced.max == 0) return text + ".";
-  return text + ", and there is no room for " + worst.unplaced.words("running task") + ".";
+  if (worst.unplaced.max > 0)
+    text += ", and there is no room for " + worst.unplaced.words("running task");
+  if (worst.held_back.max > 0)
+    text += ", for " + worst.held_back.text() + " of them only until the lost agents are deleted";
+  return text + "." + (figures.likely ? bound_of_fit(figures) : "");
 }
 
 Answer answer_of_fit(const FitFigures& figures, const FailureDomains& domains) {
@@ -175,7 +235,7 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
     answer.sentence +=
         " There is no place for " + counted(shown.victims.unplaced, "victim") + seed + ".";
   shown.victims.note_budgets(answer);
-  if (shown.order_decides) {
+  if (shown.order_decides && !figures.likely) {
     answer.certainty +=
         " The place of one copy decides where the next can go, so a scheduler can fit more or "
         "fewer.";
@@ -196,6 +256,13 @@ void write_fit_placements(JsonWriter& json, const FitFigures& figures) {
   figures.after_waiting.write(json.key("fit_after_waiting"));
   const FitSample& shown = figures.shown;
   json.key("order_decides").boolean(shown.order_decides);
+  if (figures.likely) {
+    json.key("best_packing").open_object(JsonWriter::Shape::Flat);
+    json.key("fit_now").number(figures.likely->best_now);
+    json.key("fit_after_loss").number(figures.likely->best_after);
+    json.key("unplaced").number(figures.likely->best_unplaced);
+    json.close();
+  }
   if (!shown.has_rules) return;
   write_obstacles(json.key("stopped_by"), shown.obstacles);
   json.key("placements").open_array();
@@ -235,6 +302,7 @@ void write_fit(JsonWriter& json, const WantedTask& task, const FitFigures& figur
     json.key("agents").number(one.domain->agents.size());
     one.lost.write(json.key("tasks"));
     one.unplaced.write(json.key("unplaced"));
+    if (figures.likely) one.held_back.write(json.key("held_back"));
     one.fit.write(json.key("fit"));
     one.room.write(json.key("room"));
     json.key("limited_by").text(one.limit);
@@ -249,22 +317,35 @@ void write_fit(JsonWriter& json, const WantedTask& task, const FitFigures& figur
 Result<CopiesAnswer> count_copies(StateSource source, const WantedTask& task,
                                   const FailureDomains& domains,
                                   const std::function<void(ClusterState&)>& prepare) {
-  auto samples = source.each<FitSample>([&](ClusterState& state) {
-    if (prepare) prepare(state);
-    return look_at_fit(state, task, domains);
-  });
-  TRY(samples);
-
-  const auto figures = std::make_shared<FitFigures>(figures_of_fit(*std::move(samples), domains));
+  const auto figures = std::make_shared<FitFigures>();
+  if (const auto seeds = scheduler_seeds(source)) {
+    auto state = source.first();
+    TRY(state);
+    if (prepare) prepare(*state);
+    *figures = figures_of_likely_fit(*state, task, domains, *seeds);
+  } else {
+    auto samples = source.each<FitSample>([&](ClusterState& state) {
+      if (prepare) prepare(state);
+      return look_at_fit(state, task, domains);
+    });
+    TRY(samples);
+    *figures = figures_of_fit(*std::move(samples), domains, false);
+  }
+  const std::optional<FitFigures::Likely>& likely = figures->likely;
   Answer answer = answer_of_fit(*figures, domains);
   const bool exact =
-      !figures->shown.order_decides && !figures->shown.cut_short &&
+      !figures->shown.order_decides && !figures->shown.cut_short && !(likely && likely->moves) &&
       std::ranges::none_of(figures->domains, &FitFigures::Domain::guessed) &&
       (!figures->shown.has_rules || figures->after_waiting.mean == figures->now.mean);
   source.describe(answer, {.exact = exact, .preempts = true});
-  answer.certainty +=
-      " After a loss, the lost tasks go to the fullest agents with room. Another placement can "
-      "leave more or less.";
+  if (likely) {
+    answer.import_losses = likely->losses;
+    describe_scheduler(source.question().plan.scenario, likely->seeds, answer);
+  } else {
+    answer.certainty +=
+        " After a loss, the lost tasks go to the fullest agents with room. Another placement can "
+        "leave more or less.";
+  }
   if (figures->after_waiting.mean != figures->now.mean) {
     answer.notes.push_back("If the waiting tasks are placed first, there is room for " +
                            figures->after_waiting.words("more task") + ".");

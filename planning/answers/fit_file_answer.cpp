@@ -6,13 +6,14 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
+#include "planning/answers/file_sample.hpp"
 #include "planning/answers/fit_answer.hpp"
-#include "planning/answers/move_list.hpp"
-#include "planning/moves/certainty.hpp"
-#include "planning/moves/rolling_update.hpp"
+#include "planning/answers/likely_answer.hpp"
+#include "planning/moves/copy_counter.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 #include "planning/questions/agent_selection.hpp"
-#include "planning/search/missing_agents.hpp"
+#include "planning/questions/estimate.hpp"
+#include "text/page_values.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -21,116 +22,92 @@ namespace {
 
 constexpr std::size_t kChartedWorkloadsMax = 20;
 
-struct FileSample {
-  struct Workload {
-    std::uint64_t tasks = 0;
-    std::uint64_t placed = 0;
-    std::uint64_t replaces = 0;
-    std::vector<ObstacleCount> obstacles;  // Of its first task without a place.
-
-    template <class Self, class V>
-    static void visit_fields(Self& self, V&& v) {
-      v("tasks", self.tasks);
-      v("placed", self.placed);
-      v("replaces", self.replaces);
-      v("obstacles", self.obstacles);
-    }
-  };
-
-  StateFacts facts;
-  std::vector<Workload> workloads;
-  std::uint64_t tasks = 0;
-  std::uint64_t placed = 0;
-  std::uint64_t peaceful = 0;  // Placed without preemption.
-  std::uint64_t unplaced_after_waiting = 0;
-  bool sure = false;
-  std::vector<std::string> replaced;
-  std::vector<std::string> stalled;  // Workloads whose rolling update finds no room.
-  std::uint64_t update_victims = 0;
-  MoveList moves;
-  MissingAgents missing;
-
-  [[nodiscard]] bool has_room() const { return moves.unplaced == 0; }
-  [[nodiscard]] bool fits() const { return has_room() && stalled.empty(); }
-  [[nodiscard]] std::uint64_t stranded_victims() const { return moves.unplaced - (tasks - placed); }
-
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    v("facts", self.facts);
-    v("workloads", self.workloads);
-    v("tasks", self.tasks);
-    v("placed", self.placed);
-    v("peaceful", self.peaceful);
-    v("unplaced_after_waiting", self.unplaced_after_waiting);
-    v("sure", self.sure);
-    v("replaced", self.replaced);
-    v("stalled", self.stalled);
-    v("update_victims", self.update_victims);
-    v("moves", self.moves);
-    v("missing", self.missing);
-  }
-};
-
-FileSample look_at_files(ClusterState& state, const std::vector<WantedWorkload>& workloads) {
-  const AddedWorkloads added = add_workloads(state, workloads);
-  FileSample sample{.tasks = added.tasks.size(), .replaced = added.replaced};
-  std::vector<std::string> names;
-  for (std::size_t i = 0; i < workloads.size(); ++i) {
-    names.push_back(workloads[i].name);
-    sample.workloads.push_back({.replaces = added.replaces[i]});
-  }
-  Arrangement cluster(state);
-  const MoveOptions options{.preempt = true, .explain = true};
-  const Moves moves = place(cluster, added.tasks, options);
-  sample.moves = MoveList::of(cluster, moves, names);
-  const std::uint32_t frameworks = framework_count(state.scenario);
-  for (const std::uint32_t task : added.tasks) {
-    FileSample::Workload& workload = sample.workloads[state.tasks[task].framework - frameworks];
-    ++workload.tasks;
-    if (cluster.agent_of(task) == kNowhere) continue;
-    ++workload.placed;
-    ++sample.placed;
-  }
-  for (const MoveList::Entry& move : sample.moves.all) {
-    if (move.owner < frameworks || move.stop == kNowhere) continue;
-    std::vector<ObstacleCount>& obstacles = sample.workloads[move.owner - frameworks].obstacles;
-    if (obstacles.empty()) obstacles = sample.moves.stops[move.stop];
-  }
-  cluster.roll_back(0);
-  sample.peaceful = sample.placed;
-  if (moves.victims > 0) {
-    sample.peaceful = sample.tasks - place(cluster, added.tasks, {.explain = true}).unplaced;
-    cluster.roll_back(0);
-  }
-  if (!sample.has_room()) {
-    sample.missing = missing_agents(state);
-    return sample;
-  }
-  const RollingUpdate update = roll_out(state, added);
-  sample.update_victims = update.victims;
-  for (const auto& [workload, obstacles] : update.stalled) {
-    sample.stalled.push_back(names[workload]);
-    sample.workloads[workload].obstacles = obstacles;
-  }
-  sample.sure = update.sure && moves.victims == 0 && surely_placed(cluster, added.tasks);
-  if (!sample.sure && place_waiting(cluster) > 0) {
-    sample.unplaced_after_waiting = place(cluster, added.tasks, options).unplaced;
-  }
-  return sample;
+const WantedWorkload* first_refused(const Manifests& files) {
+  const auto found = std::ranges::find_if(
+      files.workloads, [](const WantedWorkload& one) { return !one.refusal.empty(); });
+  return found == files.workloads.end() ? nullptr : &*found;
 }
 
-std::string sentence_of_files(const FileSample& sample) {
+// No agent takes the tasks that the API server refuses, as none has this property.
+Manifests without_place_for_refused(Manifests files) {
+  for (WantedWorkload& workload : files.workloads) {
+    if (!workload.refusal.empty()) workload.rules.constraints.push_back({.property = ".admitted"});
+  }
+  return files;
+}
+
+void add_what_is_missing(const ClusterState& state, const Manifests& files,
+                         const std::optional<SchedulerSeeds>& seeds, FileSample& sample) {
+  if (first_refused(files) == nullptr) {
+    if (!sample.has_room()) sample.missing = missing_agents(state, seeds);
+    return;
+  }
+  sample.sure = false;
+  sample.missing.sentence = "More agents do not help.";
+  for (std::size_t i = 0; i < files.workloads.size(); ++i) {
+    const std::string& refusal = files.workloads[i].refusal;
+    if (!refusal.empty())
+      sample.workloads[i].obstacles = {{"admission", refusal, state.agents.size()}};
+  }
+}
+
+// Empty if no workload has an autoscaler that can add tasks.
+Result<std::string> note_on_autoscalers(StateSource source, std::vector<WantedWorkload> workloads) {
+  std::vector<std::string> maxima;
+  for (WantedWorkload& one : workloads) {
+    if (one.count_max <= one.count) continue;
+    one.count = one.count_max;
+    maxima.push_back(one.name + " " + with_separators(one.count_max));
+  }
+  if (maxima.empty()) return "";
+  const std::string begin = "At the maximum of the autoscalers (" + separated(maxima, ", ") + "), ";
+  std::uint64_t tasks = 0;
+  for (const WantedWorkload& one : workloads) tasks += one.count;
+  if (tasks > kPlacedCopiesMax) return begin + "the tasks are too many to try.";
+  auto state = source.first();
+  TRY(state);
+  const FileSample sample = look_at_files(*state, workloads, scheduler_seeds(source));
+  return begin + "there is a place for " + with_separators(sample.placed) + " of " +
+         counted(sample.tasks, "task") + ".";
+}
+
+// How the sentence begins if kube-scheduler can do worse than the best packing.
+std::string likely_misfit(const FileSample& sample) {
+  const FileSample::Likely& likely = *sample.likely;
+  const std::uint64_t seeds = likely.placed.size();
+  if (2 * likely.failures > seeds) {
+    return "It is not likely to fit: there is a place for " +
+           Estimate::of_outcomes(likely.placed).text() + " of " + counted(sample.tasks, "task");
+  }
+  return "It is likely to fit, but not " + with_some_seeds(likely.failures, seeds) +
+         ": at worst there is a place for " + with_separators(sample.placed) + " of " +
+         counted(sample.tasks, "task");
+}
+
+std::string sentence_of_files(const FileSample& sample, const Manifests& files) {
+  if (const WantedWorkload* const refused = first_refused(files))
+    return "It does not fit: no task of " + refused->name + " is made, as " + refused->refusal +
+           ".";
+  const std::optional<FileSample::Likely>& likely = sample.likely;
+  const bool by_luck = likely && likely->failures < likely->placed.size();
+  const bool packs_better = likely && likely->best_placed > sample.placed;
   const std::string tasks = counted(sample.tasks, "task");
   std::string text;
   if (const std::size_t stalled = sample.stalled.size(); stalled > 0) {
-    text = "It does not fit as a rolling update: " + sample.stalled.front() +
+    text = "It does not fit as a rolling update" +
+           (by_luck ? " " + with_some_seeds(likely->failures, likely->placed.size()) : "") + ": " +
+           sample.stalled.front() +
            (stalled > 1 ? " and " + counted(stalled - 1, "other") + " find" : " finds") +
            " no room beside the old tasks. If those end first, there is a place for " + tasks;
+  } else if (!sample.has_room() && (by_luck || packs_better)) {
+    text = likely_misfit(sample);
   } else if (!sample.has_room()) {
     text =
         "It does not fit: there is a place for " + with_separators(sample.placed) + " of " + tasks;
   } else {
-    text = std::string(sample.sure ? "It fits" : "It fits if the scheduler chooses well") +
+    text = std::string(sample.sure ? "It fits"
+                       : likely    ? "It is likely to fit"
+                                   : "It fits if the scheduler chooses well") +
            ": there is a place for " + (sample.tasks > 1 ? "all " : "") + tasks;
   }
   if (sample.moves.victims > 0) {
@@ -141,17 +118,19 @@ std::string sentence_of_files(const FileSample& sample) {
     text += ", and none for " + counted(sample.stranded_victims(), "victim");
   if (sample.update_victims > sample.moves.victims)
     text += "; the rolling update preempts " + counted(sample.update_victims, "task");
+  if (packs_better && !by_luck)
+    text += "; the best packing found places " + with_separators(likely->best_placed);
   return text + (sample.has_room() ? "." : ". " + sample.missing.sentence);
 }
 
 Answer answer_of_files(const FileSample& sample, const Manifests& files) {
   Answer answer{.question = "fit",
-                .sentence = sentence_of_files(sample),
+                .sentence = sentence_of_files(sample, files),
                 .notes = files.notes,
                 .headlines = {{"New tasks with a place", with_separators(sample.placed),
                                "of " + with_separators(sample.tasks)},
                               {"Preempted tasks", with_separators(sample.moves.victims), ""}},
-                .status = sample.fits() ? Met : Missed,
+                .status = sample.fits() && first_refused(files) == nullptr ? Met : Missed,
                 .title = "Do these workloads fit?",
                 .losses = files.losses};
   if (sample.missing.found)
@@ -169,6 +148,7 @@ Answer answer_of_files(const FileSample& sample, const Manifests& files) {
       const FileSample::Workload& one = sample.workloads[i];
       if ((one.placed == one.tasks) != whole) continue;
       const std::string name = files.workloads[i].kind + " " + files.workloads[i].name;
+      answer.names.push_back(files.workloads[i].name);
       all.rows.push_back({name, to_string(files.workloads[i].needs.resources),
                           with_separators(one.tasks), with_separators(one.placed),
                           with_separators(one.replaces)});
@@ -217,11 +197,21 @@ void write_missing_agents(JsonWriter& json, const MissingAgents& missing,
   json.close();
 }
 
+bool files_can_lack_room(const FileSample& sample, const Manifests& files,
+                         const Scenario& scenario) {
+  return can_lack_room(sample.likely ? sample.likely->losses : scenario.losses) ||
+         can_lack_room(files.losses);
+}
+
 void write_fit_of_files(JsonWriter& json, const FileSample& sample, const Manifests& files,
                         const Scenario& scenario) {
-  json.key("fits").boolean(sample.fits());
-  json.key("certain").boolean(sample.sure && !can_lack_room(scenario.losses) &&
-                              !can_lack_room(files.losses));
+  json.key("fits").boolean(sample.fits() && first_refused(files) == nullptr);
+  json.key("certain").boolean(sample.sure && !files_can_lack_room(sample, files, scenario));
+  if (sample.likely) {
+    json.key("tasks_seed").number(sample.likely->worst_seed);
+    Estimate::of_outcomes(sample.likely->placed).write(json.key("placed_by_seeds"));
+    json.key("placed_by_best_packing").number(sample.likely->best_placed);
+  }
   write_name_list(json.key("stalled"), sample.stalled);
   json.key("placed").number(sample.placed);
   json.key("placed_without_preemption").number(sample.peaceful);
@@ -262,15 +252,22 @@ bool has_one_shape(const Manifests& files) {
 }
 
 Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource source,
-                                           const Manifests& files, const FitFileOptions& options) {
+                                           const Manifests& wanted, const FitFileOptions& options) {
+  const Manifests files = without_place_for_refused(wanted);
+  const auto at_maximum = note_on_autoscalers(source, files.workloads);
+  TRY(at_maximum);
+  const std::optional<SchedulerSeeds> seeds = scheduler_seeds(source);
   std::optional<CopiesAnswer> copies;
   if (options.domains) {
     auto made = count_copies_of_file(source, *options.domains, files);
     TRY(made);
     copies = *std::move(made);
   }
-  const auto samples = source.each<FileSample>(
-      [&](ClusterState& state) { return look_at_files(state, files.workloads); });
+  const auto samples = source.each<FileSample>([&](ClusterState& state) {
+    FileSample sample = look_at_files(state, files.workloads, seeds);
+    add_what_is_missing(state, files, seeds, sample);
+    return sample;
+  });
   TRY(samples);
   const FileSample& worst = *std::ranges::max_element(*samples, {}, [](const FileSample& one) {
     return std::tuple(one.moves.unplaced, one.stalled.size(), !one.sure);
@@ -281,9 +278,14 @@ Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource
   Answer answer = answer_of_files(worst, files);
   const bool counted_exactly = !copies || copies->answer.certainty.starts_with("Exact");
   source.describe(answer, {.exact = worst.sure && counted_exactly, .preempts = true});
-  answer.certainty += placement_certainty(
-      worst.fits(), worst.sure,
-      can_lack_room(question.plan.scenario.losses) || can_lack_room(files.losses));
+  if (worst.likely && !worst.sure) {
+    describe_scheduler(question.plan.scenario, worst.likely->placed.size(), answer);
+  } else {
+    answer.certainty += placement_certainty(
+        worst.fits(), worst.sure, files_can_lack_room(worst, files, question.plan.scenario));
+  }
+  if (worst.likely && !options.count_in_sentence) answer.import_losses = worst.likely->losses;
+  if (!at_maximum->empty()) answer.sentence += " " + *at_maximum;
   worst.moves.note_budgets(answer);
   if (samples->size() > 1)
     answer.certainty += " The answer is that of the worst seed, " + std::to_string(seed) + ".";

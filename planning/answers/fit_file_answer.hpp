@@ -20,7 +20,8 @@ struct FitFileOptions {
 };
 
 [[nodiscard]] Result<RenderedAnswer> answer_fit_of_files(const Question& question,
-                                                         StateSource source, const Manifests& files,
+                                                         StateSource source,
+                                                         const Manifests& wanted,
                                                          const FitFileOptions& options);
 
 }  // namespace meseta::planning

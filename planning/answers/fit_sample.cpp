@@ -14,9 +14,11 @@ constexpr std::size_t kRecountedDomainsMin = 4;
 constexpr std::uint64_t kRecountStepsMax = 300'000;
 constexpr std::uint64_t kStepsOfPreemption = 5;
 
-void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& sample) {
+void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& sample,
+                          KubeScheduler* scheduler = nullptr) {
   const ClusterState& state = cluster.state();
-  const Copies copies = place_copies(cluster, shape, true);
+  const Copies copies = place_copies(cluster, shape, true, scheduler);
+  sample.steps.clear();
   std::vector<std::uint32_t> victims;
   for (const Copies::Step& step : copies.steps) {
     sample.steps.push_back({state.agents[step.agent].name, step.count, {}});
@@ -32,14 +34,15 @@ void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& 
     sample.cut_short =
         sample.now.tasks == copies.count || state.shapes[shape].needs.resources.empty();
   }
-  Moves moves = place(cluster, victims, {.explain = true, .tolerated = UINT64_MAX});
+  Moves moves =
+      place(cluster, victims, {.explain = true, .tolerated = UINT64_MAX, .scheduler = scheduler});
   for (Move& move : moves.all) move.preempted = true;
   sample.victims = MoveList::of(cluster, moves);
   cluster.roll_back(0);
 }
 
 void count_after_losses(Arrangement& cluster, CopyCounter& counter, const FailureDomains& domains,
-                        FitSample& sample) {
+                        FitSample& sample, KubeScheduler* scheduler = nullptr) {
   const ClusterState& state = cluster.state();
   std::vector<std::pair<std::int64_t, std::size_t>> order;
   for (const FailureDomains::Domain& domain : domains.list) {
@@ -48,33 +51,41 @@ void count_after_losses(Arrangement& cluster, CopyCounter& counter, const Failur
       order.back().first -= state.agents[agent].total.cpus().milli;
   }
   if (!counter.sums_agents()) std::sort(order.begin(), order.end());
-  sample.losses.resize(order.size());
+  sample.losses.assign(order.size(), {});
   std::uint64_t steps = 0;
   for (std::size_t i = 0; i < order.size(); ++i) {
     FitLoss& loss = sample.losses[order[i].second];
     const std::vector<std::uint32_t>& agents = domains.list[order[i].second].agents;
     for (const std::uint32_t agent : agents) loss.lost += cluster.tasks_on(agent).size();
-    loss.unplaced = lose(cluster, agents, {.preempt = true, .by_hand = true}).unplaced;
+    const MoveOptions options{.preempt = true, .by_hand = true, .scheduler = scheduler};
+    const Moves moves = lose(cluster, agents, options);
+    loss.unplaced = moves.unplaced;
+    loss.moved = moves.all.size() - moves.unplaced;
     loss.counted = counter.sums_agents() || (i < kRecountedDomainsMin && loss.unplaced == 0) ||
                    steps < kRecountStepsMax;
-    FitCount room = loss.counted ? counter.room() : counter.summed();
+    FitCount room = loss.counted ? counter.room(scheduler) : counter.summed();
     if (!loss.counted && room.tasks > sample.now.tasks) room = sample.now;
     steps += room.tasks * (counter.preempts() ? kStepsOfPreemption : 1) + state.agents.size();
     loss.room = room.tasks;
     loss.limit = room.limit;
+    if (scheduler != nullptr && sample.spreads && loss.unplaced > 0) {
+      for (const std::uint32_t agent : agents) cluster.remove(agent);
+      const std::uint64_t left = place(cluster, unplaced_tasks(moves), options).unplaced;
+      loss.held_back = loss.unplaced - std::min(left, loss.unplaced);
+    }
     cluster.roll_back(0);
   }
 }
 
-}  // namespace
-
-FitSample look_at_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
+std::uint32_t add_wanted_shape(ClusterState& state, const WantedTask& task) {
   ClusterState::Shape wanted{task.needs, task.models, state.tenant_of(task.framework, task.role)};
   if (task.rules) wanted.kind = state.add_kind(*task.rules);
   state.rank(wanted, task.framework, task.priority);
-  const std::uint32_t shape = state.shape_of(wanted);
-  Arrangement cluster(state);
-  CopyCounter counter(cluster, shape, true);
+  return state.shape_of(wanted);
+}
+
+FitSample packed_fit(Arrangement& cluster, CopyCounter& counter, std::uint32_t shape,
+                     const FailureDomains& domains) {
   FitSample sample{.now = counter.room(),
                    .has_rules = cluster.has_rules(),
                    .order_decides = counter.order_decides()};
@@ -88,6 +99,37 @@ FitSample look_at_fit(ClusterState& state, const WantedTask& task, const Failure
   cluster.roll_back(0);
   count_after_losses(cluster, counter, domains, sample);
   return sample;
+}
+
+}  // namespace
+
+FitSample look_at_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
+  const std::uint32_t shape = add_wanted_shape(state, task);
+  Arrangement cluster(state);
+  CopyCounter counter(cluster, shape, true);
+  return packed_fit(cluster, counter, shape, domains);
+}
+
+std::vector<FitSample> look_at_likely_fit(ClusterState& state, const WantedTask& task,
+                                          const FailureDomains& domains,
+                                          const SchedulerSeeds& seeds) {
+  const std::uint32_t shape = add_wanted_shape(state, task);
+  Arrangement cluster(state);
+  CopyCounter counter(cluster, shape, true);
+  FitSample best = packed_fit(cluster, counter, shape, domains);
+  std::vector<FitSample> samples;
+  KubeScheduler scheduler(cluster);
+  scheduler.each_seed(seeds, [&] {
+    FitSample& sample = samples.emplace_back(best);
+    if (best.order_decides && !best.cut_short) {
+      place_fitting_copies(cluster, shape, sample, &scheduler);
+      for (std::uint64_t* const part : {&sample.peaceful, &sample.after_waiting})
+        *part = *part == best.now.tasks ? sample.now.tasks : std::min(*part, sample.now.tasks);
+    }
+    count_after_losses(cluster, counter, domains, sample, &scheduler);
+  });
+  samples.push_back(std::move(best));
+  return samples;
 }
 
 }  // namespace meseta::planning

@@ -8,6 +8,7 @@
 #include "planning/answers/move_list.hpp"
 #include "planning/answers/state_source.hpp"
 #include "planning/answers/wanted_task.hpp"
+#include "planning/moves/kube_scheduler.hpp"
 #include "planning/questions/failure_domains.hpp"
 #include "planning/questions/fit_count.hpp"
 
@@ -19,6 +20,8 @@ struct FitLoss {
   std::uint64_t room = 0;  // New tasks that fit beside the moved tasks.
   std::string limit;
   bool counted = true;  // If not, `room` is an estimate.
+  std::uint64_t moved = 0;
+  std::uint64_t held_back = 0;  // Unplaced only until the lost agents are deleted.
 
   // The tasks that ran come first.
   [[nodiscard]] std::uint64_t fit() const { return unplaced > 0 ? 0 : room; }
@@ -30,6 +33,8 @@ struct FitLoss {
     v("room", self.room);
     v("limit", self.limit);
     v("counted", self.counted);
+    v("moved", self.moved);
+    v("held_back", self.held_back);
   }
 };
 
@@ -80,5 +85,10 @@ struct FitSample {
 // Adds the shape of the task to the state.
 [[nodiscard]] FitSample look_at_fit(ClusterState& state, const WantedTask& task,
                                     const FailureDomains& domains);
+// The same for the best packing, which is the last sample, and before it for each seed of
+// kube-scheduler.
+[[nodiscard]] std::vector<FitSample> look_at_likely_fit(ClusterState& state, const WantedTask& task,
+                                                        const FailureDomains& domains,
+                                                        const SchedulerSeeds& seeds);
 
 }  // namespace meseta::planning

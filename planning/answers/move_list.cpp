@@ -32,6 +32,8 @@ MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
     list.all.push_back({task.name, task.framework, shapes[task.shape], name(move.from),
                         name(move.to), std::string(move.why), move.evicted_before, move.preempted,
                         move.from == kNowhere || cluster.rules_of(move.task).replaced});
+    if (!list.all.back().replaced)
+      list.all.back().why_not_replaced = cluster.rules_of(move.task).why_not_replaced;
     for (const std::uint32_t victim : move.victims) {
       list.all.back().victims.push_back(state.tasks[victim].name);
     }
@@ -59,7 +61,9 @@ Answer::Table MoveList::table(const std::string& title, bool placed) const {
     made.add([&]() -> std::vector<std::string> {
       std::string last = placed ? move.to : move.why;
       if (move.stop != kNowhere) last = obstacles_text(stops[move.stop]);
-      if (placed && !move.replaced) last += ", if it is started by hand";
+      if (placed && !move.replaced)
+        last += move.why_not_replaced.empty() ? ", if it is started by hand"
+                                              : ", but " + move.why_not_replaced;
       for (const std::string& victim : move.victims) {
         last += (&victim == move.victims.data() ? ", preempts " : ", ") + victim;
       }
@@ -87,6 +91,7 @@ void MoveList::write(JsonWriter& json) const {
     move.evicted_before == kNowhere ? json.null() : json.number(move.evicted_before);
     if (move.preempted) json.key("preempted").boolean(true);
     if (!move.replaced) json.key("replaced").boolean(false);
+    if (!move.why_not_replaced.empty()) json.key("why_not_replaced").text(move.why_not_replaced);
     write_name_list(json.key("victims"), move.victims);
     json.close();
   }

@@ -23,6 +23,7 @@ struct MoveList {
     bool replaced = true;
     std::uint32_t stop = kNowhere;
     std::vector<std::string> victims = {};
+    std::string why_not_replaced = {};
 
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
@@ -37,6 +38,7 @@ struct MoveList {
       v("replaced", self.replaced);
       v("stop", self.stop);
       v("victims", self.victims);
+      v("why_not_replaced", self.why_not_replaced);
     }
   };
 

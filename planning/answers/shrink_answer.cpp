@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "engine/base/number_text.hpp"
+#include "planning/answers/concerned_tasks.hpp"
+#include "planning/answers/likely_answer.hpp"
 #include "planning/money/money_text.hpp"
 #include "planning/search/agent_facts.hpp"
 #include "planning/search/purchase.hpp"
@@ -21,6 +23,7 @@ struct ShrinkFigures {
   Int128 present = 0;  // Both for a month.
   Int128 saving = 0;
   std::uint64_t moved = 0;
+  Int128 packed_saving = 0;
 
   [[nodiscard]] const AgentClass& class_of(std::uint32_t agent) const {
     return state.scenario.cluster[state.agents[agent].of_class];
@@ -53,6 +56,26 @@ std::string sentence_of_shrink(const ShrinkFigures& figures) {
          " leaves " + counted(worst->second, "task") + " without a place.";
 }
 
+void add_scheduler_to_shrink(const ShrinkFigures& figures, Answer& answer) {
+  const Shrinking& plan = figures.plan;
+  describe_scheduler(figures.state.scenario, plan.seeds, answer);
+  answer.certainty += " The plan holds with each seed.";
+  if (plan.left_today > 0) {
+    answer.sentence += " Already today, kube-scheduler can leave " +
+                       counted(plan.left_today, plan.exposed.empty() ? "task" : "more task") +
+                       " without a place after a loss.";
+  }
+  if (plan.packed.size() > plan.steps.size()) {
+    answer.sentence +=
+        " With the best packing found, " + with_separators(plan.packed.size()) + " could go" +
+        (figures.packed_saving > 0 ? ", for " + figures.monthly(figures.packed_saving) : "") + ".";
+  }
+  ConcernedTasks concerned(figures.state);
+  for (const Shrinking::Step& step : plan.steps) concerned.add(step.moves);
+  if (!figures.input.domains.of_class.empty()) concerned.add_running();
+  answer.import_losses = concerned.losses(true);
+}
+
 void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
   const Shrinking& plan = figures.plan;
   figures.input.describe(answer, plan.exposed, plan.held_back);
@@ -67,7 +90,9 @@ void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
                   with_separators(plan.steps.size() + static_cast<std::uint64_t>(plan.gap)) +
                   " can go.";
   }
-  if (figures.moved > 0) {
+  if (plan.seeds > 0) {
+    add_scheduler_to_shrink(figures, answer);
+  } else if (figures.moved > 0) {
     answer.certainty +=
         " Each move is allowed at its turn, but a scheduler can choose other agents. Check each "
         "step with `meseta plan drain`, or leave --headroom.";
@@ -75,7 +100,9 @@ void add_shrink_certainty(const ShrinkFigures& figures, Answer& answer) {
   answer.notes.insert(answer.notes.begin(),
                       "All agents that go are cordoned first. Then each is drained and removed. "
                       "The tasks of the other agents stay.");
-  if (plan.unchecked_steps > 0) {
+  if (plan.unchecked_steps > 0 && plan.seeds > 0) {
+    answer.notes.emplace_back("Losses were tried after the last step.");
+  } else if (plan.unchecked_steps > 0) {
     answer.notes.push_back("Losses were tried after " +
                            with_separators(plan.steps.size() - plan.unchecked_steps) + " of " +
                            counted(plan.steps.size(), "step") +
@@ -172,6 +199,14 @@ void write_shrink(JsonWriter& json, const ShrinkFigures& figures) {
   write_money(json.key("bound"), figures.bound() * (plan.by_price ? 1 : 1'000'000));
   json.key("proven").boolean(plan.gap == 0);
   json.key("unchecked_steps").number(plan.unchecked_steps);
+  if (plan.seeds > 0) {
+    json.key("left_today").number(plan.left_today);
+    json.key("best_packing").open_object(JsonWriter::Shape::Flat);
+    json.key("remaining").number(agents.size() - plan.packed.size());
+    if (has_priced_class(figures.state.scenario))
+      write_money(json.key("saving"), figures.packed_saving);
+    json.close();
+  }
   figures.input.write(json, plan.exposed, plan.held_back);
   json.key("steps").open_array();
   for (const Shrinking::Step& step : plan.steps) {
@@ -208,7 +243,10 @@ RenderedAnswer answer_shrink(const Question& question, const PackedPlan& input,
                              std::uint64_t headroom) {
   ShrinkFigures figures{
       input, input.state, headroom,
-      Shrinking::of(input.state, {input.kept, input.domains, headroom, input.effort_percent})};
+      Shrinking::of(input.state, {input.kept, input.domains, headroom, input.effort_percent,
+                                  scheduler_seeds(input.source)})};
+  for (const std::uint32_t agent : figures.plan.packed)
+    figures.packed_saving += figures.class_of(agent).price.value_or(0);
   for (const AgentClass& agents : question.plan.scenario.cluster)
     figures.present += Int128{agents.price.value_or(0)} * agents.count;
   for (const Shrinking::Step& step : figures.plan.steps) {

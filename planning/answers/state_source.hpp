@@ -49,6 +49,10 @@ class StateSource {
   [[nodiscard]] static Result<StateSource> read(const Question& question, const cli::Flags& flags);
 
   [[nodiscard]] bool recorded() const { return recorded_; }
+  [[nodiscard]] bool of_kubernetes() const {
+    return recorded_ && question_->plan.scenario.imported_from == "kubernetes";
+  }
+  [[nodiscard]] const Question& question() const { return *question_; }
 
   // The result of `look` for each state. A result must have the StateFacts `facts`.
   template <class T>

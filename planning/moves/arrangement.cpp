@@ -234,6 +234,7 @@ void Arrangement::set_task(std::uint32_t task, const Task& now) {
 
   const ClusterState::Shape& shape = state_.shapes[now.shape];
   if (books_.any()) books_.count_task(shape.tenant, held_[task], enters);
+  if (watcher_ != nullptr) watcher_->task_counted(now.shape, placed.agent, enters ? 1 : -1);
   finder_->touch(placed.agent);
   if (!enters) finder_->start_over();
   if (!has_rules_) return;
@@ -289,6 +290,7 @@ void Arrangement::set_status(std::uint32_t agent, Status status) {
   one.counted = status.counted;
   if (rule_index_.standing(agent) != status.standing)
     rule_index_.set_standing(agent, status.standing);
+  if (watcher_ != nullptr) watcher_->agent_changed(agent);
   finder_->touch(agent);
   finder_->start_over();
 }

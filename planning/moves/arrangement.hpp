@@ -25,6 +25,15 @@ class Arrangement {
  public:
   using Mark = std::size_t;
 
+  // It is told during a change, also of a roll-back, and must look at the agent only afterwards.
+  class Watcher {
+   public:
+    virtual ~Watcher() = default;
+    // `change` is 1 or -1.
+    virtual void task_counted(std::uint32_t shape, std::uint32_t agent, int change) = 0;
+    virtual void agent_changed(std::uint32_t agent) = 0;
+  };
+
   // The state must outlive the arrangement, and must not change. Its spare agents begin as gone.
   explicit Arrangement(const ClusterState& state);
   Arrangement(const Arrangement&) = delete;
@@ -38,6 +47,7 @@ class Arrangement {
   [[nodiscard]] const QuotaBooks& books() const { return books_; }
   [[nodiscard]] const Limits& max_offer() const { return max_offer_; }
   [[nodiscard]] AgentFinder& finder() { return *finder_; }
+  void set_watcher(Watcher* watcher) { watcher_ = watcher; }
 
   [[nodiscard]] bool gone(std::uint32_t agent) const {
     return rule_index_.standing(agent) == placement::Standing::Gone;
@@ -168,6 +178,7 @@ class Arrangement {
   std::vector<Change> journal_;
   std::vector<Resources> saved_;  // For each change of the kinds Free and Held.
   std::unique_ptr<AgentFinder> finder_;
+  Watcher* watcher_ = nullptr;
 };
 
 }  // namespace meseta::planning

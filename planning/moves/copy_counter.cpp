@@ -6,6 +6,7 @@
 
 #include "engine/demand/copy.hpp"
 #include "planning/moves/agent_finder.hpp"
+#include "planning/moves/kube_scheduler.hpp"
 #include "planning/moves/victim_choice.hpp"
 
 namespace meseta::planning {
@@ -31,16 +32,22 @@ std::int64_t copies_on_cards(Cards free, std::uint32_t count, std::uint32_t mill
 
 }  // namespace
 
-Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt) {
+Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
+                    KubeScheduler* scheduler) {
   cluster.finder().start_over();
   if (preempt && cluster.finder().outranks_any(shape)) cluster.finder().focus(shape);
-  VictimChoice choice(cluster, 1);
+  // In a larger cluster, comparing victims for each copy would take too long.
+  constexpr std::size_t kComparedMax = 100;
+  const bool compares = scheduler != nullptr && cluster.state().agents.size() <= kComparedMax;
+  VictimChoice choice(cluster, compares ? kComparedMax : 1, scheduler);
   Copies made;
   for (; made.count < kPlacedCopiesMax; ++made.count) {
+    const std::uint32_t task = cluster.new_task(shape);
     VictimChoice::Victims room{cluster.find(shape), {}};
+    if (room.agent != kNowhere && scheduler != nullptr) room.agent = scheduler->choose(task);
     if (room.agent == kNowhere && preempt) room = choice.make_room(shape);
     if (room.agent == kNowhere) break;
-    cluster.put_admitted(cluster.new_task(shape), room.agent);
+    cluster.put_admitted(task, room.agent);
     if (made.steps.empty() || made.steps.back().agent != room.agent || !room.tasks.empty()) {
       made.steps.push_back({room.agent, 0, std::move(room.tasks)});
     }
@@ -213,11 +220,11 @@ FitCount CopyCounter::summed() {
   return fit;
 }
 
-FitCount CopyCounter::room() {
+FitCount CopyCounter::room(KubeScheduler* scheduler) {
   FitCount fit = summed();
   if (sums_agents_) return fit;
   const Arrangement::Mark before = cluster_.mark();
-  fit.tasks = place_copies(cluster_, index_, preempt_).count;
+  fit.tasks = place_copies(cluster_, index_, preempt_, order_decides_ ? scheduler : nullptr).count;
   // The limit is the rule that forbids the most agents with room.
   std::array<std::uint32_t, kRules> agents{};
   for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {

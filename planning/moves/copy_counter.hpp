@@ -13,6 +13,8 @@
 
 namespace meseta::planning {
 
+class KubeScheduler;
+
 // The most copies that are placed one by one.
 inline constexpr std::uint64_t kPlacedCopiesMax = 1'000'000;
 
@@ -29,7 +31,8 @@ struct Copies {
 };
 
 // Places copies until none fits. Their victims stay without an agent.
-Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt);
+Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
+                    KubeScheduler* scheduler = nullptr);
 
 class CopyCounter {
  public:
@@ -42,7 +45,8 @@ class CopyCounter {
   [[nodiscard]] bool order_decides() const { return order_decides_; }
   [[nodiscard]] bool preempts() const { return preempt_; }
 
-  [[nodiscard]] FitCount room();
+  // If the order decides, a `scheduler` chooses the agents.
+  [[nodiscard]] FitCount room(KubeScheduler* scheduler = nullptr);
   // The sum over the agents. Unless sums_agents(), it leaves out rules between tasks.
   [[nodiscard]] FitCount summed();
 

@@ -8,6 +8,7 @@
 
 #include "engine/base/choices.hpp"
 #include "planning/moves/agent_finder.hpp"
+#include "planning/moves/kube_scheduler.hpp"
 #include "planning/moves/victim_choice.hpp"
 
 namespace meseta::planning {
@@ -37,7 +38,7 @@ class Mover {
       : cluster_(cluster),
         options_(options),
         attempt_(attempt),
-        choice_(cluster, attempt.thorough ? kVictimAgentsMax : 1) {}
+        choice_(cluster, attempt.thorough ? kVictimAgentsMax : 1, options.scheduler) {}
 
   // Tasks that still have an agent are evicted when their budgets allow it.
   Moves run(std::span<const std::uint32_t> tasks) && {
@@ -78,6 +79,12 @@ class Mover {
 
   [[nodiscard]] Waiting waiting(std::uint32_t task) const {
     const std::uint32_t shape = cluster_.shape_of(task);
+    const std::uint32_t evicted_before =
+        cluster_.origin_of(task) == kNowhere ? kNowhere : next_move();
+    if (options_.scheduler != nullptr) {
+      return {-std::int64_t{cluster_.state().shapes[shape].priority},
+              options_.scheduler->turn_of(task), task, evicted_before};
+    }
     const AgentFinder::Traits& traits = cluster_.finder().traits(shape);
     const bool mixed = attempt_.number % 2 == 1 && (attempt_.number > 1 || !traits.difficult);
     const std::int64_t priority = options_.preempt ? cluster_.state().shapes[shape].priority : 0;
@@ -85,7 +92,7 @@ class Mover {
             .key = mixed ? Choices(0).choose(kMixedOrder, task, attempt_.number / 2) | (1ULL << 63U)
                          : traits.rank,
             .task = task,
-            .evicted_before = cluster_.origin_of(task) == kNowhere ? kNowhere : next_move()};
+            .evicted_before = evicted_before};
   }
 
   void begin(Waiting one) {
@@ -138,6 +145,7 @@ class Mover {
     const std::uint32_t shape = cluster_.shape_of(task);
     const std::uint32_t home = cluster_.home_of(task);
     if (home != kNowhere) return cluster_.admits(shape, home) ? home : kNowhere;
+    if (options_.scheduler != nullptr) return options_.scheduler->choose(task);
     const std::uint32_t found = cluster_.find(shape);
     if (found == kNowhere || attempt_.number <= kPlainAttempts) return found;
     const std::vector<std::uint32_t>& agents = cluster_.finder().agents();
@@ -237,6 +245,12 @@ void explain_moves(Arrangement& cluster, Moves& moves) {
 Moves best_moves(Arrangement& cluster, std::span<const std::uint32_t> tasks, MoveOptions options) {
   options.preempt = options.preempt && cluster.state().scenario.policy.preemption.enabled;
   const std::size_t work = tasks.size() * cluster.state().agents.size();
+  if (options.scheduler != nullptr) {
+    const Attempt only{.thorough = work <= kThoroughAnswerMax};
+    Moves moves = Mover(cluster, options, only).run(tasks);
+    if (options.explain) explain_moves(cluster, moves);
+    return moves;
+  }
   const bool thorough =
       cluster.has_rules() && work <= (options.explain ? kThoroughAnswerMax : kThoroughStepMax);
   const Arrangement::Mark start = cluster.mark();
@@ -326,11 +340,22 @@ std::uint64_t place_waiting(Arrangement& cluster) {
       tasks, [&](std::uint32_t task) { return cluster.agent_of(task) != kNowhere; }));
 }
 
+std::vector<std::uint32_t> unplaced_tasks(const Moves& moves) {
+  std::vector<std::uint32_t> tasks;
+  for (const Move& move : moves.all) {
+    if (move.to == kNowhere) tasks.push_back(move.task);
+  }
+  return tasks;
+}
+
 std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster, const Moves& moves,
                                         const Move& move) {
   const std::string why(move.why);
   if (move.to != kNowhere) return {};
-  if (why == "not-replaced") return {{why, "nothing starts it again"}};
+  if (why == "not-replaced") {
+    const std::string& cause = cluster.rules_of(move.task).why_not_replaced;
+    return {{why, "nothing starts it again" + (cause.empty() ? "" : ": " + cause)}};
+  }
   const auto budget = [&](std::size_t i) -> const placement::Budget& {
     return cluster.state().scenario.budgets[cluster.budgets_of(move.task)[i]];
   };

@@ -17,6 +17,8 @@
 
 namespace meseta::planning {
 
+class KubeScheduler;
+
 struct Move {
   std::uint32_t task = 0;
   std::uint32_t from = kNowhere;
@@ -46,6 +48,7 @@ struct MoveOptions {
   bool gone = false;
   bool by_hand =
       false;  // Tasks that are not `replaced` move like the others, unless they are victims.
+  KubeScheduler* scheduler = nullptr;  // If set, it has the only attempt, and makes each choice.
 };
 
 // The tasks must have no agent.
@@ -63,6 +66,7 @@ Moves lose(Arrangement& cluster, std::span<const std::uint32_t> agents,
 // Places the tasks that wait in the state, with preemption. Returns how many have got an agent.
 std::uint64_t place_waiting(Arrangement& cluster);
 
+[[nodiscard]] std::vector<std::uint32_t> unplaced_tasks(const Moves& moves);
 // What stops a task without a place: its budgets, or what Moves::obstacles has for it.
 [[nodiscard]] std::vector<ObstacleCount> obstacles_of(const Arrangement& cluster,
                                                       const Moves& moves, const Move& move);

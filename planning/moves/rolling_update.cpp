@@ -19,16 +19,17 @@ struct RollingWorkload {
   std::size_t placed = 0;
 
   // Whether a task has ended or started.
-  bool advance(Arrangement& cluster, std::uint64_t& victims) {
+  bool advance(Arrangement& cluster, KubeScheduler* scheduler, std::uint64_t& victims) {
     const std::pair before(old.size(), placed);
-    VictimChoice choice(cluster, 1);
+    VictimChoice choice(cluster, 1, scheduler);
     for (;;) {
       for (; !old.empty() && old.size() + placed > running_min; old.pop_back()) {
         if (cluster.agent_of(old.back()) != kNowhere) cluster.evict(old.back());
       }
       if (placed == fresh.size()) break;
       const std::uint32_t shape = cluster.shape_of(fresh[placed]);
-      VictimChoice::Victims room{cluster.find(shape), {}};
+      VictimChoice::Victims room{
+          scheduler != nullptr ? scheduler->choose(fresh[placed]) : cluster.find(shape), {}};
       if (room.agent == kNowhere) room = choice.make_room(shape);
       if (room.agent == kNowhere) break;
       victims += room.tasks.size();
@@ -38,38 +39,35 @@ struct RollingWorkload {
   }
 };
 
-}  // namespace
+using RollingWorkloads = std::map<std::uint32_t, RollingWorkload>;
 
-RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added) {
-  if (added.overlaps.empty()) return {};
-  ClusterState both = state;
-  std::map<std::uint32_t, RollingWorkload> rolling;
-  std::vector<std::uint32_t> all = added.tasks;
+RollingWorkloads bring_back_old_tasks(ClusterState& state, const AddedWorkloads& added) {
+  RollingWorkloads rolling;
   for (const auto& [workload, overlap] : added.overlaps) {
     rolling[workload].running_min = overlap.running_min;
     for (const ClusterState::Task& task : overlap.old) {
-      all.push_back(static_cast<std::uint32_t>(both.tasks.size()));
-      rolling[workload].old.push_back(all.back());
-      both.seat(both.tasks.emplace_back(task));
+      rolling[workload].old.push_back(static_cast<std::uint32_t>(state.tasks.size()));
+      state.seat(state.tasks.emplace_back(task));
     }
   }
-  Arrangement cluster(both);
-  const bool side_by_side = place(cluster, added.tasks).unplaced == 0;
-  cluster.roll_back(0);
-  if (side_by_side) {
-    // Old tasks end in any order, so the proof takes them as rivals that can be anywhere.
-    for (std::size_t i = added.tasks.size(); i < all.size(); ++i) cluster.evict(all[i]);
-    return {.sure = surely_placed(cluster, all)};
-  }
+  return rolling;
+}
+
+RollingUpdate roll_in_turns(Arrangement& cluster, const AddedWorkloads& added,
+                            RollingWorkloads rolling, KubeScheduler* scheduler) {
+  const ClusterState& state = cluster.state();
   std::vector<std::uint32_t> others;
   const std::uint32_t frameworks = framework_count(state.scenario);
   for (const std::uint32_t task : added.tasks) {
     const auto own = rolling.find(state.tasks[task].framework - frameworks);
     (own == rolling.end() ? others : own->second.fresh).push_back(task);
   }
-  RollingUpdate update{.victims = place(cluster, others, {.preempt = true}).victims, .sure = false};
+  RollingUpdate update{
+      .victims = place(cluster, others, {.preempt = true, .scheduler = scheduler}).victims,
+      .sure = false};
   for (bool progress = true; std::exchange(progress, false);) {
-    for (auto& [workload, one] : rolling) progress |= one.advance(cluster, update.victims);
+    for (auto& [workload, one] : rolling)
+      progress |= one.advance(cluster, scheduler, update.victims);
   }
   // Without old tasks, only this order has failed, and the caller knows a better one.
   for (const auto& [workload, one] : rolling) {
@@ -77,6 +75,39 @@ RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added) {
     update.stalled[workload] = obstacles_to(cluster, cluster.shape_of(one.fresh[one.placed]));
   }
   return update;
+}
+
+}  // namespace
+
+RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added) {
+  if (added.overlaps.empty()) return {};
+  ClusterState both = state;
+  const RollingWorkloads rolling = bring_back_old_tasks(both, added);
+  Arrangement cluster(both);
+  const bool side_by_side = place(cluster, added.tasks).unplaced == 0;
+  cluster.roll_back(0);
+  if (!side_by_side) return roll_in_turns(cluster, added, rolling, nullptr);
+  // Old tasks end in any order, so the proof takes them as rivals that can be anywhere.
+  std::vector<std::uint32_t> all = added.tasks;
+  for (auto task = static_cast<std::uint32_t>(state.tasks.size()); task < both.tasks.size();
+       ++task) {
+    cluster.evict(task);
+    all.push_back(task);
+  }
+  return {.sure = surely_placed(cluster, all)};
+}
+
+std::vector<RollingUpdate> roll_out(const ClusterState& state, const AddedWorkloads& added,
+                                    const SchedulerSeeds& seeds) {
+  if (added.overlaps.empty()) return std::vector<RollingUpdate>(*seeds.count);
+  ClusterState both = state;
+  const RollingWorkloads rolling = bring_back_old_tasks(both, added);
+  Arrangement cluster(both);
+  KubeScheduler scheduler(cluster);
+  std::vector<RollingUpdate> updates;
+  scheduler.each_seed(
+      seeds, [&] { updates.push_back(roll_in_turns(cluster, added, rolling, &scheduler)); });
+  return updates;
 }
 
 }  // namespace meseta::planning

@@ -6,6 +6,7 @@
 #include <map>
 #include <vector>
 
+#include "planning/moves/kube_scheduler.hpp"
 #include "planning/moves/obstacles.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 
@@ -20,5 +21,9 @@ struct RollingUpdate {
 
 // `state` is what add_workloads() has left.
 [[nodiscard]] RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added);
+// The same for each seed of kube-scheduler, without `sure`. `seeds` must have its count.
+[[nodiscard]] std::vector<RollingUpdate> roll_out(const ClusterState& state,
+                                                  const AddedWorkloads& added,
+                                                  const SchedulerSeeds& seeds);
 
 }  // namespace meseta::planning

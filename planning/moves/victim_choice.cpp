@@ -6,6 +6,7 @@
 
 #include "engine/resources/role.hpp"
 #include "planning/moves/agent_finder.hpp"
+#include "planning/moves/kube_scheduler.hpp"
 
 namespace meseta::planning {
 
@@ -28,10 +29,16 @@ Priority VictimChoice::priority_of(std::uint32_t task) const {
   return cluster_.state().shapes[cluster_.shape_of(task)].priority;
 }
 
+std::uint64_t VictimChoice::age_of(std::uint32_t task) const {
+  constexpr Site kTaskAge{"plan.task_age"};
+  return scheduler_ == nullptr ? 0 : Choices(scheduler_->seed()).choose(kTaskAge, task, 0);
+}
+
 // Returns the number of the tasks whose end would break a budget.
 std::size_t VictimChoice::protected_first(std::vector<std::uint32_t>& tasks) const {
-  std::ranges::sort(tasks, {},
-                    [&](std::uint32_t task) { return std::pair(-priority_of(task), task); });
+  std::ranges::sort(tasks, {}, [&](std::uint32_t task) {
+    return std::tuple(-priority_of(task), ~age_of(task), task);
+  });
   std::map<std::uint32_t, std::int64_t> used;
   auto others = tasks.begin();
   for (auto task = tasks.begin(); task != tasks.end(); ++task) {
@@ -51,16 +58,17 @@ std::optional<VictimChoice::Candidate> VictimChoice::candidate(std::uint32_t sha
   const Arrangement::Mark before = cluster_.mark();
   for (const std::uint32_t task : lower) cluster_.evict(task);
   std::optional<Candidate> found;
-  if (cluster_.admits(shape, agent)) found = Candidate{{agent, {}}, {0, kPriorityMin, 0, 0}};
+  if (cluster_.admits(shape, agent)) found = Candidate{{agent, {}}, {0, kPriorityMin, 0, 0, 0}};
   for (std::size_t i = 0; found && i < lower.size(); ++i) {
     const Arrangement::Mark without = cluster_.mark();
     cluster_.put_back(lower[i]);
     if (cluster_.admits(shape, agent)) continue;
     cluster_.roll_back(without);
     found->victims.tasks.push_back(lower[i]);
-    auto& [broken, highest, count, sum] = found->harm;
+    auto& [broken, highest, count, sum, oldest] = found->harm;
     broken += i < guarded ? 1 : 0;
     highest = std::max(highest, priority_of(lower[i]));
+    oldest = std::max(oldest, age_of(lower[i]));
     ++count;
     sum += priority_of(lower[i]);
   }

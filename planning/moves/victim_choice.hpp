@@ -16,6 +16,8 @@
 
 namespace meseta::planning {
 
+class KubeScheduler;
+
 class VictimChoice {
  public:
   struct Victims {
@@ -23,9 +25,10 @@ class VictimChoice {
     std::vector<std::uint32_t> tasks;
   };
 
-  // `compared`: the most agents with victims that one choice looks at.
-  VictimChoice(Arrangement& cluster, std::size_t compared)
-      : cluster_(cluster), compared_(compared) {}
+  // `compared`: the most agents with victims that one choice looks at. The real scheduler breaks
+  // ties by the age of tasks, which a state lacks. With a `scheduler`, its seed draws the ages.
+  VictimChoice(Arrangement& cluster, std::size_t compared, const KubeScheduler* scheduler = nullptr)
+      : cluster_(cluster), compared_(compared), scheduler_(scheduler) {}
 
   // Evicts the victims. The agent then admits the shape. With `only`, no other agent is tried.
   [[nodiscard]] Victims make_room(std::uint32_t shape, std::uint32_t only = kNowhere);
@@ -33,15 +36,17 @@ class VictimChoice {
  private:
   struct Candidate {
     Victims victims;
-    std::tuple<std::size_t, Priority, std::size_t, std::int64_t> harm;
+    std::tuple<std::size_t, Priority, std::size_t, std::int64_t, std::uint64_t> harm;
   };
 
   [[nodiscard]] std::optional<Candidate> candidate(std::uint32_t shape, std::uint32_t agent);
   std::size_t protected_first(std::vector<std::uint32_t>& tasks) const;
   [[nodiscard]] Priority priority_of(std::uint32_t task) const;
+  [[nodiscard]] std::uint64_t age_of(std::uint32_t task) const;
 
   Arrangement& cluster_;
   std::size_t compared_;
+  const KubeScheduler* scheduler_;
   std::size_t position_ = 0;  // In the row of all agents: the next choice begins here.
 };
 

@@ -179,13 +179,14 @@ std::optional<Resources> ClusterState::take(std::uint32_t shape, Resources& free
 
 void ClusterState::seat(Task& task) {
   Host& host = agents[task.agent];
-  if (auto copy = take(task.shape, host.free)) {
+  const std::uint32_t shape = task.runs_as == kNowhere ? task.shape : task.runs_as;
+  if (auto copy = take(shape, host.free)) {
     task.held = *std::move(copy);
     return;
   }
   ++overcommitted;
   host.overcommitted = true;
-  task.held = shapes[task.shape].needs.resources;
+  task.held = shapes[shape].needs.resources;
 }
 
 bool ClusterState::suits(const Shape& shape, std::uint32_t agent) const {

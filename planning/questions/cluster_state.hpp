@@ -51,6 +51,8 @@ struct ClusterState {
     std::uint32_t agent = kNowhere;
     Resources held;
     std::uint32_t home = kNowhere;  // The agent for which a task with `every_agent` waits.
+    std::uint32_t runs_as =
+        kNowhere;  // Its shape until it moves, if `shape` is that of its replacement.
   };
 
   // All agents of the scenario, without tasks. The scenario must outlive the state.

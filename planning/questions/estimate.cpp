@@ -15,6 +15,10 @@ std::string with_tenths(double value) {
   return with_separators(tenths / 10) + (tenths % 10 == 0 ? "" : "." + std::to_string(tenths % 10));
 }
 
+std::string range_in_brackets(const Estimate& figure) {
+  return " (" + with_tenths(figure.min) + " to " + with_tenths(figure.max) + ")";
+}
+
 }  // namespace
 
 Estimate Estimate::of(std::span<const double> values) {
@@ -23,18 +27,28 @@ Estimate Estimate::of(std::span<const double> values) {
   return {found.mean, found.interval, std::ranges::min(values), std::ranges::max(values)};
 }
 
+Estimate Estimate::of_outcomes(std::vector<double> values) {
+  Estimate made = of(values);
+  std::ranges::sort(values);
+  made.likely = values[values.size() / 2];
+  return made;
+}
+
 std::string Estimate::text() const {
+  if (likely && varies()) return with_tenths(*likely) + range_in_brackets(*this);
   return with_tenths(mean) + (varies() ? " ± " + with_tenths(interval->high - mean) : "");
 }
 
 std::string Estimate::words(const std::string& noun) const {
-  const auto whole = static_cast<std::uint64_t>(std::llround(mean));
+  const auto whole = static_cast<std::uint64_t>(std::llround(likely.value_or(mean)));
   if (!varies()) return counted(whole, noun);
+  if (likely) return "likely " + counted(whole, noun) + range_in_brackets(*this);
   return "about " + (mean < 10 ? with_tenths(mean) : with_separators(whole)) + " " + noun + "s";
 }
 
 PageChart::Point Estimate::point() const {
   if (!varies()) return {.value = mean};
+  if (likely) return {likely, min, max};
   return {mean, interval->low, interval->high};
 }
 
@@ -47,6 +61,7 @@ void Estimate::write(JsonWriter& json) const {
   }
   write_decimal(json.key("min"), min);
   write_decimal(json.key("max"), max);
+  if (likely) write_decimal(json.key("likely"), *likely);
   json.close();
 }
 

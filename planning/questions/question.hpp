@@ -26,6 +26,7 @@ struct Question {
   bool json = false;
   std::optional<std::string> out;
   std::shared_ptr<RunCount> shown = {};  // Null: it shows no progress.
+  bool seeds_given = false;              // If not, `seeds` are the default.
 };
 
 // Adds goals of the command line to those of the scenario.

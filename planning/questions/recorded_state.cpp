@@ -70,6 +70,25 @@ void prefetch_job(const std::vector<TraceJob>& jobs, const std::vector<std::uint
   __builtin_prefetch(jobs[order[at - 4]].agent.data());
 }
 
+void use_replacements(ClusterState& state) {
+  const auto stays = [](const Resource& one) {
+    return !one.name.is(KnownName::Cpus) && !one.name.is(KnownName::Mem) &&
+           !one.name.is(KnownName::Disk);
+  };
+  std::vector<std::uint32_t> replacements(state.shapes.size(), kNowhere);
+  for (std::size_t index = 0; index < replacements.size(); ++index) {
+    const std::string& text = state.rules(state.shapes[index].kind).replacement;
+    if (text.empty()) continue;
+    ClusterState::Shape shape = state.shapes[index];
+    shape.needs.resources = shape.needs.resources.filter(stays) + unwrap(parse_resources(text));
+    replacements[index] = state.shape_of(std::move(shape));
+  }
+  for (ClusterState::Task& task : state.tasks) {
+    if (replacements[task.shape] != kNowhere)
+      task.runs_as = std::exchange(task.shape, replacements[task.shape]);
+  }
+}
+
 }  // namespace
 
 bool has_recorded_state(const Scenario& scenario) {
@@ -133,6 +152,7 @@ ClusterState recorded_state(const Scenario& scenario) {
       }
     }
   }
+  use_replacements(state);
   for (ClusterState::Task& task : state.pending) task.shape = state.shape_of(later[task.shape]);
   return state;
 }

@@ -74,6 +74,7 @@ std::string figure_page_json(const FigurePage& page) {
                             {"doubts", figure_texts_json(page.doubts)},
                             {"assumptions", figure_texts_json(page.assumptions)},
                             {"agentsTitle", page_json::text(page.agents.title)},
+                            {"agentsNoun", page_json::text(page.agents.noun)},
                             {"agents", page_json::list(page.agents.agents, pictured_agent_json)},
                             {"headlines", page_json::list(page.headlines, figure_headline_json)},
                             {"notes", figure_texts_json(page.notes)},

@@ -49,6 +49,7 @@ struct AgentPicture {
 
   std::string title;
   std::vector<Agent> agents;  // Empty: no picture.
+  std::string noun = "agent";
 };
 
 // The page shows `answer`, then `doubts` and `assumptions`, the headlines, the pictures, `notes`

@@ -16,6 +16,13 @@ bool is_control_plane(const AgentClass& agents) {
          std::ranges::any_of(agents.terms.taints, marks, &placement::Taint::key);
 }
 
+std::string autoscaler_mark(const AgentClass& agents) {
+  for (const placement::Label& label : agents.terms.labels) {
+    if (label.name == placement::kKeptLabel) return label.value;
+  }
+  return "";
+}
+
 double fullness_of(const Resources& total, const Quantities& free) {
   double most = 0;
   total.scalars().for_each([&](const ResourceName& name, Quantity all) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "planning/money/money_text.hpp"
-#include "planning/search/purchase.hpp"
+#include "planning/search/likely_purchase.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -15,12 +15,14 @@ constexpr std::uint32_t kMissingEffortPercent = 10;
 
 }  // namespace
 
-MissingAgents missing_agents(const ClusterState& state) {
+MissingAgents missing_agents(const ClusterState& state,
+                             const std::optional<SchedulerSeeds>& seeds) {
   const Scenario& scenario = state.scenario;
   const Purchase::Options options{.choice = choice_of_classes(scenario),
                                   .kept = Selection(state.agents.size(), true),
                                   .effort_percent = kMissingEffortPercent};
-  const Purchase found = Purchase::of(state, options);
+  Purchase found = Purchase::of(state, options);
+  if (seeds && found.mix) found = LikelyPurchase::of(state, options, found, *seeds).found;
   const bool priced = has_priced_class(scenario);
   MissingAgents missing{.found = found.mix.has_value(), .by_class = Mix(scenario.cluster.size())};
   if (!found.mix) {
@@ -52,8 +54,10 @@ MissingAgents missing_agents(const ClusterState& state) {
       "Add " + list + (priced ? ", for " + monthly_text(price, scenario.currency) : "") + ". ";
   if (found.price == found.bound) {
     missing.sentence += priced ? "Nothing cheaper is enough." : "Fewer are not enough.";
+  } else if (seeds && missing.bound == 0) {
+    missing.sentence.pop_back();
   } else {
-    missing.sentence += "The lower bound is " +
+    missing.sentence += (seeds ? "Even the best packing needs " : "The lower bound is ") +
                         (priced ? monthly_text(missing.bound, scenario.currency)
                                 : counted(static_cast<std::uint64_t>(missing.bound), "agent")) +
                         ".";

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "planning/moves/kube_scheduler.hpp"
 #include "planning/questions/cluster_state.hpp"
 
 namespace meseta::planning {
@@ -31,7 +32,9 @@ struct MissingAgents {
 };
 
 // The tasks without an agent need a place. The others stay, and none is preempted. A new agent
-// first gets a task of each kind with `every_agent` that suits it.
-[[nodiscard]] MissingAgents missing_agents(const ClusterState& state);
+// first gets a task of each kind with `every_agent` that suits it. With `seeds`, kube-scheduler
+// places the tasks.
+[[nodiscard]] MissingAgents missing_agents(const ClusterState& state,
+                                           const std::optional<SchedulerSeeds>& seeds = {});
 
 }  // namespace meseta::planning

@@ -218,16 +218,7 @@ class Buyer {
     add_chosen(chosen);
     for (const Move& move : found_.moves) CHECK(cluster_.put(move.task, move.to));
     found_.held_back = survival_.held_back(cluster_);
-    found_.mix = by_class(chosen);
-    found_.price = options_.choice.price_of(*found_.mix);
-    for (std::uint32_t agent = 0; agent < chosen.size(); ++agent) {
-      const ClusterState::Host& host = state_.agents[agent];
-      Quantities free = host.total.scalars();
-      for (const std::uint32_t task : cluster_.tasks_on(agent))
-        free -= state_.shapes[cluster_.shape_of(task)].needs.resources.scalars();
-      found_.agents.push_back(
-          {host.name, host.of_class, chosen[agent], fullness_of(host.total, free)});
-    }
+    found_.list_agents(cluster_, chosen, options_.choice);
   }
 
   const Purchase::Options& options_;
@@ -323,6 +314,21 @@ Purchase Purchase::of(const ClusterState& state, const Options& options) {
                                              : std::min(added.bound, repacked.bound);
   added.too_small.merge(repacked.too_small);
   return added;
+}
+
+void Purchase::list_agents(const Arrangement& cluster, const Selection& chosen,
+                           const Covering& choice) {
+  const ClusterState& state = cluster.state();
+  mix.emplace(state.scenario.cluster.size());
+  for (std::uint32_t agent = 0; agent < chosen.size(); ++agent) {
+    const ClusterState::Host& host = state.agents[agent];
+    Quantities free = host.total.scalars();
+    for (const std::uint32_t task : cluster.tasks_on(agent))
+      free -= state.shapes[cluster.shape_of(task)].needs.resources.scalars();
+    agents.push_back({host.name, host.of_class, chosen[agent], fullness_of(host.total, free)});
+    (*mix)[host.of_class] += chosen[agent] ? 1U : 0U;
+  }
+  price = choice.price_of(*mix);
 }
 
 std::string Purchase::too_small_text(const Scenario& scenario) const {

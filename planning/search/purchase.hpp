@@ -32,6 +32,8 @@ struct Purchase {
   };
 
   [[nodiscard]] static Purchase of(const ClusterState& state, const Options& options);
+  // Sets `mix`, `price` and `agents`. The cluster has the tasks on the chosen agents.
+  void list_agents(const Arrangement& cluster, const Selection& chosen, const Covering& choice);
   // `too_small` must not be empty.
   [[nodiscard]] std::string too_small_text(const Scenario& scenario) const;
 

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "planning/search/agent_facts.hpp"
+#include "planning/search/likely_selection.hpp"
 #include "planning/search/selection_search.hpp"
 
 namespace meseta::planning {
@@ -33,10 +34,20 @@ std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach
     return Stay{agent, "control-plane", "it is part of the control plane"};
   }
   if (!state.agents[agent].up) return Stay{agent, "down", "it is down, and its tasks are unknown"};
+  if (const std::string mark =
+          autoscaler_mark(state.scenario.cluster[state.agents[agent].of_class]);
+      !mark.empty())
+    return Stay{agent, "marked", "it has the mark " + mark};
   for (const std::uint32_t task : tasks_to_move(cluster, agent)) {
     const std::string name = task_words(state, task);
-    if (!cluster.rules_of(task).replaced)
-      return Stay{agent, "not-replaced", "nothing would start " + name + " again"};
+    const placement::Rules& rules = cluster.rules_of(task);
+    if (!rules.replaced) {
+      std::string text = "nothing would start " + name + " again";
+      if (!rules.why_not_replaced.empty()) text += ": " + rules.why_not_replaced;
+      return Stay{agent, "not-replaced", std::move(text)};
+    }
+    if (!rules.keeps_agent.empty())
+      return Stay{agent, "marked", name + " has the mark " + rules.keeps_agent};
     const auto budgets = cluster.budgets_of(task);
     if (budgets.size() > 1)
       return Stay{agent, "budget", name + " has several budgets, which forbids its eviction"};
@@ -209,7 +220,7 @@ void search_steps(Arrangement& cluster, const Reach& reach, const Survival& surv
                                  options.effort_percent});
   search.run();
   tests.check_more(options.effort_percent);
-  if (plan.unchecked_steps > 0) search.confirm();
+  if (plan.unchecked_steps > 0 && !options.seeds) search.confirm();
   plan.gap = search.price() - search.bound();
   const std::vector<SelectionSearch::Reason> reasons = search.reasons();
   for (const std::uint32_t agent : choice.optional) {
@@ -241,6 +252,35 @@ void carry_out(Arrangement& cluster, Shrinking& plan) {
   }
 }
 
+// Keeps the agents that kube-scheduler needs beyond the best packing, and takes the steps.
+void leave_room_for_scheduler(Arrangement& cluster, const Reach& reach, const Survival& survival,
+                              const Shrinking::Options& options, Shrinking& plan) {
+  const ClusterState& state = cluster.state();
+  const auto price_of = [&](std::uint32_t agent) {
+    return plan.by_price ? *state.scenario.cluster[state.agents[agent].of_class].price : 1;
+  };
+  for (const Shrinking::Step& step : plan.steps) plan.packed.push_back(step.agent);
+  LikelySelection::Options how{.start = Selection(state.agents.size(), true),
+                               .leaving = plan.packed,
+                               .reserve = plan.packed,
+                               .seeds = *options.seeds,
+                               .effort_percent = options.effort_percent,
+                               .shrinks = true};
+  for (const std::uint32_t agent : plan.packed) how.start[agent] = false;
+  std::ranges::stable_sort(how.reserve, {}, price_of);
+  LikelySelection found = LikelySelection::of(cluster, reach, survival, how);
+  CHECK(found.chosen.has_value());
+  plan.steps = std::move(found.steps);
+  plan.seeds = found.seeds;
+  plan.left_today = found.left_today;
+  plan.unchecked_steps = survival.domains.empty() || plan.steps.empty() ? 0 : plan.steps.size() - 1;
+  for (auto& [agent, reason] : found.reasons) {
+    plan.gap += price_of(agent);
+    plan.stays.push_back({agent, "scheduler", std::move(reason)});
+  }
+  std::ranges::sort(plan.stays, {}, &Shrinking::Stay::agent);
+}
+
 }  // namespace
 
 Shrinking Shrinking::of(const ClusterState& state, const Options& options) {
@@ -254,7 +294,11 @@ Shrinking Shrinking::of(const ClusterState& state, const Options& options) {
     cluster.emplace(narrower.emplace(with_headroom(state, options.headroom_per_million)));
   }
   search_steps(*cluster, reach, survival, options, plan);
-  carry_out(*cluster, plan);
+  if (options.seeds) {
+    leave_room_for_scheduler(*cluster, reach, survival, options, plan);
+  } else {
+    carry_out(*cluster, plan);
+  }
   plan.held_back = survival.held_back(*cluster);
   return plan;
 }

@@ -5,10 +5,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "planning/moves/kube_scheduler.hpp"
 #include "planning/search/survival.hpp"
 
 namespace meseta::planning {
@@ -19,6 +21,7 @@ struct Shrinking {
     DomainRule domains;
     std::uint64_t headroom_per_million = 0;  // Of the CPUs and the memory of each agent.
     std::uint32_t effort_percent = 100;
+    std::optional<SchedulerSeeds> seeds = {};  // With them, kube-scheduler places the tasks.
   };
   struct Step {
     std::uint32_t agent = 0;
@@ -39,6 +42,10 @@ struct Shrinking {
   std::uint64_t unchecked_steps = 0;  // After which no loss was tried.
   bool by_price = false;              // If not, each agent counts as 1.
   Int128 gap = 0;                     // No plan is better by more.
+  // With seeds:
+  std::uint64_t seeds = 0;
+  std::vector<std::uint32_t> packed;  // The agents that the best packing does without.
+  std::uint64_t left_today = 0;       // See LikelySelection.
 };
 
 }  // namespace meseta::planning

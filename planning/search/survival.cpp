@@ -194,12 +194,4 @@ std::string why_no_place(Arrangement& cluster, std::uint32_t task) {
   return obstacles.empty() ? "no agent is left" : obstacles_text(obstacles);
 }
 
-std::vector<std::uint32_t> unplaced_tasks(const Moves& moves) {
-  std::vector<std::uint32_t> tasks;
-  for (const Move& move : moves.all) {
-    if (move.to == kNowhere) tasks.push_back(move.task);
-  }
-  return tasks;
-}
-
 }  // namespace meseta::planning

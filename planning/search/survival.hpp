@@ -58,6 +58,5 @@ struct Survival {
 [[nodiscard]] std::string task_words(const ClusterState& state, std::uint32_t task);
 // `too little mem (3 agents)`
 [[nodiscard]] std::string why_no_place(Arrangement& cluster, std::uint32_t task);
-[[nodiscard]] std::vector<std::uint32_t> unplaced_tasks(const Moves& moves);
 
 }  // namespace meseta::planning

@@ -14,7 +14,7 @@ const FATES = {stays: 'Stays', goes: 'Goes', comes: 'New'};
 const ABSENT = {before: 'comes', after: 'goes'};
 
 const present = (agents, side) => agents.filter(agent => agent.fate !== ABSENT[side]);
-const counted = ({length}) => `${UNITS.count.text(length)} agent${length === 1 ? '' : 's'}`;
+const counted = ({length}, noun) => `${UNITS.count.text(length)} ${noun}${length === 1 ? '' : 's'}`;
 const ending = (text, letters) => text.length > letters ? `…${text.slice(1 - letters)}` : text;
 
 // The largest groups, and one of all others.
@@ -66,7 +66,7 @@ function describe(event, agent) {
     [['Group', agent.group], ['Before', use('before')], ['After', use('after')], ['Note', agent.note]].filter(([, text]) => text));
 }
 
-function sideOf(side, title, groups) {
+function sideOf(side, title, groups, noun) {
   let grid;
   const agentAt = ({clientX, clientY}) => {
     const {left, top} = plot.getBoundingClientRect();
@@ -75,7 +75,7 @@ function sideOf(side, title, groups) {
     return row >= 0 && column < grid.columns && groups[at].members[row * grid.columns + column];
   };
   const plot = element('div', {
-    class: 'boxes', role: 'img', 'aria-label': `Agents ${side}`,
+    class: 'boxes', role: 'img', 'aria-label': `The ${noun}s ${side}`,
     onpointermove: event => describe(event, grid && agentAt(event)), onpointerleave: hideTooltip,
   });
   drawWhenVisible(plot, width => {
@@ -83,21 +83,21 @@ function sideOf(side, title, groups) {
     grid = grids.find(({height}) => height <= HEIGHT + HEADING * groups.length / 2) || grids.at(-1);
     plot.replaceChildren(svg('svg', {viewBox: `0 0 ${width} ${grid.height}`}, groups.map(({name, members}, at) => [
       name && svg('text', {y: grid.tops[at] + HEADING - 7},
-        ending(`${name}: ${counted(present(members, side))}`, Math.floor(width / LETTER))),
+        ending(`${name}: ${counted(present(members, side), noun)}`, Math.floor(width / LETTER))),
       boxes(members, side, grid.tops[at] + HEADING, grid)])));
   });
   const there = present(groups.flatMap(group => group.members), side);
   const mean = there.reduce((sum, agent) => sum + agent[side], 0) / there.length;
   return element('div', {id: `agents-${side}`},
-    element('h3', {}, `${title}: ${counted(there)}`, there.length > 0 && `, ${Math.round(100 * mean)} % full on average`), plot);
+    element('h3', {}, `${title}: ${counted(there, noun)}`, there.length > 0 && `, ${Math.round(100 * mean)} % full on average`), plot);
 }
 
-export function agentPicture(title, agents) {
+export function agentPicture(title, agents, noun = 'agent') {
   const groups = groupsOf(agents);
   const keys = Object.entries(FATES).filter(([fate]) => agents.some(agent => agent.fate === fate));
   return element('section', {class: 'card chart', id: 'agent-picture'},
     element('div', {class: 'row'}, element('h2', {}, title || 'Agents before and after'),
       keys.map(([fate, name]) => element('span', {}, element('span', {class: fate}, '■ '), name))),
-    element('p', {class: 'muted about'}, 'A box is an agent. It is filled as far as its fullest resource is used.'),
-    element('div', {class: 'sides'}, sideOf('before', 'Before', groups), sideOf('after', 'After', groups)));
+    element('p', {class: 'muted about'}, `Each ${noun} is a box. It is filled as far as its fullest resource is used.`),
+    element('div', {class: 'sides'}, sideOf('before', 'Before', groups, noun), sideOf('after', 'After', groups, noun)));
 }

@@ -1,0 +1,79 @@
+// DrainSample is what becomes of the tasks of one state without some agents.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <vector>
+
+#include "planning/answers/move_list.hpp"
+#include "planning/answers/state_source.hpp"
+#include "planning/moves/kube_scheduler.hpp"
+
+namespace meseta::planning {
+
+inline constexpr std::array kDrainedNames{KnownName::Cpus, KnownName::Mem, KnownName::Disk,
+                                          KnownName::Gpus};
+
+struct DrainUse {
+  Quantities used;
+  Quantities total;
+
+  [[nodiscard]] double share(KnownName name) const {
+    const auto all = static_cast<double>(total.get(name).milli);
+    return all == 0 ? 0 : static_cast<double>(used.get(name).milli) / all;
+  }
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("used", self.used);
+    v("total", self.total);
+  }
+};
+
+struct DrainSample {
+  StateFacts facts;
+  MoveList moves;
+  std::uint64_t unplaced = 0;
+  std::uint64_t held = 0;  // Those of them that cannot be evicted.
+  std::uint64_t by_hand = 0;
+  std::uint64_t ended = 0;
+  std::uint64_t can_return = 0;
+  std::vector<std::uint32_t> full_before;  // By agent: thousandths of its fullest resource.
+  std::vector<std::uint32_t> full_after;
+  std::uint64_t unplaced_after_waiting = 0;
+  bool sure = false;
+  DrainUse before;
+  DrainUse after;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("facts", self.facts);
+    v("moves", self.moves);
+    v("held", self.held);
+    v("by_hand", self.by_hand);
+    v("full_before", self.full_before);
+    v("full_after", self.full_after);
+    v("ended", self.ended);
+    v("can_return", self.can_return);
+    v("unplaced_after_waiting", self.unplaced_after_waiting);
+    v("sure", self.sure);
+    v("unplaced", self.unplaced);
+    v("before", self.before);
+    v("after", self.after);
+  }
+};
+
+// With the best packing. `removed` is by agent. Only with `pictured` it has the fullness of agents.
+[[nodiscard]] DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed,
+                                        bool pictured);
+
+struct LikelyDrain {
+  [[nodiscard]] static LikelyDrain of(const ClusterState& state, const std::vector<bool>& removed,
+                                      bool pictured, SchedulerSeeds seeds);
+
+  std::vector<DrainSample> samples;  // By seed of kube-scheduler.
+  std::uint64_t best_unplaced = 0;   // With the best packing or seed.
+  std::vector<ImportLoss> losses;    // Those that can change the answer.
+};
+
+}  // namespace meseta::planning

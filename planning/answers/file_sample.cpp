@@ -1,0 +1,126 @@
+#include "planning/answers/file_sample.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "planning/answers/concerned_tasks.hpp"
+#include "planning/moves/certainty.hpp"
+#include "planning/moves/rolling_update.hpp"
+#include "planning/moves/wanted_workloads.hpp"
+
+namespace meseta::planning {
+
+namespace {
+
+class FileSampler {
+ public:
+  FileSampler(ClusterState& state, const std::vector<WantedWorkload>& workloads)
+      : state_(state), added_(add_workloads(state, workloads)), cluster_(state), concerned_(state) {
+    for (const WantedWorkload& workload : workloads) names_.push_back(workload.name);
+  }
+
+  // The best packing, with what holds for any scheduler.
+  FileSample packed() {
+    FileSample sample = look(nullptr);
+    if (!sample.has_room()) return sample;
+    const RollingUpdate update = roll_out(state_, added_);
+    add_update(update, sample);
+    sample.sure = update.sure && sample.moves.victims == 0 && surely_placed(cluster_, added_.tasks);
+    if (!sample.sure && place_waiting(cluster_) > 0) {
+      sample.unplaced_after_waiting =
+          place(cluster_, added_.tasks, {.preempt = true, .explain = true}).unplaced;
+    }
+    cluster_.roll_back(0);
+    return sample;
+  }
+
+  FileSample likely(SchedulerSeeds seeds) {
+    const FileSample best = packed();
+    if (best.sure) seeds.count = 1;  // For its placements.
+    FileSample::Likely made{.best_placed = best.placed};
+    std::vector<std::tuple<std::uint64_t, std::size_t, std::uint64_t>> harms;  // By seed.
+    KubeScheduler scheduler(cluster_);
+    scheduler.each_seed(seeds, [&] {
+      const Moves moves = place(cluster_, added_.tasks, {.preempt = true, .scheduler = &scheduler});
+      concerned_.add(moves.all);
+      const auto placed = std::ranges::count_if(
+          added_.tasks, [&](std::uint32_t task) { return cluster_.agent_of(task) != kNowhere; });
+      made.placed.push_back(static_cast<double>(placed));
+      made.best_placed = std::max(made.best_placed, static_cast<std::uint64_t>(placed));
+      harms.emplace_back(moves.unplaced, 0, moves.victims);
+    });
+    seeds.count = harms.size();
+    const std::vector<RollingUpdate> updates = roll_out(state_, added_, seeds);
+    for (std::size_t i = 0; i < harms.size(); ++i) {
+      auto& [unplaced, stalled, victims] = harms[i];
+      stalled = updates[i].stalled.size();
+      if (unplaced + stalled > 0) ++made.failures;
+    }
+    const auto worst = static_cast<std::size_t>(std::ranges::max_element(harms) - harms.begin());
+    made.worst_seed = seeds.first + worst;
+    made.losses = concerned_.losses(false);
+    scheduler.use_seed(made.worst_seed);
+    FileSample sample = look(&scheduler);
+    if (sample.has_room()) add_update(updates[worst], sample);
+    sample.sure = best.sure && sample.fits();
+    sample.unplaced_after_waiting = best.unplaced_after_waiting;
+    sample.likely = std::move(made);
+    return sample;
+  }
+
+ private:
+  FileSample look(KubeScheduler* scheduler) {
+    FileSample sample{.tasks = added_.tasks.size(), .replaced = added_.replaced};
+    for (const std::uint64_t replaces : added_.replaces)
+      sample.workloads.push_back({.replaces = replaces});
+    const Moves moves =
+        place(cluster_, added_.tasks, {.preempt = true, .explain = true, .scheduler = scheduler});
+    sample.moves = MoveList::of(cluster_, moves, names_);
+    const std::uint32_t frameworks = framework_count(state_.scenario);
+    for (const std::uint32_t task : added_.tasks) {
+      FileSample::Workload& workload = sample.workloads[state_.tasks[task].framework - frameworks];
+      ++workload.tasks;
+      if (cluster_.agent_of(task) == kNowhere) continue;
+      ++workload.placed;
+      ++sample.placed;
+    }
+    for (const MoveList::Entry& move : sample.moves.all) {
+      if (move.owner < frameworks || move.stop == kNowhere) continue;
+      std::vector<ObstacleCount>& obstacles = sample.workloads[move.owner - frameworks].obstacles;
+      if (obstacles.empty()) obstacles = sample.moves.stops[move.stop];
+    }
+    cluster_.roll_back(0);
+    sample.peaceful = sample.placed;
+    if (moves.victims > 0) {
+      sample.peaceful =
+          sample.tasks -
+          place(cluster_, added_.tasks, {.explain = true, .scheduler = scheduler}).unplaced;
+      cluster_.roll_back(0);
+    }
+    return sample;
+  }
+
+  void add_update(const RollingUpdate& update, FileSample& sample) const {
+    sample.update_victims = update.victims;
+    for (const auto& [workload, obstacles] : update.stalled) {
+      sample.stalled.push_back(names_[workload]);
+      sample.workloads[workload].obstacles = obstacles;
+    }
+  }
+
+  const ClusterState& state_;
+  AddedWorkloads added_;
+  Arrangement cluster_;
+  ConcernedTasks concerned_;
+  std::vector<std::string> names_;  // Of the workloads.
+};
+
+}  // namespace
+
+FileSample look_at_files(ClusterState& state, const std::vector<WantedWorkload>& workloads,
+                         const std::optional<SchedulerSeeds>& seeds) {
+  FileSampler sampler(state, workloads);
+  return seeds ? sampler.likely(*seeds) : sampler.packed();
+}
+
+}  // namespace meseta::planning

@@ -1,0 +1,30 @@
+#include "planning/answers/likely_answer.hpp"
+
+#include "text/readable.hpp"
+
+namespace meseta::planning {
+
+std::optional<SchedulerSeeds> scheduler_seeds(const StateSource& source) {
+  if (!source.of_kubernetes()) return std::nullopt;
+  const Question& question = source.question();
+  SchedulerSeeds seeds{.first = question.seeds.first};
+  if (question.seeds_given) seeds.count = question.seeds.count();
+  return seeds;
+}
+
+void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& answer) {
+  // With n seeds, one more outcome lies outside their range in at most 2 of n + 1 cases.
+  constexpr std::uint64_t kEnoughSeeds = 39;
+  answer.scheduler_seeds = seeds;
+  answer.certainty += std::string(" Tasks are placed as kube-scheduler does ") +
+                      (scenario.most_allocated ? "with MostAllocated" : "by default") + ", with " +
+                      counted(seeds, "seed") + " for their order and for ties.";
+  if (seeds < kEnoughSeeds)
+    answer.certainty += " So few can miss an outcome; --seeds 1..40 shows more.";
+}
+
+std::string with_some_seeds(std::uint64_t some, std::uint64_t all) {
+  return "with " + with_separators(some) + " of " + counted(all, "seed");
+}
+
+}  // namespace meseta::planning

@@ -1,0 +1,93 @@
+#include "planning/answers/system_words.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+
+#include "text/readable.hpp"
+
+namespace meseta::planning {
+
+namespace {
+
+class SystemWords {
+ public:
+  SystemWords(const Scenario& scenario, const std::vector<std::string>& names) {
+    add("agent", "node");
+    // A job of Slurm has a task on each of its nodes, so tasks cannot be called jobs.
+    if (scenario.imported_from == "kubernetes") {
+      add("task", "pod");
+      add("framework", "namespace");
+    }
+    // A word that is also a name cannot be told from it.
+    for (const std::string& name : names) words_.erase(name);
+    for (const FrameworkSpec& framework : scenario.frameworks) words_.erase(framework.name);
+    for (const AgentClass& agents : scenario.cluster) {
+      words_.erase(agents.name);
+      for (const std::string& name : agents.agent_names) words_.erase(name);
+    }
+  }
+
+  void operator()(std::string& text) const {
+    std::string made;
+    for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+      end = std::min(text.find(' ', at), text.size());
+      const std::string_view token = std::string_view(text).substr(at, end - at);
+      const std::string_view word = token.substr(0, token.find_last_not_of(".,;:?)") + 1);
+      const auto other = words_.find(word);
+      // After `==` and `!=` stands the value of a label.
+      if (other == words_.end() || made.ends_with("= ")) {
+        made += token;
+      } else {
+        if (made.ends_with(" an ") || made.ends_with("An ")) made.erase(made.size() - 2, 1);
+        made.append(other->second) += token.substr(word.size());
+      }
+      if (end < text.size()) made += ' ';
+    }
+    text = std::move(made);
+  }
+
+ private:
+  void add(const std::string& ours, const std::string& theirs) {
+    for (const char* const ending : {"", "s"}) {
+      words_[ours + ending] = theirs + ending;
+      words_[with_capital(ours) + ending] = with_capital(theirs) + ending;
+    }
+  }
+
+  std::map<std::string, std::string, std::less<>> words_;
+};
+
+}  // namespace
+
+void use_system_words(const Scenario& scenario, Answer& answer) {
+  if (scenario.imported_from != "kubernetes" && scenario.imported_from != "slurm") return;
+  const SystemWords translate(scenario, answer.names);
+  for (std::string* const text :
+       {&answer.sentence, &answer.certainty, &answer.title, &answer.agents.title})
+    translate(*text);
+  translate(answer.agents.noun);
+  for (std::string& note : answer.notes) translate(note);
+  for (AgentPicture::Agent& agent : answer.agents.agents) translate(agent.note);
+  for (FigurePage::Headline& headline : answer.headlines) {
+    for (std::string* const text : {&headline.label, &headline.value, &headline.note})
+      translate(*text);
+  }
+  for (Answer::Table& table : answer.tables) {
+    translate(table.title);
+    for (std::vector<std::string>& row : table.rows) {
+      for (std::string& cell : row) {
+        if (&row == table.rows.data() || cell.find(' ') != std::string::npos) translate(cell);
+      }
+    }
+  }
+  for (std::vector<PageChart>* const charts : {&answer.charts, &answer.more_charts}) {
+    for (PageChart& chart : *charts) {
+      translate(chart.title);
+      translate(chart.steps_title);
+      for (PageChart::Series& series : chart.series) translate(series.name);
+    }
+  }
+}
+
+}  // namespace meseta::planning

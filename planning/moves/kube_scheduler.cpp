@@ -1,0 +1,229 @@
+#include "planning/moves/kube_scheduler.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <utility>
+
+#include "engine/resources/text_form.hpp"
+#include "model/components/unwrap.hpp"
+
+namespace meseta::planning {
+
+namespace {
+
+constexpr Site kRoundStart{"plan.round_start"};
+constexpr Site kOwnerTurn{"plan.owner_turn"};
+constexpr Site kTaskTurn{"plan.task_turn"};
+constexpr Site kEqualScores{"plan.equal_scores"};
+constexpr std::uint64_t kWorkOfChange =
+    40;  // A task that comes or goes costs as much as so many looks.
+
+// The addition keeps a product such as 3000 * 0.025 from ending just below its whole number.
+std::int32_t whole_points(double points) { return static_cast<std::int32_t>(points + 1e-11); }
+
+// The first agent of each zone, then the second of each, and so on. The scheduler has the agents of
+// a zone in the order in which it has learned of them, which after its start is that of their
+// names.
+std::vector<std::uint32_t> zones_in_turn(Arrangement& cluster) {
+  const auto& agents = cluster.state().agents;
+  const AgentFinder::Places& zones = cluster.finder().places("topology.kubernetes.io/zone");
+  std::vector<std::uint32_t> order(agents.size());
+  std::iota(order.begin(), order.end(), 0U);
+  std::ranges::sort(order, {}, [&](std::uint32_t agent) {
+    return std::pair(agents[agent].spare, std::string_view(agents[agent].name));
+  });
+  std::vector<std::uint32_t> seen(zones.count);
+  std::vector<std::uint32_t> rank(agents.size());
+  for (const std::uint32_t agent : order) rank[agent] = seen[zones.of_agent[agent]]++;
+  std::ranges::stable_sort(order, {}, [&](std::uint32_t agent) { return rank[agent]; });
+  return order;
+}
+
+// Whether CPUs, memory and rules alone decide which agents admit it.
+bool is_plain_shape(const ClusterState& state, const ClusterState::Shape& shape) {
+  const Resources& needs = shape.needs.resources;
+  const ClusterState::Tenant& tenant = state.tenants[shape.tenant];
+  return needs.simple() && needs.gpus() == Quantity{} &&
+         needs.total(KnownName::Disk) == Quantity{} && needs.ports().empty() &&
+         shape.needs.ports == 0 && shape.models.empty() && tenant.excluded.empty() &&
+         tenant.excluded_spares.empty();
+}
+
+double thousandths_of(const Resources& resources, KnownName name) {
+  return static_cast<double>(resources.total(name).milli);
+}
+
+}  // namespace
+
+std::uint64_t SchedulerSeeds::count_for(std::uint64_t work_of_one) const {
+  return count.value_or(std::clamp(kWork / (work_of_one + 1), kCountMin, kCountMax));
+}
+
+KubeScheduler::KubeScheduler(Arrangement& cluster)
+    : cluster_(cluster),
+      state_(cluster.state()),
+      preferences_(cluster),
+      suits_(cluster.rule_index().layout().kinds.size()),
+      nodes_(state_.agents.size()),
+      order_(zones_in_turn(cluster)) {
+  for (const placement::Rules& rules : cluster.rule_index().layout().kinds) {
+    const std::string& text = rules.prefers.assumed;
+    const Resources more = text.empty() ? Resources() : unwrap(parse_resources(text));
+    assumed_.push_back(
+        {thousandths_of(more, KnownName::Cpus), thousandths_of(more, KnownName::Mem)});
+  }
+  for (std::uint32_t agent = 0; agent < nodes_.size(); ++agent) {
+    const Resources& total = state_.agents[agent].total;
+    nodes_[agent].percent = {100 / std::max(thousandths_of(total, KnownName::Cpus), 1.0),
+                             100 / std::max(thousandths_of(total, KnownName::Mem), 1.0)};
+    agent_changed(agent);
+    for (const std::uint32_t task : cluster.tasks_on(agent))
+      task_counted(cluster.shape_of(task), agent, 1);
+  }
+  cluster.set_watcher(this);
+}
+
+KubeScheduler::~KubeScheduler() { cluster_.set_watcher(nullptr); }
+
+void KubeScheduler::use_seed(std::uint64_t seed) {
+  seed_ = seed;
+  next_ = Choices(seed).below(nodes_.size(), kRoundStart, 0, 0);
+}
+
+void KubeScheduler::each_seed(const SchedulerSeeds& seeds, const std::function<void()>& look) {
+  const Arrangement::Mark start = cluster_.mark();
+  const std::uint64_t before = work();
+  for (std::uint64_t done = 0, count = 1; done < count; ++done) {
+    use_seed(seeds.first + done);
+    look();
+    cluster_.roll_back(start);
+    // Each answer also goes once through the state.
+    if (done == 0) count = seeds.count_for(work() - before + 4 * state_.tasks.size());
+  }
+}
+
+// Controllers make their pods side by side, each in batches. So a third of the seeds mixes all
+// tasks, and a third has the owners one after the other. The rest keeps the order of the state,
+// which for new tasks is that of their files.
+std::uint64_t KubeScheduler::turn_of(std::uint32_t task) const {
+  if (seed_ % 3 == 0) return Choices(seed_).choose(kOwnerTurn, cluster_.shape_of(task), 0);
+  const bool is_new = task < state_.tasks.size() && state_.tasks[task].agent == kNowhere;
+  return seed_ % 3 == 1 && is_new ? task : Choices(seed_).choose(kTaskTurn, task, 0);
+}
+
+// Half of a small cluster, and a twentieth of one with 5,625 agents or more.
+std::size_t KubeScheduler::candidates_among(std::size_t agents) {
+  const std::size_t percent = 50 - std::min<std::size_t>(agents / 125, 45);
+  return std::max<std::size_t>(agents * percent / 100, 100);
+}
+
+void KubeScheduler::task_counted(std::uint32_t shape, std::uint32_t agent, int change) {
+  const std::uint32_t kind = state_.shapes[shape].kind;
+  nodes_[agent].assumed.cpus += change * assumed_[kind].cpus;
+  nodes_[agent].assumed.mem += change * assumed_[kind].mem;
+  preferences_.count(kind, agent, change);
+  agent_changed(agent);
+  work_ += kWorkOfChange;
+}
+
+void KubeScheduler::agent_changed(std::uint32_t agent) {
+  if (!std::exchange(nodes_[agent].stale, true)) stale_.push_back(agent);
+}
+
+void KubeScheduler::refresh() {
+  bool round_changed = false;
+  for (const std::uint32_t agent : stale_) {
+    Node& node = nodes_[agent];
+    node.stale = false;
+    if (std::exchange(node.gone, cluster_.gone(agent)) != cluster_.gone(agent))
+      node.gone ? --present_ : ++present_;
+    round_changed |= std::exchange(node.open, cluster_.open(agent)) != cluster_.open(agent);
+    if (!node.open) continue;
+    const Resources& free = cluster_.free(agent);
+    node.free = {thousandths_of(free, KnownName::Cpus), thousandths_of(free, KnownName::Mem)};
+    if (cluster_.slots(agent) == 0U) node.free = {-1, -1};
+    node.plain = !cluster_.reserves(agent) &&
+                 cluster_.rule_index().standing(agent) == placement::Standing::Open;
+  }
+  stale_.clear();
+  if (!round_changed) return;
+  round_.clear();
+  std::ranges::copy_if(order_, std::back_inserter(round_),
+                       [&](std::uint32_t agent) { return nodes_[agent].open; });
+}
+
+void KubeScheduler::find_candidates(std::uint32_t shape) {
+  const ClusterState::Shape& wanted = state_.shapes[shape];
+  const placement::RuleIndex& index = cluster_.rule_index();
+  const double cpus = thousandths_of(wanted.needs.resources, KnownName::Cpus);
+  const double mem = thousandths_of(wanted.needs.resources, KnownName::Mem);
+  const bool plain =
+      is_plain_shape(state_, wanted) && cluster_.forbids(shape, wanted.needs.resources).empty();
+  const bool minds_tasks = index.minds_tasks(wanted.kind);
+  std::vector<Suits>& suits = suits_[index.filter_of(wanted.kind)];
+  suits.resize(nodes_.size());
+  candidates_.resize(std::min(candidates_among(present_), round_.size()));
+  std::size_t found = 0;
+  std::size_t looked = 0;
+  std::size_t at = next_ % round_.size();
+  for (; looked < round_.size() && found < candidates_.size(); ++looked) {
+    const std::uint32_t agent = round_[at];
+    if (++at == round_.size()) at = 0;
+    const Node& node = nodes_[agent];
+    if (suits[agent] == Suits::No || node.free.cpus < cpus || node.free.mem < mem) continue;
+    if (suits[agent] == Suits::Unknown)
+      suits[agent] = index.lasting_violation(wanted.kind, agent) ? Suits::No : Suits::Yes;
+    const bool admits = plain && node.plain
+                            ? suits[agent] == Suits::Yes &&
+                                  !(minds_tasks && index.violation_by_tasks(wanted.kind, agent))
+                            : cluster_.admits(shape, agent);
+    if (admits) candidates_[found++].agent = agent;
+  }
+  candidates_.resize(found);
+  next_ = at;
+  work_ += looked;
+}
+
+// Only the first score counts containers without requests. A task without any has no second score.
+void KubeScheduler::score_resources(std::uint32_t shape) {
+  const ClusterState::Shape& wanted = state_.shapes[shape];
+  const double cpus = thousandths_of(wanted.needs.resources, KnownName::Cpus);
+  const double mem = thousandths_of(wanted.needs.resources, KnownName::Mem);
+  const Amounts more = assumed_[wanted.kind];
+  const bool packs = state_.scenario.most_allocated;
+  const auto points = [packs](double percent_free) {
+    const double free = std::max(percent_free, 0.0);
+    return whole_points(packs ? 100 - free : free);
+  };
+  for (ScoredAgent& one : candidates_) {
+    const Node& node = nodes_[one.agent];
+    const Amounts left{node.free.cpus - cpus, node.free.mem - mem};
+    one.score = (points((left.cpus - node.assumed.cpus - more.cpus) * node.percent.cpus) +
+                 points((left.mem - node.assumed.mem - more.mem) * node.percent.mem)) /
+                2;
+    const double skew = std::abs(left.cpus * node.percent.cpus - left.mem * node.percent.mem);
+    if (cpus + mem > 0) one.score += whole_points(100 - skew / 2);
+  }
+}
+
+std::uint32_t KubeScheduler::choose(std::uint32_t task) {
+  refresh();
+  if (round_.empty()) return kNowhere;
+  const std::uint32_t shape = cluster_.shape_of(task);
+  find_candidates(shape);
+  if (candidates_.empty()) return kNowhere;
+  score_resources(shape);
+  preferences_.add_to(candidates_, state_.shapes[shape].kind);
+  const std::int32_t best = std::ranges::max(candidates_, {}, &ScoredAgent::score).score;
+  // The draw names the task and the agent, so that agents which take no part change no choice.
+  const Choices choices(seed_);
+  std::pair<std::uint64_t, std::uint32_t> chosen{UINT64_MAX, kNowhere};
+  for (const ScoredAgent& one : candidates_) {
+    if (one.score == best)
+      chosen = std::min(chosen, {choices.choose(kEqualScores, task, one.agent), one.agent});
+  }
+  return chosen.second;
+}
+
+}  // namespace meseta::planning

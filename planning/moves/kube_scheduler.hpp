@@ -1,0 +1,94 @@
+// KubeScheduler is the choice of an agent that kube-scheduler 1.34 makes in its default profile.
+//
+// It goes round the agents, the zones in turn, until enough of them admit the task. Each of these
+// gets points for its free share of CPUs and memory, for the balance of the two, and for what the
+// task prefers (preference_scores.hpp). The seed decides what a dump cannot show: ties, where the
+// round begins, and the order in which tasks of one priority reach the queue.
+//
+// It does not know which agents have a task's images already.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "engine/base/choices.hpp"
+#include "planning/moves/preference_scores.hpp"
+
+namespace meseta::planning {
+
+struct SchedulerSeeds {
+  static constexpr std::uint64_t kCountMin = 2;
+  static constexpr std::uint64_t kCountMax = 100;
+  static constexpr std::uint64_t kWork = 40'000'000;  // Of all together. See KubeScheduler::work().
+
+  std::uint64_t first = 1;
+  std::optional<std::uint64_t> count;  // Without: as many as the work allows.
+
+  [[nodiscard]] std::uint64_t count_for(std::uint64_t work_of_one) const;
+};
+
+class KubeScheduler final : private Arrangement::Watcher {
+ public:
+  // It follows the changes of the cluster, which must outlive it.
+  explicit KubeScheduler(Arrangement& cluster);
+  KubeScheduler(const KubeScheduler&) = delete;
+  KubeScheduler& operator=(const KubeScheduler&) = delete;
+  ~KubeScheduler() override;
+
+  void use_seed(std::uint64_t seed);
+  [[nodiscard]] std::uint64_t seed() const { return seed_; }
+  // Calls `look` with each seed in use, and undoes what it does to the cluster.
+  void each_seed(const SchedulerSeeds& seeds, const std::function<void()>& look);
+
+  // Among tasks of one priority, the lowest number is first.
+  [[nodiscard]] std::uint64_t turn_of(std::uint32_t task) const;
+  // kNowhere only if no agent admits the task.
+  [[nodiscard]] std::uint32_t choose(std::uint32_t task);
+  // So far, in looks at an agent.
+  [[nodiscard]] std::uint64_t work() const { return work_ + preferences_.looks(); }
+
+  // How many agents that admit a task it looks for, in a cluster with so many.
+  [[nodiscard]] static std::size_t candidates_among(std::size_t agents);
+
+ private:
+  // In thousandths.
+  struct Amounts {
+    double cpus = 0;
+    double mem = 0;
+  };
+  struct Node {
+    Amounts free;  // Negative if it has as many tasks as it may.
+    Amounts assumed;
+    Amounts percent;  // Of its total, for one thousandth.
+    bool open = false;
+    bool gone = true;
+    bool plain = false;  // It has no reservations and no cordon.
+    bool stale = false;
+  };
+  enum class Suits : std::uint8_t { Unknown, Yes, No };
+
+  void task_counted(std::uint32_t shape, std::uint32_t agent, int change) override;
+  void agent_changed(std::uint32_t agent) override;
+  void refresh();
+  void find_candidates(std::uint32_t shape);
+  void score_resources(std::uint32_t shape);
+
+  Arrangement& cluster_;
+  const ClusterState& state_;
+  PreferenceScores preferences_;
+  std::vector<Amounts> assumed_;           // By kind.
+  std::vector<std::vector<Suits>> suits_;  // By filter and agent.
+  std::vector<Node> nodes_;                // By agent.
+  std::vector<std::uint32_t> stale_;
+  std::vector<std::uint32_t> order_;  // Of all agents.
+  std::vector<std::uint32_t> round_;  // The same with only the open ones.
+  std::size_t present_ = 0;           // Agents that are not gone.
+  std::size_t next_ = 0;              // In the round.
+  std::vector<ScoredAgent> candidates_;
+  std::uint64_t seed_ = 0;
+  std::uint64_t work_ = 0;
+};
+
+}  // namespace meseta::planning

@@ -1,0 +1,262 @@
+#include "planning/search/likely_selection.hpp"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+namespace meseta::planning {
+
+namespace {
+
+// After so much work the search only looks for some selection that holds, in larger steps.
+constexpr std::uint64_t kLikelySearchWork = 8 * SchedulerSeeds::kWork;
+// Agents that it takes one by one, before it doubles their number in each round.
+constexpr std::size_t kCarefulRounds = 8;
+
+struct StrandedTask {
+  std::uint32_t task = 0;
+  std::uint32_t lost = kNowhere;  // The domain.
+};
+
+// What kube-scheduler does with a selection, and one seed.
+class SchedulerTrial {
+ public:
+  SchedulerTrial(Arrangement& cluster, const Survival& survival,
+                 const LikelySelection::Options& options)
+      : cluster_(cluster), survival_(survival), options_(options), scheduler_(cluster) {}
+
+  [[nodiscard]] std::uint64_t work() const { return scheduler_.work(); }
+
+  // Changes the cluster, and writes the moves into `made`.
+  std::vector<StrandedTask> change(const Selection& chosen, std::uint64_t seed,
+                                   LikelySelection& made) {
+    const ClusterState& state = cluster_.state();
+    scheduler_.use_seed(seed);
+    for (std::uint32_t agent = 0; agent < chosen.size(); ++agent) {
+      if (!chosen[agent]) cluster_.cordon(agent);
+      if (chosen[agent] && state.agents[agent].spare) cluster_.add(agent);
+    }
+    std::vector<StrandedTask> stranded;
+    const auto noted = [&](Moves moves) {
+      for (const std::uint32_t task : unplaced_tasks(moves)) stranded.push_back({task});
+      return std::move(moves.all);
+    };
+    const MoveOptions how{.gone = true, .by_hand = true, .scheduler = &scheduler_};
+    for (const std::uint32_t agent : options_.leaving) {
+      if (chosen[agent]) continue;
+      const std::span one(&agent, 1);
+      made.steps.push_back(
+          {agent, noted(options_.shrinks ? drain(cluster_, one, how) : lose(cluster_, one, how))});
+      cluster_.remove(agent);
+    }
+    std::vector<std::uint32_t> fresh;
+    for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
+      const std::uint32_t home = state.tasks[task].home;
+      if (state.tasks[task].agent != kNowhere) continue;
+      if (home == kNowhere ? !cluster_.rules_of(task).every_agent : chosen[home])
+        fresh.push_back(task);
+    }
+    made.placed = noted(place(cluster_, fresh, how));
+    return stranded;
+  }
+
+  // The change and each loss. The cluster stays as it is.
+  std::vector<StrandedTask> run(const Selection& chosen, std::uint64_t seed,
+                                std::uint64_t& left_today) {
+    LikelySelection unused;
+    std::vector<StrandedTask> stranded = change(chosen, seed, unused);
+    std::map<std::uint32_t, std::vector<std::uint32_t>> left;
+    for (std::uint32_t domain = 0; domain < survival_.domains.size(); ++domain) {
+      if (auto tasks = left_by_loss(domain); !tasks.empty()) left[domain] = std::move(tasks);
+    }
+    cluster_.roll_back(0);
+    for (const auto& [domain, tasks] : left) {
+      const auto [today, added] = today_.try_emplace({seed, domain});
+      if (added && options_.shrinks) today->second = left_by_loss(domain).size();
+      left_today = std::max<std::uint64_t>(left_today, today->second);
+      for (std::size_t i = today->second; i < tasks.size(); ++i)
+        stranded.push_back({tasks[i], domain});
+    }
+    return stranded;
+  }
+
+ private:
+  // Excused tasks compete like the others, so only their number is excused.
+  std::vector<std::uint32_t> left_by_loss(std::uint32_t domain) {
+    const Arrangement::Mark before = cluster_.mark();
+    const std::vector<std::uint32_t>& agents = survival_.domains[domain].agents;
+    scheduler_.use_seed(scheduler_.seed());
+    // Lost agents count for spread until they are deleted, which can be early or late.
+    const MoveOptions how{.gone = scheduler_.seed() % 2 == 0, .scheduler = &scheduler_};
+    const Moves moves = lose(cluster_, agents, how);
+    std::vector<std::uint32_t> left = unplaced_tasks(moves);
+    if (!how.gone && !left.empty()) {
+      for (const std::uint32_t agent : agents) cluster_.remove(agent);
+      left = unplaced_tasks(place(cluster_, left, how));
+    }
+    cluster_.roll_back(before);
+    const auto is_excused = [&](std::uint32_t task) -> bool { return survival_.excused[task]; };
+    const auto excused = std::ranges::count_if(moves.all, is_excused, &Move::task);
+    std::stable_partition(left.begin(), left.end(), is_excused);
+    left.erase(left.begin(), left.begin() + std::min(excused, std::ssize(left)));
+    return left;
+  }
+
+  Arrangement& cluster_;
+  const Survival& survival_;
+  const LikelySelection::Options& options_;
+  KubeScheduler scheduler_;
+  std::map<std::pair<std::uint64_t, std::uint32_t>, std::size_t> today_;  // By seed and domain.
+};
+
+class LikelySearch {
+ public:
+  LikelySearch(Arrangement& cluster, const Reach& reach, const Survival& survival,
+               const LikelySelection::Options& options)
+      : state_(cluster.state()),
+        reach_(reach),
+        survival_(survival),
+        options_(options),
+        trial_(cluster, survival, options),
+        chosen_(options.start),
+        in_domain_(survival.domains.size() + 1) {}
+
+  LikelySelection run() && {
+    std::size_t least = 1;
+    for (std::size_t round = 0;; ++round) {
+      const std::vector<StrandedTask> stranded = first_failure();
+      if (stranded.empty()) break;
+      if (round >= kCarefulRounds || spent()) least = 2 * least + options_.reserve.size() / 100;
+      if (take_agents(stranded, least)) continue;
+      found_.failure = reason_of(stranded.front());
+      return std::move(found_);
+    }
+    for (auto agent = taken_.rbegin(); agent != taken_.rend() && !spent(); ++agent) {
+      chosen_[*agent] = false;
+      const std::vector<StrandedTask> stranded = first_failure();
+      chosen_[*agent] = !stranded.empty();
+      found_.reasons.erase(*agent);
+      if (chosen_[*agent]) found_.reasons[*agent] = reason_of(stranded.front());
+    }
+    CHECK(trial_.change(chosen_, options_.seeds.first, found_).empty());
+    found_.chosen = std::move(chosen_);
+    return std::move(found_);
+  }
+
+ private:
+  // An agent that is taken for some of the tasks.
+  struct Room {
+    std::uint32_t agent = 0;
+    Quantities free;
+    std::set<std::uint32_t> shapes;
+  };
+
+  [[nodiscard]] bool spent() const {
+    return trial_.work() > kLikelySearchWork / 100 * options_.effort_percent;
+  }
+
+  // The seed that has failed last is the most likely to fail again.
+  std::vector<StrandedTask> first_failure() {
+    for (std::uint64_t done = 0; done == 0 || done < found_.seeds; ++done) {
+      const std::uint64_t before = trial_.work();
+      auto stranded = trial_.run(chosen_, options_.seeds.first + next_seed_, found_.left_today);
+      if (found_.seeds == 0) found_.seeds = options_.seeds.count_for(trial_.work() - before);
+      if (!stranded.empty()) return stranded;
+      next_seed_ = (next_seed_ + 1) % found_.seeds;
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string reason_of(const StrandedTask& one) const {
+    return "kube-scheduler can leave " + task_words(state_, one.task) + " without a place" +
+           (one.lost == kNowhere ? "" : " " + survival_.after(one.lost));
+  }
+
+  [[nodiscard]] bool can_help(std::uint32_t agent, const StrandedTask& one) const {
+    return reach_.has(state_.tasks[one.task].shape, agent) &&
+           (one.lost == kNowhere || survival_.shared_domain[agent] != one.lost);
+  }
+
+  [[nodiscard]] std::size_t domain_of(std::uint32_t agent) const {
+    return std::min<std::size_t>(survival_.shared_domain[agent], survival_.domains.size());
+  }
+
+  void take(std::uint32_t agent, const StrandedTask& one) {
+    chosen_[agent] = true;
+    ++in_domain_[domain_of(agent)];
+    taken_.push_back(agent);
+    found_.reasons[agent] = reason_of(one);
+  }
+
+  // A task that cannot move keeps its agent. Else the domains take turns, as a rule can need any.
+  bool take_one_for(const StrandedTask& one) {
+    const std::uint32_t own = one.lost == kNowhere ? state_.tasks[one.task].agent : kNowhere;
+    std::pair<std::size_t, std::uint32_t> best{SIZE_MAX, kNowhere};
+    for (const std::uint32_t agent : options_.reserve) {
+      if (chosen_[agent] || (agent != own && !can_help(agent, one))) continue;
+      const std::size_t rank = agent == own ? 0 : 1 + in_domain_[domain_of(agent)];
+      if (rank < best.first) best = {rank, agent};
+    }
+    if (best.second != kNowhere) take(best.second, one);
+    return best.second != kNowhere;
+  }
+
+  // An estimate, which knows nothing of the tasks that the agent has or will attract.
+  bool seat_in(std::vector<Room>& rooms, const StrandedTask& one) const {
+    const std::uint32_t shape = state_.tasks[one.task].shape;
+    const Quantities needs = state_.shapes[shape].needs.resources.scalars();
+    const placement::Rules& rules = state_.rules(state_.shapes[shape].kind);
+    const bool alone = !rules.anti_affinity.empty() || !rules.host_ports.empty();
+    for (Room& room : rooms) {
+      if (!can_help(room.agent, one) || !room.free.contains(needs)) continue;
+      if (alone && !room.shapes.insert(shape).second) continue;
+      room.free -= needs;
+      return true;
+    }
+    return false;
+  }
+
+  // Takes enough agents for the tasks, and at least `least`. False if none is left that can help.
+  bool take_agents(const std::vector<StrandedTask>& stranded, std::size_t least) {
+    const std::size_t before = taken_.size();
+    std::vector<Room> empty;
+    std::vector<Room> rooms;
+    for (const StrandedTask& one : stranded) {
+      // Only one domain is lost at a time, so the same agents serve each.
+      if (&one != stranded.data() && (&one - 1)->lost != one.lost) rooms = empty;
+      if (seat_in(rooms, one) || !take_one_for(one)) continue;
+      empty.push_back({taken_.back(), state_.agents[taken_.back()].total.scalars(), {}});
+      rooms.push_back(empty.back());
+      seat_in(rooms, one);
+    }
+    for (std::size_t i = taken_.size() - before; i < least; ++i)
+      take_one_for(stranded[i * stranded.size() / least]);
+    if (taken_.size() > before || !options_.shrinks) return taken_.size() > before;
+    // The tasks of other agents have taken its room. With all agents, nothing has changed.
+    for (const std::uint32_t agent : options_.reserve) {
+      if (!chosen_[agent] && taken_.size() < before + least) take(agent, stranded.front());
+    }
+    return taken_.size() > before;
+  }
+
+  const ClusterState& state_;
+  const Reach& reach_;
+  const Survival& survival_;
+  const LikelySelection::Options& options_;
+  SchedulerTrial trial_;
+  LikelySelection found_;
+  Selection chosen_;
+  std::vector<std::uint32_t> taken_;
+  std::vector<std::size_t> in_domain_;  // Of the taken agents. Last are those that fail alone.
+  std::uint64_t next_seed_ = 0;         // From the first one.
+};
+
+}  // namespace
+
+LikelySelection LikelySelection::of(Arrangement& cluster, const Reach& reach,
+                                    const Survival& survival, const Options& options) {
+  return LikelySearch(cluster, reach, survival, options).run();
+}
+
+}  // namespace meseta::planning
