@@ -34,8 +34,12 @@ void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& 
     sample.cut_short =
         sample.now.tasks == copies.count || state.shapes[shape].needs.resources.empty();
   }
+  std::erase_if(victims, [&](std::uint32_t task) { return cluster.agent_of(task) != kNowhere; });
+  std::ranges::sort(victims);
+  victims.erase(std::unique(victims.begin(), victims.end()), victims.end());
   Moves moves =
       place(cluster, victims, {.explain = true, .tolerated = UINT64_MAX, .scheduler = scheduler});
+  moves.all.insert(moves.all.begin(), copies.restarted.begin(), copies.restarted.end());
   for (Move& move : moves.all) move.preempted = true;
   sample.victims = MoveList::of(cluster, moves);
   cluster.roll_back(0);

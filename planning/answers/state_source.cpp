@@ -74,15 +74,12 @@ void add_loss_of_missing_agents(const Scenario& scenario, Answer& answer) {
 
 void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempts) {
   if (!scenario.policy.preemption.enabled) return;
-  const auto guarantees = [](const QuotaConfig& quota) { return !quota.guarantees.empty(); };
-  if (!preempts) {
+  if (!preempts && scenario.imported_from == "kubernetes") {
+    answer.notes.emplace_back("The plan needs no preemption.");
+  } else if (!preempts) {
     answer.notes.emplace_back(
         "Tasks are placed without policy.preemption: none is ended for a priority or to return a "
         "loan.");
-  } else if (std::ranges::any_of(scenario.policy.quotas, guarantees)) {
-    answer.notes.emplace_back(
-        "No task is ended to return a loan, and none of a role with a guarantee is ended for "
-        "another role.");
   }
   const std::vector<Text> lending = lending_roles(scenario);
   std::vector<Text> keeping;

@@ -7,6 +7,8 @@
 #include <unordered_map>
 #include <utility>
 
+#include "planning/moves/master_victims.hpp"
+
 namespace meseta::planning {
 
 namespace {
@@ -329,7 +331,9 @@ std::uint32_t AgentFinder::find(std::uint32_t shape) {
 
 void AgentFinder::each_with_victims(std::uint32_t shape, std::size_t& position,
                                     const std::function<bool(std::uint32_t agent)>& enough) {
-  Sweep sweep{shape, level_of(state_.shapes[shape].priority), true};
+  // A loan is called back from tasks of any priority.
+  const bool calls_loan = !lender_for(cluster_, shape).empty();
+  Sweep sweep{shape, level_of(calls_loan ? kPriorityMax + 1 : state_.shapes[shape].priority), true};
   for (const std::size_t end : {positions_.size(), position}) {
     for (; (position = next_allowed(sweep, position, end)) < end; ++position) {
       if (enough(agents()[position])) return;
@@ -339,7 +343,8 @@ void AgentFinder::each_with_victims(std::uint32_t shape, std::size_t& position,
 }
 
 bool AgentFinder::outranks_any(std::uint32_t shape) const {
-  return state_.shapes[shape].preempts && state_.shapes[shape].priority > lowest_of_all_;
+  return state_.shapes[shape].preempts &&
+         (state_.shapes[shape].priority > lowest_of_all_ || !lender_for(cluster_, shape).empty());
 }
 
 FreeTree::Amounts AgentFinder::largest(std::uint32_t shape) {

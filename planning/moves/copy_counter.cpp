@@ -30,6 +30,16 @@ std::int64_t copies_on_cards(Cards free, std::uint32_t count, std::uint32_t mill
   return copies;
 }
 
+// Takes those out of `away` that get a place. False if none does.
+bool restart_victims(Arrangement& cluster, std::vector<std::uint32_t>& away, Copies& made) {
+  if (away.empty()) return false;
+  const Moves moves = place(cluster, away, {.tolerated = UINT64_MAX});
+  std::ranges::copy_if(moves.all, std::back_inserter(made.restarted),
+                       [](const Move& move) { return move.to != kNowhere; });
+  away = unplaced_tasks(moves);
+  return away.size() < moves.all.size();
+}
+
 }  // namespace
 
 Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
@@ -38,15 +48,25 @@ Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
   if (preempt && cluster.finder().outranks_any(shape)) cluster.finder().focus(shape);
   // In a larger cluster, comparing victims for each copy would take too long.
   constexpr std::size_t kComparedMax = 100;
-  const bool compares = scheduler != nullptr && cluster.state().agents.size() <= kComparedMax;
+  const ClusterState& state = cluster.state();
+  const bool choice_matters =
+      scheduler != nullptr || !state.away_max.empty() ||
+      std::ranges::any_of(state.tenants, [](const auto& one) { return !one.guaranteed.empty(); });
+  const bool compares = choice_matters && state.agents.size() <= kComparedMax;
   VictimChoice choice(cluster, compares ? kComparedMax : 1, scheduler);
   Copies made;
+  std::vector<std::uint32_t> away;
   for (; made.count < kPlacedCopiesMax; ++made.count) {
     const std::uint32_t task = cluster.new_task(shape);
     VictimChoice::Victims room{cluster.find(shape), {}};
     if (room.agent != kNowhere && scheduler != nullptr) room.agent = scheduler->choose(task);
     if (room.agent == kNowhere && preempt) room = choice.make_room(shape);
+    if (room.agent == kNowhere && restart_victims(cluster, away, made))
+      room = choice.make_room(shape);
     if (room.agent == kNowhere) break;
+    std::ranges::copy_if(room.tasks, std::back_inserter(away), [&](std::uint32_t victim) {
+      return victim < state.tasks.size() && state.tasks[victim].group != kNowhere;
+    });
     cluster.put_admitted(task, room.agent);
     if (made.steps.empty() || made.steps.back().agent != room.agent || !room.tasks.empty()) {
       made.steps.push_back({room.agent, 0, std::move(room.tasks)});
@@ -70,7 +90,7 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
       large_enough_(state_.scenario.cluster.size()) {
   const ClusterState& state = state_;
   const bool far = rules_reach_far();
-  const bool limited = cluster.books().any();
+  const bool limited = cluster.books().any() || (preempt_ && !state.away_max.empty());
   sums_agents_ = !far && !(limited && (preempt_ || repels_itself_));
   order_decides_ =
       preempt_ ? far || limited : far && cluster.rule_index().selects_itself(shape_.kind);
@@ -223,6 +243,7 @@ FitCount CopyCounter::summed() {
 FitCount CopyCounter::room(KubeScheduler* scheduler) {
   FitCount fit = summed();
   if (sums_agents_) return fit;
+  const std::uint64_t with_all_victims = fit.tasks;
   const Arrangement::Mark before = cluster_.mark();
   fit.tasks = place_copies(cluster_, index_, preempt_, order_decides_ ? scheduler : nullptr).count;
   // The limit is the rule that forbids the most agents with room.
@@ -236,6 +257,8 @@ FitCount CopyCounter::room(KubeScheduler* scheduler) {
   const bool by_quota = !cluster_.finder().refusal(index_).empty();
   if (const auto* const worst = std::ranges::max_element(agents); *worst > 0 && !by_quota) {
     fit.limit = name_of(static_cast<placement::Rule>(worst - agents.data()));
+  } else if (preempt_ && fit.tasks < with_all_victims && !by_quota && !rules_reach_far()) {
+    fit.limit = "protected";
   }
   cluster_.roll_back(before);
   // Quotas were read before victims had given back their part.

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "planning/moves/arrangement.hpp"
+#include "planning/moves/moves.hpp"
 #include "planning/questions/fit_count.hpp"
 
 namespace meseta::planning {
@@ -28,9 +28,10 @@ struct Copies {
 
   std::vector<Step> steps;
   std::uint64_t count = 0;
+  std::vector<Move> restarted;  // Victims of groups, whose new start lets further ones go.
 };
 
-// Places copies until none fits. Their victims stay without an agent.
+// Places copies until none fits. Their other victims stay without an agent.
 Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt,
                     KubeScheduler* scheduler = nullptr);
 

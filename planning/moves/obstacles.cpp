@@ -161,6 +161,7 @@ std::string limit_in_words(const std::string& limit) {
   if (limit == "quota-limit") return "the quota limit of the role";
   if (limit == "quota-guarantee") return "the guarantees of other roles";
   if (limit == "max-offer") return "policy.max_offer";
+  if (limit == "protected") return "what protects the other tasks from preemption";
   if (limit == "too-large") return "the size of the agents";
   if (limit == "no-agent") return "a lack of suitable agents";
   if (limit == name_of(TasksMax)) return "the number of tasks on an agent";

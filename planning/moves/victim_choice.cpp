@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "engine/resources/role.hpp"
+#include "engine/master/preemption/loan.hpp"
 #include "planning/moves/agent_finder.hpp"
 #include "planning/moves/kube_scheduler.hpp"
 
@@ -14,13 +14,13 @@ std::vector<std::uint32_t> possible_victims(const Arrangement& cluster, std::uin
                                             std::uint32_t agent) {
   const ClusterState& state = cluster.state();
   const ClusterState::Shape& wanted = state.shapes[shape];
-  const std::string& role = state.tenants[wanted.tenant].role;
+  const master::Loan loan(cluster.books().quotas(), lender_for(cluster, shape));
   std::vector<std::uint32_t> tasks;
   for (const std::uint32_t task : cluster.tasks_on(agent)) {
     const ClusterState::Shape& other = state.shapes[cluster.shape_of(task)];
-    if (other.priority >= wanted.priority) continue;
-    const std::string& guard = state.tenants[other.tenant].guaranteed;
-    if (guard.empty() || guard == role || is_ancestor(guard, role)) tasks.push_back(task);
+    if (other.priority < wanted.priority ||
+        (!loan.lender.empty() && loan.is_owed_by(Text(state.tenants[other.tenant].role))))
+      tasks.push_back(task);
   }
   return tasks;
 }
@@ -79,21 +79,33 @@ std::optional<VictimChoice::Candidate> VictimChoice::candidate(std::uint32_t sha
 
 VictimChoice::Victims VictimChoice::make_room(std::uint32_t shape, std::uint32_t only) {
   if (!cluster_.finder().outranks_any(shape)) return {};
-  std::optional<Candidate> best;
+  const bool of_pods = cluster_.state().scenario.imported_from == "kubernetes";
+  Candidate best;
+  master::VictimCost cost;
   std::size_t seen = 0;
-  if (only != kNowhere) {
-    best = candidate(shape, only);
-  } else {
-    cluster_.finder().each_with_victims(shape, position_, [&](std::uint32_t agent) {
+  const auto compare = [&](std::uint32_t agent) {
+    if (of_pods) {
       std::optional<Candidate> one = candidate(shape, agent);
       if (!one) return false;
-      if (!best || one->harm < best->harm) best = std::move(one);
-      return ++seen >= compared_;
-    });
+      if (seen == 0 || one->harm < best.harm) best = *std::move(one);
+    } else if (auto one = master_.on(shape, agent, seen == 0 ? nullptr : &cost)) {
+      best.victims = {agent, std::move(one->tasks)};
+      cost = std::move(one->cost);
+    } else if (seen == 0) {
+      return false;
+    }
+    return ++seen >= compared_;
+  };
+  if (only != kNowhere) {
+    compare(only);
+  } else {
+    cluster_.finder().each_with_victims(shape, position_, compare);
   }
-  if (!best) return {};
-  for (const std::uint32_t task : best->victims.tasks) cluster_.evict(task);
-  return std::move(best->victims);
+  for (const std::uint32_t task : best.victims.tasks) {
+    cluster_.evict(task);
+    master_.note_victim(task);
+  }
+  return std::move(best.victims);
 }
 
 }  // namespace meseta::planning

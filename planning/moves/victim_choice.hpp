@@ -1,9 +1,10 @@
-// VictimChoice is the choice of the tasks that end to make room for one with a higher priority, as
-// kube-scheduler makes it.
+// VictimChoice is the choice of the tasks that end to make room for another one. It is that of
+// the master (master_victims.hpp), except in an import from Kubernetes.
 //
-// All tasks of a lower priority leave an agent. If the task then fits, as many as possible return:
-// first those that a budget protects, and in both groups the highest priority first. The best agent
-// breaks the fewest budgets, then has the lowest highest victim, then the fewest victims.
+// There, all tasks of a lower priority leave an agent. If the task then fits, as many as possible
+// return: first those that a budget protects, and in both groups the highest priority first. The
+// best agent breaks the fewest budgets, then has the lowest highest victim, then the fewest
+// victims.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +13,7 @@
 #include <tuple>
 #include <vector>
 
-#include "planning/moves/arrangement.hpp"
+#include "planning/moves/master_victims.hpp"
 
 namespace meseta::planning {
 
@@ -28,7 +29,7 @@ class VictimChoice {
   // `compared`: the most agents with victims that one choice looks at. The real scheduler breaks
   // ties by the age of tasks, which a state lacks. With a `scheduler`, its seed draws the ages.
   VictimChoice(Arrangement& cluster, std::size_t compared, const KubeScheduler* scheduler = nullptr)
-      : cluster_(cluster), compared_(compared), scheduler_(scheduler) {}
+      : cluster_(cluster), compared_(compared), scheduler_(scheduler), master_(cluster) {}
 
   // Evicts the victims. The agent then admits the shape. With `only`, no other agent is tried.
   [[nodiscard]] Victims make_room(std::uint32_t shape, std::uint32_t only = kNowhere);
@@ -47,10 +48,11 @@ class VictimChoice {
   Arrangement& cluster_;
   std::size_t compared_;
   const KubeScheduler* scheduler_;
+  MasterVictims master_;
   std::size_t position_ = 0;  // In the row of all agents: the next choice begins here.
 };
 
-// The tasks of the agent that the shape may end.
+// The tasks of the agent that the shape may end, if nothing protects them.
 [[nodiscard]] std::vector<std::uint32_t> possible_victims(const Arrangement& cluster,
                                                           std::uint32_t shape, std::uint32_t agent);
 

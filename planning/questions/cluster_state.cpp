@@ -10,6 +10,7 @@
 #include "model/components/unwrap.hpp"
 #include "model/components/workloads.hpp"
 #include "model/scenario/priorities.hpp"
+#include "services/instance.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta::planning {
@@ -63,6 +64,18 @@ std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec&
   }
   if (std::find(excluded.begin(), excluded.end(), true) == excluded.end()) return {};
   return excluded;
+}
+
+// By service, as the latest change before `at` has it. Only a namespace tells the master.
+std::map<std::string, std::uint32_t> least_instances(const FrameworkSpec& framework, Duration at) {
+  std::map<std::string, std::uint32_t> least;
+  for (const services::Change& change : framework.changes) {
+    if (change.at > at || framework.changes.front().stack.space.empty()) continue;
+    for (const services::ServiceSpec& one : change.stack.services)
+      least[one.name] = one.terms.at_least;
+  }
+  std::erase_if(least, [](const auto& one) { return one.second == 0; });
+  return least;
 }
 
 // Revocable resources can vanish, and special disks are only for tasks that name them.
@@ -187,6 +200,34 @@ void ClusterState::seat(Task& task) {
   ++overcommitted;
   host.overcommitted = true;
   task.held = shapes[shape].needs.resources;
+}
+
+void ClusterState::form_groups() {
+  if (!scenario.policy.preemption.enabled) return;
+  // By framework and service. That of a whole framework has no name.
+  std::map<std::pair<std::uint32_t, std::string>, std::uint32_t> groups;
+  std::uint32_t framework = 0;
+  const auto add = [&](const std::string& name, std::int64_t most) {
+    groups[{framework, name}] = static_cast<std::uint32_t>(away_max.size());
+    away_max.push_back(most);
+  };
+  for (const FrameworkSpec& spec : scenario.frameworks) {
+    for (std::uint32_t i = 0; i < spec.count; ++i, ++framework) {
+      if (spec.away_max > 0) add("", spec.away_max);
+      for (const auto& [name, least] : least_instances(spec, at)) add(name, -std::int64_t{least});
+    }
+  }
+  if (groups.empty()) return;
+  for (Task& task : tasks) {
+    if (const auto whole = groups.find({task.framework, ""}); whole != groups.end()) {
+      task.group = whole->second;
+    } else if (const auto own =
+                   groups.find({task.framework, services::service_of(Text(task.name))});
+               own != groups.end()) {
+      task.group = own->second;
+      ++away_max[task.group];
+    }
+  }
 }
 
 bool ClusterState::suits(const Shape& shape, std::uint32_t agent) const {

@@ -53,6 +53,7 @@ struct ClusterState {
     std::uint32_t home = kNowhere;  // The agent for which a task with `every_agent` waits.
     std::uint32_t runs_as =
         kNowhere;  // Its shape until it moves, if `shape` is that of its replacement.
+    std::uint32_t group = kNowhere;  // An index in `away_max`.
   };
 
   // All agents of the scenario, without tasks. The scenario must outlive the state.
@@ -78,6 +79,8 @@ struct ClusterState {
   std::optional<Resources> take(std::uint32_t shape, Resources& free) const;
   // Gives a task its resources on its agent, even if that has too little.
   void seat(Task& task);
+  // Sets the groups of the tasks, from `away_max` of frameworks and `at_least` of services.
+  void form_groups();
 
   // Whether the agent is of a kind that can run the shape, whatever it has free.
   [[nodiscard]] bool suits(const Shape& shape, std::uint32_t agent) const;
@@ -93,6 +96,8 @@ struct ClusterState {
   std::uint64_t overcommitted = 0;  // Tasks for which their agent has too little.
   std::vector<Task> pending;  // The waiting tasks of a recorded state. They are not in `tasks`.
   std::vector<placement::Rules> more_kinds;
+  // How many tasks of a group can be preempted before one of them runs again.
+  std::vector<std::int64_t> away_max;
 
  private:
   using ShapeKey = std::tuple<std::uint32_t, std::uint32_t, std::uint32_t, std::uint32_t, Priority,

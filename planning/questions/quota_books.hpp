@@ -29,6 +29,7 @@ class QuotaBooks {
   explicit QuotaBooks(const ClusterState& state);
 
   [[nodiscard]] bool any() const { return quotas_.any(); }
+  [[nodiscard]] const Quotas& quotas() const { return quotas_; }
   [[nodiscard]] Allowance allowance(std::uint32_t tenant) const;
 
   void remove_agent(std::uint32_t agent);

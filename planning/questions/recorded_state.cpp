@@ -153,6 +153,7 @@ ClusterState recorded_state(const Scenario& scenario) {
     }
   }
   use_replacements(state);
+  state.form_groups();
   for (ClusterState::Task& task : state.pending) task.shape = state.shape_of(later[task.shape]);
   return state;
 }

@@ -199,6 +199,7 @@ Result<ClusterState> simulated_state(const RunPlan& plan, std::uint64_t seed,
   state.waiting = running.peak_waiting;
   if (at) mark_faulty_agents(world, state);
   add_launches(running.at_peak(), world, state);
+  state.form_groups();
   return state;
 }
 

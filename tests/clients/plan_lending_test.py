@@ -24,10 +24,10 @@ class Questions(PlanCase):
         frameworks = [service("owner", 1, "cpus:1;mem:1", role="web/shop"), service("more", 9, "cpus:1;mem:1")]
         self.meseta("run", self.scenario(CLUSTER, frameworks, policy=POLICY, goals=["tasks.running == 8"]))
 
-    def test_answers_without_a_simulation_say_that_they_call_no_loan_back(self) -> None:
+    def test_answers_without_preemption_say_that_they_call_no_loan_back(self) -> None:
         for policy in (POLICY, {}):
             scenario = self.recorded(CLUSTER, [task("one", 1)], policy=policy)
-            for question, *flags in (("fit", "--task", "cpus:1"), ("drain", "--agents", "one"), ("compact",)):
+            for question, *flags in (("shrink",), ("compact",)):
                 notes = " ".join(self.plan(question, scenario, *flags)["notes"])
                 self.assertEqual("to return a loan" in notes, bool(policy), question)
 

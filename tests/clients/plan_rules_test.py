@@ -122,7 +122,8 @@ class Drain(RulesCase):
     def test_preemption_spares_budgets_first_and_then_high_priorities(self) -> None:
         for away_max, victim in ((1, "lowest"), (0, "low")):
             scenario = self.cluster([node("a"), node("b"), node("c")], "high,a,4", "low,b,4,,-1", "lowest,c,4,web,-2", policy=PREEMPTION,
-                                    rules=[WEB], budgets=[{"name": "web", "tasks": ["app"], "away_max": away_max}])
+                                    rules=[WEB], budgets=[{"name": "web", "tasks": ["app"], "away_max": away_max}],
+                                    imported_from="kubernetes")
             self.assertEqual(self.drain(scenario, 1)["tasks"][0]["victims"], [victim])
 
     def test_a_preemption_that_breaks_a_budget_is_named(self) -> None:

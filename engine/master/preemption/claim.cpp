@@ -1,41 +1,11 @@
 #include "engine/master/preemption/claim.hpp"
 
 #include "engine/master/preemption/preemption_state.hpp"
-#include "engine/resources/role.hpp"
 
 namespace meseta::master {
 
-namespace {
-
-// Each task needs CPUs, memory and disk, so a guarantee need not name them all.
-bool lies_within_guarantee(const Quantities& copy, const Quantities& guarantee,
-                           const Quantities& consumed) {
-  bool within = !copy.min(guarantee).empty();
-  copy.for_each([&](const ResourceName& name, Quantity amount) {
-    const bool common =
-        name.is(KnownName::Cpus) || name.is(KnownName::Mem) || name.is(KnownName::Disk);
-    if (common && guarantee.get(name) == Quantity{}) return;
-    within = within && consumed.get(name) + amount <= guarantee.get(name);
-  });
-  return within;
-}
-
-}  // namespace
-
-bool lies_within(const Text& role, const Text& above) {
-  return above.empty() || role == above || is_ancestor(above.view(), role.view());
-}
-
 Text lender_for(const State& m, const WaitingShape& waiting) {
-  const Quotas& quotas = m.allocator->quotas();
-  Text lender;
-  quotas.for_each_over(waiting.role, [&](const Text& role, const Quota& quota) {
-    if (!quota.lend || !lender.empty()) return;
-    if (lies_within_guarantee(waiting.shape().resources.ordinary(), quota.guarantee,
-                              quotas.consumed(role)))
-      lender = role;
-  });
-  return lender;
+  return lender_for(m.allocator->quotas(), waiting.role, waiting.shape().resources.ordinary());
 }
 
 bool has_claim(const State& m, const WaitingShape& waiting) {
@@ -53,13 +23,12 @@ bool can_be_offered(const State& m, const DemandShape& shape) {
 }
 
 Claim::Claim(const State& m, const WaitingShape& waiting, const RoleSums& offered)
-    : m_(m), waiting_(waiting), offered_(offered), lender_(lender_for(m, waiting)) {
+    : m_(m),
+      waiting_(waiting),
+      offered_(offered),
+      loan_(m.allocator->quotas(), lender_for(m, waiting)) {
   const Quotas& quotas = m.allocator->quotas();
   const RoleSums& leaving = m.preemption->occupants.leaving();
-  quotas.for_each_over(lender_, [&](const Text& role, const Quota& quota) {
-    if (role == lender_) lent_ = quota.guarantee;
-    if (borrowers_.empty() && !quota.lend && !quota.guarantee.min(lent_).empty()) borrowers_ = role;
-  });
   const Quantities copy = waiting.shape().resources.ordinary();
   quotas.for_each_over(waiting.role, [&](const Text& role, const Quota& quota) {
     const Quantities consumed = quotas.consumed(role) - leaving.of(role);
@@ -78,7 +47,7 @@ Claim::Claim(const State& m, const WaitingShape& waiting, const RoleSums& offere
 const Claim::OnRole& Claim::on(const Text& role) {
   if (const OnRole* const known = roles_.find(role)) return *known;
   OnRole& terms = roles_[role];
-  terms.borrows = !lender_.empty() && !lies_within(role, lender_) && lies_within(role, borrowers_);
+  terms.borrows = loan_.is_owed_by(role);
   const Quotas& quotas = m_.allocator->quotas();
   quotas.for_each_over(role, [&](const Text& above, const Quota& quota) {
     if (quota.guarantee.empty() || lies_within(waiting_.role, above)) return;

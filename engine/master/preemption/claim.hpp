@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "engine/allocator/rooms.hpp"
+#include "engine/master/preemption/loan.hpp"
 #include "engine/master/state.hpp"
 
 namespace meseta::master {
@@ -23,9 +24,6 @@ namespace meseta::master {
 
 // False if no room would help the shape.
 [[nodiscard]] bool can_be_offered(const State& m, const DemandShape& shape);
-
-// Whether the role is `above` or below it. All roles lie within the empty one.
-[[nodiscard]] bool lies_within(const Text& role, const Text& above);
 
 class Claim {
  public:
@@ -48,16 +46,16 @@ class Claim {
   Claim(const State& m, const WaitingShape& waiting, const RoleSums& offered);
 
   [[nodiscard]] const std::vector<Shortage>& shortages() const { return shortages_; }
-  [[nodiscard]] const Quantities& lent() const { return lent_; }  // The whole guarantee, if any.
-  [[nodiscard]] const OnRole& on(const Text& role);               // Valid until the next call.
+  [[nodiscard]] const Quantities& lent() const {
+    return loan_.lent;
+  }                                                  // The whole guarantee, if any.
+  [[nodiscard]] const OnRole& on(const Text& role);  // Valid until the next call.
 
  private:
   const State& m_;
   const WaitingShape& waiting_;
   const RoleSums& offered_;
-  Text lender_;
-  Text borrowers_;  // They lie within this role, which keeps its own guarantee free.
-  Quantities lent_;
+  Loan loan_;
   std::vector<Shortage> shortages_;
   Lookup<Text, OnRole> roles_;
 };
