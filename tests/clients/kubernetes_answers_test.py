@@ -11,6 +11,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "kubernetes"))
 
 import recordings
+from forecast import Score
 from objects import Json
 from planner import Planner
 
@@ -28,17 +29,30 @@ class Recorded(unittest.TestCase):
                     self.check_fit(planner.fit(real["pod"]), real)
                 for real in record["drain"]:
                     answer = planner.drain(real["nodes"])
-                    self.assertIn(answer["safe"], (real["drained"], real["accepted"]), UNSEEN)
+                    self.assertIn(answer["best_packing"]["unplaced"] == 0, (real["drained"], real["accepted"]), UNSEEN)
                     self.assertTrue(real["drained"] or not answer["certain"], real["nodes"])
                 for real in record["shrink"]:
-                    self.assertEqual(len(planner.shrink()["steps"]), real["accepted"], UNSEEN)
+                    answer = planner.shrink()
+                    self.assertEqual(answer["present"] - answer["best_packing"]["remaining"], real["accepted"], UNSEEN)
 
     def check_fit(self, answer: Json, real: Json) -> None:
         count, copies = answer["fit_now"]["max"], Counter[str](real["copies"])
-        self.assertIn(count, (copies.total(), real["accepted"]), UNSEEN)
+        self.assertTrue(answer["fit_now"]["min"] <= copies.total() <= count, answer["answer"])
+        self.assertGreaterEqual(answer["best_packing"]["fit_now"], real["accepted"])
         self.assertTrue(count == copies.total() or answer["order_decides"])
         if not real["order_decides"]:
             self.assertEqual(Counter(each["to"] for each in answer["placements"] for _ in range(each["count"])), copies)
+
+
+class Forecasts(unittest.TestCase):
+    def test_what_controllers_and_scheduler_have_done_lies_in_the_range(self) -> None:
+        score = Score()
+        with tempfile.TemporaryDirectory() as folder:
+            for index, seen in enumerate(recordings.read(recordings.OBSERVATIONS)):
+                with self.subTest(index):
+                    score.judge(seen, Path(folder, str(index)))
+        self.assertGreaterEqual(len(score.widths), 40)
+        self.assertTrue(score.is_good(), "\n".join(score.lines()))
 
 
 class Benchmark(unittest.TestCase):

@@ -177,7 +177,7 @@ class Comparison:
         if pending:
             self.require_no_room(pending, f"drained-{'-'.join(nodes)}")
         # A loss of the import takes `certain` away, but the sentence still makes the claim.
-        certain = "if the scheduler chooses well" not in answer["answer"]
+        certain = "likely" not in answer["answer"]
         if answer["safe"] == drained:
             outcome = "both leave a pod" if not drained else "both safe, and called certain" if certain else "both safe"
         elif drained:
@@ -190,7 +190,7 @@ class Comparison:
             outcome = ("only Meseta's choices leave room; after the scheduler's it refuses too" if pending else
                        "a pod tolerates the cordon, and the scheduler puts it back")
         self.counts[f"drain: {outcome}"] += 1
-        return {"nodes": nodes, "drained": drained, "accepted": answer["safe"]}
+        return {"nodes": nodes, "drained": drained, "accepted": answer["best_packing"]["unplaced"] == 0}
 
     def shrink(self) -> Json:
         answer = self.planner.shrink()
@@ -204,4 +204,4 @@ class Comparison:
                 self.real.delete(name)
             self.real.remove_node(node)
         self.counts["shrink: nodes drained and deleted"] += len(answer["steps"])
-        return {"accepted": len(answer["steps"])}
+        return {"accepted": answer["present"] - answer["best_packing"]["remaining"]}

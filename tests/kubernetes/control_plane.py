@@ -1,4 +1,4 @@
-"""A real etcd, kube-apiserver and kube-scheduler on loopback. There is no kubelet and no controller."""
+"""A real etcd, kube-apiserver and kube-scheduler on loopback. There is no kubelet, and no controller unless the caller starts them."""
 
 import contextlib
 import http.client
@@ -38,7 +38,7 @@ class ControlPlane:
     def __init__(self, stack: contextlib.ExitStack, environment: dict[str, str]) -> None:
         """The servers end with the stack."""
         self.stack, self.environment = stack, environment
-        self.programs = {name: program(name) for name in ("openssl", "etcd", "kube-apiserver", "kube-scheduler")}
+        self.programs = {name: program(name) for name in ("openssl", "etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")}
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="meseta-kubernetes-")))
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.kubeconfig = self.folder / "kubeconfig"
@@ -77,11 +77,11 @@ class ControlPlane:
         self.stack.callback(process.wait)
         self.stack.callback(process.kill)
 
-    def start_scheduler(self, profiles: list[Json], *flags: str, log: int | None = None) -> None:
+    def start_scheduler(self, profiles: list[Json], *flags: str, log: int | None = None, settings: Json | None = None) -> None:
         (self.folder / "scheduler.json").write_text(json.dumps({
             "apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "leaderElection": {"leaderElect": False},
             "clientConnection": {"kubeconfig": str(self.kubeconfig), "qps": 10000, "burst": 10000},
-            "profiles": [{"schedulerName": "default-scheduler"}, *profiles]}))
+            "profiles": [{"schedulerName": "default-scheduler"}, *profiles], **(settings or {})}))
         self.start("kube-scheduler", "--config=scheduler.json", "--secure-port=0", *flags, log=log)
 
     def await_ready(self) -> None:

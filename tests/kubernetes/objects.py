@@ -16,7 +16,7 @@ CORDON = {"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}
 PRIORITIES = {"low": -10, "high": 1000, "polite": 2000}
 RUNNING = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
 VERSIONS = {"PodDisruptionBudget": "policy/v1", "Eviction": "policy/v1", "PriorityClass": "scheduling.k8s.io/v1", "DaemonSet": "apps/v1",
-            "Deployment": "apps/v1", "CSINode": "storage.k8s.io/v1"}
+            "Deployment": "apps/v1", "ReplicaSet": "apps/v1", "StatefulSet": "apps/v1", "Job": "batch/v1", "CSINode": "storage.k8s.io/v1"}
 
 
 def make(kind: str, name: str, labels: Json | None = None, **parts: Any) -> Json:

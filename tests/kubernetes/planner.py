@@ -17,10 +17,12 @@ class Disagreement(AssertionError):
 
 
 class Planner:
-    def __init__(self, folder: Path, dump: list[Json]) -> None:
+    def __init__(self, folder: Path, dump: list[Json], wanted: list[Json] | None = None) -> None:
         self.folder = folder
         folder.mkdir(parents=True, exist_ok=True)
         (folder / "dump.json").write_text(json.dumps(objects.listed(dump)))
+        if wanted:
+            (folder / "wanted.json").write_text(json.dumps(objects.listed(wanted)))
         self.run("scenario", "from", "dump.json", "--force")
         # The dump is complete, but cannot show it. With these losses, no answer would claim to be exact.
         scenario = folder / "cluster.yaml"

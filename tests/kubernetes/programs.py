@@ -8,7 +8,7 @@ from pathlib import Path
 
 VERSION = "1.34"
 PACKAGES = {"etcd": "etcd", "kube-apiserver": f"kubernetes-server={VERSION}", "kube-scheduler": f"kubernetes-server={VERSION}",
-            "kubectl": f"kubernetes-client={VERSION}", "openssl": "openssl"}
+            "kube-controller-manager": f"kubernetes-server={VERSION}", "kubectl": f"kubernetes-client={VERSION}", "openssl": "openssl"}
 PREFIX = Path(__file__).resolve().parents[2] / "build-kubernetes"
 
 

@@ -7,11 +7,12 @@ from pathlib import Path
 from objects import Json
 
 FILE = Path(__file__).with_name("recordings.jsonl.xz")
+OBSERVATIONS = FILE.with_name("observations.jsonl.xz")  # Of clusters with controllers. See forecast.py.
 
 
-def write(records: list[Json]) -> None:
-    FILE.write_bytes(lzma.compress("".join(json.dumps(record) + "\n" for record in records).encode()))
+def write(records: list[Json], file: Path = FILE) -> None:
+    file.write_bytes(lzma.compress("".join(json.dumps(record) + "\n" for record in records).encode()))
 
 
-def read() -> list[Json]:
-    return [json.loads(line) for line in lzma.decompress(FILE.read_bytes()).splitlines()]
+def read(file: Path = FILE) -> list[Json]:
+    return [json.loads(line) for line in lzma.decompress(file.read_bytes()).splitlines()]
