@@ -107,10 +107,14 @@ std::optional<RuleViolation> RuleIndex::violation(std::uint32_t kind, std::uint3
   return violation_by_tasks(kind, agent);
 }
 
-bool RuleIndex::minds_tasks(std::uint32_t kind) const {
+bool RuleIndex::holds_for_class(std::uint32_t kind, std::optional<RuleViolation> answer) const {
   const RuleTables::Kind& of = tables_->kinds[kind];
-  return !layout().kinds[kind].host_ports.empty() || !of.anti_affinity.empty() ||
-         !of.shunned_by.empty() || !of.spread.empty() || !of.affinity.empty();
+  const auto by_name = [&](std::uint32_t tally) { return tables_->tallies[tally].per->by_name; };
+  if (answer && answer->rule == Rule::Spread) return !by_name(of.spread[answer->item]);
+  for (const auto* const tallies : {&of.anti_affinity, &of.shunned_by, &of.spread, &of.affinity}) {
+    if (std::any_of(tallies->begin(), tallies->end(), by_name)) return false;
+  }
+  return layout().kinds[kind].host_ports.empty();
 }
 
 std::optional<RuleViolation> RuleIndex::violation_by_tasks(std::uint32_t kind,

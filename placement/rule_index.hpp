@@ -87,10 +87,11 @@ class RuleIndex {
   // The same of Taint, Constraint and Volume, which never change.
   [[nodiscard]] std::optional<RuleViolation> lasting_violation(std::uint32_t kind,
                                                                std::uint32_t agent) const;
-  // The same from HostPort on, and whether the kind can have such a violation at all.
+  // The same from HostPort on.
   [[nodiscard]] std::optional<RuleViolation> violation_by_tasks(std::uint32_t kind,
                                                                 std::uint32_t agent) const;
-  [[nodiscard]] bool minds_tasks(std::uint32_t kind) const;
+  // Whether all other agents of the class then have a violation, too, or also have none.
+  [[nodiscard]] bool holds_for_class(std::uint32_t kind, std::optional<RuleViolation> answer) const;
   // With its present standing the agent never gets more tasks of this kind, whatever else runs.
   [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t agent) const;
   // As in `taint gpu=true:NoSchedule`. The arguments are those for which the violation was given.

@@ -106,7 +106,7 @@ Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
 }
 
 void add_scheduler_to_purchase(const ClusterState& state, const LikelyPurchase& likely,
-                               const Purchase& best, Answer& answer) {
+                               const Purchase& best, bool grows, Answer& answer) {
   describe_scheduler(state.scenario, likely.seeds, answer);
   if (likely.found.mix) answer.certainty += " The mix holds with each seed.";
   if (best.price < likely.found.price)
@@ -114,6 +114,8 @@ void add_scheduler_to_purchase(const ClusterState& state, const LikelyPurchase& 
         " The best packing found costs " + monthly_text(best.price, state.scenario.currency) + ".";
   ConcernedTasks concerned(state);
   concerned.add_running();
+  for (std::size_t i = 0; grows && i < state.tenants.size(); ++i)
+    concerned.add_role(state.tenants[i].role);
   answer.import_losses = concerned.losses(false);
 }
 
@@ -144,16 +146,18 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
   if (!found.too_small.empty()) answer.notes.push_back(found.too_small_text(scenario));
   answer.notes.insert(answer.notes.end(), remarks.notes.begin(), remarks.notes.end());
   if (std::ranges::count(options.kept, false) > 0) {
-    answer.notes.emplace_back(
-        "Tasks can be placed again, whatever their budgets say. With --keep '*' they stay, and "
-        "agents are only added.");
+    answer.notes.emplace_back(likely ? "Agents that go are drained, whatever the budgets say. With "
+                                       "--keep '*', agents are only added."
+                                     : "Tasks can be placed again, whatever their budgets say. "
+                                       "With --keep '*' they stay, and "
+                                       "agents are only added.");
   }
   input.describe(answer, found.exposed, found.held_back, future.waiting);
   if (future.waiting) answer.losses.clear();  // They include tasks whose agent is missing.
   answer.losses.insert(answer.losses.end(), remarks.losses.begin(), remarks.losses.end());
   answer.certainty += bought.bound_text();
   if (likely) {
-    add_scheduler_to_purchase(state, *likely, best, answer);
+    add_scheduler_to_purchase(state, *likely, best, future.growth_per_million > 0, answer);
   } else if (found.mix) {
     answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";
   }

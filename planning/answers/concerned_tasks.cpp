@@ -14,12 +14,10 @@ constexpr std::size_t kNamedTasksMax = 3;
 
 std::vector<bool> shapes_with_loss(const ClusterState& state, const ImportLoss& loss) {
   const std::set<std::string_view> sets(loss.rules.begin(), loss.rules.end());
-  const std::set<std::string_view> roles(loss.roles.begin(), loss.roles.end());
   std::vector<bool> found;
   found.reserve(state.shapes.size());
   for (const ClusterState::Shape& shape : state.shapes) {
-    found.push_back(sets.contains(state.rules(shape.kind).name) ||
-                    roles.contains(state.tenants[shape.tenant].role));
+    found.push_back(sets.contains(state.rules(shape.kind).name));
   }
   return found;
 }
@@ -28,6 +26,10 @@ std::vector<bool> shapes_with_loss(const ClusterState& state, const ImportLoss& 
 
 void ConcernedTasks::add(std::span<const Move> moves) {
   for (const Move& move : moves) tasks_[move.task] = true;
+}
+
+void ConcernedTasks::add_role(const std::string& role) {
+  roles_.push_back(role == "*" ? "default" : role);
 }
 
 void ConcernedTasks::add_running() {

@@ -19,8 +19,8 @@ class ConcernedTasks {
   void add(std::span<const Move> moves);
   // Those that move if their agents are lost.
   void add_running();
-  // For new tasks that the state lacks.
-  void add_role(const std::string& role) { roles_.push_back(role); }
+  // For new tasks that have passed no admission, as those of manifests have.
+  void add_role(const std::string& role);
 
   // Those of the scenario that count. A loss of some tasks names the first of them.
   [[nodiscard]] std::vector<ImportLoss> losses(bool evicts) const;

@@ -297,7 +297,7 @@ Result<RenderedAnswer> answer_drain(const Question& question, StateSource source
   if (likely) answer.import_losses = likely->losses;
   source.describe(answer, {.exact = figures.sure, .preempts = true});
   if (likely && !figures.sure) {
-    describe_scheduler(plan.scenario, samples.size(), answer);
+    describe_scheduler(plan.scenario, samples.size(), answer, figures.moved.varies());
   } else if (figures.held.max == 0 || figures.stranded.max > 0) {
     answer.certainty +=
         placement_certainty(figures.unplaced.max == 0, figures.sure, figures.lacks_room);

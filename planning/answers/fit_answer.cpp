@@ -340,7 +340,7 @@ Result<CopiesAnswer> count_copies(StateSource source, const WantedTask& task,
   source.describe(answer, {.exact = exact, .preempts = true});
   if (likely) {
     answer.import_losses = likely->losses;
-    describe_scheduler(source.question().plan.scenario, likely->seeds, answer);
+    describe_scheduler(source.question().plan.scenario, likely->seeds, answer, true);
   } else {
     answer.certainty +=
         " After a loss, the lost tasks go to the fullest agents with room. Another placement can "

@@ -279,7 +279,8 @@ Result<RenderedAnswer> answer_fit_of_files(const Question& question, StateSource
   const bool counted_exactly = !copies || copies->answer.certainty.starts_with("Exact");
   source.describe(answer, {.exact = worst.sure && counted_exactly, .preempts = true});
   if (worst.likely && !worst.sure) {
-    describe_scheduler(question.plan.scenario, worst.likely->placed.size(), answer);
+    describe_scheduler(question.plan.scenario, worst.likely->placed.size(), answer,
+                       !worst.has_room());
   } else {
     answer.certainty += placement_certainty(
         worst.fits(), worst.sure, files_can_lack_room(worst, files, question.plan.scenario));

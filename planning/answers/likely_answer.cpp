@@ -12,7 +12,8 @@ std::optional<SchedulerSeeds> scheduler_seeds(const StateSource& source) {
   return seeds;
 }
 
-void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& answer) {
+void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& answer,
+                        bool with_ranges) {
   // With n seeds, one more outcome lies outside their range in at most 2 of n + 1 cases.
   constexpr std::uint64_t kEnoughSeeds = 39;
   answer.scheduler_seeds = seeds;
@@ -21,6 +22,7 @@ void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& a
                       counted(seeds, "seed") + " for their order and for ties.";
   if (seeds < kEnoughSeeds)
     answer.certainty += " So few can miss an outcome; --seeds 1..40 shows more.";
+  if (with_ranges) answer.certainty += " A number is the likely one, and its range is in brackets.";
 }
 
 std::string with_some_seeds(std::uint64_t some, std::uint64_t all) {

@@ -15,7 +15,8 @@ namespace meseta::planning {
 [[nodiscard]] std::optional<SchedulerSeeds> scheduler_seeds(const StateSource& source);
 
 // Adds the method to the certainty.
-void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& answer);
+void describe_scheduler(const Scenario& scenario, std::uint64_t seeds, Answer& answer,
+                        bool with_ranges = false);
 
 // `with 3 of 100 seeds`
 [[nodiscard]] std::string with_some_seeds(std::uint64_t some, std::uint64_t all);

@@ -1,6 +1,7 @@
 #include "planning/moves/kube_scheduler.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <numeric>
 #include <utility>
@@ -77,6 +78,7 @@ KubeScheduler::KubeScheduler(Arrangement& cluster)
     const Resources& total = state_.agents[agent].total;
     nodes_[agent].percent = {100 / std::max(thousandths_of(total, KnownName::Cpus), 1.0),
                              100 / std::max(thousandths_of(total, KnownName::Mem), 1.0)};
+    nodes_[agent].of_class = state_.agents[agent].of_class;
     agent_changed(agent);
     for (const std::uint32_t task : cluster.tasks_on(agent))
       task_counted(cluster.shape_of(task), agent, 1);
@@ -103,13 +105,20 @@ void KubeScheduler::each_seed(const SchedulerSeeds& seeds, const std::function<v
   }
 }
 
-// Controllers make their pods side by side, each in batches. So a third of the seeds mixes all
-// tasks, and a third has the owners one after the other. The rest keeps the order of the state,
-// which for new tasks is that of their files.
+// Controllers work on some owners at once, and make the pods of each in batches. So the tasks of
+// manifests come in the order of their workloads, but the seed mixes those of 1 to 6 neighbours.
+// Other tasks come in any order, and with each third seed owner by owner.
 std::uint64_t KubeScheduler::turn_of(std::uint32_t task) const {
-  if (seed_ % 3 == 0) return Choices(seed_).choose(kOwnerTurn, cluster_.shape_of(task), 0);
-  const bool is_new = task < state_.tasks.size() && state_.tasks[task].agent == kNowhere;
-  return seed_ % 3 == 1 && is_new ? task : Choices(seed_).choose(kTaskTurn, task, 0);
+  constexpr std::uint64_t kMixedWorkloadsMax = 6;
+  constexpr std::uint64_t kTurnsOfWorkload = 1U << 24U;
+  const Choices choices(seed_);
+  if (task < state_.tasks.size() && state_.tasks[task].framework >= frameworks_) {
+    const std::uint64_t mixed = 1 + (seed_ - 1) % kMixedWorkloadsMax;
+    return state_.tasks[task].framework * kTurnsOfWorkload +
+           choices.below(mixed * kTurnsOfWorkload, kTaskTurn, task, 0);
+  }
+  return seed_ % 3 == 0 ? choices.choose(kOwnerTurn, cluster_.shape_of(task), 0)
+                        : choices.choose(kTaskTurn, task, 0);
 }
 
 // Half of a small cluster, and a twentieth of one with 5,625 agents or more.
@@ -153,6 +162,15 @@ void KubeScheduler::refresh() {
                        [&](std::uint32_t agent) { return nodes_[agent].open; });
 }
 
+bool KubeScheduler::tasks_allow(std::uint32_t kind, std::uint32_t agent, bool by_class) {
+  Suits& known = allowed_[nodes_[agent].of_class];
+  if (known != Suits::Unknown) return known == Suits::Yes;
+  const auto violation = cluster_.rule_index().violation_by_tasks(kind, agent);
+  if (by_class || (violation && cluster_.rule_index().holds_for_class(kind, violation)))
+    known = violation ? Suits::No : Suits::Yes;
+  return !violation;
+}
+
 void KubeScheduler::find_candidates(std::uint32_t shape) {
   const ClusterState::Shape& wanted = state_.shapes[shape];
   const placement::RuleIndex& index = cluster_.rule_index();
@@ -160,29 +178,38 @@ void KubeScheduler::find_candidates(std::uint32_t shape) {
   const double mem = thousandths_of(wanted.needs.resources, KnownName::Mem);
   const bool plain =
       is_plain_shape(state_, wanted) && cluster_.forbids(shape, wanted.needs.resources).empty();
-  const bool minds_tasks = index.minds_tasks(wanted.kind);
+  const bool by_class = index.holds_for_class(wanted.kind, std::nullopt);
+  allowed_.assign(state_.scenario.cluster.size(), Suits::Unknown);
   std::vector<Suits>& suits = suits_[index.filter_of(wanted.kind)];
   suits.resize(nodes_.size());
   candidates_.resize(std::min(candidates_among(present_), round_.size()));
   std::size_t found = 0;
-  std::size_t looked = 0;
-  std::size_t at = next_ % round_.size();
-  for (; looked < round_.size() && found < candidates_.size(); ++looked) {
-    const std::uint32_t agent = round_[at];
-    if (++at == round_.size()) at = 0;
-    const Node& node = nodes_[agent];
-    if (suits[agent] == Suits::No || node.free.cpus < cpus || node.free.mem < mem) continue;
-    if (suits[agent] == Suits::Unknown)
-      suits[agent] = index.lasting_violation(wanted.kind, agent) ? Suits::No : Suits::Yes;
-    const bool admits = plain && node.plain
-                            ? suits[agent] == Suits::Yes &&
-                                  !(minds_tasks && index.violation_by_tasks(wanted.kind, agent))
-                            : cluster_.admits(shape, agent);
-    if (admits) candidates_[found++].agent = agent;
+  std::array<std::uint32_t, 64> roomy{};
+  for (std::size_t left = round_.size(); left > 0 && found < candidates_.size();) {
+    next_ %= round_.size();
+    const std::size_t part =
+        std::min({left, roomy.size(), round_.size() - next_, candidates_.size() - found});
+    // Without branches, as the processor cannot predict which agents have room.
+    std::size_t count = 0;
+    for (const std::uint32_t agent : std::span(round_).subspan(next_, part)) {
+      const Node& node = nodes_[agent];
+      roomy[count] = agent;
+      count +=
+          static_cast<std::size_t>(std::max(suits[agent], allowed_[node.of_class]) != Suits::No) &
+          static_cast<std::size_t>(std::min(node.free.cpus - cpus, node.free.mem - mem) >= 0);
+    }
+    for (const std::uint32_t agent : std::span(roomy).first(count)) {
+      if (suits[agent] == Suits::Unknown)
+        suits[agent] = index.lasting_violation(wanted.kind, agent) ? Suits::No : Suits::Yes;
+      if (suits[agent] == Suits::No || !tasks_allow(wanted.kind, agent, by_class)) continue;
+      if ((plain && nodes_[agent].plain) || cluster_.admits(shape, agent))
+        candidates_[found++].agent = agent;
+    }
+    next_ += part;
+    left -= part;
+    work_ += part;
   }
   candidates_.resize(found);
-  next_ = at;
-  work_ += looked;
 }
 
 // Only the first score counts containers without requests. A task without any has no second score.

@@ -62,6 +62,7 @@ class KubeScheduler final : private Arrangement::Watcher {
     Amounts free;  // Negative if it has as many tasks as it may.
     Amounts assumed;
     Amounts percent;  // Of its total, for one thousandth.
+    std::uint32_t of_class = 0;
     bool open = false;
     bool gone = true;
     bool plain = false;  // It has no reservations and no cordon.
@@ -72,11 +73,13 @@ class KubeScheduler final : private Arrangement::Watcher {
   void task_counted(std::uint32_t shape, std::uint32_t agent, int change) override;
   void agent_changed(std::uint32_t agent) override;
   void refresh();
+  [[nodiscard]] bool tasks_allow(std::uint32_t kind, std::uint32_t agent, bool by_class);
   void find_candidates(std::uint32_t shape);
   void score_resources(std::uint32_t shape);
 
   Arrangement& cluster_;
   const ClusterState& state_;
+  std::uint32_t frameworks_ = framework_count(state_.scenario);  // Workloads follow them.
   PreferenceScores preferences_;
   std::vector<Amounts> assumed_;           // By kind.
   std::vector<std::vector<Suits>> suits_;  // By filter and agent.
@@ -86,6 +89,7 @@ class KubeScheduler final : private Arrangement::Watcher {
   std::vector<std::uint32_t> round_;  // The same with only the open ones.
   std::size_t present_ = 0;           // Agents that are not gone.
   std::size_t next_ = 0;              // In the round.
+  std::vector<Suits> allowed_;        // By class: what the other tasks mean for the present one.
   std::vector<ScoredAgent> candidates_;
   std::uint64_t seed_ = 0;
   std::uint64_t work_ = 0;

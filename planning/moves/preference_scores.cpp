@@ -165,21 +165,24 @@ void PreferenceScores::add_crowding(std::span<const ScoredAgent> candidates, std
                                     const Spread& one) {
   const std::vector<std::uint32_t>& place_of = one.places->of_agent;
   std::size_t places = 0;
-  for (std::size_t i = 0; i < candidates.size(); ++i) {
-    if (by_candidate_[i] == kIgnoredCandidate) continue;
-    const std::uint32_t place = place_of[candidates[i].agent];
-    if (one.places->single && place != 0) {
-      ++places;
-    } else if (by_place_[place] == 0) {
-      add_to_place(place, 1);
+  if (one.places->single) {
+    places = candidates.size() - ignored_;
+  } else {
+    for (std::size_t i = 0; i < candidates.size(); ++i) {
+      const std::uint32_t place = place_of[candidates[i].agent];
+      if (by_place_[place] == 0 && by_candidate_[i] != kIgnoredCandidate) add_to_place(place, 1);
     }
+    places = used_places_.size();
+    clear_places();
   }
-  const double weight = std::log(static_cast<double>(places + used_places_.size() + 2));
-  clear_places();
+  const double weight = std::log(static_cast<double>(places + 2));
+  const placement::Rules& rules = index_.layout().kinds[kind];
+  const bool all_count = one.places->single || (rules.constraints.empty() && rules.any_of.empty() &&
+                                                rules.prefers.spread.empty());
   for (const std::uint32_t other : *one.kinds) {
     looks_ += kinds_[other].present.size();
     for (const Presence& there : kinds_[other].present) {
-      if (one.places->single ||
+      if (all_count ||
           (index_.counts_for(*one.rule, kind, there.agent) && !lacks_a_place(kind, there.agent)))
         add_to_place(place_of[there.agent], there.tasks);
     }
@@ -196,9 +199,12 @@ void PreferenceScores::add_crowding(std::span<const ScoredAgent> candidates, std
 void PreferenceScores::score_spread(std::span<ScoredAgent> candidates, std::uint32_t kind) {
   // With a half, the cut to a whole number rounds.
   by_candidate_.assign(candidates.size(), 0.5);
+  ignored_ = 0;
   const bool has_own_rules = !index_.layout().kinds[kind].prefers.spread.empty();
   for (std::size_t i = 0; has_own_rules && i < candidates.size(); ++i) {
-    if (lacks_a_place(kind, candidates[i].agent)) by_candidate_[i] = kIgnoredCandidate;
+    if (!lacks_a_place(kind, candidates[i].agent)) continue;
+    by_candidate_[i] = kIgnoredCandidate;
+    ++ignored_;
   }
   for (const Spread& one : kinds_[kind].spread) add_crowding(candidates, kind, one);
   std::int64_t least = INT64_MAX;

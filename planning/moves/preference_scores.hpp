@@ -82,6 +82,7 @@ class PreferenceScores {
   std::vector<std::int64_t> by_place_;
   std::vector<std::uint32_t> used_places_;
   std::vector<double> by_candidate_;
+  std::size_t ignored_ = 0;  // Candidates that lack a place.
 };
 
 }  // namespace meseta::planning

@@ -42,7 +42,7 @@ std::string Estimate::text() const {
 std::string Estimate::words(const std::string& noun) const {
   const auto whole = static_cast<std::uint64_t>(std::llround(likely.value_or(mean)));
   if (!varies()) return counted(whole, noun);
-  if (likely) return "likely " + counted(whole, noun) + range_in_brackets(*this);
+  if (likely) return counted(whole, noun) + range_in_brackets(*this);
   return "about " + (mean < 10 ? with_tenths(mean) : with_separators(whole)) + " " + noun + "s";
 }
 

@@ -37,7 +37,7 @@ struct Estimate {
   [[nodiscard]] bool varies() const { return min < max; }
   // `1,200`, or `1,200.4 ± 12.5` or `4 (3 to 6)` if it varies.
   [[nodiscard]] std::string text() const;
-  // For a sentence: `1 task`, `about 1,200 tasks`, `likely 4 tasks (3 to 6)`.
+  // For a sentence: `1 task`, `about 1,200 tasks`, `4 tasks (3 to 6)`.
   [[nodiscard]] std::string words(const std::string& noun) const;
   [[nodiscard]] bool is_one() const { return likely ? *likely == 1 : !varies() && mean == 1; }
   [[nodiscard]] PageChart::Point point() const;

@@ -125,9 +125,11 @@ class LikelySearch {
   LikelySelection run() && {
     std::size_t least = 1;
     for (std::size_t round = 0;; ++round) {
+      if (options_.shrinks && spent() && taken_.size() == options_.leaving.size()) break;
       const std::vector<StrandedTask> stranded = first_failure();
       if (stranded.empty()) break;
-      if (round >= kCarefulRounds || spent()) least = 2 * least + options_.reserve.size() / 100;
+      if (round >= kCarefulRounds) least = std::min(2 * least, chosen_.size());
+      if (spent()) least = std::max({least, 2 * taken_.size(), options_.leaving.size() / 4});
       if (take_agents(stranded, least)) continue;
       found_.failure = reason_of(stranded.front());
       return std::move(found_);
@@ -230,6 +232,7 @@ class LikelySearch {
       rooms.push_back(empty.back());
       seat_in(rooms, one);
     }
+    least = std::min(least, options_.reserve.size());
     for (std::size_t i = taken_.size() - before; i < least; ++i)
       take_one_for(stranded[i * stranded.size() / least]);
     if (taken_.size() > before || !options_.shrinks) return taken_.size() > before;

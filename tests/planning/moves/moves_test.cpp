@@ -12,6 +12,7 @@
 #include "model/components/unwrap.hpp"
 #include "planning/moves/certainty.hpp"
 #include "planning/moves/copy_counter.hpp"
+#include "planning/moves/kube_scheduler.hpp"
 
 namespace meseta::planning {
 namespace {
@@ -49,6 +50,7 @@ class RuledCluster {
   Scenario draw_scenario() {
     Scenario made;
     made.policy.preemption.enabled = below(2) == 0;
+    if (below(2) == 0) made.imported_from = "kubernetes";
     for (std::uint32_t i = 2 + below(4); i > 0; --i) {
       made.cluster.push_back(
           {.name = "c" + std::to_string(i),
@@ -171,10 +173,13 @@ void for_ruled_clusters(void (*check)(const ClusterState&)) {
 
 void replay_drain(const ClusterState& state) {
   Arrangement cluster(state);
-  lose(cluster, std::array{1U}, {.preempt = true, .gone = true});
+  KubeScheduler kube(cluster);
+  KubeScheduler* const scheduler = state.tasks.size() % 2 == 0 ? &kube : nullptr;
+  lose(cluster, std::array{1U}, {.preempt = true, .gone = true, .scheduler = scheduler});
   cluster.add(1);
   cluster.roll_back(0);
-  const Moves moves = drain(cluster, kDrainedAgent, {.preempt = true, .explain = true});
+  const Moves moves =
+      drain(cluster, kDrainedAgent, {.preempt = true, .explain = true, .scheduler = scheduler});
   PlainDrain plain(state);
   for (std::uint32_t turn = 0; turn < moves.all.size(); ++turn) {
     for (const Move& later : moves.all) {
@@ -210,6 +215,13 @@ RC_GTEST_PROP(DrainWithRules, NoSchedulerStrandsATaskOfACertainDrain, ()) {
     std::set<std::vector<std::uint32_t>> seen;
     RC_ASSERT(!PlainDrain(state).can_strand(seen));
   });
+}
+
+TEST(KubeScheduler, LooksAtASmallerShareOfALargerCluster) {
+  EXPECT_EQ(KubeScheduler::candidates_among(200), 100U);
+  EXPECT_EQ(KubeScheduler::candidates_among(1'000), 420U);
+  EXPECT_EQ(KubeScheduler::candidates_among(5'000), 500U);
+  EXPECT_EQ(KubeScheduler::candidates_among(20'000), 1'000U);
 }
 
 RC_GTEST_PROP(CopiesWithRules, AreCountedAfterALossAsTheyArePlaced, ()) {

@@ -1,0 +1,107 @@
+#!/usr/bin/env python3
+"""For a cluster of Kubernetes, plans say what kube-scheduler will do, and then what the best packing could."""
+
+import unittest
+from typing import Any
+
+from import_case import Json
+from kubernetes_case import HOST, WHOLE, ZONE, KubernetesTest, asking, expression, node, pod, thing
+
+PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
+SIX = [node(name, {ZONE: "xyz"[index % 3], "node.kubernetes.io/instance-type": "plain"}) for index, name in enumerate("abcdef")]
+
+
+def sized_pod(name: str, on: str, cpus: int, **more: Any) -> Json:
+    return pod(name, on, {"app": name.split("-")[0]}, containers=asking({"cpu": str(cpus)}), **more)
+
+
+def deployment(name: str, replicas: int, cpus: int) -> Json:
+    template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": asking({"cpu": str(cpus)})}}
+    return thing("Deployment", name, spec={"replicas": replicas, "template": template})
+
+
+class Scores(KubernetesTest):
+    def chosen(self, **spec: Any) -> str:
+        """The nodes that some seed gives a new pod."""
+        file = self.write("wanted.yaml", [pod("new", **spec)])
+        return "".join(sorted({self.plan("fit", "--file", file, "--seeds", str(seed))["tasks"][0]["to"] for seed in range(1, 7)}))
+
+    def test_the_emptiest_nodes_win_and_the_seed_breaks_the_tie(self) -> None:
+        both = {"containers": asking({"cpu": "1", "memory": "2Gi"})}
+        cluster = [*map(node, "abcd"), pod("old", "a", **both), *WHOLE]
+        cluster[3]["spec"]["taints"] = [{"key": "old", "effect": "PreferNoSchedule"}]
+        self.imported(cluster)
+        self.assertEqual(self.chosen(**both), "bc")
+        self.imported(cluster, flags=("--most-allocated",))
+        self.assertEqual(self.chosen(**both), "a")
+
+    def test_preferences_outweigh_room(self) -> None:
+        self.imported([*map(node, "abc"), sized_pod("db", "a", 2), sized_pod("web", "b", 1), sized_pod("log", "c", 0), *WHOLE])
+
+        def near(app: str) -> Json:
+            return {"labelSelector": {"matchLabels": {"app": app}}, "topologyKey": HOST}
+
+        self.assertEqual(self.chosen(), "c")
+        self.assertEqual(self.chosen(affinity={"nodeAffinity": {PREFERRED: [{"weight": 1, "preference": expression(HOST, "In", "a")}]}}), "a")
+        self.assertEqual(self.chosen(affinity={"podAffinity": {PREFERRED: [{"weight": 1, "podAffinityTerm": near("db")}]}}), "a")
+        self.assertEqual(self.chosen(affinity={"podAntiAffinity": {PREFERRED: [{"weight": 1, "podAffinityTerm": near("log")}]}}), "b")
+        self.assertEqual(self.chosen(topologySpreadConstraints=[{**near("log"), "whenUnsatisfiable": "ScheduleAnyway"}]), "b")
+
+    def test_in_a_large_cluster_it_can_miss_the_best_node(self) -> None:
+        for nodes, misses in ((99, False), (400, True)):
+            self.imported([node("a", room={"cpu": "64"}), *(node(f"n{i}") for i in range(nodes)), *WHOLE])
+            self.assertEqual(self.chosen() != "a", misses)
+
+
+class Answers(KubernetesTest):
+    def test_lost_pods_are_spread_and_leave_no_large_gap(self) -> None:
+        self.imported([*SIX, *(sized_pod(f"web-{i}", "abcdef"[i % 6], 1) for i in range(12)), *WHOLE])
+        answer = self.plan("fit", "--task", "cpu=2")
+        self.assertEqual((answer["fit_after_loss"]["max"], answer["best_packing"]["fit_after_loss"], answer["exact"]), (0, 2, False))
+        text = self.meseta("plan", "fit", "cluster.yaml", "--task", "cpu=2").stdout
+        self.assertRegex(text, r"^6 more pods fit now, .* none fits. The best packing found has room for 2 after a loss.\n")
+        self.assertNotRegex(text, r"(?i) (agent|task)s?[ .,\n]")
+
+    def test_a_drain_is_safe_only_with_each_seed(self) -> None:
+        self.imported([*map(node, "abc"), sized_pod("small", "a", 1), sized_pod("large", "a", 3), sized_pod("one", "b", 1),
+                       sized_pod("two", "c", 2), *WHOLE])
+        answer = self.plan("drain", "--agents", "a")
+        self.assertEqual((answer["safe"], answer["unplaced"]["min"], answer["unplaced"]["max"], answer["best_packing"]["unplaced"]),
+                         (False, 0, 1, 0))
+        self.assertEqual([(one["task"], one["to"]) for one in answer["tasks"]], [("small", "b"), ("large", None)])
+        self.assertEqual(self.plan("drain", "--agents", "a", "--seeds", str(answer["tasks_seed"]))["tasks"], answer["tasks"])
+        shrink = self.plan("shrink", "--failure-domain", "none", "--keep", "b,c")
+        self.assertEqual((shrink["steps"], shrink["stays"][0]["reason"], shrink["best_packing"]["remaining"]), ([], "scheduler", 2))
+
+    def test_new_nodes_suffice_for_the_scheduler_and_go_to_all_zones(self) -> None:
+        prices = self.write("prices.csv", "instance type,EUR/month\nplain,100\n")
+        self.imported([*SIX, *(sized_pod(f"old-{name}", name, 4) for name in "abcdef"), *WHOLE], flags=("--prices", prices))
+        self.assertEqual([*self.fit([deployment("large", 6, 4)])["missing"]["classes"].values()], [2, 2, 2])
+        missing = self.fit([deployment("small", 4, 1), deployment("large", 1, 4)])["missing"]
+        self.assertEqual((missing["agents"], missing["bound"]), (5, 200))
+        bought = self.plan("buy", "--file", "wanted.yaml", "--failure-domain", "none", "--keep", "*")
+        self.assertEqual((bought["price"], bought["best_packing"]["price"], bought["proven"]), (1100, 800, False))
+
+    def test_a_loss_counts_only_if_its_pod_moves(self) -> None:
+        self.imported([*map(node, "abc"), sized_pod("web", "a", 1), sized_pod("db", "b", 1, owner="Cluster"), *WHOLE])
+        self.assertTrue(self.plan("drain", "--agents", "a")["certain"])
+        self.assertTrue(self.fit([deployment("api", 1, 1)])["certain"])
+        answer = self.plan("drain", "--agents", "b")
+        self.assertFalse(answer["certain"])
+        self.assertRegex(self.losses_in(answer), r"^optimistic 1 custom controllers .*; here shop/db$")
+
+    def test_the_maximum_of_an_autoscaler_is_tried(self) -> None:
+        self.imported([*map(node, "ab"), *WHOLE])
+        scaler = thing("HorizontalPodAutoscaler", "api", spec={"maxReplicas": 50, "scaleTargetRef": {"kind": "Deployment", "name": "api"}})
+        answer = self.fit([deployment("api", 2, 1), scaler])
+        self.assertTrue(answer["fits"])
+        self.assertIn("At the maximum of the autoscalers (api 50), there is a place for 8 of 50 tasks.", answer["answer"])
+
+    def test_a_name_is_not_taken_for_a_word(self) -> None:
+        self.imported([*map(node, "ab"), *WHOLE])
+        file = self.write("wanted.yaml", [deployment("agent", 1, 1)])
+        self.assertIn("Deployment agent ", self.meseta("plan", "fit", "cluster.yaml", "--file", file).stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()
