@@ -18,10 +18,6 @@ std::int64_t amount_max(std::string_view name) {
   return is_in_bytes(name) ? kSeenMilliMax / 1000 * kMebibyte : kSeenMilliMax;
 }
 
-void raise_amounts(Amounts& to, const Amounts& least) {
-  for (const auto& [name, amount] : least) to[name] = std::max(to[name], amount);
-}
-
 bool resize_is_infeasible(Field status) {
   for (const Field condition : status["conditions"].items()) {
     if (condition["type"].text() == "PodResizePending")
@@ -30,30 +26,51 @@ bool resize_is_infeasible(Field status) {
   return status["resize"].text() == "Infeasible";
 }
 
+using ContainerSort = PodResources::Container::Sort;
+
 // A limit without a request is also the request.
-Amounts container_requests(Field container, const Amounts& defaults) {
-  for (const Field part : container["resources"].members()) {
+PodResources::Container read_container(Field container, ContainerSort sort) {
+  const Field resources = container["resources"];
+  for (const Field part : resources.members()) {
     if (is_one_of(part.key(), {"requests", "limits", "claims"})) continue;
     part.refuse("only requests, limits and claims in resources");
   }
-  Amounts requests = read_amounts(container["resources"]["requests"]);
-  for (const Field limit : container["resources"]["limits"].members()) {
-    const std::string name(limit.key());
-    if (limit && !requests.contains(name)) requests[name] = read_amount(name, limit);
+  PodResources::Container made{container["name"].scalar(), sort,
+                               read_amounts(resources["requests"]),
+                               read_limits(resources["limits"])};
+  for (const auto& [name, limit] : made.limits) {
+    if (!made.requests.contains(name))
+      made.requests[name] = read_amount(name, resources["limits"][name]);
   }
-  requests.insert(defaults.begin(), defaults.end());
-  return requests;
+  return made;
 }
 
-// While a container is resized, the larger of what it has and what it wants counts.
-Amounts resized(Amounts requests, Field container, Field status, std::string_view list) {
-  for (const Field own : status[list].items()) {
-    if (!own["resources"] || own["name"].text() != container["name"].text()) continue;
-    if (resize_is_infeasible(status)) requests.clear();
-    raise_amounts(requests, read_amounts(own["resources"]["requests"]));
-    raise_amounts(requests, read_amounts(own["allocatedResources"]));
+// Init containers run one by one before the others. Sidecars keep running.
+Amounts peak_of_containers(const PodResources& pod, Amounts PodResources::Container::*part) {
+  Amounts all;
+  Amounts starting;
+  for (const PodResources::Container& container : pod.containers) {
+    if (container.sort == ContainerSort::Init) {
+      Amounts own = all;
+      add_amounts(own, container.*part);
+      raise_amounts(starting, own);
+    } else {
+      add_amounts(all, container.*part);
+    }
   }
-  return requests;
+  raise_amounts(all, starting);
+  return all;
+}
+
+double read_any_amount(std::string_view name, Field quantity) {
+  const auto number = parse_quantity(quantity.scalar());
+  if (!number) quantity.refuse("a quantity such as 2, 500m or 4Gi");
+  if (!is_resource(name)) {
+    quantity.refuse(
+        "cpu, memory, ephemeral-storage, hugepages-SIZE or a name such as nvidia.com/gpu");
+  }
+  // Kubernetes rounds up. The last bits of a product such as 0.007 * 1000 must not cause that.
+  return std::ceil(number.value_or(0) * (is_in_bytes(name) ? 1 : 1000) * (1 - 0x1p-51));
 }
 
 }  // namespace
@@ -92,16 +109,18 @@ std::string scenario_name(const std::string& name) {
   return name == "ephemeral-storage" ? "disk" : name;
 }
 
+std::string public_name(const std::string& name) {
+  return name.find('/') == std::string::npos || name == "count/pods" ? name
+                                                                     : "an extended resource";
+}
+
+std::int64_t amount_in(const Amounts& amounts, const std::string& name) {
+  const auto found = amounts.find(name);
+  return found == amounts.end() ? 0 : found->second;
+}
+
 std::int64_t read_amount(std::string_view name, Field quantity) {
-  const auto number = parse_quantity(quantity.scalar());
-  if (!number) quantity.refuse("a quantity such as 2, 500m or 4Gi");
-  if (!is_resource(name)) {
-    quantity.refuse(
-        "cpu, memory, ephemeral-storage, hugepages-SIZE or a name such as nvidia.com/gpu");
-  }
-  // Kubernetes rounds up. The last bits of a product such as 0.007 * 1000 must not cause that.
-  const double amount =
-      std::ceil(number.value_or(0) * (is_in_bytes(name) ? 1 : 1000) * (1 - 0x1p-51));
+  const double amount = read_any_amount(name, quantity);
   if (amount <= static_cast<double>(amount_max(name))) return static_cast<std::int64_t>(amount);
   if (is_in_bytes(name)) quantity.refuse("at most 1000000000Mi");
   if (name == "cpu") quantity.refuse("at most 1000000000");
@@ -114,6 +133,23 @@ Amounts read_amounts(Field quantities) {
     if (one) amounts[std::string(one.key())] = read_amount(one.key(), one);
   }
   return amounts;
+}
+
+std::int64_t read_limit(std::string_view name, Field quantity) {
+  return static_cast<std::int64_t>(
+      std::min(read_any_amount(name, quantity), static_cast<double>(amount_max(name))));
+}
+
+Amounts read_limits(Field quantities) {
+  Amounts amounts;
+  for (const Field one : quantities.members()) {
+    if (one) amounts[std::string(one.key())] = read_limit(one.key(), one);
+  }
+  return amounts;
+}
+
+void raise_amounts(Amounts& to, const Amounts& least) {
+  for (const auto& [name, amount] : least) to[name] = std::max(to[name], amount);
 }
 
 void add_amounts(Amounts& to, const Amounts& more) {
@@ -139,37 +175,67 @@ std::string scenario_text(const Amounts& amounts) {
   return separated(entries, ";");
 }
 
-// Init containers run one by one before the others. Those that always restart keep running.
-Amounts pod_requests(Field pod, const Amounts& defaults) {
-  const Field spec = pod["spec"];
-  Amounts all;
-  Amounts starting;
+PodResources PodResources::read(Field spec) {
+  PodResources made{.requests = read_amounts(spec["resources"]["requests"]),
+                    .limits = read_amounts(spec["resources"]["limits"]),
+                    .overhead = read_amounts(spec["overhead"])};
   for (const Field container : spec["initContainers"].items()) {
-    Amounts own = container_requests(container, defaults);
-    if (container["restartPolicy"].text() == "Always") {
-      add_amounts(all, resized(std::move(own), container, pod["status"], "initContainerStatuses"));
-    } else {
-      add_amounts(own, all);
-      raise_amounts(starting, own);
+    const bool stays = container["restartPolicy"].text() == "Always";
+    made.containers.push_back(
+        read_container(container, stays ? ContainerSort::Sidecar : ContainerSort::Init));
+  }
+  for (const Field container : spec["containers"].items())
+    made.containers.push_back(read_container(container, ContainerSort::Main));
+  return made;
+}
+
+// The larger of what a container has and what it wants counts.
+PodResources PodResources::resized(Field status) const {
+  PodResources made = *this;
+  for (Container& container : made.containers) {
+    if (container.sort == ContainerSort::Init) continue;
+    const bool main = container.sort == ContainerSort::Main;
+    for (const Field own : status[main ? "containerStatuses" : "initContainerStatuses"].items()) {
+      if (!own["resources"] || own["name"].text() != container.name) continue;
+      if (resize_is_infeasible(status)) container.requests.clear();
+      raise_amounts(container.requests, read_amounts(own["resources"]["requests"]));
+      raise_amounts(container.requests, read_amounts(own["allocatedResources"]));
     }
   }
-  for (const Field container : spec["containers"].items()) {
-    add_amounts(all, resized(container_requests(container, defaults), container, pod["status"],
-                             "containerStatuses"));
-  }
-  raise_amounts(all, starting);
-  for (const auto& [name, amount] : read_amounts(spec["resources"]["limits"])) {
+  return made;
+}
+
+Amounts PodResources::total_requests() const {
+  Amounts all = peak_of_containers(*this, &Container::requests);
+  for (const auto& [name, amount] : limits) {
     if (!all.contains(name) || name.starts_with("hugepages-")) all[name] = amount;
   }
-  for (const auto& [name, amount] : read_amounts(spec["resources"]["requests"])) all[name] = amount;
-  add_amounts(all, read_amounts(spec["overhead"]));
+  for (const auto& [name, amount] : requests) all[name] = amount;
   return all;
 }
 
-Amounts assumed_requests(Field pod, Amounts defaults, const Amounts& requests) {
-  defaults.insert({{"cpu", 100}, {"memory", 200 * kMebibyte}});
-  Amounts more = pod_requests(pod, defaults);
-  for (const auto& [name, amount] : requests) more[name] -= std::min(more[name], amount);
+Amounts PodResources::total_limits() const {
+  Amounts all = peak_of_containers(*this, &Container::limits);
+  for (const auto& [name, amount] : limits) all[name] = amount;
+  return all;
+}
+
+Amounts PodResources::scheduled() const {
+  Amounts all = total_requests();
+  add_amounts(all, overhead);
+  return all;
+}
+
+Amounts PodResources::assumed() const {
+  const auto has_both = [](const Container& one) {
+    return one.requests.contains("cpu") && one.requests.contains("memory");
+  };
+  if (std::ranges::all_of(containers, has_both)) return {};
+  PodResources filled = *this;
+  for (Container& container : filled.containers)
+    container.requests.insert({{"cpu", 100}, {"memory", 200 * kMebibyte}});
+  Amounts more = filled.total_requests();
+  for (const auto& [name, amount] : total_requests()) more[name] -= std::min(more[name], amount);
   return more;
 }
 

@@ -24,7 +24,7 @@ Selector common_labels(const Daemon& daemon, const std::vector<SeenAgent>& agent
     const Labels& own = agent.terms.labels;
     if (!common) common = own;
     std::erase_if(*common, [&](const placement::Label& label) {
-      return label.name == "kubernetes.io/hostname" ||
+      return label.name == "kubernetes.io/hostname" || label.name == placement::kKeptLabel ||
              std::find(own.begin(), own.end(), label) == own.end();
     });
   }
@@ -63,10 +63,11 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgen
       group.shape.rules.any_of = rule_index.layout().kinds[2 * i + 1].any_of;
     } else if (group.owner_kind == "Node") {
       group.shape.rules.constraints = {having(kNothing)};
-      group.shape.losses["new nodes get none of the static pods that only some equal nodes have"] =
+      group.shape.standing_losses
+          ["new nodes get none of the static pods that only some equal nodes have"] =
           Errs::Optimistic;
     } else {
-      group.shape.losses
+      group.shape.standing_losses
           ["the node affinity of daemon sets, which matters for new nodes, is unknown; add "
            "`daemonsets` to `kubectl get`"] = Errs::Pessimistic;
     }
@@ -133,7 +134,7 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
     // A new node gets one pod, also while the daemon set is being updated.
     for (PodGroup* const other : daemon.versions) {
       if (other->needs != usual->needs) {
-        other->shape.losses
+        other->shape.standing_losses
             ["the pods of a daemon set differ in their requests; new nodes get the largest"] =
             Errs::Either;
       }

@@ -5,6 +5,10 @@
 #include <utility>
 
 #include "placement/matcher.hpp"
+#include "planning/import/kubernetes_fact_labels.hpp"
+#include "planning/import/kubernetes_limit_range.hpp"
+#include "planning/import/kubernetes_quota.hpp"
+#include "planning/import/kubernetes_webhook.hpp"
 
 namespace meseta::planning::kubernetes {
 
@@ -23,26 +27,10 @@ std::int64_t fact_number(const Facts::Fact& fact, std::string_view key) {
   return text == nullptr ? 0 : placement::integer_of(*text).value_or(0);
 }
 
-void keep_amounts(const Amounts& amounts, Facts::Fact& fact) {
-  for (const auto& [name, amount] : amounts) {
-    if (find_label(fact.labels, name) == nullptr)
-      fact.labels.push_back({name, std::to_string(amount)});
-  }
-}
-
 // The two classes of the system lie above our bound. They get the two highest values.
 std::int64_t bounded_priority(std::int64_t priority) {
   if (priority > kPriorityMax) return priority >= kNodeCritical ? kPriorityMax : kPriorityMax - 1;
   return std::clamp<std::int64_t>(priority, kPriorityMin, kPriorityMax - 2);
-}
-
-bool selects_space(const Selector& selector, const std::string& name, const Facts::Fact* space) {
-  placement::Matcher matcher(nullptr);
-  return std::all_of(selector.begin(), selector.end(), [&](const Condition& one) {
-    if (one.property == kSpaceNameLabel) return matcher.holds_for(one, &name);
-    return matcher.holds_for(one,
-                             space == nullptr ? nullptr : find_label(space->labels, one.property));
-  });
 }
 
 }  // namespace
@@ -81,42 +69,49 @@ std::vector<placement::Rules> Facts::sets() const {
 }
 
 bool Facts::read(Field object, std::string_view kind, const std::string& space) {
-  Fact fact;
+  const std::string name = object["metadata"]["name"].scalar();
   if (kind == "Namespace") {
-    fact.labels = read_labels(object["metadata"]["labels"]);
-    std::erase_if(fact.labels, [](const auto& label) { return label.name == kSpaceNameLabel; });
+    read_namespace(object["metadata"]);
   } else if (kind == "PriorityClass") {
+    Fact& fact = add("PriorityClass", name);
     fact.labels = {{".value", std::to_string(object["value"].integer(INT32_MIN).value_or(0))}};
     if (object["globalDefault"].is_true()) fact.labels.push_back({".default", "true"});
     fact.preempts = object["preemptionPolicy"].choice({"PreemptLowerPriority", "Never"}) != "Never";
   } else if (kind == "RuntimeClass") {
-    keep_amounts(read_amounts(object["overhead"]["podFixed"]), fact);
+    Fact& fact = add("RuntimeClass", name) = {};
+    keep_amounts(read_amounts(object["overhead"]["podFixed"]), "", fact.labels);
     fact.constraints = read_node_labels(object["scheduling"]["nodeSelector"]);
     fact.tolerations = read_tolerations(object["scheduling"]["tolerations"]);
   } else if (is_one_of(kind, {"HorizontalPodAutoscaler", "ScaledObject"})) {
     read_autoscaler(object["spec"], kind == "ScaledObject", space);
-    return true;
   } else if (kind == "LimitRange") {
-    read_limit_range(object, space);
-    return true;
+    add("LimitRange", space + "/" + name).labels = LimitRange::read(object);
+  } else if (kind == "ResourceQuota") {
+    add(kQuotaFact, space + "/" + name).labels = PodQuota::read(object).fact();
+    learn({.space = space});
+  } else if (kind == "MutatingWebhookConfiguration") {
+    int hooks = 0;
+    for (Labels& hook : Webhook::read(object))
+      add(kWebhookFact, read_value(object["metadata"]["name"]) + "/" + std::to_string(++hooks))
+          .labels = std::move(hook);
   } else {
     return read_storage(object, kind, space);
   }
-  add(std::string(kind), object["metadata"]["name"].scalar()) = std::move(fact);
   return true;
 }
 
-void Facts::read_limit_range(Field range, const std::string& space) {
-  for (const Field limit : range["spec"]["limits"].items()) {
-    if (!is_one_of(limit["type"].text(), {"Container", "Pod"})) continue;
-    Fact& fact = add("LimitRange", space);
-    const bool bounds = limit["min"] || limit["max"] || limit["maxLimitRequestRatio"];
-    if (bounds && find_label(fact.labels, ".bounds") == nullptr)
-      fact.labels.push_back({".bounds", "true"});
-    if (limit["type"].text() == "Pod") continue;
-    // Each of these is the default of the one before it.
-    for (const char* const key : {"defaultRequest", "default", "max", "min"})
-      keep_amounts(read_amounts(limit[key]), fact);
+// A manifest leaves the labels and annotations that it does not name as they are.
+void Facts::read_namespace(Field metadata) {
+  Fact& fact = add("Namespace", metadata["name"].scalar());
+  for (placement::Label& old : std::exchange(fact.labels, read_labels(metadata["labels"]))) {
+    if (old.name != kUnread && find_label(fact.labels, old.name) == nullptr)
+      fact.labels.push_back(std::move(old));
+  }
+  std::erase_if(fact.labels, [](const auto& label) { return label.name == kSpaceNameLabel; });
+  for (const char* const key :
+       {"openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector"}) {
+    if (const Field text = metadata["annotations"][key])
+      fact.constraints = parse_node_labels(text.scalar());
   }
 }
 
@@ -133,7 +128,14 @@ void Facts::read_autoscaler(Field spec, bool of_keda, const std::string& space) 
 void Facts::learn(const PodShape& pod) {
   if (find("Namespace", pod.space) == nullptr) add("Namespace", pod.space).labels = {{kUnread, ""}};
   if (find_label(pod.rules.labels, kTerminating) != nullptr) has_terminating_pods_ = true;
+  Fact& space = add("Namespace", pod.space);
+  const auto has = [&](const Condition& one) {
+    return std::ranges::count(pod.rules.constraints, one) > 0;
+  };
+  if (!space.constraints.empty() && std::ranges::all_of(space.constraints, has))
+    add_missing(space.labels, {{kSelectorSeen, "true"}});
   if (pod.priority_class.empty() || !pod.priority ||
+      find(kListedFact, "PriorityClass") != nullptr ||
       find("PriorityClass", pod.priority_class) != nullptr)
     return;
   add("PriorityClass", pod.priority_class) = {.labels = {{".value", std::to_string(*pod.priority)}},
@@ -158,36 +160,52 @@ std::int64_t Facts::number(std::string_view kind, std::string_view name,
   return fact == nullptr ? 0 : fact_number(*fact, label);
 }
 
-Amounts Facts::amounts(std::string_view kind, std::string_view name) const {
-  Amounts found;
-  const Fact* const fact = find(kind, name);
-  if (fact == nullptr) return found;
-  for (const placement::Label& label : fact->labels) {
-    if (!is_resource(label.name)) continue;
-    add_amounts(found, {{label.name, std::max<std::int64_t>(0, fact_number(*fact, label.name))}});
+bool Facts::selects_space(const Selector& selector, const std::string& name) const {
+  const Fact* const space = find("Namespace", name);
+  placement::Matcher matcher(nullptr);
+  return std::all_of(selector.begin(), selector.end(), [&](const Condition& one) {
+    if (one.property == kSpaceNameLabel) return matcher.holds_for(one, &name);
+    return matcher.holds_for(one,
+                             space == nullptr ? nullptr : find_label(space->labels, one.property));
+  });
+}
+
+// Of several, the lowest counts.
+std::string Facts::default_priority_class() const {
+  std::string lowest;
+  for (const auto& [name, fact] : all("PriorityClass")) {
+    if (find_label(fact.labels, ".default") == nullptr) continue;
+    if (lowest.empty() || priority_of(name) < priority_of(lowest)) lowest = name;
   }
-  return found;
+  return lowest;
+}
+
+std::optional<std::int64_t> Facts::priority_of(const std::string& priority_class) const {
+  if (const Fact* const fact = find("PriorityClass", priority_class))
+    return fact_number(*fact, ".value");
+  if (priority_class == "system-node-critical") return kNodeCritical;
+  if (priority_class == "system-cluster-critical") return kClusterCritical;
+  return std::nullopt;
 }
 
 void Facts::resolve_priority(PodShape& pod) {
   if (!pod.priority) {
-    if (pod.priority_class == "system-node-critical") pod.priority = kNodeCritical;
-    if (pod.priority_class == "system-cluster-critical") pod.priority = kClusterCritical;
-    for (const auto& [name, fact] : all("PriorityClass")) {
-      const bool usual = find_label(fact.labels, ".default") != nullptr;
-      if (pod.priority_class.empty() ? !usual : name != pod.priority_class) continue;
-      pod.priority = std::min(pod.priority.value_or(INT64_MAX), fact_number(fact, ".value"));
-      pod.rules.preempts = pod.rules.preempts && fact.preempts;
-    }
+    const std::string name =
+        pod.priority_class.empty() ? default_priority_class() : pod.priority_class;
+    pod.priority = priority_of(name);
+    const Fact* const fact = find("PriorityClass", name);
+    if (fact != nullptr && !fact->preempts) pod.rules.preempts = false;
   }
   if (!pod.priority && !pod.priority_class.empty()) {
-    pod.losses["unknown priority classes count as 0; add `priorityclasses` to `kubectl get`"] =
+    pod.standing_losses
+        ["unknown priority classes count as 0; add `priorityclasses` to `kubectl get`"] =
         Errs::Either;
   }
   const std::int64_t real = pod.priority.value_or(0);
   pod.priority = bounded_priority(real);
   if (priorities_.try_emplace(*pod.priority, real).first->second != real) {
-    pod.losses["different priorities at or beyond a billion became equal"] = Errs::Pessimistic;
+    pod.standing_losses["different priorities at or beyond a billion became equal"] =
+        Errs::Pessimistic;
   }
 }
 
@@ -207,17 +225,17 @@ Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
   for (const auto& [name, space] : all("Namespace")) {
     names.insert(name);
     if (!tests_labels || find_label(space.labels, kUnread) == nullptr) continue;
-    pod.losses
+    (term.apart ? pod.standing_losses : pod.losses)
         ["the labels of namespaces, which affinities select, are unknown; add `namespaces` to "
          "`kubectl get`"] = Errs::Either;
   }
   // The list has the exceptions, so that the condition is right for a new namespace too.
-  const bool usually = selects_space(*term.space_selector, kNothing, nullptr);
+  const bool usually = selects_space(*term.space_selector, kNothing);
   std::vector<std::string> exceptions;
   for (const std::string& name : names) {
     const bool listed =
         std::find(term.spaces.begin(), term.spaces.end(), name) != term.spaces.end();
-    if ((listed || selects_space(*term.space_selector, name, find("Namespace", name))) != usually) {
+    if ((listed || selects_space(*term.space_selector, name)) != usually) {
       exceptions.push_back(name);
     }
   }
@@ -231,10 +249,10 @@ SeenAmounts Facts::needs_of(PodShape& pod) const {
   for (const auto& [name, amount] : pod.requests) {
     const std::int64_t milli = scenario_milli(name, amount, Rounding::Up);
     if (milli != scenario_milli(name, amount, Rounding::Down)) {
-      pod.losses[kRoundedRequests] = Errs::Pessimistic;
+      pod.standing_losses[kRoundedRequests] = Errs::Pessimistic;
     }
     if (name != "cpu" && !is_in_bytes(name) && milli > kExtendedMilliMax) {
-      pod.losses["left out requests for more than a million of an extended resource"] =
+      pod.standing_losses["left out requests for more than a million of an extended resource"] =
           Errs::Optimistic;
       continue;
     }

@@ -1,5 +1,5 @@
 // Facts is the objects that pods refer to: namespaces, priority classes, runtime classes, limit
-// ranges, storage classes, claims and volumes.
+// ranges, quotas, webhooks, autoscalers, storage classes, claims and volumes.
 //
 // Each is held as a set of rules without tasks, with the labels `.kind` and `.name`. In this form
 // the scenario keeps them for the manifests that are read later.
@@ -17,11 +17,19 @@ namespace meseta::planning::kubernetes {
 // Kinds of facts that are no objects.
 inline constexpr const char* kCardsFact = "Cards";  // The only resource that `gpus` stands for.
 inline constexpr const char* kAutoscalerFact = "Autoscaler";  // Of `kind/namespace/name`.
+inline constexpr const char* kQuotaFact = "Quota";
+inline constexpr const char* kWebhookFact = "Webhook";  // As `configuration/number`.
+inline constexpr const char* kListedFact = "Listed";    // A kind of which all objects are known.
 inline constexpr const char* kDroppedLabelFact = "DroppedLabel";
 inline constexpr const char* kSelectedSpaceLabelFact = "SelectedNamespaceLabel";
 
+// A label of a namespace: one of its pods has its node selector.
+inline constexpr const char* kSelectorSeen = ".selector-seen";
+
 inline constexpr std::int64_t kReplicasMax = 1'000'000;
 inline constexpr const char* kRoundedRequests = "rounded requests up to a thousandth of a MiB";
+inline constexpr const char* kFractionalRequests =
+    "requests are not whole MiB, and rounding can cost each node up to 1 MiB";
 
 class Facts {
  public:
@@ -43,8 +51,10 @@ class Facts {
   // 0 if there is no such fact or label.
   [[nodiscard]] std::int64_t number(std::string_view kind, std::string_view name,
                                     std::string_view label) const;
-  // The overhead of a runtime class, or the default requests in a namespace.
-  [[nodiscard]] Amounts amounts(std::string_view kind, std::string_view name) const;
+  [[nodiscard]] bool selects_space(const Selector& selector, const std::string& name) const;
+  // Empty if there is none.
+  [[nodiscard]] std::string default_priority_class() const;
+  [[nodiscard]] std::optional<std::int64_t> priority_of(const std::string& priority_class) const;
 
   // Call it once, after all objects and before resolve().
   void bind_claims();
@@ -52,7 +62,7 @@ class Facts {
   [[nodiscard]] SeenAmounts resolve(PodShape& pod);
 
  private:
-  void read_limit_range(Field range, const std::string& space);
+  void read_namespace(Field metadata);
   void read_autoscaler(Field spec, bool of_keda, const std::string& space);
   void resolve_priority(PodShape& pod);
   [[nodiscard]] Condition spaces_of(const PodTerm& term, PodShape& pod);

@@ -1,5 +1,8 @@
 #include "planning/import/kubernetes_field.hpp"
 
+#include <charconv>
+#include <cmath>
+
 #include "engine/resources/text_cursor.hpp"
 #include "placement/matcher.hpp"
 
@@ -62,9 +65,16 @@ std::string_view Field::choice(std::initializer_list<std::string_view> choices) 
 
 std::optional<std::int64_t> Field::integer(std::int64_t min, std::int64_t max) const {
   if (!present_) return std::nullopt;
-  std::string digits = value_text(value_);
-  if (digits.ends_with(".0")) digits.resize(digits.size() - 2);
-  const auto number = placement::integer_of(digits);
+  const std::string digits = value_text(value_);
+  auto number = placement::integer_of(digits);
+  if (!number) {
+    // Helm writes large integers as in `1e+09`.
+    double real = 0;
+    const char* const last = digits.data() + digits.size();
+    const auto [end, error] = std::from_chars(digits.data(), last, real);
+    if (error == std::errc{} && end == last && std::abs(real) < 0x1p53 && real == std::floor(real))
+      number = static_cast<std::int64_t>(real);
+  }
   if (number && *number >= min && *number <= max) return number;
   refuse("an integer from " + std::to_string(min) + " to " + std::to_string(max));
   return std::nullopt;

@@ -24,9 +24,29 @@ struct PodGroup {
   bool waits = false;
   bool ready = true;
   bool terminating = false;
+  bool changed = false;  // Since it was made, for example by a resize.
   std::vector<Member> members;
   SeenAmounts needs;
 };
+
+inline constexpr const char* kRevisionLabel = "controller-revision-hash";
+
+// A replica set, a stateful set, a replication controller or a job.
+struct Owner {
+  std::optional<PodShape> pod;  // Its template.
+  std::string only_revision;    // If not empty, pods of other revisions can have another template.
+  std::string refusal;          // Why it replaces no evicted pod, or empty.
+  std::string doubt;            // A loss of its pods, or empty.
+  std::int64_t failures_left = INT64_MAX;
+};
+using Owners = std::map<std::string, Owner>;  // By `kind/namespace/name`.
+
+// No value for one that wants no pods, such as an old revision.
+[[nodiscard]] std::optional<Owner> read_owner(Field object, std::string_view kind,
+                                              const std::string& space);
+// Gives running pods the rules of their replacements, and the facts of quotas their use. Call it
+// before Facts::resolve().
+void settle_replacements(std::vector<PodGroup>& groups, const Owners& owners, Facts& facts);
 
 struct DaemonSet {
   Selector constraints;

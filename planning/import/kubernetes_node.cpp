@@ -70,6 +70,13 @@ SeenAgent read_node(Field node) {
   Labels& labels = made.terms.labels;
   labels = read_labels(node["metadata"]["labels"]);
   for (placement::Label& label : labels) label.name = node_property(std::move(label.name));
+  for (const char* const mark :
+       {"cluster-autoscaler.kubernetes.io/scale-down-disabled", "karpenter.sh/do-not-disrupt",
+        "karpenter.sh/do-not-consolidate"}) {
+    if (node["metadata"]["annotations"][mark].scalar() != "true") continue;
+    labels.push_back({std::string(placement::kKeptLabel), mark});
+    break;
+  }
   if (made.total.gpus > 0) made.gpu_model = first_label(labels, kGpuModelLabels);
   // A missing level keeps its place, so that the second name is always the zone.
   made.domain = {first_label(labels, kRegionLabels), first_label(labels, kZoneLabels),

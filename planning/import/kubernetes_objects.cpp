@@ -8,6 +8,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "planning/import/kubernetes_admission.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 #include "planning/import/kubernetes_node.hpp"
 #include "planning/import/kubernetes_stream.hpp"
@@ -51,6 +52,19 @@ bool is_ready(Field status) {
   return status["phase"].text() != "Pending";
 }
 
+// The annotation for which an autoscaler keeps the node of the pod, or an empty text.
+std::string_view keeping_mark(Field annotations, std::string_view owner_kind) {
+  if (!annotations) return "";
+  for (const char* const mark : {"karpenter.sh/do-not-disrupt", "karpenter.sh/do-not-evict"}) {
+    if (annotations[mark].scalar() == "true") return mark;
+  }
+  const bool unsafe =
+      annotations["cluster-autoscaler.kubernetes.io/safe-to-evict"].scalar() == "false";
+  return unsafe && !is_one_of(owner_kind, {"DaemonSet", "Node"})
+             ? "cluster-autoscaler.kubernetes.io/safe-to-evict=false"
+             : "";
+}
+
 void apply_state(PodGroup& group) {
   PodShape& pod = group.shape;
   pod.rules.replaced = !group.owner_kind.empty() || group.terminating;
@@ -60,7 +74,7 @@ void apply_state(PodGroup& group) {
   }
   if (!group.terminating) return;
   pod.rules.labels.push_back({kTerminating, "true"});
-  pod.losses["pods that are being deleted still hold their room"] = Errs::Pessimistic;
+  pod.standing_losses["pods that are being deleted still hold their room"] = Errs::Pessimistic;
   if (is_one_of(group.owner_kind, {"StatefulSet", "DaemonSet", "Node"})) return;
   // Its successor exists already. So it ends with its node, and no new node gets one.
   pod.rules.every_agent = true;
@@ -104,13 +118,17 @@ class ClusterReader {
       }
     } else if (kind == "DaemonSet") {
       daemon_sets_[name] = read_daemon_set(object);
+    } else if (!custom &&
+               is_one_of(kind, {"ReplicaSet", "StatefulSet", "ReplicationController", "Job"})) {
+      if (auto owner = read_owner(object, kind, space))
+        owners_[std::string(kind) + "/" + name] = *std::move(owner);
     } else if (kind == "PodDisruptionBudget") {
       budgets_[name] = read_budget(object, space);
     } else if (kind == "ResourceQuota") {
       add_quota(object, space);
     } else if (kind == "CSINode") {
       add_attach_limits(object);
-    } else if (custom || !facts_.read(object, kind, space)) {
+    } else if ((custom && kind != "ScaledObject") || !facts_.read(object, kind, space)) {
       into_.remark("left out objects that do not decide where pods run", std::string(kind));
     }
   }
@@ -120,14 +138,20 @@ class ClusterReader {
     into_.preemption = true;
     facts_.bind_claims();
     settle_cards();
-    drop_own_labels(groups_, budgets_, facts_);
+    // Each whole list of priority classes has this one.
+    if (facts_.find("PriorityClass", "system-node-critical") != nullptr)
+      facts_.add(kListedFact, "PriorityClass");
+    if (has("RuntimeClass")) facts_.add(kListedFact, "RuntimeClass");
     for (const PodGroup& group : groups_) facts_.learn(group.shape);
+    settle_replacements(groups_, owners_, facts_);
+    drop_own_labels(groups_, budgets_, facts_);
     for (PodGroup& group : groups_) group.needs = facts_.resolve(group.shape);
     round_nodes();
     settle_daemons(groups_, daemon_sets_, into_);
     into_.budgets = settle_budgets(groups_, budgets_);
     check_claims();
     check_completeness();
+    check_admission();
     for (PodGroup& group : groups_) add_tasks(group);
     for (placement::Rules& set : facts_.sets()) std::ignore = into_.add_rules(std::move(set));
   }
@@ -169,25 +193,29 @@ class ClusterReader {
     }
     const PodOwner owner = owner_of(metadata, node);
     const bool ready = !node.empty() && is_ready(status);
-    print_.assign({node.empty() ? 'w' : '-', ready ? 'r' : '-', terminating ? 't' : '-'});
-    for (const std::string_view part : {std::string_view(space), owner.kind, owner.name})
+    const bool changed = metadata["generation"].integer(0, INT64_MAX) > 1;
+    const std::string_view mark =
+        terminating ? "" : keeping_mark(metadata["annotations"], owner.kind);
+    print_.assign({node.empty() ? 'w' : '-', ready ? 'r' : '-', terminating ? 't' : '-',
+                   changed ? 'c' : '-'});
+    for (const std::string_view part : {std::string_view(space), owner.kind, owner.name, mark})
       print_.append(part) += '\0';
     append_fingerprint(print_, pod, owner.kind != "DaemonSet" || node.empty());
     const auto [known, is_new] = group_of_.try_emplace(print_, groups_.size());
     if (is_new) {
-      groups_.push_back({.shape = read_pod(pod, space),
+      groups_.push_back({.shape = read_pod(pod, owner.kind, space),
                          .owner_kind = std::string(owner.kind),
                          .owner = space + "/" + std::string(owner.name),
                          .waits = node.empty(),
                          .ready = ready,
                          .terminating = terminating});
-      groups_.back().shape.rules.name =
-          space + "." + (owner.name.empty() ? name : std::string(owner.name));
-      groups_.back().shape.rules.prefers.default_spread = has_default_spread(pod, owner.kind);
+      PodShape& shape = groups_.back().shape;
+      groups_.back().changed = changed || shape.requests != shape.resources.scheduled();
+      shape.rules.name = space + "." + (owner.name.empty() ? name : std::string(owner.name));
+      shape.rules.keeps_agent = mark;
       apply_state(groups_.back());
       if (!pod["spec"]["schedulerName"]) {
-        groups_.back()
-            .shape.losses["pods lack fields that each real one has, so rules can be missing"] =
+        shape.standing_losses["pods lack fields that each real one has, so rules can be missing"] =
             Errs::Either;
       }
     }
@@ -196,26 +224,21 @@ class ClusterReader {
   }
 
   // All quotas of a namespace hold together.
-  void add_quota(Field quota, const std::string& space) {
-    const Field spec = quota["spec"];
-    for (const Field hard : spec["hard"].members()) {
+  void add_quota(Field object, const std::string& space) {
+    facts_.read(object, "ResourceQuota", space);
+    for (const Field hard : object["spec"]["hard"].members()) {
       const std::string key(hard.key());
-      const bool prefixed = key.starts_with("requests.");
-      const std::string name = prefixed ? key.substr(key.find('.') + 1) : key;
-      const bool of_requests = prefixed ? is_resource(name) : name == "cpu" || is_in_bytes(name);
-      if (!of_requests && !key.starts_with("limits.") && !is_one_of(key, {"pods", "count/pods"})) {
+      if (pod_quota_key(key).empty())
         into_.remark("left out quotas for other objects than pods", key);
-      } else if (!spec["scopes"].items().empty() || spec["scopeSelector"]) {
-        lost_quotas_.emplace("left out resource quotas with scopes", space);
-      } else if (!of_requests) {
-        lost_quotas_.emplace("left out quotas for limits and for the number of pods", space);
-      } else {
-        const std::int64_t milli = scenario_milli(name, read_amount(name, hard), Rounding::Down);
-        std::int64_t& limit =
-            into_.quotas[space].limits.try_emplace(scenario_name(name), milli).first->second;
-        limit = std::min(limit, milli);
-        if (name == "cpu" || name == "memory") facts_.add("ResourceQuota", space + "/" + name);
-      }
+    }
+    const PodQuota quota = PodQuota::read(object);
+    for (const auto& [key, amount] : quota.hard) {
+      if (!quota.limits_role(key)) continue;
+      const std::string name = key.substr(key.find('.') + 1);
+      const std::int64_t milli = scenario_milli(name, amount, Rounding::Down);
+      std::int64_t& limit =
+          into_.quotas[space].limits.try_emplace(scenario_name(name), milli).first->second;
+      limit = std::min(limit, milli);
     }
   }
 
@@ -339,14 +362,36 @@ class ClusterReader {
       into_.lose(
           "quotas and limit ranges can stop pods, if `kubectl get quota,limits -A` lists any", "",
           {Errs::Optimistic, pods});
+    } else if (!has("Namespace")) {
+      into_.lose("Pod Security can stop pods; add `namespaces` to `kubectl get`", "",
+                 {Errs::Optimistic, pods});
     }
     for (const auto& [kind, complete] : has_last_page_) {
       if (!complete)
         into_.lose("a list of the API server lacks its last page", kind,
                    {Errs::Either, 0, into_.agents.size()});
     }
-    for (const auto& [text, space] : lost_quotas_)
-      into_.lose(text, space, {Errs::Optimistic, pods_[space].size()});
+  }
+
+  // A task that a question makes up is no pod, and passes no admission.
+  void check_admission() {
+    Admission admission(facts_);
+    for (const auto& [space, fact] : facts_.all("Namespace")) {
+      std::map<std::string, Errs> losses;
+      for (const std::string& text : admission.webhook_losses(space, {}))
+        losses[text] = Errs::Either;
+      for (const auto& [name, quota] : admission.quotas(space)) {
+        for (const auto& [key, amount] : quota.hard) {
+          if (quota.limits_role(key)) continue;
+          losses
+              ["copies of a task are not held to quotas with scopes, for limits or for the number "
+               "of pods"] = Errs::Optimistic;
+        }
+      }
+      if (!fact.constraints.empty())
+        losses["only manifests get the node selector of their namespace"] = Errs::Optimistic;
+      for (const auto& [text, errs] : losses) into_.lose(text, space, {errs});
+    }
   }
 
   void add_tasks(PodGroup& group) {
@@ -358,6 +403,7 @@ class ClusterReader {
     const auto priority = static_cast<Priority>(pod.priority.value_or(0));
     if (priority > 0) into_.quotas[pod.space].priority_max = kPriorityMax;
     for (PodGroup::Member& member : group.members) {
+      for (const auto& [text, errs] : pod.standing_losses) into_.lose(text, member.name, {errs, 1});
       for (const auto& [text, errs] : pod.losses) into_.lose(text, member.name, {errs, 1});
       framework.tasks[member.position] = {
           .name = std::move(member.name),
@@ -374,10 +420,10 @@ class ClusterReader {
   std::unordered_map<std::string, std::size_t> group_of_;  // By fingerprint.
   std::string print_;
   std::unordered_map<std::string, std::unordered_set<std::string>> pods_;  // Names, by namespace.
+  Owners owners_;
   DaemonSets daemon_sets_;
   DisruptionBudgets budgets_;
-  std::map<std::string, std::int64_t> attach_limits_;          // The lowest, by driver.
-  std::set<std::pair<std::string, std::string>> lost_quotas_;  // The loss, and the namespace.
+  std::map<std::string, std::int64_t> attach_limits_;  // The lowest, by driver.
   std::set<std::string, std::less<>> kinds_;
   std::map<std::string, bool> has_last_page_;  // By the kind of the list.
 };

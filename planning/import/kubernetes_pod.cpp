@@ -33,6 +33,7 @@ std::int64_t read_weight(Field preferred) {
 }
 
 void read_pod_term(Field term, PodTerm made, PodShape& pod) {
+  if (term["namespaceSelector"] || !term["namespaces"].items().empty()) pod.names_spaces = true;
   if ((made.apart || made.weight != 0) && !term["labelSelector"]) return;
   made.neighbours = {read_term_selector(term, pod.rules.labels),
                      node_property(read_key(term["topologyKey"]))};
@@ -122,6 +123,12 @@ void read_pod_losses(Field spec, PodShape& pod) {
   }
 }
 
+bool has_default_spread(Field pod, std::string_view owner_kind) {
+  return pod["spec"]["topologySpreadConstraints"].items().empty() &&
+         is_one_of(owner_kind, {"ReplicaSet", "StatefulSet", "ReplicationController", "Deployment",
+                                "Rollout", "DeploymentConfig"});
+}
+
 class Fingerprint {
  public:
   Fingerprint(std::string& to, bool with_node_fields)
@@ -178,13 +185,17 @@ class Fingerprint {
 
 }  // namespace
 
-PodShape read_pod(Field pod, const std::string& space, const Labels& labels,
-                  const Amounts& defaults) {
+PodShape read_pod(Field pod, std::string_view owner_kind, const std::string& space,
+                  const Labels& labels) {
   const Field spec = pod["spec"];
   PodShape made{.space = space,
-                .requests = pod_requests(pod, defaults),
                 .priority_class = spec["priorityClassName"].scalar(),
-                .priority = spec["priority"].integer(INT32_MIN)};
+                .priority = spec["priority"].integer(INT32_MIN),
+                .resources = PodResources::read(spec),
+                .security_faults = read_security_faults(pod),
+                .runtime_class = spec["runtimeClassName"].scalar(),
+                .has_deadline = static_cast<bool>(spec["activeDeadlineSeconds"])};
+  made.requests = made.resources.resized(pod["status"]).scheduled();
   placement::Rules& rules = made.rules;
   rules.labels = read_labels(pod["metadata"]["labels"]);
   rules.labels.insert(rules.labels.begin(), {kNamespace, space});
@@ -194,7 +205,8 @@ PodShape read_pod(Field pod, const std::string& space, const Labels& labels,
   rules.constraints = read_node_labels(spec["nodeSelector"]);
   rules.tolerations = read_tolerations(spec["tolerations"]);
   rules.preempts = spec["preemptionPolicy"].choice({"PreemptLowerPriority", "Never"}) != "Never";
-  rules.prefers.assumed = scenario_text(assumed_requests(pod, defaults, made.requests));
+  rules.prefers.assumed = scenario_text(made.resources.assumed());
+  rules.prefers.default_spread = has_default_spread(pod, owner_kind);
   read_affinity(spec["affinity"], made);
   for (const Field rule : spec["topologySpreadConstraints"].items()) read_spread(rule, made);
   const bool host_network = spec["hostNetwork"].is_true();
@@ -209,10 +221,11 @@ PodShape read_pod(Field pod, const std::string& space, const Labels& labels,
   return made;
 }
 
-bool has_default_spread(Field pod, std::string_view owner_kind) {
-  return pod["spec"]["topologySpreadConstraints"].items().empty() &&
-         is_one_of(owner_kind, {"ReplicaSet", "StatefulSet", "ReplicationController", "Deployment",
-                                "Rollout", "DeploymentConfig"});
+PodShape read_template(Field pod, std::string_view owner_kind, const std::string& space,
+                       const Labels& labels) {
+  PodShape made = read_pod(pod, owner_kind, space, labels);
+  made.node = read_value(pod["spec"]["nodeName"]);
+  return made;
 }
 
 StorageClassName storage_class_of(Field claim) {
@@ -223,7 +236,8 @@ StorageClassName storage_class_of(Field claim) {
 
 void append_fingerprint(std::string& to, Field pod, bool with_node_fields) {
   const auto of_container = [](std::string_view key) {
-    return is_one_of(key, {"name", "resources", "allocatedResources", "ports", "restartPolicy"});
+    return is_one_of(key, {"name", "resources", "allocatedResources", "ports", "restartPolicy",
+                           "securityContext"});
   };
   Fingerprint print(to, with_node_fields);
   print.add(pod["metadata"]["labels"]);
@@ -232,10 +246,9 @@ void append_fingerprint(std::string& to, Field pod, bool with_node_fields) {
       print.add_parts(part, of_container);
     } else if (part.key() == "volumes") {
       print.add_parts(part, [](std::string_view key) {
-        return key == "persistentVolumeClaim" || key == "ephemeral" || is_inline_disk(key);
+        return key == "persistentVolumeClaim" || key == "ephemeral" || !is_harmless_volume(key);
       });
-    } else if (!is_one_of(part.key(), {"nodeName", "hostname", "dnsPolicy", "restartPolicy",
-                                       "securityContext"})) {
+    } else if (!is_one_of(part.key(), {"nodeName", "hostname", "dnsPolicy", "restartPolicy"})) {
       print.add(part);
     }
   }

@@ -1,13 +1,15 @@
-// PodShape is all that the scheduler looks at in a pod, or in the template of one. What refers to
-// other objects is left open, as these can come later. Facts::resolve() fills it in.
+// PodShape is all that admission and the scheduler look at in a pod, or in the template of one.
+// What refers to other objects is left open, as these can come later. Facts::resolve() fills it in.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "planning/import/cluster_snapshot.hpp"
 #include "planning/import/kubernetes_amounts.hpp"
+#include "planning/import/kubernetes_security.hpp"
 #include "planning/import/kubernetes_selectors.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -21,6 +23,8 @@ struct PodTerm {
   std::vector<std::string> spaces;
   std::optional<Selector> space_selector;
   std::int64_t weight = 0;  // 0: it is required.
+
+  friend bool operator==(const PodTerm&, const PodTerm&) = default;
 };
 
 // The name of a storage class. Absent: the default class.
@@ -35,14 +39,29 @@ struct PodShape {
   std::vector<StorageClassName> new_claims;  // Each pod gets its own.
   std::string priority_class;
   std::optional<std::int64_t> priority;
-  std::map<std::string, Errs> losses;
+  PodResources resources;
+  std::vector<SecurityFault> security_faults;
+  std::string runtime_class;
+  std::string node;  // That a template names.
+  bool has_deadline = false;
+  bool names_spaces = false;                    // In one of its terms.
+  std::map<std::string, Errs> losses;           // They matter only if the pod is placed.
+  std::map<std::string, Errs> standing_losses;  // They matter for other pods too.
 };
 
-// `labels` are those that a controller adds, and `defaults` the requests of a limit range.
-[[nodiscard]] PodShape read_pod(Field pod, const std::string& space, const Labels& labels = {},
-                                const Amounts& defaults = {});
-// Whether the scheduler spreads the pod by its default constraints.
-[[nodiscard]] bool has_default_spread(Field pod, std::string_view owner_kind);
+template <class Item>
+void add_missing(std::vector<Item>& to, const std::vector<Item>& more) {
+  for (const Item& item : more) {
+    if (std::find(to.begin(), to.end(), item) == to.end()) to.push_back(item);
+  }
+}
+
+// `labels` are those that its controller adds.
+[[nodiscard]] PodShape read_pod(Field pod, std::string_view owner_kind, const std::string& space,
+                                const Labels& labels = {});
+// The same for a pod that does not exist yet.
+[[nodiscard]] PodShape read_template(Field pod, std::string_view owner_kind,
+                                     const std::string& space, const Labels& labels);
 [[nodiscard]] StorageClassName storage_class_of(Field claim);
 
 // Pods with the same fingerprint have the same shape, and it is much cheaper. Without

@@ -19,23 +19,6 @@ bool is_label_text(std::string_view text) {
          std::all_of(text.begin(), text.end(), allowed);
 }
 
-Condition read_expression(Field expression, std::string key) {
-  const auto test =
-      expression["operator"].choice({"", "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"});
-  if (test.empty()) expression["operator"].refuse("an operator such as In");
-  if (test == "Exists") return having(std::move(key));
-  if (test == "DoesNotExist") return negated(having(std::move(key)));
-  std::vector<std::string> values;
-  for (const Field value : expression["values"].items()) values.push_back(read_value(value));
-  if (values.empty()) expression["values"].refuse("at least one value");
-  Condition made = one_of(std::move(key), std::move(values));
-  made.negated = test == "NotIn";
-  if (test != "Gt" && test != "Lt") return made;
-  if (!placement::integer_of(made.text)) return having(kNothing);
-  made.kind = test == "Gt" ? Condition::Kind::Greater : Condition::Kind::Less;
-  return made;
-}
-
 Selector read_equalities(Field map) {
   Selector all;
   for (const Field one : map.members()) {
@@ -99,6 +82,30 @@ Condition negated(Condition condition) {
   return condition;
 }
 
+bool selects_labels(const Selector& selector, const Labels& labels) {
+  placement::Matcher matcher(nullptr);
+  return std::ranges::all_of(selector, [&](const Condition& one) {
+    return matcher.holds_for(one, find_label(labels, one.property));
+  });
+}
+
+Condition read_expression(Field expression, std::string key) {
+  const auto test =
+      expression["operator"].choice({"", "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"});
+  if (test.empty()) expression["operator"].refuse("an operator such as In");
+  if (test == "Exists") return having(std::move(key));
+  if (test == "DoesNotExist") return negated(having(std::move(key)));
+  std::vector<std::string> values;
+  for (const Field value : expression["values"].items()) values.push_back(read_value(value));
+  if (values.empty()) expression["values"].refuse("at least one value");
+  Condition made = one_of(std::move(key), std::move(values));
+  made.negated = test == "NotIn";
+  if (test != "Gt" && test != "Lt") return made;
+  if (!placement::integer_of(made.text)) return having(kNothing);
+  made.kind = test == "Gt" ? Condition::Kind::Greater : Condition::Kind::Less;
+  return made;
+}
+
 Selector read_label_selector(Field selector) {
   if (!selector) return {having(kNothing)};
   for (const Field part : selector.members()) {
@@ -115,6 +122,22 @@ Selector read_label_selector(Field selector) {
 Selector read_node_labels(Field map) {
   Selector all = read_equalities(map);
   for (Condition& one : all) one.property = node_property(std::move(one.property));
+  return all;
+}
+
+Selector parse_node_labels(std::string text) {
+  std::erase(text, ' ');
+  Selector all;
+  if (text.empty()) return all;
+  const Condition list{.kind = Condition::Kind::In, .text = std::move(text)};
+  for (const std::string_view pair : placement::values_of(list)) {
+    const std::size_t sign = pair.find('=');
+    const std::string key(pair.substr(0, sign));
+    const std::string value(pair.substr(sign + 1));
+    if (sign == 0 || sign == std::string_view::npos || !is_label_text(key) || !is_label_text(value))
+      return {having(kNothing)};
+    all.push_back(one_of(node_property(key), {value}));
+  }
   return all;
 }
 

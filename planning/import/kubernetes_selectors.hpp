@@ -34,11 +34,16 @@ inline constexpr const char* kNothing = ".nothing";  // No task and no agent has
 [[nodiscard]] Condition having(std::string key);
 [[nodiscard]] Condition one_of(std::string key, std::vector<std::string> values);
 [[nodiscard]] Condition negated(Condition condition);
+[[nodiscard]] bool selects_labels(const Selector& selector, const Labels& labels);
 
+// Its `operator` and `values`.
+[[nodiscard]] Condition read_expression(Field expression, std::string key);
 // A missing one selects nothing, and an empty one everything.
 [[nodiscard]] Selector read_label_selector(Field selector);
 // A map such as `nodeSelector`.
 [[nodiscard]] Selector read_node_labels(Field map);
+// The same as a text: `pool=a,disk=ssd`. An invalid one selects no node.
+[[nodiscard]] Selector parse_node_labels(std::string text);
 // Empty for an empty term, which selects no node.
 [[nodiscard]] Selector read_node_term(Field term);
 // The alternatives in its `nodeSelectorTerms`. None if the selector is missing.

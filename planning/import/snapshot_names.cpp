@@ -18,6 +18,7 @@
 #include "model/workload/agent_classes.hpp"
 #include "placement/matcher.hpp"
 #include "planning/import/agent_conditions.hpp"
+#include "planning/import/kubernetes_webhook.hpp"
 #include "planning/import/renamed_properties.hpp"
 #include "planning/import/single_labels.hpp"
 #include "text/page_values.hpp"
@@ -109,6 +110,7 @@ class SnapshotRenamer {
     rename_types();
     rename_resources();
     if (anonymous_) hide_labels();
+    if (anonymous_) hide_webhooks();
     follow_renamed_properties(snapshot_, before, properties_, anonymous_);
     rename_rules();
   }
@@ -364,6 +366,14 @@ class SnapshotRenamer {
                     [](const auto& one) { return one.name == kReplacedLabels; });
       if (!agent.terms.labels.empty()) agent.terms.labels.push_back({kReplacedLabels, "*"});
     }
+  }
+
+  void hide_webhooks() {
+    int number = 0;
+    rename_keys(snapshot_.losses, [&](const std::string& text) {
+      if (!text.starts_with(kubernetes::kWebhookLoss)) return text;
+      return kubernetes::kWebhookLoss + ("webhook-" + std::to_string(++number));
+    });
   }
 
   template <class Named>

@@ -100,9 +100,8 @@ void adapt_to_cluster(PodShape& pod, SeenAmounts& needs, const Scenario& cluster
     std::erase_if(needs.others, [](const auto& one) { return is_gpu(one.first); });
   }
   if (cluster.imported_from == "kubernetes" && (needs.mem % 1000 != 0 || needs.disk % 1000 != 0)) {
-    pod.losses.erase(kRoundedRequests);
-    pod.losses["requests are not whole MiB, and rounding can cost each node up to 1 MiB"] =
-        Errs::Pessimistic;
+    pod.standing_losses.erase(kRoundedRequests);
+    pod.losses[kFractionalRequests] = Errs::Pessimistic;
   }
   check_node_labels(pod, cluster);
   check_pod_labels(pod, facts);

@@ -20,16 +20,23 @@ bool is_workload(Field object, std::string_view kind) {
                           "ReplicationController", "Job", "CronJob", "Pod"});
 }
 
-// Whether a custom object looks as if its operator starts pods.
-bool tells_of_pods(Json value) {
-  for (const auto& [key, inner] : members_in(value, "")) {
-    if (is_one_of(key, {"containers", "replicas", "instances", "image", "chart", "chartRef",
-                        "repoURL", "nodeSets"}) ||
-        tells_of_pods(inner)) {
-      return true;
-    }
+// Whether objects of this kind are known to start no pods, and to change none.
+bool is_without_pods(Field object, std::string_view kind) {
+  const std::string_view version = object["apiVersion"].text();
+  const std::string_view group = version.substr(0, version.find('/'));
+  if (group.ends_with(".k8s.io"))
+    return !is_one_of(kind, {"Gateway", "VerticalPodAutoscaler", "MutatingAdmissionPolicy"});
+  if (group == "monitoring.coreos.com")
+    return is_one_of(kind, {"ServiceMonitor", "PodMonitor", "Probe", "PrometheusRule",
+                            "ScrapeConfig", "AlertmanagerConfig"});
+  if (group == "keda.sh") return kind.ends_with("TriggerAuthentication");
+  if (group.find('.') != std::string_view::npos) {
+    return is_one_of(group, {"cert-manager.io", "external-secrets.io", "networking.istio.io",
+                             "security.istio.io", "traefik.io", "cilium.io", "route.openshift.io"});
   }
-  return std::ranges::any_of(list_in(value, ""), tells_of_pods);
+  return is_one_of(kind, {"ConfigMap", "Secret", "Service", "ServiceAccount", "Endpoints", "Event",
+                          "PodTemplate", "PodDisruptionBudget", "PodSecurityPolicy", "Ingress",
+                          "NetworkPolicy"});
 }
 
 // The pods that run at the same time.
@@ -104,15 +111,6 @@ void make_daemon(Field spec, placement::Rules& rules) {
   if (spec["hostNetwork"].is_true()) tolerate("network-unavailable", placement::Effect::NoSchedule);
 }
 
-// Such a pod passes the scheduler by, and the kubelet tests less.
-void tie_to_node(std::string node, PodShape& pod) {
-  pod.rules.constraints.push_back(one_of("hostname", {std::move(node)}));
-  pod.rules.tolerations.push_back({.effect = placement::Effect::NoSchedule});
-  pod.rules.spread.clear();
-  pod.rules.preempts = false;
-  pod.terms.clear();
-}
-
 bool asks_for_sidecar(const Labels& labels) {
   return std::ranges::any_of(labels, [](const placement::Label& label) {
     return is_one_of(label.name, {"istio-injection", "istio.io/rev", "sidecar.istio.io/inject",
@@ -120,6 +118,15 @@ bool asks_for_sidecar(const Labels& labels) {
                                   "dapr.io/enabled"}) &&
            !is_one_of(label.value, {"false", "disabled"});
   });
+}
+
+void check_injection(Field pod, PodShape& shape, const Facts& facts) {
+  const Facts::Fact* const space = facts.find("Namespace", shape.space);
+  if (asks_for_sidecar(shape.rules.labels) ||
+      asks_for_sidecar(read_labels(pod["metadata"]["annotations"])) ||
+      (space != nullptr && asks_for_sidecar(space->labels))) {
+    shape.losses["left out the containers that a webhook adds to pods"] = Errs::Optimistic;
+  }
 }
 
 DemandShape demand_of(SeenAmounts needs, const PodShape& pod) {
@@ -169,13 +176,12 @@ void ManifestReader::add(Field object, std::string_view kind, const std::string&
     object["kind"].refuse("the output of `kubectl kustomize`");
   } else if (!facts_.read(object, kind, space)) {
     ++skipped_[std::string(kind)];
-    if (kind == "ResourceQuota")
-      lose("left out the resource quotas in the manifests", Errs::Either, 0);
-    if (spec && kind != "CustomResourceDefinition" && !kind.ends_with("Policy") &&
-        tells_of_pods(spec.json())) {
-      lose("left out the pods that an operator starts for the kind " + std::string(kind),
+    if (!is_without_pods(object, kind))
+      lose("left out the pods that an operator can start or change for the kind " +
+               std::string(kind),
            Errs::Optimistic, 0);
-    }
+  } else if (kind == "ResourceQuota") {
+    lose("left out how much room the resource quotas in the manifests have", Errs::Either, 0);
   } else if (kind == "Namespace") {
     for (const Field label : metadata["labels"].members()) {
       if (facts_.find(kSelectedSpaceLabelFact, label.key()) == nullptr) continue;
@@ -184,41 +190,55 @@ void ManifestReader::add(Field object, std::string_view kind, const std::string&
   }
 }
 
-void ManifestReader::admit(Field pod, PodShape& shape) const {
-  const Field spec = pod["spec"];
-  const std::string runtime = spec["runtimeClassName"].scalar();
-  if (const Facts::Fact* const fact = facts_.find("RuntimeClass", runtime)) {
-    if (!spec["overhead"]) add_amounts(shape.requests, facts_.amounts("RuntimeClass", runtime));
-    std::ranges::copy(fact->constraints, std::back_inserter(shape.rules.constraints));
-    std::ranges::copy(fact->tolerations, std::back_inserter(shape.rules.tolerations));
-  } else if (!runtime.empty()) {
-    shape.losses
-        ["the overhead and the nodes of runtime classes are unknown; add `runtimeclasses` to "
-         "`kubectl get`"] = Errs::Either;
+std::int64_t ManifestReader::old_pods_max(const std::string& space, const std::string& name) const {
+  const std::string start = name.substr(0, kGeneratedBaseMax);
+  std::int64_t pods = 0;
+  for (const FrameworkSpec& framework : cluster_.frameworks) {
+    if (framework.role != space || !framework.trace) continue;
+    const std::vector<TraceJob>& jobs = cluster_.traces[framework.trace->trace].jobs;
+    pods += std::ranges::count_if(framework.trace->jobs, [&](std::uint32_t job) {
+      return jobs[job].name.starts_with(start);
+    });
   }
-  const Facts::Fact* const range = facts_.find("LimitRange", shape.space);
-  if (range != nullptr && find_label(range->labels, ".bounds") != nullptr) {
-    shape.losses["left out the bounds of limit ranges, for which the API server can refuse pods"] =
-        Errs::Optimistic;
-  }
-  for (const char* const name : {"cpu", "memory"}) {
-    if (facts_.find("ResourceQuota", shape.space + "/" + name) == nullptr || spec["resources"] ||
-        facts_.amounts("LimitRange", shape.space).contains(name))
-      continue;
-    if (pod_requests(pod, {{name, 1}}) == pod_requests(pod, {})) continue;
-    shape.losses["the API server refuses containers that do not request what a quota limits"] =
-        Errs::Optimistic;
-  }
-  const Facts::Fact* const space = facts_.find("Namespace", shape.space);
-  if (asks_for_sidecar(shape.rules.labels) ||
-      asks_for_sidecar(read_labels(pod["metadata"]["annotations"])) ||
-      (space != nullptr && asks_for_sidecar(space->labels))) {
-    shape.losses["left out the containers that a webhook adds to pods"] = Errs::Optimistic;
-  }
-  if (!spec["nodeName"].text().empty()) tie_to_node(read_value(spec["nodeName"]), shape);
+  return pods;
 }
 
-void ManifestReader::add_workload(Field object, const Waiting& workload) {
+std::string ManifestReader::charge_quotas(const WantedWorkload& workload, PodShape& pod,
+                                          Admission::Quotas& quotas) const {
+  if (quotas.empty()) return "";
+  std::int64_t pods = workload.count;
+  if (workload.autoscaled) pods = std::max(pods, old_pods_max(pod.space, workload.name));
+  if (pod.rules.every_agent) {
+    pods = 0;
+    for (const AgentClass& agents : cluster_.cluster) pods += agents.count;
+  }
+  // A scenario does not say what an old pod gives back to a quota.
+  const auto blurs_use = [&](const Waiting& other) {
+    return other.space == pod.space &&
+           (other.kind == "DaemonSet" || old_pods_max(other.space, other.name) > 0);
+  };
+  std::int64_t admitted = pods;
+  std::string tightest;
+  for (const auto& [name, quota] : quotas) {
+    for (const auto& [key, amount] : quota.charge(pod)) {
+      if (quota.limits_role(key) || quota.room(key) / amount >= admitted) continue;
+      admitted = std::max<std::int64_t>(0, quota.room(key) / amount);
+      tightest = key;
+    }
+  }
+  for (auto& [name, quota] : quotas) add_charges(quota.used, quota.charge(pod), admitted);
+  if (admitted == pods) return "";
+  if (std::ranges::any_of(waiting_, blurs_use)) {
+    pod.losses["a quota for " + tightest + " can lack room for the new pods"] = Errs::Optimistic;
+    return "";
+  }
+  if (admitted == 0) return "a quota refuses it: it exceeds " + tightest;
+  pod.losses["no pod is placed of workloads that a quota admits only in part"] = Errs::Pessimistic;
+  return "a quota for " + tightest + " has room for only " + std::to_string(admitted) + " of its " +
+         std::to_string(pods) + " pods";
+}
+
+void ManifestReader::add_workload(Field object, const Waiting& workload, Admission& admission) {
   const auto& [source, kind, space, name, json] = workload;
   const Field spec = kind == "CronJob" ? object["spec"]["jobTemplate"]["spec"] : object["spec"];
   const Field pod = kind == "Pod" ? object : spec["template"];
@@ -229,11 +249,17 @@ void ManifestReader::add_workload(Field object, const Waiting& workload) {
   };
   auto count = static_cast<std::uint32_t>(wanted_pods(spec, kind));
   if (count > 0) count = std::max(count, scale(".min"));
-  PodShape shape =
-      read_pod(pod, space, controller_labels(kind, name), facts_.amounts("LimitRange", space));
+  WantedWorkload made{
+      .kind = kind,
+      .name = name,
+      .role = space,
+      .count = count,
+      .autoscaled = !spec["replicas"] || (count > 0 && scale(".min") + scale(".max") > 0),
+      .count_max = scale(".max"),
+      .selected = read_labels(spec["selector"]["matchLabels"])};
+  PodShape shape = read_template(pod, kind, space, controller_labels(kind, name));
   shape.rules.name = name;
   shape.rules.replaced = kind != "Pod";
-  shape.rules.prefers.default_spread = has_default_spread(pod, kind);
   if (kind == "DaemonSet") make_daemon(pod["spec"], shape.rules);
   for (const Field claim : spec["volumeClaimTemplates"].items()) {
     std::erase(shape.claims, space + "/" + claim["metadata"]["name"].scalar());
@@ -245,20 +271,21 @@ void ManifestReader::add_workload(Field object, const Waiting& workload) {
     shape.losses["pods that share a volume for one node or one pod can be placed apart"] =
         Errs::Optimistic;
   }
-  admit(pod, shape);
+  made.refusal = admission.admit(shape);
+  if (made.refusal.empty()) made.refusal = charge_quotas(made, shape, admission.quotas(space));
+  check_injection(pod, shape, facts_);
   SeenAmounts needs = facts_.resolve(shape);
   if (needs.gpus % 1000 != 0 || needs.gpus / 1000 > Cards::kCountMax) {
     pod["spec"]["containers"].refuse("containers with whole GPUs, at most 1024");
   }
   adapt_to_cluster(shape, needs, cluster_, facts_);
+  shape.losses.merge(shape.standing_losses);
   for (const auto& [what, errs] : shape.losses) lose(what, errs, count);
   if (needs == SeenAmounts{}) without_requests_.push_back(name);
-  into_.workloads.push_back(
-      {kind, name, space, count, demand_of(std::move(needs), shape), std::move(shape.rules)});
-  into_.workloads.back().autoscaled =
-      !spec["replicas"] || (count > 0 && scale(".min") + scale(".max") > 0);
-  into_.workloads.back().count_max = scale(".max");
-  if (kind == "Deployment") read_update_strategy(spec["strategy"], into_.workloads.back());
+  made.needs = demand_of(std::move(needs), shape);
+  made.rules = std::move(shape.rules);
+  if (kind == "Deployment") read_update_strategy(spec["strategy"], made);
+  into_.workloads.push_back(std::move(made));
 }
 
 void ManifestReader::lose(const std::string& what, Errs errs, std::uint64_t tasks) {
@@ -271,13 +298,14 @@ void ManifestReader::lose(const std::string& what, Errs errs, std::uint64_t task
 Result<void> ManifestReader::finish() {
   facts_.bind_claims();
   for (const Waiting& workload : waiting_) facts_.learn({.space = workload.space});
+  Admission admission(facts_);
   simdjson::dom::parser parser;
   for (const Waiting& workload : waiting_) {
     std::string error;
     Json object;
     if (const auto failure = parser.parse(workload.json).get(object);
         failure == simdjson::SUCCESS) {
-      add_workload(Field(object, error), workload);
+      add_workload(Field(object, error), workload, admission);
     } else {
       error = simdjson::error_message(failure);
     }

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "planning/import/kubernetes_facts.hpp"
+#include "planning/import/kubernetes_admission.hpp"
 #include "planning/manifests/manifests.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -30,8 +30,12 @@ class ManifestReader {
   };
 
   void add(Field object, std::string_view kind, const std::string& source);
-  void add_workload(Field object, const Waiting& workload);
-  void admit(Field pod, PodShape& shape) const;
+  void add_workload(Field object, const Waiting& workload, Admission& admission);
+  // At least the number of the cluster's pods that the workload replaces.
+  [[nodiscard]] std::int64_t old_pods_max(const std::string& space, const std::string& name) const;
+  // Returns the refusal, or an empty text.
+  [[nodiscard]] std::string charge_quotas(const WantedWorkload& workload, PodShape& pod,
+                                          Admission::Quotas& quotas) const;
   void lose(const std::string& what, Errs errs, std::uint64_t tasks);
 
   const Scenario& cluster_;

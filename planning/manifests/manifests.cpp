@@ -100,6 +100,7 @@ Result<Manifests> read_manifests(const std::vector<std::string>& paths, const Sc
       separated(paths, ", ") +
           ": there is no workload; expected a Deployment, StatefulSet, DaemonSet, ReplicaSet, Job, "
           "CronJob or Pod, or a services file.");
+  for (const ImportLoss& loss : made.losses) made.notes.push_back("Note: " + loss.what + ".");
   return refuse(separated(made.notes, " "));
 }
 

@@ -15,6 +15,9 @@
 
 namespace meseta::planning {
 
+// Kubernetes cuts the name of a pod to this length before it adds five random characters.
+inline constexpr std::size_t kGeneratedBaseMax = 58;
+
 // Equal tasks.
 struct WantedWorkload {
   std::string kind;  // `Deployment`, `Pod`, `service`, `job` and so on.
@@ -29,6 +32,7 @@ struct WantedWorkload {
   std::uint32_t unavailable_percent = 100;
   std::string refusal = {};     // Why the API server makes none of its pods, as a clause. Or empty.
   std::uint32_t count_max = 0;  // The maximum of its autoscaler. 0: it has none.
+  std::vector<placement::Label> selected = {};  // The labels that all its pods have, also old ones.
 };
 
 struct Manifests {

@@ -32,6 +32,16 @@ bool is_named_after(const std::string& kind, std::string_view rest) {
          is_generated_suffix(rest.substr(dash + 1), 5, 5);
 }
 
+// `base` is the name of a task without its random end, and was cut.
+bool is_cut_from(const WantedWorkload& workload, std::string_view base) {
+  const std::string& kind = workload.kind;
+  const bool hashed = kind == "Deployment" || kind == "Rollout";
+  if (!hashed && kind != "DaemonSet" && !kind.starts_with("Replica")) return false;
+  const std::string start = workload.name + "-";
+  return start.starts_with(base) || (hashed && base.starts_with(start) &&
+                                     is_generated_suffix(base.substr(start.size()), 1, 10));
+}
+
 class WorkloadAdder {
  public:
   WorkloadAdder(ClusterState& state, const std::vector<WantedWorkload>& workloads)
@@ -60,12 +70,30 @@ class WorkloadAdder {
             workload.role != state_.tenants[shape.tenant].role) {
           continue;
         }
-        old_[one->second].push_back(task);
-        added_.replaced.push_back(task.name);
-        return true;
+        return give(task, one->second);
       }
     }
+    if (name.size() <= kGeneratedBaseMax ||
+        !is_generated_suffix(name.substr(kGeneratedBaseMax), 5, 5))
+      return false;
+    // Several workloads can have the same cut name.
+    const auto has_label = [&](const placement::Label& label) {
+      return std::ranges::count(state_.rules(shape.kind).labels, label) > 0;
+    };
+    for (std::uint32_t i = 0; i < workloads_.size(); ++i) {
+      const WantedWorkload& workload = workloads_[i];
+      if (workload.role == state_.tenants[shape.tenant].role &&
+          is_cut_from(workload, name.substr(0, kGeneratedBaseMax)) &&
+          std::ranges::all_of(workload.selected, has_label))
+        return give(task, i);
+    }
     return false;
+  }
+
+  bool give(const ClusterState::Task& task, std::uint32_t workload) {
+    old_[workload].push_back(task);
+    added_.replaced.push_back(task.name);
+    return true;
   }
 
   void remove_old_tasks() {

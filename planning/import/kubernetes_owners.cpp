@@ -1,0 +1,74 @@
+// An owner makes a new pod when one of its pods is evicted, unless it is a Job that gives up.
+#include <algorithm>
+
+#include "planning/import/kubernetes_groups.hpp"
+
+namespace meseta::planning::kubernetes {
+
+namespace {
+
+// A container that does not handle the signals ends with one of these codes.
+bool matches_killed_container(Field codes) {
+  const auto listed = std::ranges::count_if(codes["values"].items(), [](Field code) {
+    return is_one_of(code.scalar(), {"137", "143"});
+  });
+  return codes["operator"].text() == "NotIn" ? listed < 2 : listed > 0;
+}
+
+// The first rule that matches decides.
+std::string_view action_for_eviction(Field policy, Owner& job) {
+  for (const Field rule : policy["rules"].items()) {
+    if (matches_killed_container(rule["onExitCodes"]))
+      job.doubt = "exit codes decide whether Jobs replace evicted pods";
+    for (const Field condition : rule["onPodConditions"].items()) {
+      if (condition["type"].text() == "DisruptionTarget" &&
+          (!condition["status"] || content_key(condition["status"].scalar()) == "true"))
+        return rule["action"].text();
+    }
+  }
+  return "Count";
+}
+
+void read_job_limits(Field spec, Field status, Owner& job) {
+  if (!spec["completions"] && status["succeeded"].integer() > 0)
+    job.refusal = "its Job starts no pod after one has succeeded";
+  const std::string_view action = action_for_eviction(spec["podFailurePolicy"], job);
+  if (action == "Ignore") return;
+  const std::int64_t failed = status["failed"].integer().value_or(0);
+  const auto per_index = spec["backoffLimitPerIndex"].integer();
+  job.failures_left = spec["backoffLimit"].integer().value_or(per_index ? INT32_MAX : 6) - failed;
+  if (action != "Count") {
+    job.refusal = "its Job fails by its podFailurePolicy";
+  } else if (job.failures_left <= 0) {
+    job.refusal = "its Job fails, as it has reached its backoffLimit";
+  } else if (per_index == 0) {
+    job.refusal = "its Job fails, as its backoffLimitPerIndex is 0";
+  } else if (per_index && failed >= *per_index) {
+    job.doubt = "pods of Jobs can have reached their backoffLimitPerIndex";
+  }
+}
+
+}  // namespace
+
+std::optional<Owner> read_owner(Field object, std::string_view kind, const std::string& space) {
+  const Field spec = object["spec"];
+  const Field status = object["status"];
+  if (spec["replicas"].integer() == 0 || status["completionTime"]) return std::nullopt;
+  Owner made;
+  if (kind == "Job") read_job_limits(spec, status, made);
+  if (object["metadata"]["deletionTimestamp"]) made.refusal = "its owner is being deleted";
+  const Field pod = spec["template"];
+  if (!pod["spec"]["containers"]) return made;
+  Labels labels;
+  if (const std::string revision = status["updateRevision"].scalar(); !revision.empty()) {
+    labels.push_back({kRevisionLabel, revision});
+    if (spec["updateStrategy"]["rollingUpdate"]["partition"].integer() > 0)
+      made.only_revision = revision;
+  }
+  made.pod = read_template(pod, kind, space, labels);
+  for (const Field claim : spec["volumeClaimTemplates"].items())
+    std::erase(made.pod->claims, space + "/" + claim["metadata"]["name"].scalar());
+  return made;
+}
+
+}  // namespace meseta::planning::kubernetes

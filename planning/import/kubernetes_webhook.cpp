@@ -1,0 +1,42 @@
+#include "planning/import/kubernetes_webhook.hpp"
+
+#include <algorithm>
+
+#include "planning/import/kubernetes_fact_labels.hpp"
+
+namespace meseta::planning::kubernetes {
+
+namespace {
+
+constexpr std::size_t kWebhookNameBytesMax = 200;  // The text of a loss has at most 255.
+
+bool is_for_new_pods(Field rule) {
+  const auto lists = [&](const char* key, std::initializer_list<std::string_view> wanted) {
+    return std::ranges::any_of(rule[key].items(),
+                               [&](Field one) { return is_one_of(one.text(), wanted); });
+  };
+  return lists("operations", {"CREATE", "*"}) && lists("apiGroups", {"", "*"}) &&
+         lists("resources", {"pods", "pods/*", "*", "*/*"}) && rule["scope"].text() != "Cluster";
+}
+
+}  // namespace
+
+std::vector<Labels> Webhook::read(Field configuration) {
+  std::vector<Labels> facts;
+  for (const Field hook : configuration["webhooks"].items()) {
+    if (std::ranges::none_of(hook["rules"].items(), is_for_new_pods)) continue;
+    Labels& fact = facts.emplace_back();
+    if (const Field some = hook["namespaceSelector"])
+      keep_selector(read_label_selector(some), ".namespaces:", fact);
+    if (const Field some = hook["objectSelector"])
+      keep_selector(read_label_selector(some), ".pods:", fact);
+  }
+  return facts;
+}
+
+Webhook::Webhook(const std::string& configuration, const Labels& fact)
+    : loss(kWebhookLoss + configuration.substr(0, kWebhookNameBytesMax)),
+      spaces(kept_selector(fact, ".namespaces:")),
+      pods(kept_selector(fact, ".pods:")) {}
+
+}  // namespace meseta::planning::kubernetes
