@@ -138,6 +138,9 @@ void check_rule_names(const scenario::Scenario& from, const Scenario& made,
     check(framework.service().task(), "rules", framework.service().task().rules());
     check(framework.batch().task(), "rules", framework.batch().task().rules());
   }
+  for (const scenario::Loss& loss : from.losses()) {
+    for (const std::string& name : loss.rules()) check(loss, "rules", name);
+  }
   int index = 0;
   for (const TraceSpec& trace : made.traces) {
     const std::string* last = nullptr;

@@ -53,12 +53,16 @@ std::uint32_t ClusterSnapshot::add_rules(placement::Rules set) {
   return found->second;
 }
 
-void ClusterSnapshot::lose(const std::string& text, const std::string& example, LossExtent extent) {
+void ClusterSnapshot::lose(const std::string& text, const std::string& example, LossExtent extent,
+                           const LossScope& scope) {
   SeenLoss& loss = losses[text];
   if (loss.count++ == 0) loss.example = example;
   const LossExtent before = loss.extent.value_or(LossExtent{extent.errs});
   loss.extent = {before.errs == extent.errs ? extent.errs : Errs::Either,
                  before.tasks + extent.tasks, before.agents + extent.agents};
+  loss.scope.rules.insert(scope.rules.begin(), scope.rules.end());
+  loss.scope.roles.insert(scope.roles.begin(), scope.roles.end());
+  loss.scope.of_evictions = scope.of_evictions;
 }
 
 void ClusterSnapshot::remark(const std::string& text, const std::string& example) {

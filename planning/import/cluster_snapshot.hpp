@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -113,11 +114,19 @@ struct LossExtent {
   std::uint64_t agents = 0;
 };
 
+// The answers for which a loss counts, as in ImportLoss.
+struct LossScope {
+  std::set<std::uint32_t> rules = {};  // From ClusterSnapshot::add_rules(), and not 0.
+  std::set<std::string> roles = {};
+  bool of_evictions = false;
+};
+
 // What a scenario cannot say about its source.
 struct SeenLoss {
   std::uint64_t count = 0;
   std::string example;               // A name from the source, or empty.
   std::optional<LossExtent> extent;  // Absent: it makes no answer wrong.
+  LossScope scope = {};
 };
 
 enum class SeenSystem : std::uint8_t { Unknown, Mesos, Kubernetes, Slurm };
@@ -149,8 +158,9 @@ struct ClusterSnapshot {
   // Sets that differ only in their names get the same number. A name need not be valid or unique.
   [[nodiscard]] std::uint32_t add_rules(placement::Rules set);
   // Counts one more case that can make an answer wrong, and adds up the tasks and agents. `text`
-  // has no names, as in `left out unreachable tasks`.
-  void lose(const std::string& text, const std::string& example = "", LossExtent extent = {});
+  // has no names, as in `left out unreachable tasks`. All its cases have a scope, or none has.
+  void lose(const std::string& text, const std::string& example = "", LossExtent extent = {},
+            const LossScope& scope = {});
   // The same for what makes no answer wrong. It is a warning, and a comment in the scenario.
   void remark(const std::string& text, const std::string& example = "");
   void fail(std::string message);

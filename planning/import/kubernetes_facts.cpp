@@ -225,7 +225,7 @@ Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
   for (const auto& [name, space] : all("Namespace")) {
     names.insert(name);
     if (!tests_labels || find_label(space.labels, kUnread) == nullptr) continue;
-    (term.apart ? pod.standing_losses : pod.losses)
+    pod.standing_losses
         ["the labels of namespaces, which affinities select, are unknown; add `namespaces` to "
          "`kubectl get`"] = Errs::Either;
   }

@@ -353,7 +353,7 @@ class ClusterReader {
     if (pods > 0 && !has("PodDisruptionBudget")) {
       if (!asked_for_all) {
         into_.lose("disruption budgets can forbid a drain, if `kubectl get pdb -A` lists any", "",
-                   {Errs::Optimistic, pods});
+                   {Errs::Optimistic, pods}, {.of_evictions = true});
       } else {
         into_.remark("the files have no disruption budgets, so the cluster is taken to have none");
       }
@@ -390,7 +390,7 @@ class ClusterReader {
       }
       if (!fact.constraints.empty())
         losses["only manifests get the node selector of their namespace"] = Errs::Optimistic;
-      for (const auto& [text, errs] : losses) into_.lose(text, space, {errs});
+      for (const auto& [text, errs] : losses) into_.lose(text, space, {errs}, {.roles = {space}});
     }
   }
 
@@ -400,11 +400,12 @@ class ClusterReader {
     framework.name = framework.role = pod.space;
     framework.tasks.resize(pods_[pod.space].size());
     const std::uint32_t rules = into_.add_rules(std::move(pod.rules));
+    const LossScope scope{.rules = {rules}};
     const auto priority = static_cast<Priority>(pod.priority.value_or(0));
     if (priority > 0) into_.quotas[pod.space].priority_max = kPriorityMax;
     for (PodGroup::Member& member : group.members) {
       for (const auto& [text, errs] : pod.standing_losses) into_.lose(text, member.name, {errs, 1});
-      for (const auto& [text, errs] : pod.losses) into_.lose(text, member.name, {errs, 1});
+      for (const auto& [text, errs] : pod.losses) into_.lose(text, member.name, {errs, 1}, scope);
       framework.tasks[member.position] = {
           .name = std::move(member.name),
           .agent = std::move(member.node),

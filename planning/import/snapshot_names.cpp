@@ -221,6 +221,10 @@ class SnapshotRenamer {
     for (auto& [key, framework] : snapshot_.frameworks) framework.role = rename(framework.role);
     rename_keys(snapshot_.weights, rename);
     rename_keys(snapshot_.quotas, rename);
+    for (auto& [text, loss] : snapshot_.losses) {
+      for (const std::string& role : std::exchange(loss.scope.roles, {}))
+        loss.scope.roles.insert(rename(role));
+    }
   }
 
   // Level by level, so that roles keep their tree.

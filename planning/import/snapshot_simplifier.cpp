@@ -288,8 +288,10 @@ void note_exceeded_limits(ClusterSnapshot& snapshot) {
     SeenAmounts& sum = used[role];
     if (std::any_of(quota.limits.begin(), quota.limits.end(),
                     [&](const auto& limit) { return sum[limit.first] > limit.second; })) {
+      // Pods that a quota keeps from being replaced say so themselves.
+      const bool of_pods = snapshot.system == SeenSystem::Kubernetes;
       snapshot.lose("roles use more than their limit, so some of their tasks wait in a run", role,
-                    {Errs::Optimistic});
+                    {Errs::Optimistic}, of_pods ? LossScope{.roles = {role}} : LossScope());
     }
   }
 }

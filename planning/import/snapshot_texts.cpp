@@ -190,6 +190,19 @@ std::string further_resources_text(const SeenAmounts& needs) {
   return separated(entries, ";");
 }
 
+std::string loss_scope_fields(const LossScope& scope, const ClusterSnapshot& snapshot) {
+  std::string text = scope.of_evictions ? ", of_evictions: true" : "";
+  std::vector<std::string> sets;
+  std::vector<std::string> roles;
+  sets.reserve(scope.rules.size());
+  roles.reserve(scope.roles.size());
+  for (const std::uint32_t set : scope.rules) sets.push_back(yaml_word(snapshot.rules[set].name));
+  for (const std::string& role : scope.roles) roles.push_back(yaml_word(role));
+  if (!sets.empty()) text += ", rules: [" + separated(sets, ", ") + "]";
+  if (!roles.empty()) text += ", roles: [" + separated(roles, ", ") + "]";
+  return text;
+}
+
 std::string seen_origin_text(const ClusterSnapshot& snapshot) {
   std::string text = "imported_from: ";
   text +=
@@ -207,7 +220,7 @@ std::string seen_origin_text(const ClusterSnapshot& snapshot) {
     if (agents != 0) text += ", agents: " + std::to_string(agents);
     if (errs != Errs::Either)
       text += errs == Errs::Optimistic ? ", errs: optimistic" : ", errs: pessimistic";
-    text += "}\n";
+    text += loss_scope_fields(loss.scope, snapshot) + "}\n";
   }
   return text;
 }
