@@ -12,6 +12,7 @@ meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
        import/history_reader import/master_preemption import/price_table import/renamed_properties
        import/history_of_* import/kubernetes_budgets import/slurm_* !import/slurm_json !import/slurm_text !import/slurm_values
        import/kubernetes_fact_labels import/kubernetes_limit_range import/kubernetes_owners import/kubernetes_webhook
+       import/offered_types search/architecture
        manifests/* moves/rolling_update moves/wanted_workloads report/course_json report/run_layout
        run/cost_warning run/speed_hints run/critical_path run/large_jobs run/run_outcome
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)

@@ -10,6 +10,7 @@
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 #include "planning/answers/buy_answer.hpp"
+#include "planning/search/architecture.hpp"
 #include "planning/search/purchase.hpp"
 #include "text/readable.hpp"
 
@@ -68,10 +69,19 @@ Result<planning::FutureTasks> read_future_tasks(const Flags& flags,
 Result<planning::RenderedAnswer> ask_buy_by_packing(planning::Question& question,
                                                     const Flags& flags) {
   if (!flags.has("seeds")) question.seeds.last = question.seeds.first;
+  std::optional<planning::Architectures> unused;
+  if (!flags.has("any-architecture")) unused = planning::keep_architectures(question.plan.scenario);
   auto input = read_packed_plan(question, flags, true);
   TRY(input);
-  const auto future = read_future_tasks(flags, *input);
+  auto future = read_future_tasks(flags, *input);
   TRY(future);
+  if (unused) {
+    for (auto& workload : future->files.workloads)
+      planning::avoid_architectures(workload.rules, *unused);
+    future->files.notes.emplace_back(
+        "Each workload keeps the processor architecture on which it runs today. If your images run "
+        "on others too, add --any-architecture.");
+  }
   return planning::buy_by_packing(question, *input, *future);
 }
 
@@ -88,6 +98,7 @@ Result<planning::RenderedAnswer> ask_buy_by_simulation(const planning::Question&
 Result<planning::RenderedAnswer> ask_buy(const Flags& flags) {
   auto question = read_question(*plan_buy_command().line, flags);
   TRY(question);
+  if (flags.has("any-architecture")) planning::open_architectures(question->plan.scenario);
   const Scenario& scenario = question->plan.scenario;
   if (!planning::has_priced_class(scenario)) {
     return refuse("no class of agents has a price; expected one, as in --set cluster." +
@@ -115,6 +126,9 @@ CommandLine line_of_buy() {
           "is enough.",
       .flags = flags_of_simulated_buy()};
   line.flags.push_back({.name = "skip-goals", .help = "Pack the tasks even if there are goals."});
+  line.flags.push_back(
+      {.name = "any-architecture",
+       .help = "Let tasks move to another processor architecture, such as arm64."});
   for (const Flag& flag : flags_of_packed_buy()) line.flags.push_back(flag);
   return with_question_flags(std::move(line), "1..20");
 }

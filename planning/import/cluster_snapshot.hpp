@@ -59,6 +59,8 @@ struct SeenAgent {
   SeenAmounts used = {};           // By its own report. What its tasks lack of it becomes a task.
   std::optional<std::int64_t> price = {};                 // As AgentClass::price.
   std::multimap<std::string, std::int64_t> volumes = {};  // The sizes of those in use, by role.
+  SeenAmounts capacity = {};  // With what the system keeps for itself. Can be 0.
+  bool offered = false;       // It does not exist, and stands for a class of a price list.
 };
 
 // What has happened to a task of a history, as in TraceJob.

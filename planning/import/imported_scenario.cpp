@@ -13,6 +13,7 @@
 #include "model/scenario/forms.hpp"
 #include "planning/import/agent_conditions.hpp"
 #include "planning/import/master_preemption.hpp"
+#include "planning/import/offered_types.hpp"
 #include "planning/import/snapshot_names.hpp"
 #include "planning/import/snapshot_texts.hpp"
 #include "planning/run/speed_hints.hpp"
@@ -41,7 +42,8 @@ std::string snapshot_summary(const ClusterSnapshot& snapshot) {
     for (const SeenTask& task : framework.tasks)
       (task.agent.empty() ? waiting : running) += task.count;
   }
-  return counted(snapshot.agents.size(), "agent") + ", " +
+  const auto agents = std::ranges::count(snapshot.agents, false, &SeenAgent::offered);
+  return counted(static_cast<std::uint64_t>(agents), "agent") + ", " +
          counted(snapshot.frameworks.size(), "framework") + ", " +
          (snapshot.replays
               ? counted(jobs, "recorded job")
@@ -90,7 +92,7 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
   bool any = false;
   for (std::size_t i = 0; i < classes.size(); ++i) {
     SeenAgent& agent = snapshot.agents[i];
-    const auto price = prices.find({agent.name, classes[i], agent.instance_type});
+    const auto price = prices.find({agent.name, classes[i], agent.instance_type}, is_spot(agent));
     TRY(price);
     if (!*price) {
       snapshot.remark("agents have no price",
@@ -98,6 +100,9 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
       continue;
     }
     any = true;
+    if (prices.has_spot_prices() && (*price)->spot != is_spot(agent))
+      snapshot.remark("agents have the price of another capacity type, as their own is not listed",
+                      agent.name);
     agent.price = (*price)->monthly;
     currencies.insert((*price)->currency);
   }
@@ -116,6 +121,7 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
                   *currencies.rbegin() + "; expected one");
   }
   if (!currencies.empty()) snapshot.currency = *currencies.begin();
+  add_offered_types(snapshot, prices);
   return {};
 }
 

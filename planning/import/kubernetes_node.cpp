@@ -29,6 +29,11 @@ std::string first_label(const Labels& labels, std::span<const char* const> names
 }
 
 void read_room(Field status, SeenAgent& agent) {
+  for (const char* const name : {"cpu", "memory"}) {
+    if (const Field size = status["capacity"][name])
+      agent.capacity[scenario_name(name)] =
+          scenario_milli(name, read_limit(name, size), Rounding::Down);
+  }
   for (const Field one : status[status["allocatable"] ? "allocatable" : "capacity"].members()) {
     const std::string name(one.key());
     if (name == "pods") {

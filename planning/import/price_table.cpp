@@ -109,7 +109,57 @@ std::optional<TraceNumber> grouped_number(std::string_view number, char mark) {
   return read_trace_number(plain);
 }
 
+bool tells_of_spot(std::string_view text) {
+  return !listed_word(text, " spot preemptible ").empty();
+}
+
+// `CPU model` and `GPU memory` are no sizes.
+std::optional<PriceTable::Detail> detail_in(std::string_view heading) {
+  using enum PriceTable::Detail;
+  constexpr std::string_view kFillers =
+      " v instance count number of max maximum limit size in per node b gi mi gb mb gib mib ";
+  std::string rest;
+  for (const std::string& word : price_words(heading)) {
+    if (listed_word(word, kFillers).empty()) rest += word;
+  }
+  for (const auto& [detail, words] :
+       {std::pair{Cpus, " cpu cpus vcpu vcpus cores cpucores "},
+        {Memory, " memory mem ram "},
+        {Gpus, " gpu gpus "},
+        {Pods, " pod pods "},
+        {Architecture, " arch architecture cpuarch cpuarchitecture "},
+        {Capacity, " capacity capacitytype lifecycle market purchaseoption "}}) {
+    if (!listed_word(rest, words).empty()) return detail;
+  }
+  return std::nullopt;
+}
+
+// The thousandths of the number in `16 GiB`. 0 if there is none, or if it can be read in two ways.
+std::int64_t size_milli(std::string_view cell, const std::string& decimal_marks) {
+  constexpr std::int64_t kSizeMax = 100'000'000;
+  cell = cell.substr(0, std::ranges::find_if(cell, [](unsigned char c) {
+                          return std::isalpha(c) != 0;
+                        }) - cell.begin());
+  cell = price_number(cell);
+  char mark = decimal_mark_of(cell);
+  if (mark == 0 && decimal_marks.size() == 1) mark = decimal_marks[0];
+  if (mark == 0 && cell.find_first_of(".,") != std::string_view::npos) return 0;
+  const auto number = grouped_number(cell, mark);
+  return !number || number->whole > kSizeMax
+             ? 0
+             : number->whole * 1000 + number->billionths / 1'000'000;
+}
+
+// 0 if the text names no unit. Vendors write GB for GiB.
+std::int64_t unit_mebibytes(std::string_view text) {
+  if (!listed_word(text, " m mi mb mib ").empty()) return 1;
+  if (!listed_word(text, " t ti tb tib ").empty()) return 1 << 20;
+  return listed_word(text, " g gi gb gib ").empty() ? 0 : 1024;
+}
+
 struct PriceHeadings {
+  std::map<PriceTable::Detail, std::string_view> details;
+  std::string_view spot_price;  // Beside a column with other prices.
   std::vector<std::string_view> prices;
   std::vector<std::string_view> names;
   std::vector<std::string_view> notes;
@@ -128,6 +178,12 @@ PriceHeadings price_headings(std::string_view row) {
     if (heading.size() > 1 && heading.starts_with('"'))
       heading = trimmed(heading.substr(1, heading.size() - 2));
     const auto has = [&](std::string_view list) { return !listed_word(heading, list).empty(); };
+    if (const auto detail = detail_in(heading)) {
+      // A core can be two of the CPUs that Kubernetes counts.
+      if (!found.details.contains(*detail) || has(" v vcpu vcpus "))
+        found.details[*detail] = heading;
+      continue;
+    }
     if (has(" total count hours description ")) continue;
     if (has(" price cost rate demand ") || period_hours(heading) != 0 ||
         !named_currency(heading).empty()) {
@@ -147,6 +203,11 @@ Result<PriceHeadings> find_price_headings(meseta::Rows& rows, const std::string&
   while (rows.number() <= kTitleRowsMax && rows.next().value_or(false)) {
     PriceHeadings found = price_headings(rows.row());
     if (found.prices.empty() || found.names.empty()) continue;
+    const auto spot = std::ranges::find_if(found.prices, tells_of_spot);
+    if (spot != found.prices.end() && !std::ranges::all_of(found.prices, tells_of_spot)) {
+      found.spot_price = *spot;
+      std::erase_if(found.prices, tells_of_spot);
+    }
     // The same price can be there for several periods.
     for (std::size_t i = 1; i < found.prices.size(); ++i) {
       const std::int64_t hours = period_hours(found.prices[i]);
@@ -167,6 +228,10 @@ Result<PriceTable> PriceTable::read(std::string_view text, const std::string& fi
   const auto headings = find_price_headings(rows, file);
   TRY(headings);
   std::vector<std::string_view> columns = {headings->prices.front()};
+  if (!headings->spot_price.empty()) columns.push_back(headings->spot_price);
+  const std::size_t first_detail = columns.size();
+  for (const auto& [detail, heading] : headings->details) columns.push_back(heading);
+  const std::size_t first_note = columns.size();
   columns.insert(columns.end(), headings->notes.begin(), headings->notes.end());
   const std::size_t first_name = columns.size();
   columns.insert(columns.end(), headings->names.begin(), headings->names.end());
@@ -179,20 +244,76 @@ Result<PriceTable> PriceTable::read(std::string_view text, const std::string& fi
   TRY(csv);
   PriceTable table;
   table.file_ = file;
+  if (headings->details.contains(Detail::Memory))
+    table.memory_heading_ = headings->details.at(Detail::Memory);
   for (;;) {
     const auto more = csv->next();
     TRY(more);
     if (!*more) return table;
-    if (csv->blank(0)) continue;
-    Entry entry{csv->row_number(), std::string(csv->field(0)), std::string(columns[0])};
-    for (std::size_t i = 1; i < first_name; ++i) entry.notes.append(" ") += csv->field(i);
-    const char mark = decimal_mark_of(price_number(entry.cell));
-    if (mark != 0 && table.decimal_marks_.find(mark) == std::string::npos)
-      table.decimal_marks_ += mark;
-    for (std::size_t i = first_name; i < columns.size(); ++i) {
-      if (!csv->blank(i)) table.entries_.emplace(content_key(std::string(csv->field(i))), entry);
+    for (std::size_t price = 0; price < first_detail; ++price) {
+      if (csv->blank(price)) continue;
+      Entry entry{csv->row_number(), std::string(csv->field(price)), std::string(columns[price])};
+      std::size_t at = first_detail;
+      for (const auto& [detail, heading] : headings->details)
+        entry.details[detail] = csv->field(at++);
+      for (at = first_note; at < first_name; ++at) entry.notes.append(" ") += csv->field(at);
+      entry.spot = price > 0 || tells_of_spot(entry.details[Detail::Capacity]);
+      table.has_spot_prices_ = table.has_spot_prices_ || entry.spot;
+      const char mark = decimal_mark_of(price_number(entry.cell));
+      if (mark != 0 && table.decimal_marks_.find(mark) == std::string::npos)
+        table.decimal_marks_ += mark;
+      for (; at < columns.size(); ++at, ++entry.name_column) {
+        entry.name = csv->field(at);
+        if (!csv->blank(at)) table.entries_.emplace(content_key(entry.name), entry);
+      }
     }
   }
+}
+
+PriceTable::Type PriceTable::type_of(Entry entry) const {
+  constexpr std::int64_t kMebibytesPerCpuMax = 256 << 10;  // More shows a wrong unit.
+  constexpr std::int64_t kTypeCpusMilliMax = 2'000'000;
+  const auto size = [&](Detail detail) {
+    return size_milli(entry.details[detail], decimal_marks_);
+  };
+  std::int64_t unit = unit_mebibytes(entry.details[Detail::Memory]);
+  if (unit == 0) unit = unit_mebibytes(memory_heading_);
+  Type made{.name = entry.name,
+            .cpus = size(Detail::Cpus),
+            .mem = size(Detail::Memory) * (unit == 0 ? 1024 : unit),
+            .pods = std::min<std::int64_t>(size(Detail::Pods) / 1000, 1'000'000),
+            .has_gpus = size(Detail::Gpus) > 0};
+  if (made.cpus > kTypeCpusMilliMax || made.mem > made.cpus * kMebibytesPerCpuMax) made.mem = 0;
+  const std::string named = content_key(entry.details[Detail::Architecture]);
+  for (const auto& [part, name] : {std::pair{"x86", "amd64"},
+                                   {"x64", "amd64"},
+                                   {"amd", "amd64"},
+                                   {"arm", "arm64"},
+                                   {"aarch", "arm64"},
+                                   {"ppc", "ppc64le"},
+                                   {"s390", "s390x"},
+                                   {"riscv", "riscv64"}}) {
+    if (named.find(part) != std::string::npos) made.architecture = name;
+  }
+  return made;
+}
+
+std::map<std::string, PriceTable::Type> PriceTable::types(
+    const std::set<std::string>& known) const {
+  std::size_t column = 0;
+  for (const std::string& name : known) {
+    if (const auto entry = entries_.find(name); entry != entries_.end())
+      column = entry->second.name_column;
+  }
+  std::map<std::string, Type> found;
+  for (const auto& [name, entry] : entries_) {
+    const bool sized =
+        entry.details.contains(Detail::Cpus) && entry.details.contains(Detail::Memory);
+    if (sized && entry.name_column == column && listed_word(name, " total subtotal sum ").empty() &&
+        !found.contains(name))
+      found[name] = type_of(entry);
+  }
+  return found;
 }
 
 Result<PriceTable::Price> PriceTable::price_of(const Entry& entry) const {
@@ -221,20 +342,23 @@ Result<PriceTable::Price> PriceTable::price_of(const Entry& entry) const {
   if (monthly > kPriceMax) return expected("at most 10,000,000 a month");
   const std::string currency = named_currency(entry.cell);
   return Price{static_cast<std::int64_t>(monthly),
-               currency.empty() ? named_currency(entry.notes) : currency};
+               currency.empty() ? named_currency(entry.notes) : currency, entry.spot};
 }
 
-Result<std::optional<PriceTable::Price>> PriceTable::find(
-    const std::vector<std::string>& names) const {
+Result<std::optional<PriceTable::Price>> PriceTable::find(const std::vector<std::string>& names,
+                                                          bool spot) const {
   std::optional<Price> found;
   for (const std::string& name : names) {
     const auto [first, last] = entries_.equal_range(content_key(name));
-    for (auto at = first; at != last; ++at) {
+    auto own = std::find_if(first, last, [&](const auto& one) { return one.second.spot == spot; });
+    if (own == last) own = first;
+    for (auto at = own; at != last; ++at) {
+      if (at->second.spot != own->second.spot) continue;
       const auto price = price_of(at->second);
       TRY(price);
       if (found && found->monthly != price->monthly) {
         return refuse(file_ + ":" + std::to_string(at->second.row) + ": " + quote_input(name) +
-                      " has another price in row " + std::to_string(first->second.row) +
+                      " has another price in row " + std::to_string(own->second.row) +
                       "; expected one price");
       }
       found = *price;

@@ -52,8 +52,9 @@ bool is_standard_key(const std::string& key) {
   if (key.starts_with('.'))
     return key.find_first_not_of("abcdefghijklmnopqrstuvwxyz", 1) == std::string::npos;
   return key.empty() || key == placement::kCordonTaint || key == "kubernetes.io/hostname" ||
-         key == "topology.kubernetes.io/zone" || key == "topology.kubernetes.io/region" ||
-         key == "hostname" || key == "domain" || key == "region" || key == "zone";
+         key == "kubernetes.io/arch" || key == "topology.kubernetes.io/zone" ||
+         key == "topology.kubernetes.io/region" || key == "hostname" || key == "domain" ||
+         key == "region" || key == "zone";
 }
 
 bool is_plain_byte(char c) {

@@ -10,6 +10,7 @@
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/quantity.hpp"
 #include "engine/resources/role.hpp"
+#include "planning/import/offered_types.hpp"
 #include "planning/import/rules_yaml.hpp"
 #include "text/numbers.hpp"
 #include "text/page_values.hpp"
@@ -114,6 +115,7 @@ std::vector<SeenClass> classes_of(const std::vector<SeenAgent>& agents) {
     constexpr std::size_t kCordonedBytesMax = 48;  // Leaves room for the word and a number.
     std::string base = class_name_of(*one.agents.front());
     if (one.agents.front()->terms.cordoned) base = base.substr(0, kCordonedBytesMax) + "-cordoned";
+    if (one.agents.front()->offered && is_spot(*one.agents.front())) base += "-spot";
     one.name = base;
     while (!taken.emplace(one.name, 1).second)
       one.name = base + "-" + std::to_string(++taken[base]);
@@ -144,8 +146,8 @@ void add_cluster_text(const ClusterSnapshot& snapshot, ScenarioText& to) {
   for (const SeenClass& agents : classes_of(snapshot.agents)) {
     const SeenAgent& first = *agents.agents.front();
     to.yaml += "  - name: " + yaml_word(agents.name) +
-               "\n    count: " + std::to_string(agents.agents.size()) + "\n" + agents.fields +
-               host_names_text(agents);
+               "\n    count: " + std::to_string(first.offered ? 0 : agents.agents.size()) + "\n" +
+               agents.fields + (first.offered ? "" : host_names_text(agents));
     ++to.classes;
     if (agent_attributes_text(first).size() > Attributes::kSizeMax ||
         first.attributes.size() >= Attributes::kCountMax) {

@@ -43,7 +43,7 @@ class Prices(ImportTest):
                              ("type,monthly\nm5.big,-1\n", "a number such"), ("type,monthly\nm5.big,2k\n", "a number such"),
                              ("type,monthly\nm5.big,10000001\n", "at most 10,000,000"), ("type,hourly\nx,1\n", "such as 'm5-big'"),
                              ("type,hourly\nm5.big,1\nm5.big,2\n", "another price in row 2"),
-                             ("type,spot price,list price\n", "both have prices"), ("node,hourly\na,$1\nb,€1\n", "currencies are")):
+                             ("type,our price,list price\n", "both have prices"), ("node,hourly\na,$1\nb,€1\n", "currencies are")):
             self.refused(error, CLUSTER, flags=self.flags(table))
         self.refused("EUR and USD", CLUSTER, flags=self.flags("node,USD/h\na,1\n", "--currency", "EUR"))
         self.refused("1 to 16 bytes", CLUSTER, flags=("--currency", "x" * 17))

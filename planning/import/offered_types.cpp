@@ -1,0 +1,243 @@
+#include "planning/import/offered_types.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "engine/base/int128.hpp"
+#include "planning/import/kubernetes_selectors.hpp"
+
+namespace meseta::planning {
+
+namespace {
+
+constexpr std::size_t kOfferedTypesMax = 12;  // For each architecture and capacity type.
+constexpr const char* kNodeArchitecture = "kubernetes.io/arch";
+
+struct OfferedType {
+  PriceTable::Type type;
+  std::int64_t price = 0;
+};
+
+std::string node_label(const SeenAgent& agent, const char* key, const char* otherwise = "") {
+  const std::string* const value = kubernetes::find_label(agent.terms.labels, key);
+  return value == nullptr ? otherwise : content_key(*value);
+}
+
+// `m7g.large` of AWS, `t2a-standard-4` of Google, `Standard_D4ps_v5` of Azure, `cax21` of Hetzner.
+bool has_name_of_arm(const std::string& name) {
+  for (const char* const family : {"a1.", "t2a-", "c4a-", "n4a-", "cax"}) {
+    if (name.starts_with(family)) return true;
+  }
+  const std::size_t at = name.find_first_not_of("0123456789", name.find_first_of("0123456789"));
+  if (at == std::string::npos) return false;
+  return name.starts_with("standard_") ? name[at] == 'p'
+                                       : name[at] == 'g' && name.find('.', at) != std::string::npos;
+}
+
+// Spot nodes often have a taint, and new ones get it too.
+bool is_ordinary_worker(const SeenAgent& agent) {
+  const auto repels = [](const placement::Taint& taint) {
+    return taint.effect != placement::Effect::PreferNoSchedule;
+  };
+  const auto sets_apart = [](const placement::Label& label) {
+    return kubernetes::is_one_of(label.name,
+                                 {placement::kKeptLabel, "node-role.kubernetes.io/control-plane",
+                                  "node-role.kubernetes.io/master"});
+  };
+  return agent.price && !agent.terms.cordoned && agent.total.gpus == 0 && agent.total.cpus > 0 &&
+         agent.total.mem > 0 &&
+         (is_spot(agent) || std::ranges::none_of(agent.terms.taints, repels)) &&
+         std::ranges::none_of(agent.terms.labels, sets_apart);
+}
+
+// One for each zone.
+std::vector<const SeenAgent*> model_nodes(const std::vector<SeenAgent>& agents, bool spot) {
+  std::map<std::string, std::size_t> counts;
+  std::map<std::string, std::pair<std::size_t, const SeenAgent*>> commonest;
+  for (const SeenAgent& agent : agents) {
+    if (is_spot(agent) != spot || !is_ordinary_worker(agent)) continue;
+    std::string kind = agent.instance_type;
+    for (const placement::Label& label : agent.terms.labels)
+      kind += " " + label.name + "=" + label.value;
+    auto& best = commonest[node_label(agent, "topology.kubernetes.io/zone")];
+    if (const std::size_t count = ++counts[kind]; count > best.first) best = {count, &agent};
+  }
+  std::vector<const SeenAgent*> models;
+  models.reserve(commonest.size());
+  for (const auto& [zone, best] : commonest) models.push_back(best.second);
+  return models;
+}
+
+void drop_dominated(std::vector<OfferedType>& offers, ClusterSnapshot& snapshot) {
+  std::ranges::stable_sort(offers, {}, [](const OfferedType& one) {
+    return std::tuple(one.price, -one.type.cpus, -one.type.mem, -one.type.pods);
+  });
+  std::vector<OfferedType> kept;
+  for (const OfferedType& offer : offers) {
+    const auto beats = [&](const OfferedType& other) {
+      return other.type.cpus >= offer.type.cpus && other.type.mem >= offer.type.mem &&
+             other.type.pods >= offer.type.pods;
+    };
+    if (std::ranges::none_of(kept, beats)) {
+      kept.push_back(offer);
+    } else {
+      snapshot.remark(
+          "left out types of the price list that are no larger and no cheaper than another",
+          offer.type.name);
+    }
+  }
+  offers = std::move(kept);
+}
+
+// By turns the cheapest for work in the proportions of the model, with half and with twice the
+// memory.
+void keep_best_value(std::vector<OfferedType>& offers, const SeenAmounts& model,
+                     ClusterSnapshot& snapshot) {
+  std::vector<OfferedType> kept;
+  while (!offers.empty() && kept.size() < kOfferedTypesMax) {
+    const Int128 memory = (Int128{model.mem} << ((kept.size() + 1) % 3)) / 2 + 1;
+    const auto best = std::ranges::min_element(offers, {}, [&](const OfferedType& one) {
+      const Int128 usable =
+          std::min<Int128>(one.type.cpus, Int128{one.type.mem} * model.cpus / memory + 1);
+      return std::pair(one.price / usable, std::abs(one.type.cpus - model.cpus));
+    });
+    kept.push_back(*best);
+    offers.erase(best);
+  }
+  for (const OfferedType& offer : offers)
+    snapshot.remark("left out types of the price list after the " +
+                        std::to_string(kOfferedTypesMax) + " with the best price for their size",
+                    offer.type.name);
+  offers = std::move(kept);
+}
+
+bool describes_hardware(const std::string& key) {
+  return key.find("/instance-") != std::string::npos ||
+         key.starts_with("feature.node.kubernetes.io/") ||
+         key.starts_with("karpenter.azure.com/sku-") || key == "cloud.google.com/machine-family" ||
+         key.ends_with("kubernetes.io/arch");
+}
+
+class TypeOfferer {
+ public:
+  TypeOfferer(ClusterSnapshot& snapshot, const PriceTable& prices)
+      : snapshot_(snapshot), prices_(prices) {
+    std::set<std::string> names;
+    for (const SeenAgent& agent : snapshot.agents) {
+      names.insert(content_key(agent.instance_type));
+      present_.emplace(content_key(agent.instance_type), is_spot(agent));
+      present_.emplace(content_key(agent.name), is_spot(agent));
+      architectures_.insert(node_label(agent, kNodeArchitecture, "amd64"));
+    }
+    types_ = prices.types(names);
+  }
+
+  void add(bool spot, std::vector<SeenAgent>& to) {
+    const auto models = snapshot_.system == SeenSystem::Kubernetes
+                            ? model_nodes(snapshot_.agents, spot)
+                            : std::vector<const SeenAgent*>();
+    for (auto& [architecture, offers] : candidates(spot, !models.empty())) {
+      drop_dominated(offers, snapshot_);
+      keep_best_value(offers, models.front()->total, snapshot_);
+      for (const OfferedType& offer : offers) {
+        snapshot_.remark(
+            "types of the price list became classes without agents, whose allocatable resources "
+            "are estimated",
+            offer.type.name);
+        for (const SeenAgent* const model : models) {
+          SeenAgent& made = to.emplace_back(node_like(*model, offer, architecture));
+          made.id = made.name =
+              "zz-offer-" + std::to_string(to.size());  // Anonymous names are in order.
+        }
+      }
+    }
+  }
+
+ private:
+  // By architecture.
+  std::map<std::string, std::vector<OfferedType>> candidates(bool spot, bool has_model) {
+    std::map<std::string, std::vector<OfferedType>> found;
+    for (const auto& [key, type] : types_) {
+      const auto price = prices_.find({key}, spot);
+      if (present_.contains({key, spot}) || (price ? (*price)->spot != spot : spot)) continue;
+      std::string why;
+      if (!price || (*price)->monthly == 0 || type.cpus == 0 || type.mem == 0) {
+        why = "without one readable price and size";
+      } else if (!is_currency((*price)->currency)) {
+        why = "in another currency";
+      } else if (type.has_gpus) {
+        why = "with GPUs";
+      } else if (!has_model) {
+        why = spot ? "with spot prices, as there is no spot node with a price to model them on"
+                   : "that no ordinary node of Kubernetes with a price is a model for";
+      } else {
+        const char* const guess = has_name_of_arm(key) ? "arm64" : "amd64";
+        found[type.architecture.empty() ? guess : type.architecture].push_back(
+            {type, (*price)->monthly});
+        continue;
+      }
+      snapshot_.remark("left out types of the price list " + why, type.name);
+    }
+    return found;
+  }
+
+  [[nodiscard]] bool is_currency(const std::string& code) const {
+    return code.empty() || code == snapshot_.currency ||
+           (code == "$" && snapshot_.currency.ends_with('D'));
+  }
+
+  [[nodiscard]] SeenAgent node_like(const SeenAgent& model, const OfferedType& offer,
+                                    const std::string& architecture) const {
+    SeenAmounts whole = model.capacity;
+    if (const auto listed = types_.find(content_key(model.instance_type)); listed != types_.end())
+      whole = {std::max(whole.cpus, listed->second.cpus), std::max(whole.mem, listed->second.mem)};
+    const auto allocatable = [&](std::int64_t size, std::int64_t SeenAmounts::*part) {
+      return static_cast<std::int64_t>(Int128{size} * (model.total.*part) /
+                                       std::max(whole.*part, model.total.*part));
+    };
+    SeenAgent made = model;
+    made.offered = true;
+    made.total = {allocatable(offer.type.cpus, &SeenAmounts::cpus),
+                  allocatable(offer.type.mem, &SeenAmounts::mem) / 1000 * 1000, model.total.disk};
+    made.instance_type = offer.type.name;
+    made.price = offer.price;
+    if (offer.type.pods > 0) made.terms.tasks_max = static_cast<std::uint32_t>(offer.type.pods);
+    std::erase_if(made.attributes, [](const auto& one) { return describes_hardware(one.first); });
+    std::erase_if(made.terms.labels, [](const auto& one) { return describes_hardware(one.name); });
+    made.terms.labels.push_back({kNodeArchitecture, architecture});
+    made.terms.labels.push_back({"node.kubernetes.io/instance-type", offer.type.name});
+    if (!architectures_.contains(architecture))
+      made.terms.taints.push_back({kNodeArchitecture, architecture});
+    return made;
+  }
+
+  ClusterSnapshot& snapshot_;
+  const PriceTable& prices_;
+  std::map<std::string, PriceTable::Type> types_;
+  std::set<std::pair<std::string, bool>> present_;  // Types and nodes, and whether they are spot.
+  std::set<std::string> architectures_;
+};
+
+}  // namespace
+
+bool is_spot(const SeenAgent& agent) {
+  for (const char* const key :
+       {"karpenter.sh/capacity-type", "eks.amazonaws.com/capacityType",
+        "kubernetes.azure.com/scalesetpriority", "node.kubernetes.io/lifecycle"}) {
+    if (node_label(agent, key) == "spot") return true;
+  }
+  return node_label(agent, "cloud.google.com/gke-spot") == "true" ||
+         node_label(agent, "cloud.google.com/gke-preemptible") == "true";
+}
+
+void add_offered_types(ClusterSnapshot& snapshot, const PriceTable& prices) {
+  TypeOfferer offerer(snapshot, prices);
+  std::vector<SeenAgent> offers;
+  for (const bool spot : {false, true}) offerer.add(spot, offers);
+  snapshot.agents.insert(snapshot.agents.end(), offers.begin(), offers.end());
+}
+
+}  // namespace meseta::planning
