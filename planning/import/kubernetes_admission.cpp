@@ -40,7 +40,7 @@ Admission::Admission(const Facts& facts) : facts_(facts) {
     ranges_[before_slash(name)].emplace_back(fact.labels);
   for (const auto& [name, fact] : facts.all(kQuotaFact))
     quotas_[before_slash(name)][name] = PodQuota::of_fact(fact.labels);
-  // Scenarios of release 0.3 only say which requests a quota demands, as in `shop/cpu`.
+  // Older scenarios only say which requests a quota demands, as in `shop/cpu`.
   for (const auto& [name, fact] : facts.all("ResourceQuota"))
     quotas_[before_slash(name)][""].hard["requests." + name.substr(name.find('/') + 1)] =
         kAmountMax;

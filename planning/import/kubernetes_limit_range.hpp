@@ -31,7 +31,7 @@ class LimitRange {
   Amounts limits_;
   Bounds of_container_;
   Bounds of_pod_;
-  bool lacks_bounds_;  // Scenarios of release 0.3 only say that it has some.
+  bool lacks_bounds_;  // Older scenarios only say that it has some.
 };
 
 }  // namespace meseta::planning::kubernetes

@@ -176,7 +176,7 @@ class Rules(KubernetesTest):
         for missing, loss in ((None, "^$"), (WHOLE[0], "disruption budgets"), (WHOLE[1], "quotas and limit ranges"), (WHOLE[2], "attach"),
                               (WHOLE[3], "one namespace")):
             self.imported([item for item in whole if item is not missing])
-            answer = self.plan("fit", "--task", "cpus:1")
+            answer = self.plan("drain", "--agents", "a")
             self.assertRegex(self.losses_in(answer), loss)
             self.assertEqual(answer["exact"], missing is None)
 
@@ -200,12 +200,12 @@ class Rules(KubernetesTest):
             "pessimistic 1 .* daemon sets": [node("b"), daemon("a")],
             "optimistic 3 daemon sets report": [thing("DaemonSet", "d", status={"currentNumberScheduled": 3})],
             "either 1 the labels of namespaces": [pod("p", "a", affinity={"podAntiAffinity": {REQUIRED: [term]}})],
-            "optimistic 1 .* scopes": [thing("ResourceQuota", "q", spec={"hard": {"cpu": "1"}, "scopes": ["Terminating"]})],
+            "optimistic 0 .* scopes": [thing("ResourceQuota", "q", spec={"hard": {"cpu": "1"}, "scopes": ["Terminating"]})],
             "either 0 .* cut off": [{"apiVersion": "v1", "items": []}],
             "either 0 .* last page": [{"kind": "PodList", "metadata": {"continue": "x"}, "items": []}]}
         for loss, objects in cases.items():
             self.imported([*WHOLE, node("a"), pod("plain", "a"), *objects])
-            self.assertRegex(self.losses_in(self.plan("fit", "--task", "cpus:1")), loss)
+            self.assertRegex(self.losses_in(self.summary()), loss)
 
 
 class Forms(KubernetesTest):

@@ -74,7 +74,7 @@ class Manifests(KubernetesTest):
         self.imported([*WHOLE, node("a"), pod("p", "a")])
         stateful = thing("StatefulSet", "db", spec={"replicas": 3, "template": pod("db"), "volumeClaimTemplates": [{}]})
         meshed = thing("Namespace", "shop", {"istio-injection": "enabled"})
-        for loss, manifests in {"^$": [pod("new")], "either 1 unknown priority": [pod("new", priorityClassName="gold")],
+        for loss, manifests in {"^$": [pod("new")], "either 1 .* runtime classes": [pod("new", runtimeClassName="vm")],
                                 "optimistic 3 the storage classes": [stateful],
                                 "optimistic 0 .* kind Kafka": [pod("new"), thing("Kafka", "k", spec={"kafka": {"replicas": 3}})],
                                 "optimistic 1 .* webhook": [pod("new"), meshed]}.items():
