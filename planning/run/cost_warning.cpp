@@ -45,7 +45,7 @@ std::string saturation_warning(const MasterLoad& load) {
   }
   if (load.wait_max < kSaturationMin) return {};
   MasterWork work;
-  for (Kind kind = 0; kind < kKinds; ++kind) work.add(kind_name(kind), load.busy[kind].ns);
+  for (meseta::Kind kind = 0; kind < kKinds; ++kind) work.add(kind_name(kind), load.busy[kind].ns);
   return "the master was saturated: messages waited up to " + to_text(load.wait_max) +
          " for it, and most of its work was for " + work.worst +
          "; set costs.profile=none for a master without this limit";
