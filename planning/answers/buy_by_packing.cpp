@@ -33,7 +33,8 @@ Answer add_future_tasks(const FutureTasks& future, ClusterState& state) {
   for (const WantedWorkload& workload : files.workloads) {
     remarks.names.push_back(workload.name);
     if (workload.refusal.empty()) continue;
-    remarks.sentence += " No task of " + workload.name + " is made, as " + workload.refusal + ".";
+    remarks.sentence +=
+        " The workload " + workload.name + " is refused, as " + workload.refusal + ".";
   }
   if (!future.waiting) return remarks;
   if (unlisted > 0) {

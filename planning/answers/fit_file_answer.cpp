@@ -86,8 +86,7 @@ std::string likely_misfit(const FileSample& sample) {
 
 std::string sentence_of_files(const FileSample& sample, const Manifests& files) {
   if (const WantedWorkload* const refused = first_refused(files))
-    return "It does not fit: no task of " + refused->name + " is made, as " + refused->refusal +
-           ".";
+    return "It does not fit: " + refused->name + " is refused, as " + refused->refusal + ".";
   const std::optional<FileSample::Likely>& likely = sample.likely;
   const bool by_luck = likely && likely->failures < likely->placed.size();
   const bool packs_better = likely && likely->best_placed > sample.placed;

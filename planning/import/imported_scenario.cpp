@@ -165,6 +165,7 @@ Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportO
                         .task_list = snapshot_task_list(snapshot),
                         .summary = snapshot_summary(snapshot),
                         .warnings = loss_lines(snapshot, !options.anonymous)};
+  snapshot = {};  // The scenario needs as much memory again.
   UnwrittenTaskList files(made.task_list);
   std::vector<std::string> warnings;
   const auto scenario = parse_scenario(made.yaml, options.scenario_path, {}, files, &warnings);
