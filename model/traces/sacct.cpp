@@ -70,6 +70,8 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   if (read->unreadable > 0) {
     note("left out rows that cannot be read", read->first_error, true, read->unreadable);
   }
+  if (read->lacks_seconds)
+    note("times without seconds make waits inexact", read->rows[0].id, false, read->rows.size());
   if (!read->has_constraints) {
     note("without Constraints, jobs need no features", read->rows[0].id, true, read->rows.size());
   }
@@ -108,6 +110,14 @@ TraceJob SacctLog::job_of(const SacctRow& row, std::int64_t first, std::int64_t 
                .duration = Duration{},
                .outcome = row.failed ? TraceOutcome::Failed : TraceOutcome::Finished};
   if (row.gpus > 0 && !row.gpu_model.empty()) job.models = {job_name_of(row.gpu_model)};
+  const auto label = [](std::string_view name) { return Text(job_name_of(name)); };
+  job.accounting = {.account = label(row.account),
+                    .user = label(row.user),
+                    .qos = label(row.qos),
+                    .partition = label(row.partition.substr(0, row.partition.find(','))),
+                    .reservation = label(row.reservation),
+                    .nodes = static_cast<std::uint32_t>(row.nodes),
+                    .billing = row.billing};
   if (row.limit > 0) job.estimate = seconds(row.limit.value_or(0));
   if (!row.start) {
     job.deadline = seconds(row.end.value_or(last) - first);
@@ -147,6 +157,7 @@ Result<std::vector<SacctJob>> SacctLog::finish() {
   if (std::max(last, queued_at(rows_.back())) - first > kTraceSecondsMax) {
     return refuse("the jobs cover more than ten years; expected a shorter time");
   }
+  period_ = {first, last};
   std::vector<SacctJob> jobs;
   std::map<std::string_view, std::uint32_t> seen;
   for (const SacctRow& row : rows_) {

@@ -36,6 +36,12 @@ class SacctLog {
 
   // Call it once, after all files. The jobs are ordered by submission, and refer to this log.
   [[nodiscard]] Result<std::vector<SacctJob>> finish();
+  // From the first submission to the last time that it has, in seconds since 1970.
+  struct Period {
+    std::int64_t first = 0;
+    std::int64_t last = 0;
+  };
+  [[nodiscard]] Period period() const { return period_; }
   // By their descriptions.
   [[nodiscard]] const std::map<std::string, Difference>& differences() const {
     return differences_;
@@ -48,6 +54,7 @@ class SacctLog {
             std::uint64_t jobs = 1);
 
   std::vector<SacctRow> rows_;
+  Period period_;
   std::map<std::string, Difference> differences_;
 };
 

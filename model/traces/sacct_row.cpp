@@ -5,7 +5,6 @@
 
 #include "model/traces/slurm_words.hpp"
 #include "model/traces/table.hpp"
-#include "text/utc_time.hpp"
 
 namespace meseta {
 
@@ -75,18 +74,15 @@ class SacctValues {
   }
 
   Number time(Column column) {
-    constexpr std::uint64_t kEarliest = 100'000'000;  // Spreadsheets count days.
     if (blank(column) || text(column) == "0") return std::nullopt;
-    if (const auto number = read_number(text(column));
-        number >= kEarliest && number <= UINT32_MAX) {
-      return static_cast<std::int64_t>(number.value_or(0));
-    }
-    std::string written(text(column));
-    std::replace(written.begin(), written.end(), ' ', 'T');
-    auto ns = parse_utc(written + "Z");
-    if (!ns) ns = parse_utc(written);
-    if (!ns) fail(column, "a time such as 2030-01-31T22:00:00, or seconds since 1970");
-    return ns.value_or(0) / 1'000'000'000;
+    const Number found = saved_time(text(column), fields_.dates);
+    if (found) return found;
+    const bool unclear =
+        fields_.dates == DateOrder::Unknown && saved_time(text(column), DateOrder::DayFirst);
+    fail(column, unclear ? "a time such as 2030-01-31T22:00:00, as no date of the file shows "
+                           "whether the day or the month is first"
+                         : "a time such as 2030-01-31T22:00:00, or seconds since 1970");
+    return 0;
   }
 
   Number span(Column clock, Column raw, std::int64_t unit) {
@@ -151,7 +147,9 @@ class SacctValues {
     row_.cpus = first_count({AllocCpus, NCpus, ReqCpus});
     row_.nodes = first_count({AllocNodes, NNodes});
     const std::int64_t nodes = std::max<std::int64_t>(row_.nodes, 1);
-    if (std::string_view size = text(ReqMem); !blank(ReqMem)) {
+    const bool replaced =
+        (row_.start && !blank(AllocTres)) || text(ReqTres).find("mem=") != std::string_view::npos;
+    if (std::string_view size = text(ReqMem); !blank(ReqMem) && !replaced) {
       // Before version 21.08 it is that of each CPU or node.
       const char per = size.back();
       if (per == 'c' || per == 'n' || per == '?') size.remove_suffix(1);
@@ -169,7 +167,6 @@ class SacctValues {
   void read_tres(Column column) {
     if (blank(column)) return;
     row_.has_tres = true;
-    if (column == AllocTres) row_.mem_mib = 0;  // It has none if Slurm does not count memory.
     std::int64_t of_models = 0;
     for (const std::string& item : slurm_items(text(column))) {
       const std::size_t equals = item.find('=');
@@ -181,13 +178,17 @@ class SacctValues {
       } else if (same_word(key, "node")) {
         row_.nodes = count(column, value);
       } else if (same_word(key, "mem")) {
-        row_.mem_mib = mebibytes(column, value);
+        if (column == AllocTres || !row_.start || blank(AllocTres))
+          row_.mem_mib = mebibytes(column, value);
+      } else if (same_word(key, "billing")) {
+        if (const Number units = slurm_count(value))
+          row_.billing = static_cast<std::uint32_t>(*units);
       } else if (same_word(key, "gres/gpu")) {
         row_.gpus = count(column, value);
       } else if (key.starts_with("gres/gpu:")) {
         of_models += count(column, value);
         if (column == ReqTres) row_.gpu_model = key.substr(key.find(':') + 1);
-      } else if (!is_sacct_word(key, {"billing", "energy"})) {
+      } else if (!same_word(key, "energy")) {
         row_.has_others = true;
       }
     }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "engine/base/result.hpp"
+#include "model/traces/saved_time.hpp"
 
 namespace meseta {
 
@@ -29,6 +30,7 @@ struct SacctFields {
   // clang-format on
 
   std::array<std::string_view, Count> texts;
+  DateOrder dates = DateOrder::Unknown;
 
   [[nodiscard]] std::string_view id() const {
     return texts[texts[JobId].empty() ? JobIdRaw : JobId];
@@ -60,7 +62,8 @@ struct SacctRow {
   std::int64_t cpus = 0;
   std::int64_t mem_mib = 0;
   std::int64_t gpus = 0;
-  std::string gpu_model;    // That it has asked for.
+  std::string gpu_model;  // That it has asked for.
+  std::optional<std::uint32_t> billing;
   bool has_tres = false;    // If not, it can have had GPUs that are not listed.
   bool has_others = false;  // Licenses, or generic resources other than GPUs.
 
@@ -72,6 +75,7 @@ struct SacctRows {
   std::uint64_t unreadable = 0;
   std::string first_error;
   bool has_constraints = true;  // The column.
+  bool lacks_seconds = false;
 };
 
 // Errors have no place.

@@ -42,6 +42,7 @@ class SacctTable {
     }
     made_.has_constraints = has({Constraints});
     const std::string_view headings = rows_.row();
+    survey();
     for (;;) {
       const auto more = rows_.next();
       TRY(more);
@@ -63,6 +64,28 @@ class SacctTable {
   [[nodiscard]] bool has(std::initializer_list<SacctFields::Column> any) const {
     return std::find_first_of(columns_.begin(), columns_.end(), any.begin(), any.end()) !=
            columns_.end();
+  }
+
+  // Finds what a spreadsheet has done to the file. `15.0` is a step, unless no id is a plain
+  // number.
+  void survey() {
+    const Rows begin = rows_;
+    bool year_first = false;
+    while ((decimal_ids_ || (!year_first && dates_ == DateOrder::Unknown)) &&
+           rows_.next().value_or(false)) {
+      split();
+      if (cells_.size() != columns_.size()) continue;
+      for (std::size_t i = 0; i < cells_.size(); ++i) {
+        const std::string_view text = content(cells_[i]);
+        const SacctFields::Column column = columns_[i];
+        if ((column == JobId || column == JobIdRaw) && read_number(text)) decimal_ids_ = false;
+        if (column != Submit && column != End) continue;
+        year_first = year_first || read_number(text.substr(0, 4));
+        if (dates_ == DateOrder::Unknown) dates_ = date_order_of(text);
+        if (std::count(text.begin(), text.end(), ':') == 1) made_.lacks_seconds = true;
+      }
+    }
+    rows_ = begin;
   }
 
   bool find_widths() {
@@ -117,12 +140,18 @@ class SacctTable {
   }
 
   [[nodiscard]] SacctFields fields(const Surplus& surplus) const {
-    SacctFields made;
+    SacctFields made{.dates = dates_};
     for (std::size_t i = 0, cell = 0; i < columns_.size() && cell < cells_.size(); ++i, ++cell) {
       const char* const begin = cells_[cell].data();
       if (surplus.contains(i)) cell += surplus.at(i);
       if (columns_[i] == Count) continue;
       made.texts[columns_[i]] = content({begin, cells_[cell].data() + cells_[cell].size()});
+    }
+    for (const auto column : {JobId, JobIdRaw, ElapsedRaw, TimelimitRaw, AllocCpus, NCpus, ReqCpus,
+                              AllocNodes, NNodes}) {
+      std::string_view& text = made.texts[column];
+      if (!text.ends_with(".0") || (column <= JobIdRaw && !decimal_ids_)) continue;
+      if (read_number(text.substr(0, text.size() - 2))) text.remove_suffix(2);
     }
     return made;
   }
@@ -189,6 +218,8 @@ class SacctTable {
   std::vector<std::size_t> free_;             // Columns that can contain the separator.
   std::vector<std::string_view> cells_;
   SacctRows made_;
+  bool decimal_ids_ = true;
+  DateOrder dates_ = DateOrder::Unknown;
 };
 
 }  // namespace

@@ -41,13 +41,21 @@ class TaskRow {
     HasFailed,
     After,
     Think,
+    Account,
+    UserName,
+    QosName,
+    PartitionName,
+    Reservation,
+    Nodes,
+    Billing,
     TaskPriority
   };
   static constexpr std::size_t kRequired = Disk;
-  static constexpr std::array<std::string_view, 21> kColumns = {
-      "name",      "cpus",  "mem",      "disk",   "cards",    "card_milli", "models",
-      "framework", "agent", "tasks",    "submit", "duration", "estimate",   "rules",
-      "resources", "wait",  "deadline", "failed", "after",    "think",      "priority"};
+  static constexpr std::array<std::string_view, 28> kColumns = {
+      "name",      "cpus",  "mem",       "disk",        "cards",    "card_milli", "models",
+      "framework", "agent", "tasks",     "submit",      "duration", "estimate",   "rules",
+      "resources", "wait",  "deadline",  "failed",      "after",    "think",      "account",
+      "user",      "qos",   "partition", "reservation", "nodes",    "billing",    "priority"};
 
   explicit TaskRow(const Csv& csv) : csv_(csv), fields_(csv) {}
 
@@ -72,6 +80,9 @@ class TaskRow {
       fields_.refuse(Withdrawn, "is before submit; expected seconds from the start of the run");
     }
     if (count(HasFailed, 0, 1, 0) == 1) job.outcome = TraceOutcome::Failed;
+    job.accounting = {label(Account),       label(UserName),    label(QosName),
+                      label(PartitionName), label(Reservation), whole(Nodes).value_or(0),
+                      whole(Billing)};
     job.think = time(Think).value_or(Duration{});
     if (job.think > Duration{} && csv_.field(After).empty())
       fields_.refuse(Think, "is given without after; expected both");
@@ -112,6 +123,16 @@ class TaskRow {
     if (csv_.blank(column)) return std::nullopt;
     const TraceNumber number = fields_.decimal(column, 0, max);
     return number.whole * 1'000'000'000 + number.billionths;
+  }
+
+  // Lists can have columns of these names for other purposes, so no value is an error.
+  [[nodiscard]] Text label(Column column) const {
+    return csv_.field(column).empty() ? Text() : Text(job_name_of(csv_.field(column)));
+  }
+  [[nodiscard]] std::optional<std::uint32_t> whole(Column column) const {
+    if (csv_.field(column).empty()) return std::nullopt;
+    const auto number = csv_.integer(column, 0, UINT32_MAX);
+    return number ? std::optional(static_cast<std::uint32_t>(*number)) : std::nullopt;
   }
 
   std::string further() {
