@@ -170,6 +170,7 @@ JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framew
     terms.whole = delays_of_whole_jobs(scenario, terms.alone);
     terms.loses_agents = !scenario.faults.empty();
   }
+  if (scenario.slurm) terms.slurm = &*scenario.slurm;
   if (framework_count(scenario) == 1) return terms;
   for (const FrameworkSpec& other : scenario.frameworks) {
     if (other.name == framework.name) terms.turn = terms.turns;

@@ -11,7 +11,7 @@ bool has_rules(const Scenario& scenario) {
   const auto restricts = [](const AgentClass& agents) {
     return agents.terms.cordoned || agents.terms.tasks_max || !agents.terms.taints.empty();
   };
-  return !scenario.rules.empty() ||
+  return !scenario.rules.empty() || scenario.slurm ||
          std::any_of(scenario.cluster.begin(), scenario.cluster.end(), restricts);
 }
 

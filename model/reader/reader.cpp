@@ -7,6 +7,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/build_rules.hpp"
 #include "model/reader/build_services.hpp"
+#include "model/reader/build_slurm.hpp"
 #include "model/reader/builders.hpp"
 #include "model/reader/every_agent.hpp"
 #include "model/reader/full_detail.hpp"
@@ -84,6 +85,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
   build_rules(from, building, made);
   if (building.findings.any()) return made;
+  build_slurm(from, building, made);
   build_detail(from, building, made);
   add_other_work(made);
   follow_agents(made);

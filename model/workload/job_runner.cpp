@@ -11,6 +11,7 @@
 #include "model/workload/own_offers.hpp"
 #include "model/workload/rule_book.hpp"
 #include "model/workload/single_tasks.hpp"
+#include "model/workload/slurm_scheduler.hpp"
 
 namespace meseta {
 
@@ -116,6 +117,16 @@ void JobRunner::allotment_preempted(const AllotmentPreempted& message, Time now,
 void JobRunner::on_begin() {
   joined_ = starter_->joins_tasks();
   if (joined_) replay_.join_tasks();
+  if (terms_.slurm == nullptr) return;
+  SlurmScheduler::Options slurm{.policy = *terms_.slurm,
+                                .rules = *classes().rules(),
+                                .book = census().jobs(options().framework),
+                                .start = start(),
+                                .backfill = terms_.backfill};
+  for (std::size_t of = 0; of < class_rooms_.size(); ++of) {
+    slurm.cpus_milli += class_rooms_[of].cpus * classes().classes()[of].count;
+  }
+  slurm_ = std::make_shared<SlurmScheduler>(slurm);
 }
 
 std::uint32_t JobRunner::copies_of(std::uint32_t task) const {
@@ -133,9 +144,17 @@ LoadFollower::Outlook JobRunner::act(Calls& calls) {
   if (!starter_->catch_up(calls)) {
     return {.waits = !queue_.waiting().empty(), .tried = false, .next = now()};
   }
-  const Time next = collector_->act(calls);
+  const auto next_pass = [this] {
+    const Duration due = slurm_ ? slurm_->next() : SlurmScheduler::kNever;
+    return due == SlurmScheduler::kNever ? kTimeMax : start() + due;
+  };
+  changed_ = changed_ || next_pass() <= now();
+  Time next = collector_->act(calls);
+  // A pass that is overdue waits for offers.
+  const Time pass = next_pass();
+  if (pass > now()) next = std::min(next, pass);
   return {.waits = !queue_.waiting().empty(),
-          .tried = tried_ || !calls.subscribed(),
+          .tried = (tried_ && pass == kTimeMax) || !calls.subscribed(),
           .next = std::min(next, starter_->next_end())};
 }
 
@@ -170,6 +189,9 @@ void JobRunner::enqueue(Job& job) {
   job.since = now();
   job.stage = Stage::Queued;
   queue_.add(job.entry);
+  if (slurm_) {
+    slurm_->add(job.entry, queue_.need(job.entry.need), replay_.job(job.entry.id), now() - start());
+  }
   starter_->on_queued();
   collector_->on_queued(job.entry);
   unexplained_.push_back(job.entry.id);
@@ -181,6 +203,7 @@ void JobRunner::on_withdrawn(std::uint32_t task) {
   Job& job = jobs_[replay_.job_of(task)];
   if (job.stage != Stage::Queued) return;
   queue_.remove(job.entry);
+  if (slurm_) slurm_->remove(job.entry.id, now() - start());
   leave_queue(job, Stage::Out);
   changed_ = true;
   tried_ = false;
@@ -225,7 +248,7 @@ void JobRunner::follow_end(Job& job, std::uint32_t task, End how, Calls& calls) 
     job.requeue = is_lost(state) || state == TaskState::Killed;
     job.preempted = how.preempted;
     if (job.preempted) ++job.preemptions;
-    queue_.stopping(job.entry.id, now());
+    if (!slurm_) queue_.stopping(job.entry.id, now());
     starter_->kill(job, calls);
   }
 }
@@ -233,7 +256,7 @@ void JobRunner::follow_end(Job& job, std::uint32_t task, End how, Calls& calls) 
 void JobRunner::retire(Job& job) {
   const std::uint32_t end = job.first + tasks_of(job);
   set_stage(job, Stage::Out);
-  queue_.ended(job.entry.id);
+  slurm_ ? slurm_->remove(job.entry.id, now() - start()) : queue_.ended(job.entry.id);
   used_ -= amounts(job.entry);
   --running_;
   changed_ = true;
@@ -253,6 +276,17 @@ void JobRunner::retire(Job& job) {
 bool JobRunner::start_jobs(bool complete, Calls& calls) {
   changed_ = false;
   if (queue_.waiting().empty()) return false;
+  if (slurm_) {
+    if (!complete) return false;
+    const Duration due = slurm_->next();
+    const std::vector<JobQueue::Start> starts = slurm_->start(held_.agents(), now() - start());
+    for (const JobQueue::Start& one : starts) queue_.remove(jobs_[one.job].entry);
+    // Before its first pass a job has missed no opportunity.
+    launch_jobs(starts, due <= now() - start() || due == SlurmScheduler::kNever, calls);
+    undecided_ = false;
+    tried_ = true;
+    return !starts.empty();
+  }
   const std::uint32_t first = queue_.waiting().front().id;
   if (complete && now() >= end_of_patience()) passed_ = first;
   const bool passing = complete && (terms_.backfill || passed_ == first);
@@ -293,8 +327,8 @@ Time JobRunner::update_patience() {
 }
 
 Time JobRunner::end_of_patience() const {
-  const bool blocked = !terms_.backfill && idle_since_ != kTimeMax && !queue_.waiting().empty() &&
-                       passed_ != queue_.waiting().front().id;
+  const bool blocked = !slurm_ && !terms_.backfill && idle_since_ != kTimeMax &&
+                       !queue_.waiting().empty() && passed_ != queue_.waiting().front().id;
   return blocked ? idle_since_ + kPatience : kTimeMax;
 }
 
@@ -327,11 +361,13 @@ std::optional<Obstacle> JobRunner::hopeless(const JobQueue::Job& job) const {
   if (of_any_model < job.tasks) return Obstacle::TooLarge;
   if (usable < job.tasks) return Obstacle::WrongModel;
   if (const RuleBook* const rules = classes().rules()) {
+    const bool one_each = slurm_ && replay_.job(job.id).accounting.nodes == job.tasks;
+    const std::uint32_t each_max = one_each ? 1 : job.tasks;
     std::uint64_t allowed = 0;
     for (std::uint32_t site = 0; site < rules->sites() && allowed < job.tasks; ++site) {
       const std::uint32_t of = rules->class_of(site);
       if (!need.accepts(classes().model(of))) continue;
-      allowed += class_rooms_[of].copies(need, std::min(job.tasks, rules->most(need.kind, site)));
+      allowed += class_rooms_[of].copies(need, std::min(each_max, rules->most(need.kind, site)));
     }
     if (allowed < job.tasks) return Obstacle::RuledOut;
   }
@@ -348,7 +384,8 @@ void JobRunner::explain_new_waits(bool sees_agents) {
     const std::uint64_t copies = sees_agents ? starter_->look_at_room(job.entry, seen) : 0;
     Why made = why(job.entry.need, seen);
     if (copies >= job.entry.tasks) made.main = Obstacle::HeldBack;
-    if (exceeds_limits(job.entry, used_)) made.main = Obstacle::QuotaLimit;
+    if (slurm_ ? slurm_->limited(id) : exceeds_limits(job.entry, used_))
+      made.main = Obstacle::QuotaLimit;
     explain_job(job, std::move(made));
   }
 }

@@ -24,8 +24,9 @@ LoadFollower::LoadFollower(Options options, std::unique_ptr<Load> load, AgentCla
 // A new driver has no session and no alarm, and has not suppressed offers.
 void LoadFollower::started(Time now, Calls& calls) {
   if (!start_) {
+    start_ = now;
     on_begin();
-    load_->begin(start_.emplace(now));
+    load_->begin(now);
   }
   suppressed_ = false;
   armed_ = kTimeMax;

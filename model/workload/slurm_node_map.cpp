@@ -1,0 +1,242 @@
+#include "model/workload/slurm_node_map.hpp"
+
+#include <algorithm>
+
+#include "model/workload/rule_book.hpp"
+
+namespace meseta {
+
+SlurmNodeMap::SlurmNodeMap(const SlurmPolicy& policy, const RuleBook& rules)
+    : policy_(policy), rules_(rules), nodes_(rules.sites()) {
+  for (const SlurmPolicy::Reservation& one : policy.reservations) {
+    const Period period{one.from, one.to, Text(one.name)};
+    for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
+      const std::string& name = rules.rule_index().layout().agents[node].name;
+      if (one.nodes.empty() || std::binary_search(one.nodes.begin(), one.nodes.end(), name))
+        nodes_[node].reserved.push_back(period);
+    }
+  }
+}
+
+const SlurmNodeMap::Mask& SlurmNodeMap::allowed(std::uint32_t kind) {
+  Mask& mask = allowed_[kind];
+  for (auto node = static_cast<std::uint32_t>(mask.size()); node < nodes_.size(); ++node) {
+    mask.push_back(rules_.most(kind, node) > 0);
+  }
+  return mask;
+}
+
+// An agent that returns has a new number.
+void SlurmNodeMap::begin(std::span<JobQueue::Agent> agents, Duration now) {
+  agents_ = agents;
+  now_ = now;
+  for (auto agent = static_cast<std::uint32_t>(node_of_.size()); agent < agents.size(); ++agent) {
+    node_of_.push_back(agents[agent].site);
+    nodes_[agents[agent].site].agent = agent;
+  }
+  open_.clear();
+  later_.clear();
+  for (std::uint32_t node = 0; node < nodes_.size(); ++node) {
+    Node& one = nodes_[node];
+    one.planned.clear();
+    while (!one.reserved.empty() && one.reserved[0].to <= now)
+      one.reserved.erase(one.reserved.begin());
+    if (one.agent < agents.size() && agents[one.agent].free.cpus > 0) open_.push_back(node);
+  }
+}
+
+void SlurmNodeMap::close(const Mask& nodes) {
+  std::erase_if(open_, [&](std::uint32_t node) { return nodes[node]; });
+}
+
+void SlurmNodeMap::add(std::uint32_t job, const Shares& shares, Duration end) {
+  later_.clear();
+  for (const JobQueue::Share& share : shares) {
+    agents_[share.agent].free.subtract(share.room);
+    std::vector<Tenant>& jobs = nodes_[node_of_[share.agent]].jobs;
+    jobs.insert(std::ranges::upper_bound(jobs, end, {}, &Tenant::end), {end, job, share.room});
+  }
+}
+
+void SlurmNodeMap::remove(std::uint32_t job, const Shares& shares) {
+  for (const JobQueue::Share& share : shares) {
+    std::erase_if(nodes_[node_of_[share.agent]].jobs,
+                  [&](const Tenant& one) { return one.job == job; });
+  }
+}
+
+bool SlurmNodeMap::suits(std::uint32_t node, const Request& request) const {
+  const std::uint32_t agent = nodes_[node].agent;
+  return (*request.allowed)[node] && agent < agents_.size() &&
+         request.need->accepts(agents_[agent].model);
+}
+
+Duration SlurmNodeMap::first_gap(std::uint32_t node, const Request& request, Duration from) const {
+  const Node& on = nodes_[node];
+  const auto avoid = [&](const std::vector<Period>& periods) {
+    for (const Period& one : periods) {
+      if (one.from >= from + request.length) break;
+      from = std::max(from, one.to);
+    }
+  };
+  for (;;) {
+    avoid(on.planned);
+    const Duration unplanned = from;
+    if (request.reservation.empty()) {
+      avoid(on.reserved);
+    } else {
+      const auto own = std::ranges::find_if(on.reserved, [&](const Period& one) {
+        return one.reservation == request.reservation && one.to > from;
+      });
+      from = own == on.reserved.end() ? kNever : std::max(from, own->from);
+    }
+    if (from == unplanned || from >= kNever) return from;
+  }
+}
+
+std::uint32_t SlurmNodeMap::tasks_now(std::uint32_t node, const Request& request) const {
+  const std::uint32_t tasks =
+      agents_[nodes_[node].agent].free.copies(*request.need, request.tasks_per_node_max);
+  return tasks > 0 && suits(node, request) && first_gap(node, request, now_) == now_ ? tasks : 0;
+}
+
+bool SlurmNodeMap::fits_now(const Request& request) const {
+  if (open_.size() * request.tasks_per_node_max < request.tasks) return false;
+  std::uint32_t tasks = 0;
+  for (std::size_t i = 0; i < open_.size() && tasks < request.tasks; ++i) {
+    tasks += tasks_now(open_[i], request);
+  }
+  return tasks >= request.tasks;
+}
+
+bool SlurmNodeMap::fits_without_jobs(const Request& request) const {
+  std::uint32_t tasks = 0;
+  for (std::uint32_t node = 0; node < nodes_.size() && tasks < request.tasks; ++node) {
+    if (suits(node, request) && first_gap(node, request, now_) == now_)
+      tasks += later_room(node, request).tasks;
+  }
+  return tasks >= request.tasks;
+}
+
+// Slurm takes the smallest row of neighbours that is enough, or else the largest, and goes on.
+std::vector<SlurmNodeMap::Room> SlurmNodeMap::best_fit(std::span<const Room> rooms,
+                                                       std::uint32_t tasks) {
+  struct Row {
+    std::size_t first = 0;
+    std::uint64_t tasks = 0;
+  };
+  std::vector<Row> rows;
+  for (std::size_t i = 0; i < rooms.size(); ++i) {
+    if (i == 0 || rooms[i].node != rooms[i - 1].node + 1) rows.push_back({i});
+    rows.back().tasks += rooms[i].tasks;
+  }
+  std::vector<Room> chosen;
+  while (tasks > 0) {
+    Row& best = *std::min_element(rows.begin(), rows.end(), [&](const Row& a, const Row& b) {
+      return std::min(a.tasks, b.tasks) >= tasks ? a.tasks < b.tasks : a.tasks > b.tasks;
+    });
+    while (tasks > 0 && best.tasks > 0) {
+      Room& room = chosen.emplace_back(rooms[best.first++]);
+      room.tasks = std::min(room.tasks, tasks);
+      best.tasks -= room.tasks;
+      tasks -= room.tasks;
+    }
+  }
+  return chosen;
+}
+
+SlurmNodeMap::Shares SlurmNodeMap::choose(const Request& request) const {
+  std::vector<Room> rooms;
+  for (const std::uint32_t node : open_) {
+    if (const std::uint32_t tasks = tasks_now(node, request)) rooms.push_back({now_, node, tasks});
+  }
+  Shares shares;
+  for (const Room& room : best_fit(rooms, request.tasks)) {
+    shares.push_back({.agent = nodes_[room.node].agent, .tasks = room.tasks});
+    JobQueue::Share& share = shares.back();
+    share.room =
+        NodeCapacity(agents_[share.agent].free).take(*request.need, room.tasks, share.cards);
+  }
+  return shares;
+}
+
+// A job that is overdue is expected to end in a second.
+SlurmNodeMap::Room SlurmNodeMap::later_room(std::uint32_t node, const Request& request) const {
+  const JobQueue::Agent& agent = agents_[nodes_[node].agent];
+  NodeCapacity free = agent.free;
+  free.add(agent.spare);
+  Room room{now_, node, free.copies(*request.need, request.tasks_per_node_max)};
+  for (const Tenant& job : nodes_[node].jobs) {
+    if (room.tasks == request.tasks_per_node_max) break;
+    free.add(job.room);
+    const std::uint32_t tasks = free.copies(*request.need, request.tasks_per_node_max);
+    if (tasks > room.tasks) room = {std::max(job.end, now_ + seconds(1)), node, tasks};
+  }
+  return room;
+}
+
+SlurmNodeMap::Rooms& SlurmNodeMap::later_rooms(const Request& request) {
+  auto& known = later_[{request.shape, request.tasks_per_node_max}];
+  const auto [plain, fresh] = known.try_emplace({Duration{-1}, Text()});
+  for (std::uint32_t node = 0; fresh && node < nodes_.size(); ++node) {
+    if (!suits(node, request)) continue;
+    if (const Room room = later_room(node, request); room.tasks > 0) plain->second.push(room);
+  }
+  return known.try_emplace({request.length, request.reservation}, plain->second).first->second;
+}
+
+// The start moves to the time at which enough nodes have had a gap, until all have it at once.
+SlurmNodeMap::Slot SlurmNodeMap::find_slot(const Request& request) {
+  Rooms& unseen = later_rooms(request);
+  Rooms missed;  // Their first gap has passed.
+  std::vector<Room> seen;
+  std::vector<Room> ready;
+  std::uint64_t tasks = 0;
+  Slot slot{.from = now_};
+  const auto misses = [&](const Room& room) {
+    const Duration gap = first_gap(room.node, request, slot.from);
+    if (gap == slot.from) return false;
+    missed.push({gap, room.node, room.tasks});
+    tasks -= room.tasks;
+    return true;
+  };
+  for (;;) {
+    Rooms& next =
+        missed.empty() || (!unseen.empty() && missed.top() > unseen.top()) ? unseen : missed;
+    const Duration from = next.empty() ? kNever : next.top().from;
+    if (tasks >= request.tasks && from > slot.from) {
+      if (std::erase_if(ready, misses) == 0) break;
+      continue;
+    }
+    if (from > now_ + policy_.bf_window) break;
+    Room room = next.top();
+    next.pop();
+    room.from = first_gap(room.node, request, from);
+    if (room.from > from) {
+      next.push(room);
+      continue;
+    }
+    if (&next == &unseen) seen.push_back(room);
+    ready.push_back(room);
+    tasks += room.tasks;
+    slot.from = from;
+  }
+  for (const Room& room : seen) unseen.push(room);
+  if (tasks < request.tasks) return {};
+  std::ranges::sort(ready, {}, &Room::node);
+  for (const Room& room : best_fit(ready, request.tasks)) {
+    slot.shares.push_back({.agent = nodes_[room.node].agent});
+  }
+  return slot;
+}
+
+void SlurmNodeMap::plan(const Slot& slot, Duration length) {
+  const auto rounded = [this](Duration time) { return time - time % policy_.bf_resolution; };
+  const Period period{.from = rounded(slot.from), .to = rounded(slot.from + length)};
+  for (const JobQueue::Share& share : slot.shares) {
+    std::vector<Period>& planned = nodes_[node_of_[share.agent]].planned;
+    planned.insert(std::ranges::upper_bound(planned, period.from, {}, &Period::from), period);
+  }
+}
+
+}  // namespace meseta
