@@ -4,6 +4,8 @@
 
 #include "model/traces/sacct.hpp"
 #include "planning/import/slurm_cluster.hpp"
+#include "planning/import/slurm_site.hpp"
+#include "text/utc_time.hpp"
 
 namespace meseta::planning {
 
@@ -21,7 +23,8 @@ SeenTask task_of_sacct(const TraceJob& job) {
                            .wait = job.recorded_wait,
                            .estimate = job.estimate,
                            .deadline = job.deadline,
-                           .failed = job.outcome == TraceOutcome::Failed}};
+                           .failed = job.outcome == TraceOutcome::Failed,
+                           .accounting = job.accounting}};
 }
 
 // The queue of each partition. Those with common nodes share one, which has the name of the first.
@@ -47,6 +50,22 @@ std::map<std::string, std::string> queues_of(
 
 }  // namespace
 
+void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jobs) {
+  if (config_.has("PriorityType")) {
+    add_slurm_policy(
+        {config_, listings_, jobs, log.period(), std::max(listed_at_, log.period().last), into_});
+  } else if (listings_.any_table()) {
+    into_.fail(
+        "sacctmgr and sshare do not say which weights and limits hold; expected also a file of "
+        "`scontrol show config`");
+  } else {
+    into_.lose(
+        "jobs start by EASY backfilling, without Slurm's priorities, limits and reservations; add "
+        "`scontrol show config`",
+        "", {Errs::Either, jobs.size()});
+  }
+}
+
 void SlurmCluster::replay(SacctLog& log) {
   const auto jobs = log.finish();
   if (!jobs) return into_.fail("sacct: " + jobs.error().message);
@@ -58,16 +77,21 @@ void SlurmCluster::replay(SacctLog& log) {
     agent.used = {};
     agent.closed.clear();
   }
-  // What an exclusive job was given is its whole node.
+  read_policy(log, *jobs);
+  // What an exclusive job was given is its whole node. Partitions have admitted all jobs of a log.
   for (auto& [name, partition] : partitions_) {
-    partition.exclusive = false;
+    partition.exclusive = partition.has_time_limit = false;
     partition.up = true;
+    if (into_.slurm) partition.limited = false;
   }
   apply_partitions();
-  into_.lose("today's nodes serve all the time, without outages or reservations", "",
+  into_.lose("today's nodes serve all the time, without outages", "",
              {Errs::Optimistic, 0, nodes_.size()});
-  into_.lose("jobs start by EASY backfilling, without Slurm's priorities and limits", "",
-             {Errs::Either, jobs->size()});
+  const auto day = [](std::int64_t moment) {
+    return utc_text(moment * 1'000'000'000).substr(0, 10);
+  };
+  into_.date = day(log.period().first);
+  if (day(log.period().last) != into_.date) into_.date += " to " + day(log.period().last);
   for (const auto& [what, one] : log.differences()) {
     into_.lose(what, one.example, {one.less_load ? Errs::Optimistic : Errs::Either, one.jobs});
     into_.losses[what].count = one.jobs;
@@ -75,7 +99,7 @@ void SlurmCluster::replay(SacctLog& log) {
   const std::map<std::string, std::string> queues = queues_of(partitions_);
   for (const auto& [job, row] : *jobs) {
     const auto queue = queues.find(row->partition.substr(0, row->partition.find(',')));
-    const std::string name = queue == queues.end() ? "slurm" : queue->second;
+    const std::string name = into_.slurm || queue == queues.end() ? "slurm" : queue->second;
     SeenFramework& all =
         into_.frameworks.try_emplace(name, SeenFramework{.name = name, .role = "*"}).first->second;
     const std::size_t known = into_.rules.size();
@@ -86,10 +110,13 @@ void SlurmCluster::replay(SacctLog& log) {
       into_.rules[known].name = separated(slurm_items(row->partition), ".") +
                                 (row->constraints.empty() ? "" : "-" + std::to_string(known));
     }
-    if (row->start && row->nodes > 1) {
+    if (row->start && row->nodes > 1 && !into_.slurm) {
       into_.lose("jobs of several nodes can run on fewer", row->id, {Errs::Optimistic, 1});
     }
-    if (!row->reservation.empty()) {
+    if (!row->reservation.empty() &&
+        (!into_.slurm ||
+         std::ranges::count(into_.slurm->reservations, job.accounting.reservation.str(),
+                            &SlurmPolicy::Reservation::name) == 0)) {
       into_.lose("jobs with a reservation wait like others", row->id, {Errs::Either, 1});
     }
   }

@@ -10,12 +10,14 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "model/traces/sacct.hpp"
 #include "planning/import/cluster_snapshot.hpp"
+#include "planning/import/slurm_listing.hpp"
 #include "planning/import/slurm_values.hpp"
 #include "text/page_values.hpp"
 
@@ -115,6 +117,8 @@ class SlurmCluster {
 
   bool read_records(std::string_view text);  // slurm_records.cpp
 
+  void read_policy(const SacctLog& log, std::span<const SacctJob> jobs);  // history_of_slurm.cpp
+
   // slurm_rules.cpp
   void apply_partitions();
   void apply_reservations();
@@ -134,8 +138,10 @@ class SlurmCluster {
   std::map<std::string, SlurmPartition> partitions_;
   std::map<std::string, SlurmReservation> reservations_;
   bool has_reservation_list_ = false;
-  std::map<std::string, std::string> settings_;  // Some of `scontrol show config`.
-  std::set<std::string> reserved_;               // Nodes, like the next two.
+  SlurmListing config_{"scontrol show config", into_};
+  std::int64_t listed_at_ = 0;  // Its time, in seconds since 1970.
+  SlurmListings listings_;
+  std::set<std::string> reserved_;  // Nodes, like the next two.
   std::set<std::string> maybe_busy_;
   std::set<std::string> with_known_use_;
   std::set<std::string> exclusive_users_;

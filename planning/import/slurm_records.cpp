@@ -1,11 +1,14 @@
 // The part of SlurmCluster that reads `scontrol show node`, `partition`, `reservation` and
-// `config`, also with --oneliner. One file can have them all.
+// `config`, also with --oneliner. One file can have them all, and then tables of sacctmgr and
+// sshare.
 #include <algorithm>
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
+#include "model/traces/saved_time.hpp"
 #include "model/traces/table.hpp"
 #include "planning/import/slurm_cluster.hpp"
+#include "text/utc_time.hpp"
 
 namespace meseta::planning {
 
@@ -36,6 +39,12 @@ class SlurmRecord {
   }
   [[nodiscard]] bool differs(std::string_view key, std::string_view usual) const {
     return !text(key).empty() && text(key) != usual;
+  }
+
+  [[nodiscard]] SlurmListing listing() const {
+    SlurmListing made(std::string(kind_) + " " + quote_input(text(kind_)), snapshot_);
+    for (const auto& [key, found] : fields_) made.set(key, found);
+    return made;
   }
 
   void require(std::string_view key) const {
@@ -128,7 +137,11 @@ bool SlurmCluster::read_records(std::string_view text) {
     record->require("State");
     const std::string name = record->text(record->kind());
     if (record->kind() == "NodeName") return add(nodes_of_record(*record));
-    if (record->kind() == "PartitionName") return describe_partition(*record, partitions_[name]);
+    if (record->kind() == "PartitionName") {
+      listings_.partitions.insert_or_assign(name, record->listing());
+      return describe_partition(*record, partitions_[name]);
+    }
+    listings_.present_reservations.push_back(record->listing());
     has_reservation_list_ = true;
     const std::string flags = record->text("Flags");
     reservations_[name] = {.nodes = record->hosts("Nodes"),
@@ -142,10 +155,17 @@ bool SlurmCluster::read_records(std::string_view text) {
     const std::string_view row = trimmed(rows.row());
     const std::string_view key = row.substr(0, row.find('='));
     if (row == "No reservations in the system") has_reservation_list_ = has_other_rows = true;
-    if (key.ends_with(' ') &&
-        (key.starts_with("AccountingStorage") || key.starts_with("SelectType"))) {
-      settings_[std::string(trimmed(key))] = trimmed(row.substr(key.size() + 1));
+    if (key.ends_with(' ')) {
+      config_.set(key, row.substr(key.size() + 1));
+      has_other_rows = has_other_rows || key.starts_with("AccountingStorage") ||
+                       key.starts_with("SelectType") || key.starts_with("Priority");
+    } else if (row.starts_with("Configuration data as of ")) {
+      listed_at_ = saved_time(row.substr(row.rfind(' ') + 1), DateOrder::Unknown).value_or(0);
+      if (listed_at_ > 0) into_.date = utc_text(listed_at_ * 1'000'000'000).substr(0, 10);
+    } else if (key == row && is_slurm_listing_heading(row)) {
+      listings_.read(rows, into_);
       has_other_rows = true;
+      break;
     }
     if (key == "JobId" || key.starts_with("JOBID")) {
       into_.fail("line " + std::to_string(rows.number()) +

@@ -69,14 +69,16 @@ void SlurmCluster::apply_partitions() {
 
 void SlurmCluster::check_settings() {
   const LossExtent all{Errs::Optimistic, 0, nodes_.size()};
-  const std::string& enforced = settings_["AccountingStorageEnforce"];
+  const std::string enforced = config_.text("AccountingStorageEnforce");
+  if (listings_.any_table())
+    into_.remark("left out sacctmgr and sshare, which only a replay of sacct uses");
   if (enforced.empty()) {
     into_.lose("accounts and QOS can have limits; add `scontrol show config`", "", all);
   } else if (enforced != "none") {
     into_.lose("left out the limits of accounts and QOS", "", all);
   }
-  if (settings_["SelectType"] == "select/linear" ||
-      settings_["SelectTypeParameters"].find("CR_SOCKET") != std::string::npos) {
+  if (config_.text("SelectType") == "select/linear" ||
+      config_.text("SelectTypeParameters").find("CR_SOCKET") != std::string::npos) {
     into_.lose("Slurm gives new jobs whole nodes or sockets", "", all);
   }
 }

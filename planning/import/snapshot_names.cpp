@@ -105,6 +105,7 @@ class SnapshotRenamer {
     rename_agents();
     rename_frameworks();
     rename_roles();
+    if (snapshot_.system == SeenSystem::Slurm) rename_accounting();
     rename_domains();
     rename_attributes();
     rename_models();
@@ -181,6 +182,56 @@ class SnapshotRenamer {
       for (SeenTask& task : framework.tasks) {
         if (!task.agent.empty()) task.agent = by_id[task.agent];
       }
+    }
+    if (!snapshot_.slurm) return;
+    // A reservation of all nodes also has those that a question adds.
+    for (SlurmPolicy::Reservation& one : std::exchange(snapshot_.slurm->reservations, {})) {
+      for (std::string& node : one.nodes) node = by_id[node];
+      std::erase(one.nodes, "");
+      if (one.nodes.empty()) continue;
+      if (one.nodes.size() == names.size()) one.nodes.clear();
+      snapshot_.slurm->reservations.push_back(std::move(one));
+    }
+  }
+
+  // `uses` are the names of the same kind in the policy.
+  void rename_in_jobs(const NameForm& form, Text JobAccounting::*field,
+                      const std::vector<std::string*>& uses) {
+    std::vector<Text*> of_jobs;
+    for (auto& [key, framework] : snapshot_.frameworks) {
+      for (SeenTask& task : framework.tasks) {
+        if (task.past) of_jobs.push_back(&(task.past->accounting.*field));
+      }
+    }
+    Table table;
+    for (const Text* const name : of_jobs) table[name->str()];
+    for (const std::string* const name : uses) table[*name];
+    table.erase("");
+    fill(table, form, anonymous_);
+    for (Text* const name : of_jobs) *name = Text(table[name->str()]);
+    for (std::string* const name : uses) *name = table[*name];
+  }
+
+  void rename_accounting() {
+    std::map<std::string, std::vector<std::string*>> uses;
+    if (snapshot_.slurm) {
+      for (SlurmAssociation& one : snapshot_.slurm->associations) {
+        uses[one.user ? "user" : "account"].push_back(&one.name);
+        uses["account"].push_back(&one.parent);
+      }
+      for (SlurmQos& one : snapshot_.slurm->qos) uses["qos"].push_back(&one.name);
+      for (auto& one : snapshot_.slurm->partitions) {
+        uses["partition"].push_back(&one.name);
+        uses["qos"].push_back(&one.qos);
+      }
+      for (auto& one : snapshot_.slurm->reservations) uses["reservation"].push_back(&one.name);
+    }
+    for (const auto& [kind, field] : {std::pair{"account", &JobAccounting::account},
+                                      {"user", &JobAccounting::user},
+                                      {"qos", &JobAccounting::qos},
+                                      {"partition", &JobAccounting::partition},
+                                      {"reservation", &JobAccounting::reservation}}) {
+      rename_in_jobs({kind}, field, uses[kind]);
     }
   }
 

@@ -12,6 +12,7 @@
 #include "engine/resources/role.hpp"
 #include "planning/import/offered_types.hpp"
 #include "planning/import/rules_yaml.hpp"
+#include "planning/import/slurm_yaml.hpp"
 #include "text/numbers.hpp"
 #include "text/page_values.hpp"
 #include "text/yaml.hpp"
@@ -271,7 +272,8 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
     if ((on_demand || snapshot.replays) && !queued) text += "    offers: on_demand\n";
     if (framework.rules != 0)
       text += "    rules: " + yaml_word(snapshot.rules[framework.rules].name) + "\n";
-    text += "    trace: {select: {framework: " + name + (queued ? "}, start: easy}\n" : "}}\n");
+    text += "    trace: {select: {framework: " + name + "}";
+    text += !queued ? "}\n" : snapshot.backfills ? ", start: easy}\n" : ", start: fcfs}\n";
   }
   return text;
 }
@@ -315,6 +317,7 @@ ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot, const ScenarioHe
         (has_task_priorities(snapshot) ? ", priorities: true}\n" : "}\n") +
         seen_frameworks_text(snapshot);
   }
+  if (snapshot.slurm) made.yaml += slurm_yaml(*snapshot.slurm);
   made.yaml += budgets_yaml(snapshot.budgets);
   made.yaml += rules_yaml(std::span(snapshot.rules).subspan(1));
   if (made.classes > kSeenClassesMax || made.yaml.size() > kYamlBytesMax)
@@ -335,6 +338,8 @@ std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
   if (snapshot.frameworks.empty()) return "";
   std::string text = "name,framework,agent,cpus,mem,disk,cards,card_milli,models,tasks,duration";
   if (snapshot.replays) text += ",submit,wait,estimate,deadline,failed";
+  const bool accounted = snapshot.replays && snapshot.system == SeenSystem::Slurm;
+  if (accounted) text += kAccountingColumns;
   const bool ranked = has_task_priorities(snapshot);
   const bool ruled = any_seen_task(snapshot, [](const SeenTask& task) { return task.rules != 0; });
   const bool further = any_seen_task(snapshot, has_further_resources);
@@ -354,6 +359,7 @@ std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
       add(task.past           ? past_fields(*task.past)
           : task.seconds_left ? std::to_string(*task.seconds_left)
                               : "");
+      if (accounted) add(accounting_fields(task.past.value_or(SeenPast()).accounting));
       if (ranked) add(task.priority ? std::to_string(*task.priority) : "");
       if (ruled) add(snapshot.rules[task.rules].name);
       if (further) add(has_further_resources(task) ? further_resources_text(task.needs) : "");

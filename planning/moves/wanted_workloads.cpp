@@ -157,7 +157,7 @@ class WorkloadAdder {
   void add_to_every_agent(std::uint32_t index) {
     const WantedWorkload& workload = workloads_[index];
     const std::uint32_t shape = shape_with(workload, workload.rules);
-    placement::Layout layout = layout_of(state_.scenario);
+    placement::Layout layout = meseta::layout_of(state_.scenario);
     layout.kinds = {workload.rules};
     const placement::RuleIndex rule_index = rule_index_of(std::move(layout));
     std::uint32_t number = 0;

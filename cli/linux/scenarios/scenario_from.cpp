@@ -140,12 +140,14 @@ std::vector<Command> scenario_commands() {
        .argument = "FILE...",
        .argument_optional = true,
        .summary = "Write a scenario with the agents, tasks, weights and quotas of a cluster.",
-       .about = "Without files it asks a master of Meseta or Mesos. A file has /state or /roles of "
-                "such a master, the output of `kubectl get nodes,pods -A -o json`, or that of "
-                "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue, and "
-                "`scontrol show node`, `partition`, `reservation` and `config` are read, "
-                "too. With the output of `sacct`, or a master's --usage-dir, the scenario replays "
-                "the recorded jobs. `-` is the standard input. Warnings say what was left out.",
+       .about =
+           "Without files it asks a master of Meseta or Mesos. A file has /state or /roles of "
+           "such a master, the output of `kubectl get nodes,pods -A -o json`, or that of "
+           "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue, and "
+           "`scontrol show node`, `partition`, `reservation` and `config` are read, "
+           "too. With the output of `sacct`, or a master's --usage-dir, the scenario replays "
+           "the recorded jobs. `sacctmgr -P` and `sshare -P` add the limits and shares of Slurm. "
+           "`-` is the standard input. Warnings say what was left out.",
        .flags = {
            {.name = "out",
             .value = "FILE",
