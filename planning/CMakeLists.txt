@@ -4,7 +4,7 @@ endif()
 # Hot is what runs for each event, task or agent.
 meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
   INTERNAL "(import|manifests|money|moves|search)/.*" critical_path direct_replay large_jobs launch_terms figure_words job_ledger junit reproduction recorded_figures run_answer recommendation program_id
-           run_count speed_hints
+           run_count speed_hints account_figures replay_error
            "answers/.*_answer" concerned_tasks drain_sample file_sample system_words fit_sample move_list packed_plan
   COLD answers/* !answers/concerned_tasks !answers/drain_sample !answers/fit_answer !answers/fit_sample !answers/move_list check/* !check/history_diff
        sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
@@ -14,7 +14,7 @@ meseta_library(planning EXCEPT ${unused} DEPS backends_sim model_reader
        import/kubernetes_fact_labels import/kubernetes_limit_range import/kubernetes_owners import/kubernetes_webhook
        import/offered_types search/architecture
        manifests/* moves/rolling_update moves/wanted_workloads report/course_json report/run_layout
-       run/cost_warning run/speed_hints run/critical_path run/large_jobs run/run_outcome
+       run/replay_error run/cost_warning run/speed_hints run/critical_path run/large_jobs run/run_outcome
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)
 
 # Reports need no Linux backend, so they look for dygraphs themselves.

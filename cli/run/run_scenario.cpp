@@ -22,6 +22,7 @@
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/backend.hpp"
 #include "planning/run/crash_report.hpp"
+#include "planning/run/replay_error.hpp"
 #include "planning/run/simulation.hpp"
 #include "planning/run/speed_hints.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -67,6 +68,12 @@ Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options)
                 .recorder = *std::move(recorder)};
   Summary& summary = report.summary;
   if (!module_failure->empty()) summary.warnings.push_back(*module_failure);
+  if (planning::replays_imported_log(plan.scenario) && !report.interrupted) {
+    const bool changed =
+        plan.again.find(" --set ") != std::string::npos || summary.recorded.jobs == 0;
+    summary.replay =
+        changed ? planning::measure_replay(plan.scenario_path) : planning::replay_error_of(summary);
+  }
   if (screen.out || plan.chart) {
     report.chart = run_chart(outcome->points, outcome->capacity,
                              {.width = screen.width, .ascii = !screen.utf8});

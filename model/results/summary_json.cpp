@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/results/account_text.hpp"
 #include "model/results/fields.hpp"
 #include "model/results/loss_text.hpp"
 #include "model/results/money_figures.hpp"
@@ -181,6 +182,8 @@ std::string summary_json(const Summary& summary) {
   write_services(summary, json);
   write_run_money(summary.money, json);
   write_recorded(summary.recorded, json);
+  write_replay(summary.replay, json);
+  write_accounts(summary, json);
   write_critical_path(summary.critical_path, json);
   if (!summary.losses.empty()) write_losses(json, summary.losses);
   write_goals(summary, json);

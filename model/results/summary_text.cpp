@@ -8,6 +8,7 @@
 
 #include "engine/base/int128.hpp"
 #include "engine/base/utf8.hpp"
+#include "model/results/account_text.hpp"
 #include "model/results/loss_text.hpp"
 #include "model/results/money_figures.hpp"
 #include "text/table.hpp"
@@ -344,9 +345,21 @@ std::string summary_text(const Summary& summary, const TextOptions& options) {
   std::string text = heading(summary) + totals(summary);
   if (!options.chart.empty()) text += std::string(options.chart) + "\n";
   if (summary.recorded.jobs > 0) {
-    text += table(recorded_rows(summary.recorded), 1, 2) +
-            "  This tests the model only with a real trace and its cluster. Those in "
-            "scenarios/traces are made up.\n\n";
+    text += table(recorded_rows(summary.recorded), 1, 2);
+  }
+  if (summary.replay.jobs > 0) {
+    text += "  " + replay_sentence(summary.replay) + "\n\n";
+  } else if (summary.recorded.jobs > 0) {
+    text +=
+        "  This tests the model only with a real trace and its cluster. Those in "
+        "scenarios/traces are made up.\n\n";
+  }
+  for (AccountTable& one : account_tables(summary)) {
+    const std::size_t more =
+        one.rows.size() - 1 - std::min(one.rows.size() - 1, options.frameworks_max);
+    one.rows.resize(one.rows.size() - more);
+    text += table(one.rows, one.left, 2) +
+            (more > 0 ? "  and " + with_separators(more) + " more\n\n" : "\n");
   }
   text += frameworks(summary, options.frameworks_max);
   text += money_table(summary.money, options.frameworks_max);

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "engine/base/try.hpp"
+#include "planning/answers/replay_answer.hpp"
 #include "planning/questions/size_search.hpp"
 #include "text/readable.hpp"
 
@@ -252,8 +253,9 @@ Result<RenderedAnswer> answer_size(const Question& question, const Setting& sett
   const SizeFigures figures{
       setting,       question.plan.goals, search.tried(), *found, static_cast<double>(share) / 1e6,
       search.bound()};
-  return render_answer(question, answer_of_size(figures),
-                       [&](JsonWriter& json) { write_size(json, figures); });
+  return render_with_replay(question, answer_of_size(figures),
+                            figures.found ? &figures.runs() : nullptr,
+                            [&](JsonWriter& json) { write_size(json, figures); });
 }
 
 }  // namespace meseta::planning

@@ -22,7 +22,7 @@ double steps_per_unit(const Measure& measure) {
 
 GoalRun GoalRun::of(const RunPlan& plan, std::uint64_t seed) {
   const Summary summary = run_trial(plan, seed).summary;
-  GoalRun run{.seed = seed};
+  GoalRun run{.seed = seed, .job_wait = summary.jobs.waiting.mean};
   for (const GoalResult& goal : summary.goals) run.goals.push_back({goal.met, goal.value});
   if (!summary.violations.empty()) run.violation = summary.violations.front();
   return run;

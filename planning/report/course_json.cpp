@@ -179,6 +179,32 @@ std::string agent_ranges_json(const std::vector<std::uint32_t>& agents) {
   });
 }
 
+// What the real cluster did within the time of the run, or null.
+std::string recorded_course_json(const Recording& recording, const LinePlaces& places) {
+  const RunLayout& layout = recording.layout();
+  const Duration end = recording.end();
+  if (layout.recorded.empty()) return "null";
+  Timeline timeline(std::max<std::size_t>(recording.timeline().points(), 2), std::nullopt);
+  const Timeline::Gauge waiting = timeline.add();
+  const Timeline::Gauge cpus = timeline.add();
+  const auto hold = [&](Timeline::Gauge gauge, Duration from, Duration length, double level) {
+    if (from < end) timeline.change(gauge, from, level);
+    if (from + length < end) timeline.change(gauge, from + length, -level);
+  };
+  WaitSample waits;
+  for (const RunLayout::RecordedJob& job : layout.recorded) {
+    hold(waiting, job.submit, job.wait, 1);
+    hold(cpus, job.submit + job.wait, job.runs.value_or(end), static_cast<double>(job.cpus_milli));
+    if (job.submit <= end) waits.add(0, {.since = job.submit, .length = job.wait});
+  }
+  timeline.close(end);
+  return page_json::object({{"end", seconds_json(end)},
+                            {"interval", seconds_json(timeline.interval())},
+                            {"waiting", page_column(timeline.means(waiting), kCountScale)},
+                            {"cpus", part_json(timeline.means(cpus), layout.total[Usage::Cpus])},
+                            {"waits", waits_json(waits, places)}});
+}
+
 }  // namespace
 
 std::string faults_json(const RunLayout& layout, Duration end) {
@@ -231,6 +257,7 @@ std::string course_json(const Recording& recording) {
        {"waiting", waits_json(recording.waits(Recording::UntilLaunch), places)},
        {"latency", waits_json(recording.waits(Recording::UntilRunning), places)},
        {"jobWaiting", waits_json(recording.waits(Recording::OfJobs), places)},
+       {"recorded", recorded_course_json(recording, places)},
        {"heatMap", heat_map_json(recording)},
        {"gantt", gantt_json(recording, places)}});
 }

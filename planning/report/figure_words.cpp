@@ -120,17 +120,18 @@ std::string figure_phrase(std::string_view figure) {
 
 std::string figure_words(std::string_view figure) { return with_capital(figure_phrase(figure)); }
 
-std::string setting_phrase(std::string_view path) {
+std::string setting_phrase(std::string_view path, std::string_view system) {
+  const std::string noun = agent_noun(system);
   const std::size_t dot = path.rfind('.');
   std::string words(path.substr(dot + 1));
   const std::string_view holder = path.substr(0, dot);
-  if (holder == "cluster" && words == "count") return "agents";
+  if (holder == "cluster" && words == "count") return noun + "s";
   if (holder == "cluster") return words == "*" ? "each class" : words;
   if (holder == "frameworks") return words == "*" ? "each framework" : words;
   std::ranges::replace(words, '_', ' ');
   if (dot == std::string_view::npos || holder == "policy") return words;
   const bool agents = words == "count" && holder.starts_with("cluster.");
-  return (agents ? "agents in " : words + " of ") + setting_phrase(holder);
+  return (agents ? noun + "s in " : words + " of ") + setting_phrase(holder);
 }
 
 std::string with_capital(std::string text) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/results/account_text.hpp"
 #include "model/results/loss_text.hpp"
 #include "model/results/money_figures.hpp"
 #include "model/results/summary_text.hpp"
@@ -39,6 +40,7 @@ std::string load_clause(const Counts& counts, const Spread& waiting, const std::
 
 std::string run_answer(const Summary& summary, const RunLayout& layout) {
   std::string text = goals_clause(summary) +
+                     (summary.replay.jobs > 0 ? "in the simulation, " : "") +
                      (layout.any_jobs ? load_clause(summary.jobs, summary.jobs.waiting, "job")
                                       : load_clause(summary.tasks, summary.waiting, "task"));
   const Utilization& use = summary.utilization;
@@ -52,6 +54,8 @@ std::string run_answer(const Summary& summary, const RunLayout& layout) {
     text += (money.unpriced_agents > 0 ? ", for at least " : ", for ") +
             money_text(money.monthly, money.currency) + " a month";
   }
+  if (summary.replay.jobs > 0)
+    text += ". The recorded mean wait is " + to_text(summary.replay.recorded);
   return with_capital(text) + "." + doubt_of_answer(summary.losses);
 }
 
@@ -82,7 +86,10 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
     lines.emplace_back(
         "What never started counts with its wait until it was withdrawn or the run ended.");
   }
-  if (const RecordedFigures& recorded = summary.recorded; recorded.jobs > 0) {
+  if (!layout.imported_at.empty()) lines.push_back("The data are of " + layout.imported_at + ".");
+  if (summary.replay.jobs > 0) {
+    lines.push_back(replay_sentence(summary.replay));
+  } else if (const RecordedFigures& recorded = summary.recorded; recorded.jobs > 0) {
     lines.push_back("In the trace, " + counted(recorded.jobs, "job") + " waited " +
                     to_text(recorded.waiting.mean) + " on average, and here " +
                     to_text(recorded.simulated_waiting.mean) +

@@ -39,7 +39,35 @@ std::vector<RunLayout::Fault> layout_faults(const Scenario& scenario) {
   return faults;
 }
 
+// Empty if a trace is drawn, as its jobs then have other times.
+std::vector<RunLayout::RecordedJob> layout_recorded_jobs(const Scenario& scenario) {
+  std::vector<RunLayout::RecordedJob> jobs;
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    if (!framework.trace || framework.count == 0) continue;
+    const TraceSpec& trace = scenario.traces[framework.trace->trace];
+    if (trace.use != TraceSpec::Use::Recorded || trace.scale_milli.value_or(1000) != 1000)
+      return {};
+    for (const std::uint32_t index : framework.trace->jobs) {
+      const TraceJob& job = trace.jobs[index];
+      const bool withdrawn = !job.recorded_wait && job.deadline;
+      jobs.push_back(
+          {.submit = job.submit,
+           .wait = job.recorded_wait.value_or(job.deadline.value_or(job.submit) - job.submit),
+           .runs = withdrawn ? Duration{} : job.duration,
+           .cpus_milli = job.cpus_milli * job.tasks});
+    }
+  }
+  return jobs;
+}
+
 }  // namespace
+
+bool replays_imported_log(const Scenario& scenario) {
+  const auto has_waits = [](const TraceSpec& trace) {
+    return std::ranges::any_of(trace.jobs, [](auto& job) { return job.recorded_wait.has_value(); });
+  };
+  return !scenario.imported_from.empty() && std::ranges::any_of(scenario.traces, has_waits);
+}
 
 bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework) {
   if (!framework.trace) return false;
@@ -51,7 +79,11 @@ bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework) {
 }
 
 RunLayout layout_of(const Scenario& scenario) {
-  RunLayout layout{.faults = layout_faults(scenario), .duration = scenario.duration};
+  RunLayout layout{.faults = layout_faults(scenario),
+                   .duration = scenario.duration,
+                   .imported_from = scenario.imported_from,
+                   .imported_at = scenario.imported_at};
+  if (replays_imported_log(scenario)) layout.recorded = layout_recorded_jobs(scenario);
   std::int64_t cpus = 0;
   for (const AgentClass& agents : scenario.cluster) {
     const auto resources = parse_resources(agents.resources);

@@ -55,5 +55,7 @@ RunLayout layout_of(const Scenario& scenario);
 
 // Whether its load is a log of parallel jobs, which readers count by jobs and not by tasks.
 bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework);
+// Whether it has the recorded waits of a real cluster, and that cluster.
+bool replays_imported_log(const Scenario& scenario);
 
 }  // namespace meseta::planning

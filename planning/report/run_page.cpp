@@ -101,6 +101,7 @@ std::string run_page_html(const RunPage& page) {
   figures.notes.insert(figures.notes.begin(), page.warnings.begin(), page.warnings.end());
   return html_document(
       page_json::object({{"kind", page_json::text("run")},
+                         {"system", page_json::text(layout.imported_from)},
                          {"page", figure_page_json(figures)},
                          {"goals", page_json::list(summary.goals, page_goal_json)},
                          {"violations", page_json::list(summary.violations, page_json::text)},

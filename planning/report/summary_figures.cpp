@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "model/results/account_text.hpp"
 #include "model/results/fields.hpp"
 #include "model/results/money_figures.hpp"
 #include "model/results/summary_text.hpp"
@@ -143,7 +144,10 @@ std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
                          fraction_cell(summary.gpu.fragmentation) + " of the rest is fragmented"});
   }
   if (summary.preempts) headlines.push_back(preemptions_headline(summary.preemptions));
-  if (summary.jobs.waiting.count > 0) {
+  if (summary.replay.jobs > 0 && summary.recorded.jobs > 0) {
+    headlines.push_back(spread_headline("Recorded mean wait", summary.recorded.waiting));
+    headlines.push_back(spread_headline("Simulated mean wait", summary.recorded.simulated_waiting));
+  } else if (summary.jobs.waiting.count > 0) {
     headlines.push_back(spread_headline("Mean wait of jobs", summary.jobs.waiting));
   } else if (summary.waiting.count > 0) {
     headlines.push_back(spread_headline("Mean wait", summary.waiting));
@@ -172,6 +176,8 @@ std::vector<FigurePage::Table> summary_tables(const Summary& summary) {
     tables.push_back(table_for_page("Preemptions", victim_rows(summary)));
   if (summary.recorded.jobs > 0)
     tables.push_back(table_for_page("Recorded and simulated", recorded_rows(summary.recorded)));
+  for (AccountTable& one : account_tables(summary))
+    tables.push_back(table_for_page(one.title, std::move(one.rows)));
   if (summary.money.priced)
     tables.push_back(
         table_for_page("Money by role", money_rows(summary.money, kFrameworkRowsMax - 2)));

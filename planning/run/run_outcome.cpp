@@ -6,6 +6,7 @@
 #include "engine/base/int128.hpp"
 #include "model/workload/load_follower.hpp"
 #include "model/workload/runner.hpp"
+#include "planning/run/account_figures.hpp"
 #include "planning/run/critical_path.hpp"
 #include "planning/run/job_figures.hpp"
 #include "planning/run/large_jobs.hpp"
@@ -115,6 +116,7 @@ Summary summary_of(const EndedRun& run, Tally& tally) {
   fill_use(run, summary);
   fill_job_figures(tally, run.end, summary);
   summary.recorded = recorded_figures(run, tally);
+  fill_account_figures(run, tally, summary);
   summary.violations = run.cast.violations();
   return summary;
 }

@@ -11,6 +11,7 @@
 #include "planning/money/money_book.hpp"
 #include "planning/report/run_layout.hpp"
 #include "planning/run/module_arguments.hpp"
+#include "planning/run/replay_error.hpp"
 #include "planning/run/speed_hints.hpp"
 #include "planning/sweep/program_id.hpp"
 #include "planning/trials/in_parallel.hpp"
@@ -56,6 +57,9 @@ Result<std::string> encoded_cell(const std::string& path,
   cell.columns = columns_of(*plan);
   for (const Goal& goal : plan->goals) cell.goals.push_back(goal.expr);
   cell.losses = plan->scenario.losses;
+  cell.replays_log = replays_imported_log(plan->scenario);
+  cell.imported_from = plan->scenario.imported_from;
+  cell.imported_at = plan->scenario.imported_at;
   cell.currency = plan->scenario.currency;
   cell.unpriced = unpriced_note(money_before_run(plan->scenario));
   for (const FrameworkSpec& framework : plan->scenario.frameworks) {

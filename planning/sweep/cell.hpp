@@ -24,6 +24,9 @@ struct Cell {
   std::string unpriced = {};  // A sentence on the agents that the costs leave out.
   bool has_jobs = false;      // It replays a log of jobs.
   std::string hint = {};      // How it could run faster, as lines.
+  bool replays_log = false;
+  std::string imported_from = {};
+  std::string imported_at = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -38,6 +41,9 @@ struct Cell {
     v("unpriced", self.unpriced);
     v("has_jobs", self.has_jobs);
     v("hint", self.hint);
+    v("replays_log", self.replays_log);
+    v("imported_from", self.imported_from);
+    v("imported_at", self.imported_at);
   }
 };
 

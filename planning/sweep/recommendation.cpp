@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+#include "model/results/account_text.hpp"
 #include "planning/report/figure_words.hpp"
 #include "text/readable.hpp"
 
@@ -73,13 +74,17 @@ std::string name_of_rival(const CellGroup& rival) {
 }
 
 // `cluster.a.count=3 and policy.allocator=drf`
-std::string setting_of(const Grid& grid, const std::vector<std::string>& labels, bool in_words) {
+std::string setting_of(const SweepPlan& plan, const std::vector<std::string>& labels,
+                       bool in_words) {
+  const Grid& grid = plan.grid;
   const bool line = labels.size() < grid.axes().size();
   std::string text;
   for (std::size_t i = 0; i < labels.size(); ++i) {
     const std::string& path = grid.axes()[line && i >= grid.main_axis() ? i + 1 : i].path;
     text +=
-        (i > 0 ? " and " : "") + (in_words ? setting_phrase(path) + " = " : path + "=") + labels[i];
+        (i > 0 ? " and " : "") +
+        (in_words ? setting_phrase(path, plan.cells.front().imported_from) + " = " : path + "=") +
+        labels[i];
   }
   return in_words ? "\"" + text + "\"" : text;
 }
@@ -113,10 +118,12 @@ std::optional<Ranking> ranking_of(const SweepFindings& findings,
     if (marks(means[i]) < marks(means[0])) std::swap(means[i], means[0]);
   }
   Ranking ranking{rivals[means.front().second], sign * means.front().first, means.size() - 1};
+  const bool is_wait = findings.plan().columns[column].name.find("waiting.") != std::string::npos;
+  const double error = is_wait ? static_cast<double>(findings.plan().replay.error.ns) / 1e9 : 0;
   for (const auto& [mean, rival] : std::span(means).subspan(1)) {
     const auto difference = findings.difference(rivals[rival].cells, ranking.best.cells, column);
     const bool clear = difference && difference->interval &&
-                       (difference->interval->low > 0 || difference->interval->high < 0);
+                       (difference->interval->low > error || difference->interval->high < -error);
     if (!clear) ranking.close.push_back(name_of_rival(rivals[rival]));
   }
   return ranking;
@@ -156,8 +163,25 @@ std::string without_good_cell(const SweepFindings& findings, bool in_words) {
   if (findings.seeds_that_meet_goals(closest) == 0)
     return "No setting meets the goals, in any seed.";
   return "No setting meets the goals reliably; with " +
-         setting_of(grid, grid.labels(closest), in_words) + " they are met " +
+         setting_of(findings.plan(), grid.labels(closest), in_words) + " they are met " +
          seeds_clause(findings, closest) + ".";
+}
+
+// What the settings change of the mean wait, if the replay is off by more.
+std::optional<Duration> hidden_effect(const SweepFindings& findings) {
+  const SweepPlan& plan = findings.plan();
+  const auto column =
+      std::ranges::find(plan.columns, std::string("job_waiting.mean"), &Column::name);
+  std::vector<double> means;
+  for (std::size_t cell = 0; plan.replay.jobs > 0 && cell < plan.cells.size(); ++cell) {
+    const auto wait =
+        findings.figure(cell, static_cast<std::size_t>(column - plan.columns.begin()));
+    if (wait) means.push_back(wait->mean);
+  }
+  if (means.size() < 2) return std::nullopt;
+  const auto [least, most] = std::ranges::minmax(means);
+  const Duration effect{static_cast<std::int64_t>((most - least) * 1e9)};
+  return hides_effect(plan.replay, effect) ? std::optional(effect) : std::nullopt;
 }
 
 }  // namespace
@@ -171,10 +195,12 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
                        : "The scenario has no goals") +
             figure_clause(findings, 0)};
   }
+  if (const auto effect = hidden_effect(findings))
+    return {hidden_effect_sentence(plan.replay, *effect)};
   std::vector<CellGroup> good = good_cells(findings);
   if (good.empty()) return {without_good_cell(findings, in_words)};
   if (good.size() == 1) {
-    return {"Only " + setting_of(grid, good[0].labels, in_words) + " meets the goals" +
+    return {"Only " + setting_of(plan, good[0].labels, in_words) + " meets the goals" +
                 figure_clause(findings, good[0].cells[0]),
             good[0].cells};
   }
@@ -186,19 +212,20 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
   const std::size_t before = good.size();
   keep_most_complete(findings, good);
   if (good.size() == 1)
-    return {text + setting_of(grid, good[0].labels, in_words) + " has room for the most jobs.",
+    return {text + setting_of(plan, good[0].labels, in_words) + " has room for the most jobs.",
             good[0].cells};
   if (good.size() < before) text += "among those with room for the most jobs, ";
   for (const std::size_t column : findings.shown()) {
     const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
     if (!ranking) continue;
     const std::string& name = plan.columns[column].name;
-    text += setting_of(grid, ranking->best.labels, in_words) +
+    text += setting_of(plan, ranking->best.labels, in_words) +
             (more_is_better(name) ? " has the highest " : " has the lowest ") +
             figure_phrase(name) + ", " + value_with_unit(plan, column, ranking->mean);
     const std::string& along = grid.axes()[grid.main_axis()].path;
     if (ranking->best.cells.size() > 1)
-      text += " over all values of " + (in_words ? setting_phrase(along) : along);
+      text += " over all values of " +
+              (in_words ? setting_phrase(along, plan.cells.front().imported_from) : along);
     if (plan.seeds.count() == 1) text += ", with a single seed";
     const std::size_t close = plan.seeds.count() > 1 ? ranking->close.size() : 0;
     if (close > 0)
@@ -206,7 +233,7 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
               " not clearly different";
     return {text + ".", ranking->best.cells};
   }
-  return {text + setting_of(grid, good[0].labels, in_words) +
+  return {text + setting_of(plan, good[0].labels, in_words) +
           " is the first, and the figures favour none."};
 }
 
@@ -215,7 +242,7 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   constexpr std::size_t kNamedMax = 5;
   const SweepPlan& plan = findings.plan();
   const std::vector<CellGroup> rivals = rivals_in(findings, column);
-  if (rivals.size() < 2) return "";
+  if (rivals.size() < 2 || hidden_effect(findings)) return "";
   std::string text = name;
   if (rivals.front().cells.size() > 1) {
     text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + name;

@@ -6,6 +6,7 @@
 #include <numeric>
 #include <string_view>
 
+#include "model/results/account_text.hpp"
 #include "model/results/csv.hpp"
 #include "model/results/loss_text.hpp"
 #include "planning/sweep/recommendation.hpp"
@@ -171,6 +172,7 @@ std::string cells_json_lines(const SweepFindings& findings) {
     write_cell(json, plan.grid, cell);
     json.key("meets_goals").boolean(findings.meets_goals(cell));
     json.key("recommended").boolean(std::ranges::count(best, cell) > 0);
+    write_replay(plan.replay, json);
     write_doubts_of_cell(json, plan.cells[cell]);
     json.key("figures").open_object(JsonWriter::Shape::Flat);
     for (std::size_t i = 0; i < plan.columns.size(); ++i) {

@@ -53,7 +53,8 @@ std::string name_of_line(const Grid& grid, std::vector<std::string> labels) {
 void draw_cells(const SweepFindings& findings, std::size_t column, PageChart& chart) {
   const Grid& grid = findings.plan().grid;
   const std::size_t along = grid.main_axis();
-  chart.steps_title = setting_phrase(grid.axes()[along].path);
+  chart.steps_title =
+      setting_phrase(grid.axes()[along].path, findings.plan().cells.front().imported_from);
   chart.steps = grid.axes()[along].labels;
   chart.positions = positions_on(grid.axes()[along]);
   chart.kind = chart.positions.empty() ? PageChart::Kind::Bars : PageChart::Kind::Lines;

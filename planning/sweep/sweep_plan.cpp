@@ -8,6 +8,7 @@
 #include "engine/base/try.hpp"
 #include "model/reader/reader.hpp"
 #include "model/results/measure.hpp"
+#include "planning/run/replay_error.hpp"
 #include "text/flag_value.hpp"
 
 namespace meseta::planning {
@@ -98,6 +99,7 @@ Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given) {
     return refuse(as_error_of_vary(read.error().message, plan.grid));
   }
   TRY(choose_columns(plan));
+  if (plan.cells.front().replays_log) plan.replay = measure_replay(plan.scenario_path);
   return plan;
 }
 

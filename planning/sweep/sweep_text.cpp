@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "model/results/account_text.hpp"
 #include "model/results/loss_text.hpp"
 #include "planning/report/figure_words.hpp"
 #include "planning/sweep/recommendation.hpp"
@@ -121,6 +122,9 @@ std::vector<std::string> sweep_assumptions(const SweepPlan& plan) {
     lines.push_back("A setting meets the goals if at least " + std::to_string(kGoodSeedsPercent) +
                     " % of its seeds do.");
   }
+  if (plan.replay.jobs > 0) lines.push_back(replay_sentence(plan.replay));
+  if (const std::string& date = plan.cells.front().imported_at; !date.empty())
+    lines.push_back("The data are of " + date + ".");
   std::set<std::string> told;
   for (std::size_t cell = 0; cell < plan.cells.size() && told.size() < kNamedInNotesMax; ++cell) {
     const std::string& note = plan.cells[cell].unpriced;

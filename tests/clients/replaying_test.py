@@ -67,6 +67,19 @@ class Sacct(UsageTest):
                                           [TABLE + TABLE], [TABLE, old])):
             self.assertEqual(self.jobs(*sources), expected, number)
 
+    def test_what_a_spreadsheet_has_saved(self) -> None:
+        expected = self.jobs(TABLE)
+        for date in ("12/28/2026 ", "28/12/26 ", "28.12.2026 ", "2026/12/28 "):
+            self.assertEqual(self.jobs(TABLE.replace("2026-12-28T", date)), expected, date)
+            self.assertIn('imported_at: "2026-12-28"', self.read())
+        self.assertEqual(self.jobs("JobID,Submit,Start,End,NCPUS\n15.0,1/12/30 11:59 PM,1/13/30 12:01 AM,1/13/30 1:01 AM,2.0\n"),
+                         {"15": "0,120,3600,,2,1,0,0,,0"})
+        self.assertIn("without seconds", self.losses())
+
+    def test_memory_that_is_not_used_need_not_be_readable(self) -> None:
+        self.assertEqual(self.jobs("ReqMem|" + HEAD + "2147484648Mn|" + row(1).replace("node=", "mem=2G,node=")),
+                         {"1": "0,0,100,,1,4,2048,0,,0"})
+
     def test_columns_of_older_versions(self) -> None:
         self.assertEqual(self.jobs("JobIDRaw|Submit|Eligible|Start|End|State|NNodes|NCPUS|ReqMem|ReqGRES\n"
                                    "1|1900000000|1900000000|1900000005|1900000009|TIMEOUT|2|4|100Mc|gpu:1\n"
@@ -92,7 +105,7 @@ class Sacct(UsageTest):
         self.refused("lists no nodes", TABLE)
         self.refused("source-1:3:.*AllocTRES is cut off", NODES, fixed(TABLE, 19))
         self.refused("a column is missing", NODES, "JobID|Partition|AllocCPUS|State\n1|batch|1|COMPLETED\n")
-        self.refused("source-1:2: Submit is '12/28/", NODES, TABLE.replace("2026-12-28T", "12/28/2026 "))
+        self.refused("source-1:2: Submit is '12/11/.*day or the month", NODES, TABLE.replace("2026-12-28T", "12/11/2026 "))
         self.refused("has 11 fields", NODES, commented + row(1, features="a|b|c"))
         self.refused("more than ten years", NODES, HEAD + row(1).replace("1900000000|1900000100", "4000000000|1900000100"))
         self.refused("no job", NODES, HEAD)
@@ -127,7 +140,7 @@ class Records(UsageTest):
                          (2, 5_400_000, 14_400, 0.5))
         self.assertAlmostEqual(both["simulated_waiting_ms"]["mean"], 1_800_000, delta=2000)
         self.assertAlmostEqual(both["simulated_utilization"]["cpus"], 1, delta=0.01)
-        self.assertRegex(self.output("run", "cluster.yaml"), "(?s)recorded.*1h 30m.*made up")
+        self.assertRegex(self.output("run", "cluster.yaml"), "(?s)recorded.*1h 30m.*Its error is")
         self.assertEqual(self.summary("--set", "duration=2h")["recorded"]["waiting_ms"]["max"], 7_200_000)
         for setting in ("scale=2", "use=shuffled", "use=model", "submit=at_start"):
             self.assertNotIn("recorded", self.summary("--set", f"traces.{setting}"), setting)

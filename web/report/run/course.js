@@ -3,6 +3,7 @@ import {numbersOf} from './column.js';
 import {cardLevel, level} from './levels.js';
 import {LineChart} from './line_chart.js';
 import {Waits} from './waits.js';
+import {inTerms} from './words.js';
 
 const RESOURCES = [['CPUs', 'cpus'], ['Memory', 'mem'], ['GPUs', 'gpus']];
 const PERCENTILES = {p99: 0.99, p90: 0.9, p50: 0.5};
@@ -15,10 +16,13 @@ const WAITS = {
 export const resourcesOf = cluster => RESOURCES.filter(([, key]) => cluster[key]);
 export const sentences = (...texts) => texts.filter(Boolean).join(' ');
 
-function utilization({cluster}) {
+const recordedLevel = (name, recorded, key) => recorded && recorded[key] ? [level(`${name}, recorded`, recorded[key], recorded)] : [];
+
+function utilization({cluster, recorded}) {
   return {id: 'utilization', title: 'Utilization', view: () => ({
-    unit: 'fraction', top: 1, about: 'Part of the cluster that running tasks use. Agents that are down count as capacity.',
-    lines: resourcesOf(cluster).map(([name, key]) => level(name, cluster[key], cluster)),
+    unit: 'fraction', top: 1,
+    about: `Part of the cluster that running ${cluster.onlyJobs ? 'jobs' : 'tasks'} use. Agents that are down count as capacity.`,
+    lines: resourcesOf(cluster).map(([name, key]) => level(name, cluster[key], cluster)).concat(recordedLevel('CPUs', recorded, 'cpus')),
   })};
 }
 
@@ -40,7 +44,8 @@ function queue(course, remarks) {
     unit: 'number', about: sentences('Tasks that wait for their launch.', remarks[GROUPS[group]]),
     lines: group in GROUPS
       ? course[GROUPS[group]].map(line => level(line.name, line.waiting, cluster))
-      : [level('Waiting', cluster.waiting, cluster), level('Peak', cluster.waitingPeaks, cluster, true)],
+      : [level('Waiting', cluster.waiting, cluster), level('Peak', cluster.waitingPeaks, cluster, true),
+        ...recordedLevel('Waiting', !cluster.jobsWaiting && course.recorded, 'waiting')],
   })};
 }
 
@@ -83,17 +88,19 @@ function distinctShares(course, remarks) {
   ];
 }
 
-function jobs({cluster, jobWaiting}, remarks) {
+function jobs({cluster, jobWaiting, recorded}, remarks) {
   if (!cluster.jobsWaiting) return [];
   const waits = new Waits(jobWaiting);
   return [
     {id: 'job-queue', title: 'Jobs that wait and run', view: () => ({
       unit: 'number', about: 'Each job counts once, however many CPUs it has.',
-      lines: [level('Running', cluster.jobsRunning, cluster), level('Waiting', cluster.jobsWaiting, cluster)],
+      lines: [level('Running', cluster.jobsRunning, cluster), level('Waiting', cluster.jobsWaiting, cluster),
+        ...recordedLevel('Waiting', recorded, 'waiting')],
     })},
     jobWaiting.lengths.length > 0 && {id: 'job-waits', title: 'Wait of jobs', view: () => ({
       unit: 'seconds', about: sentences('From submission to start, for the jobs that were submitted at each time.', remarks.jobWaiting),
-      lines: [waits.percentile('Median', 0.5), waits.percentile('Longest', 1)],
+      lines: [waits.percentile('Median', 0.5), waits.percentile('Longest', 1),
+        ...recorded ? [new Waits(recorded.waits).percentile('Median, recorded', 0.5)] : []],
     })},
   ];
 }
@@ -101,7 +108,7 @@ function jobs({cluster, jobWaiting}, remarks) {
 function counts({cluster}) {
   const agentsChange = numbersOf(cluster.agentsUp).some((up, _, all) => up !== all[0]);
   const chart = (id, title, about, column) =>
-    ({id, title, view: () => ({unit: 'number', about, lines: [level(title, column, cluster)]})});
+    ({id, title, view: () => ({unit: 'number', about, lines: [level(inTerms(title), column, cluster)]})});
   return [
     !cluster.onlyJobs &&
       chart('running', 'Running tasks', 'Tasks that run on agents, also those that their framework has given up.', cluster.running),
@@ -109,9 +116,17 @@ function counts({cluster}) {
   ];
 }
 
+function chartInTerms(chart) {
+  const view = (...chosen) => {
+    const shown = chart.view(...chosen);
+    return {...shown, about: inTerms(shown.about)};
+  };
+  return {...chart, title: inTerms(chart.title), view};
+}
+
 export function courseCharts(axis, course, remarks) {
   const tasks = course.cluster.onlyJobs ? [] : [queue(course, remarks), latency(course, remarks)];
   return [
     ...jobs(course, remarks), utilization(course), cards(course), ...tasks, ...distinctShares(course, remarks), ...counts(course),
-  ].filter(Boolean).map(chart => new LineChart(axis, chart).node);
+  ].filter(Boolean).map(chart => new LineChart(axis, chartInTerms(chart)).node);
 }

@@ -9,6 +9,7 @@ import {chooser} from '../parts/widgets.js';
 import {AgentPane} from './agent_rows.js';
 import {BarImage} from './bar_image.js';
 import {numbersOf} from './column.js';
+import {inTerms} from './words.js';
 
 const AGENTS_PER_PAGE = 16;
 const PAGES_MAX = 200;
@@ -17,12 +18,13 @@ const JOB_COLOURS = 16;
 export class Gantt {
   constructor(axis, gantt, frameworks, about, {onlyJobs, jobsRunning}) {
     Object.assign(this, {axis, gantt});
-    const title = onlyJobs ? 'Jobs on agents' : 'Tasks on agents';
+    const title = inTerms(onlyJobs ? 'Jobs on agents' : 'Tasks on agents');
     const {agents} = gantt;
     // An agent is as high as its number of CPUs.
     this.tops = [0];
     for (const {cpus} of agents) this.tops.push(this.tops[this.tops.length - 1] + Math.max(1, cpus));
-    this.pane = new AgentPane(axis, {label: 'Tasks', draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
+    this.pane = new AgentPane(axis, {label: inTerms(onlyJobs ? 'Jobs' : 'Tasks'),
+      draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
     this.pane.setHeight(Math.round(Math.min(512, Math.max(160, 8 * this.tops[agents.length]))));
     this.legend = new Legend(frameworks, 'bars', this.pane.redraw);
     const size = Math.max(AGENTS_PER_PAGE, Math.ceil(agents.length / PAGES_MAX));
@@ -31,7 +33,8 @@ export class Gantt {
       pages.push([first, Math.min(agents.length, first + size)]);
     }
     this.page = pages[0];
-    const names = pages.map(([first, end], index) => index === 0 ? 'All agents' : `${agents[first].name} to ${agents[end - 1].name}`);
+    const names = pages.map(([first, end], index) => index === 0 ? inTerms('All agents')
+      : `${agents[first].name} to ${agents[end - 1].name}`);
     const choose = index => {
       this.page = pages[index];
       this.pane.redraw();
@@ -103,7 +106,7 @@ export class Gantt {
     if (found < 0) return hideTooltip();
     const of = name => numbersOf(gantt[name])[found];
     showTooltip(event, gantt.names[found], [
-      ['Agent', gantt.agents[of('rows')].name],
+      [inTerms('Agent'), gantt.agents[of('rows')].name],
       ['Resources', `CPUs ${number(of('cpus'))}, memory ${megabytes(of('mem'))}${of('gpus') > 0 ? `, GPUs ${number(of('gpus'))}` : ''}`],
       ['Waited', UNITS.seconds.text(of('started') - of('submitted'))],
       ['Started', axis.text(of('started'))],

@@ -6,6 +6,7 @@ import {UNITS} from '../parts/units.js';
 import {chooser} from '../parts/widgets.js';
 import {AgentPane} from './agent_rows.js';
 import {numbersOf} from './column.js';
+import {inTerms} from './words.js';
 
 const SHADES = 101;
 const STOPS = 5;
@@ -23,7 +24,7 @@ export class HeatMap {
   // `resources`: the name and the key of each.
   constructor(axis, map, resources, about) {
     Object.assign(this, {axis, map, resource: resources[0], image: null, painted: ''});
-    this.pane = new AgentPane(axis, {label: 'Agents', draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
+    this.pane = new AgentPane(axis, {label: inTerms('Agents'), draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
     const rows = map.rows.length;
     this.pane.setHeight(rows * Math.min(22, Math.max(2, Math.floor(400 / rows))));
     const choose = index => {
@@ -31,7 +32,7 @@ export class HeatMap {
       this.pane.redraw();
     };
     this.node = element('section', {class: 'card chart', id: 'heat-map'},
-      element('div', {class: 'row'}, element('h2', {}, 'Use of each agent'),
+      element('div', {class: 'row'}, element('h2', {}, inTerms('Use of each agent')),
         element('span', {class: 'scale muted'}, '0 %', element('i'), '100 %'),
         chooser('Use of each agent: resource', resources.map(([name]) => name), choose)),
       element('p', {class: 'muted about'}, about), this.pane.node);

@@ -8,13 +8,14 @@ import {HeatMap} from './heat_map.js';
 import {hasDygraphs} from './line_chart.js';
 import {TimeAxis} from './time_axis.js';
 import {waitReasons, waitingTimes} from './waiting.js';
+import {inTerms, useTermsOf} from './words.js';
 
-// By the first word of the title.
+// By the title, or its first word.
 const TABLE_IDS = {
   Jobs: 'jobs', Frameworks: 'frameworks', Services: 'services', Preemptions: 'preemptions', Recorded: 'recorded', Money: 'money',
-  All: 'figures',
+  All: 'figures', Limits: 'limits', 'Waits by account': 'accounts', 'Waits by QOS': 'qos',
 };
-const IN_SUMMARY = ['recorded', 'money'];
+const IN_SUMMARY = ['recorded', 'accounts', 'qos', 'limits', 'money'];
 
 export const NO_DYGRAPHS = 'This page has no line charts over time, as Meseta was built without dygraphs (package libjs-dygraphs).';
 export const GESTURES = 'Drag to zoom all charts, Shift-drag to move, double-click to see all. ' +
@@ -38,19 +39,23 @@ function agentCharts(axis, course, remarks) {
   const resources = resourcesOf(course.cluster);
   const hatching = course.faults.some(fault => fault.agents.length > 0) && 'Hatching marks agents that a fault hits.';
   return [
-    resources.length > 0 && new HeatMap(axis, course.heatMap, resources, sentences(remarks.heatMap, hatching)).node,
+    resources.length > 0 && new HeatMap(axis, course.heatMap, resources, inTerms(sentences(remarks.heatMap, hatching))).node,
     course.gantt.agents.length > 0 && new Gantt(axis, course.gantt, course.frameworks.map(line => line.name),
       sentences(course.cluster.onlyJobs ? 'The bars of a job have one colour, and cover its CPUs.'
-        : 'A bar is a task, as high as its number of CPUs.', remarks.gantt), course.cluster).node,
+        : inTerms('A bar is a task, as high as its number of CPUs.'), inTerms(remarks.gantt)), course.cluster).node,
   ];
 }
 
-export function runPage({page, goals, violations, reasons, remarks, course}) {
+export function runPage({page, goals, violations, reasons, remarks, course, system}) {
+  useTermsOf(system);
+  page.assumptions = page.assumptions.map(inTerms);
+  page.doubts = page.doubts.map(inTerms);
+  page.headlines = page.headlines.map(one => ({...one, label: inTerms(one.label), note: inTerms(one.note)}));
   const axis = new TimeAxis(course.cluster.end, course.faults);
-  const tables = page.tables.map(table => textTable(table, TABLE_IDS[table.title.match(/\w+/)[0]]));
+  const tables = page.tables.map(table => textTable(table, TABLE_IDS[table.title] || TABLE_IDS[table.title.match(/\w+/)[0]]));
   return {
     tools: axis.tools,
-    sections: [['top', 'Summary'], ['course', 'Over time'], ['agents', 'Agents'], ['waits', 'Waiting'], ['tables', 'Tables']],
+    sections: [['top', 'Summary'], ['course', 'Over time'], ['agents', inTerms('Agents')], ['waits', 'Waiting'], ['tables', 'Tables']],
     content: [
       noteCard('violations', violations.map(text => `Violation: ${text}`), 'bad'),
       noteCard('notes', page.notes, 'warn'),
@@ -59,12 +64,12 @@ export function runPage({page, goals, violations, reasons, remarks, course}) {
       part('course', 'Over time', GESTURES, hasDygraphs() && remarks.points),
       faultLane(axis),
       hasDygraphs() ? courseCharts(axis, course, remarks) : noteCard('no-charts', [NO_DYGRAPHS], 'warn'),
-      part('agents', 'Agents'),
+      part('agents', inTerms('Agents')),
       agentCharts(axis, course, remarks),
       part('waits', 'Waiting'),
-      waitingTimes('job-waiting-times', 'job', course.jobWaiting, course.frameworks, remarks.jobWaiting),
-      !course.cluster.onlyJobs && waitingTimes('waiting-times', 'task', course.waiting, course.frameworks, remarks.waiting),
-      waitReasons(reasons),
+      waitingTimes('job-waiting-times', 'job', course.jobWaiting, course.frameworks, remarks.jobWaiting, course.recorded),
+      !course.cluster.onlyJobs && waitingTimes('waiting-times', inTerms('task'), course.waiting, course.frameworks, remarks.waiting),
+      !(system === 'slurm' && course.cluster.onlyJobs) && waitReasons(reasons),
       part('tables', 'Tables'),
       tables.filter(({id}) => !IN_SUMMARY.includes(id)),
     ],

@@ -7,6 +7,7 @@ import {sentences} from './course.js';
 import {clockText} from './time_axis.js';
 import {percent} from './time_pane.js';
 import {Waits} from './waits.js';
+import {inTerms} from './words.js';
 
 const times = (unit, counts) => counts.map(count => count * unit);
 const LIMITS = [
@@ -31,7 +32,7 @@ const MEANINGS = new Map([
   ['no-agents', 'There are no agents.'],
 ]);
 
-export function waitingTimes(id, noun, waiting, frameworks, remark) {
+export function waitingTimes(id, noun, waiting, frameworks, remark, recorded) {
   if (waiting.lengths.length === 0) return false;
   const all = new Waits(waiting);
   const {lengths} = all.tasks;
@@ -39,6 +40,7 @@ export function waitingTimes(id, noun, waiting, frameworks, remark) {
   const limits = LIMITS.slice(first, Math.max(first + 2, LIMITS.findIndex(limit => limit >= lengths[lengths.length - 1]) + 1));
   const line = (name, waits) => ({name, values: waits.sharesWithin(limits), lows: [], highs: []});
   const series = frameworks.length > 1 ? frameworks.map(({name}, index) => line(name, new Waits(waiting, 'frameworks', index))) : [];
+  if (recorded) series.push(line('Recorded', new Waits(recorded.waits)));
   const about = `Part of the ${noun}s that waited at most so long. A ${noun} that was never launched counts with its time until the end.`;
   return new StepChart(id, {
     kind: 'lines', title: `How long ${noun}s waited`, unit: 'fraction', stepsTitle: 'Waited at most', positions: [], goal: null,
@@ -50,10 +52,10 @@ export function waitReasons(reasons) {
   const most = Math.max(...reasons.map(row => row.tasks));
   const time = (title, key) => ({title, number: true, value: row => row[key], cell: row => UNITS.seconds.text(row[key])});
   const table = new Table({
-    title: 'Why tasks waited', empty: 'No task had to wait for an agent.', key: row => row.reason, sort: '-Tasks', filtered: false,
+    title: 'Why tasks waited', empty: inTerms('No task had to wait for an agent.'), key: row => row.reason, sort: '-Tasks', filtered: false,
     columns: [
       {title: 'Reason', value: row => row.reason},
-      {title: 'Meaning', minor: true, cell: row => element('span', {class: 'muted'}, MEANINGS.get(row.reason))},
+      {title: 'Meaning', minor: true, cell: row => element('span', {class: 'muted'}, inTerms(MEANINGS.get(row.reason)))},
       {title: 'Tasks', number: true, value: row => row.tasks},
       {title: '', minor: true, cell: row => element('div', {class: 'bar'}, element('span', {style: {width: percent(row.tasks / most)}}))},
       {title: 'Never launched', number: true, value: row => row.unplaced},

@@ -1,0 +1,14 @@
+// The replay's part of an answer is what the error of a recorded log leaves of a recommendation.
+#pragma once
+
+#include "planning/answers/answer.hpp"
+#include "planning/questions/goal_runs.hpp"
+
+namespace meseta::planning {
+
+// Like render_answer(). `proposed` are the runs of what the answer recommends, or null.
+[[nodiscard]] RenderedAnswer render_with_replay(const Question& question, Answer answer,
+                                                const GoalRuns* proposed,
+                                                const std::function<void(JsonWriter&)>& figures);
+
+}  // namespace meseta::planning
