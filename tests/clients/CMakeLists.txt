@@ -3,7 +3,7 @@
 #
 # The lists are for meseta_schedule_test(). These tests keep a core busy.
 set(busy bounded_memory calibrate database_image debian_image detail docker docker_compose docker_up_postgres external_correct image_cases job_chains
-         kubernetes_answers large_cluster large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages spark store_faults
+         kubernetes_answers large_cluster large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages slurm_policy spark store_faults
          store_mesos_go sweep trace web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
 # Seconds on an idle computer, for those that take more than 10.
 set(costs accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 private_network 50 docker_private_network 20

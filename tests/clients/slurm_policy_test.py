@@ -1,0 +1,200 @@
+#!/usr/bin/env python3
+"""Tests replays with the policy of Slurm: each rule with a few jobs, and all with the records of a real Slurm."""
+
+import csv
+import json
+import lzma
+import os
+import sys
+import unittest
+from pathlib import Path
+
+sys.path[:0] = [os.path.dirname(__file__), "tests/slurm"]
+
+from comparison import RECORDS, compare, holds, verdict
+from docs_test import check_page
+from import_case import ImportTest
+
+BEGIN = 1_900_000_000
+HEAD = "JobID|User|Account|QOS|Partition|Submit|Start|ElapsedRaw|TimelimitRaw|AllocTRES|Reservation\n"
+ACCOUNTS = "Account|User|ParentName|Share|GrpJobs|GrpTRES|MaxJobs\nroot|||1|||\n"
+QOS = "Name|Priority|Flags|UsageFactor|GrpJobs|GrpTRES|MaxTRESPU|MaxJobsPU|MaxJobsPA\n"
+SHARES = "Account|User|RawShares|RawUsage\nroot|||0\n"
+
+
+def job(at=0, hours=1, cpus=4, nodes=1, user="ann", account="a", qos="normal", partition="all", reservation="", waited=0):
+    """`at` is in minutes, and `waited` in hours."""
+    submit = BEGIN + 60 * at
+    return (f"{user}|{account}|{qos}|{partition}|{submit}|{submit + 3600 * waited}|{3600 * hours}|{60 * hours}|"
+            f"cpu={cpus},mem={nodes}G,node={nodes}|{reservation}\n")
+
+
+def site(nodes=1, partitions=("all",), **config):
+    config = {"PriorityType": "priority/multifactor", "AccountingStorageEnforce": "limits", **config}
+    return (f"NodeName=n[1-{nodes}] CPUTot=4 RealMemory=8000 State=IDLE\n"
+            + "".join(f"PartitionName={one} Nodes=n[1-{nodes}] State=UP\n" for one in partitions)
+            + "".join(f"{key} = {value}\n" for key, value in config.items()))
+
+
+def log(jobs):
+    return HEAD + "".join(f"{number + 1}|{one}" for number, one in enumerate(jobs))
+
+
+class SlurmTest(ImportTest):
+    def starts(self, jobs, *sources, sets=()):
+        """The hour in which each job starts."""
+        self.imported(log(jobs), *sources)
+        self.summary("--out", "out", *(f"--set={one}" for one in sets))
+        rows = sorted(csv.DictReader(self.read("out/jobs.csv").splitlines()), key=lambda row: row["job_id"])
+        return [round(float(row["starting_time"]) / 3600) for row in rows]
+
+
+class Priorities(SlurmTest):
+    def test_each_factor_can_put_a_later_job_first(self):
+        jobs = [job(), job(1, cpus=3), job(30, user="bob", qos="high", partition="fast")]
+        qos = QOS + "high|10|||||||\n"
+        partitions = ("all", "fast PriorityJobFactor=5")
+        self.assertEqual(self.starts(jobs, site(1, partitions), qos), [0, 1, 2])
+        for factor in ("QOS", "FairShare", "Partition", "JobSize"):
+            weight = {f"PriorityWeight{factor}": 100}
+            self.assertEqual(self.starts(jobs, site(1, partitions, **weight), qos), [0, 2, 1], factor)
+        self.assertEqual(self.starts(jobs, site(1, partitions, PriorityWeightJobSize=100, PriorityFavorSmall="Yes")), [0, 1, 2])
+        self.assertEqual(self.starts(jobs, site(1, ("all", "fast PriorityTier=2"), PriorityWeightAge=10**6)), [0, 2, 1])
+        for age, expected in (("01:00:00", [0, 1, 2]), ("00:10:00", [0, 2, 1])):
+            config = site(1, partitions, PriorityWeightQOS=100, PriorityWeightAge=1000, PriorityMaxAge=age)
+            self.assertEqual(self.starts(jobs, config, qos), expected, age)
+
+    def test_the_usage_of_an_account_counts_for_all_its_users(self):
+        jobs = [job(account="c"), job(1, user="new"), job(2, account="b")]
+        for shares, expected in ((1, [0, 2, 1]), (100, [0, 1, 2]), ("parent", [0, 1, 2])):
+            tree = SHARES + f" a||{shares}|0\n  a|old|1|9000000\n  a|new|1|0\n b||1|0\n  b|ann|1|1000000\n"
+            self.assertEqual(self.starts(jobs, site(PriorityWeightFairShare=100), tree), expected, shares)
+
+    def test_old_usage_decays(self):
+        jobs = [job(hours=3), job(1, user="bob"), job(200, user="bob"), job(201)]
+        for half_life, expected in (("7-00:00:00", [0, 3, 4, 5]), ("00:20:00", [0, 3, 5, 4])):
+            self.assertEqual(self.starts(jobs, site(PriorityWeightFairShare=100, PriorityDecayHalfLife=half_life)), expected)
+
+    def test_the_jobs_of_the_log_are_taken_out_of_the_usage(self):
+        self.imported(log([job()]), site(PriorityDecayHalfLife="00:00:00"), SHARES + " a||1|0\n  a|ann|1|30000\n",
+                      QOS + "normal|0||2.0|||||\n")
+        self.assertIn("usage: 1200}", self.read())
+
+
+class Limits(SlurmTest):
+    def test_each_limit_holds_back_only_its_own_jobs(self):
+        jobs = [job(), job(1), job(2, user="bob", account="b", qos="other")]
+        for limit, table in (
+                ("cpus of account a", ACCOUNTS + "a||root|1||cpu=7|\n"), ("mem of account a", ACCOUNTS + "a||root|1||mem=1.5G|\n"),
+                ("nodes of account a", ACCOUNTS + "a||root|1||node=1|\n"),
+                ("jobs of account top", ACCOUNTS + "a||top|1|||\ntop||root|1|1||\n"),
+                ("jobs of user ann in account a (MaxJobs)", ACCOUNTS + "a|ann||1|||1\n"),
+                ("jobs of QOS normal", QOS + "normal|0|||1||||\n"),
+                ("cpus of user ann in QOS normal", QOS + "normal|0|||||cpu=4||\n"),
+                ("jobs of account a in QOS normal", QOS + "normal|0|||||||1\n")):
+            self.assertEqual(self.starts(jobs, site(3), table), [0, 1, 0], limit)
+            [found] = self.summary()["limits"]
+            self.assertEqual((found["limit"], found["jobs"], round(found["mean_ms"] / 60_000)), (limit, ["2"], 59))
+        self.assertEqual(self.starts(jobs, site(3, AccountingStorageEnforce="associations"), table), [0, 0, 0])
+
+    def test_a_partition_comes_before_a_qos_and_that_before_an_account(self):
+        for partition, flags, expected in (("all", "", [0, 0, 0]), ("all QoS=two", "", [0, 0, 1]),
+                                           ("all QoS=two", "OverPartQOS", [0, 0, 0])):
+            tables = ACCOUNTS + "a||root|1|1||\n" + QOS + f"normal|0|{flags}||3||||\ntwo|0|||2||||\n"
+            self.assertEqual(self.starts([job()] * 3, site(3, [partition]) + tables), expected)
+
+    def test_a_job_above_its_limit_stays_pending_and_the_run_ends(self):
+        self.imported(log([job(), job(cpus=1)]), site(), ACCOUNTS + "a||root|1||cpu=2|\n")
+        summary = self.summary()
+        self.assertEqual((summary["jobs"]["started"], summary["limits"][0]["jobs"]), (1, ["1"]))
+
+
+class Backfilling(SlurmTest):
+    def test_a_short_job_passes_if_backfilling_reaches_it(self):
+        jobs = [job(hours=4), job(1, cpus=8, nodes=2), job(2, hours=5), job(3)]
+        for parameters, expected in (("", [0, 4, 5, 0]), ("bf_max_job_test=3", [0, 4, 5, 0]), ("bf_max_job_test=2", [0, 4, 5, 5]),
+                                     ("bf_max_job_user=2", [0, 4, 5, 5]), ("bf_max_job_part=2", [0, 4, 5, 5]),
+                                     ("bf_interval=-1", [0, 4, 5, 5]),
+                                     ("bf_interval=7200", [0, 4, 5, 2]), ("bf_window=30", [0, 5, 0, 4])):
+            self.assertEqual(self.starts(jobs, site(2, SchedulerParameters=parameters)), expected, parameters)
+        self.assertEqual(self.starts(jobs, site(2), sets=["detail=full"]), [0, 4, 5, 0])
+
+    def test_a_job_of_two_nodes_does_not_run_on_one(self):
+        self.assertEqual(self.starts([job(), job(1, cpus=2, nodes=2)], site(2)), [0, 1])
+
+    def test_only_its_own_jobs_run_in_a_reservation(self):
+        jobs = [job(hours=3), job(1), job(2, reservation="course")]
+        begin, end = BEGIN + 2 * 3600, BEGIN + 30 * 3600
+        for source in (f"Name|TimeStart|TimeEnd|NodeName\ncourse|{begin}|{end}|n1\n",
+                       f"ReservationName=course StartTime={begin} EndTime={end} Nodes=n1 State=INACTIVE\n"):
+            self.assertEqual(self.starts(jobs, site(), source), [30, 0, 2])
+        self.assertEqual(self.starts([job(hours=29, reservation="course")] * 2, site(), source), [2, 31])
+
+    def test_the_job_of_a_lost_node_runs_again_and_the_history_replays(self):
+        self.imported(log([job(), job(1)]), site(), ACCOUNTS + "a||root|1|1||\n")
+        for detail in ("full", "placement"):
+            summary = self.summary("--set=faults=[{at: 10m, kind: lose, agents: n1, for: 10m}]", f"--set=detail={detail}", "--history=h")
+            self.assertEqual((summary["jobs"]["requeued"], summary["tasks"]["finished"]), (1, 2))
+            self.assertEqual(self.meseta("replay", "h").returncode, 0)
+
+
+class Sources(SlurmTest):
+    def test_settings_that_are_not_simulated_are_named(self):
+        self.imported(log([job()]), site(SchedulerParameters="defer,bf_window=9", PriorityFlags="NO_FAIR_TREE", PreemptMode="REQUEUE"),
+                      "Account|User|Share|GrpTRES|GrpWall\na||1|license/x=1|10:00\n")
+        for name in ("=defer", "NO_FAIR_TREE", "PreemptMode", "GrpWall", "GrpTRES other than", "show qos", "show reservations"):
+            self.assertIn(name, self.losses())
+        self.assertNotIn("bf_window", self.losses())
+
+    def test_bad_sources_are_refused(self):
+        self.refused("scontrol show config", log([job()]), site().split("Priority")[0], ACCOUNTS)
+        for error, table in (("line 3: Share is 'x'", ACCOUNTS + "a||root|x|||\n"), ("has 2 fields", ACCOUNTS + "a|\n"),
+                             ("circle", ACCOUNTS + "a||b|1|||\nb||a|1|||\n"), ("with -P", ACCOUNTS.replace("|", "   ")),
+                             ("GrpTRES is 'cpu=x'", ACCOUNTS + "a||root|1||cpu=x|\n"), ("NodeName is missing", "Name|TimeStart\nx|1\n")):
+            self.refused(error, log([job()]), site(), table)
+
+    def test_what_slurm_would_not_obey_is_refused(self):
+        self.imported(log([job()]), site())
+        for setting, error in (("frameworks.trace.start=apart", "start apart"), ("policy.preemption=true", "preemption"),
+                               ("slurm.accounts=[{name: a, parent: b}]", "listed earlier"), ("slurm.qos=[{name: a}, {name: a}]", "twice"),
+                               ("slurm.reservations=[{name: r, to: 1h, nodes: [x]}]", "no node 'x'")):
+            self.assertIn(error, self.meseta("run", "cluster.yaml", "--set", setting).stderr)
+
+    def test_anonymous_names_give_the_same_waits(self):
+        sources = [file.read_text(encoding="utf-8") for file in sorted(Path("scenarios/examples/slurm").iterdir())]
+        self.imported(*sources)
+        named = self.summary()["job_waiting_ms"]
+        self.imported(*sources, flags=("--anonymous",))
+        self.assertEqual(self.summary()["job_waiting_ms"], named)
+        self.assertNotRegex(self.read() + self.read("cluster-tasks.csv"), r"\b(physics|science|daemon|high|batch|repair|n6)\b")
+
+
+class Trust(SlurmTest):
+    def test_a_replay_that_is_off_by_more_than_the_effect_recommends_nothing(self):
+        for hours, recommended in ((1, True), (5, False)):
+            self.imported(log([job(waited=hours * i) for i in range(4)]), site())
+            goal = ("--goal", "job_waiting.mean < 10m", "--seeds=1", "--json")
+            for question in (["size"], ["buy", "--set=cluster.price=1/h"]):
+                answer = json.loads(self.meseta("plan", *question, "cluster.yaml", *goal).stdout)
+                self.assertEqual((answer["recommended"], "No recommendation" in answer["answer"]), (recommended, not recommended))
+            cells = self.meseta("sweep", "cluster.yaml", "--vary=cluster.count=1,4", "--seeds=1", "--json").stdout.splitlines()
+            self.assertEqual(json.loads(cells[1])["recommended"], recommended)
+            for what_if in (answer, json.loads(cells[1]), self.summary("--set=cluster.count=4")):
+                self.assertAlmostEqual(what_if["replay"]["error_ms"] / 3_600_000, 1.5 * (hours - 1), places=2)
+
+    def test_errors_of_accounts_do_not_cancel(self):
+        self.imported(log([job(waited=1), job(account="b")]), site())
+        self.assertAlmostEqual(self.summary()["replay"]["error_ms"] / 3_600_000, 1, places=2)
+
+    def test_the_records_of_a_real_slurm(self):
+        records = json.loads(lzma.decompress(Path(RECORDS).read_bytes()))
+        waits = [wait for seed, files in records.items() for wait in compare(seed, files)]
+        self.assertTrue(holds(waits), verdict(waits))
+
+    def test_the_commands_of_the_manual(self):
+        os.symlink(os.path.abspath("scenarios"), os.path.join(self.folder, "scenarios"))
+        check_page(self, "docs/planning/slurm.md", self.folder, 4, lambda text: text)
+
+
+if __name__ == "__main__":
+    unittest.main()
