@@ -24,6 +24,14 @@ bool merge_node_selector(const Selector& more, PodShape& pod) {
   return true;
 }
 
+// The API server does this before limit ranges add to the containers.
+void default_pod_requests(PodResources& pod) {
+  if (pod.limits.empty()) return;
+  for (const auto& [name, amount] : pod.total_requests()) {
+    if (name == "cpu" || name == "memory") pod.requests.emplace(name, amount);
+  }
+}
+
 // Such a pod passes the scheduler by, and the kubelet tests less.
 void tie_to_node(PodShape& pod) {
   pod.rules.constraints.push_back(one_of("hostname", {pod.node}));
@@ -103,6 +111,7 @@ std::string Admission::apply_namespace(PodShape& pod) const {
 
 std::string Admission::apply_limit_ranges(PodShape& pod) {
   const std::vector<LimitRange>& ranges = ranges_[pod.space];
+  default_pod_requests(pod.resources);
   PodShape reversed{.resources = ranges.size() > 1 ? pod.resources : PodResources()};
   for (std::size_t i = 0; i < ranges.size(); ++i) {
     ranges[i].add_defaults(pod);
@@ -117,6 +126,10 @@ std::string Admission::apply_limit_ranges(PodShape& pod) {
       return "a container's request for " + public_name(name) + " is above its limit" +
              (ranges.empty() ? "" : ", or the default of a limit range");
     }
+  }
+  for (const auto& [name, amount] : pod.resources.requests) {
+    if (amount < amount_in(PodResources{pod.resources.containers}.total_requests(), name))
+      return "its containers request more " + public_name(name) + " than the whole pod";
   }
   for (const LimitRange& range : ranges) {
     if (std::string why = range.refusal(pod.resources); !why.empty()) return why;

@@ -194,6 +194,10 @@ class TypeOfferer {
     SeenAmounts whole = model.capacity;
     if (const auto listed = types_.find(content_key(model.instance_type)); listed != types_.end())
       whole = {std::max(whole.cpus, listed->second.cpus), std::max(whole.mem, listed->second.mem)};
+    if (whole.mem <= model.total.mem)
+      snapshot_.remark(
+          "types of the price list reserve no memory for the system, as their model shows none",
+          model.name);
     const auto allocatable = [&](std::int64_t size, std::int64_t SeenAmounts::*part) {
       return static_cast<std::int64_t>(Int128{size} * (model.total.*part) /
                                        std::max(whole.*part, model.total.*part));

@@ -137,9 +137,7 @@ std::optional<PriceTable::Detail> detail_in(std::string_view heading) {
 // The thousandths of the number in `16 GiB`. 0 if there is none, or if it can be read in two ways.
 std::int64_t size_milli(std::string_view cell, const std::string& decimal_marks) {
   constexpr std::int64_t kSizeMax = 100'000'000;
-  cell = cell.substr(0, std::ranges::find_if(cell, [](unsigned char c) {
-                          return std::isalpha(c) != 0;
-                        }) - cell.begin());
+  cell = cell.substr(0, cell.find_last_of(kPriceDigits) + 1);
   cell = price_number(cell);
   char mark = decimal_mark_of(cell);
   if (mark == 0 && decimal_marks.size() == 1) mark = decimal_marks[0];
@@ -278,11 +276,12 @@ PriceTable::Type PriceTable::type_of(Entry entry) const {
   };
   std::int64_t unit = unit_mebibytes(entry.details[Detail::Memory]);
   if (unit == 0) unit = unit_mebibytes(memory_heading_);
-  Type made{.name = entry.name,
-            .cpus = size(Detail::Cpus),
-            .mem = size(Detail::Memory) * (unit == 0 ? 1024 : unit),
-            .pods = std::min<std::int64_t>(size(Detail::Pods) / 1000, 1'000'000),
-            .has_gpus = size(Detail::Gpus) > 0};
+  Type made{
+      .name = entry.name,
+      .cpus = size(Detail::Cpus),
+      .mem = size(Detail::Memory) * (unit == 0 ? 1024 : unit),
+      .pods = std::min<std::int64_t>(size(Detail::Pods) / 1000, 1'000'000),
+      .has_gpus = entry.details[Detail::Gpus].find_first_of("123456789") != std::string::npos};
   if (made.cpus > kTypeCpusMilliMax || made.mem > made.cpus * kMebibytesPerCpuMax) made.mem = 0;
   const std::string named = content_key(entry.details[Detail::Architecture]);
   for (const auto& [part, name] : {std::pair{"x86", "amd64"},

@@ -31,8 +31,8 @@ class Offers(KubernetesTest):
 
     def test_a_type_is_modelled_on_the_workers_of_each_zone(self) -> None:
         nodes = [worker(name, pool="work", **{ZONE: zone}) for name, zone in zip("ab", "xy")]
-        table = "type,vCPUs,Memory,max pods,GPUs,USD/h\nplain,4,8 GiB,,,0.2\nbig,8,32768 MiB,29,0,0.1\npoor,8,16,29,,0.3\n"
-        warnings = self.priced(nodes, table + "card,64,64,,1,0.01\nodd,many,8,,,0.01\n")
+        table = "type,vCPUs,Memory,max pods,GPUs,USD/h\nplain,4,8 GiB,,,0.2\nbig,8,3.2768E+04 MiB,29,0,0.1\npoor,8,16,29,,0.3\n"
+        warnings = self.priced(nodes, table + "card,64,64,,1 x T4,0.01\nodd,many,8,,,0.01\n")
         self.assertEqual(set(self.offers()), {"x-big", "y-big"})
         self.assertRegex(self.offers()["y-big"], r'(?s)"cpus:7.8;mem:24576".*price: 0.1/h.*pool: work.*tasks_max: 29')
         for reason in ("than another: 1, 'poor'", "with GPUs: 1, 'card'", "price and size: 1, 'odd'"):

@@ -251,7 +251,7 @@ class Anonymous(ImportTest):
             self.imported(*sources)
             self.assertIn("secret", self.read())
             warnings = self.imported(*sources, flags=("--anonymous",))
-            self.assertNotRegex(self.read() + self.read("cluster-tasks.csv") + warnings, "secret|987654|kubernetes.io/arch")
+            self.assertNotRegex(self.read() + self.read("cluster-tasks.csv") + warnings, "secret|987654|amd64")
         self.assertIn("cpus(role-2/role-3):1", self.read())
         self.assertIn("role: role-2/role-1\n", self.read())
 

@@ -105,6 +105,7 @@ class Replacements(AdmissionTest):
         self.check(('replacement: "cpus:2"', [running(containers=[{}]), limit_range(default="2")]),
                    ("above its limit", [running(), limit_range(default="500m")]), ("minimum", [running(), limit_range(min="2")]),
                    ("maximum", [running(containers=limited("3")), limit_range(max="2")]),
+                   ("than the whole pod", [running(containers=[{}], resources={"limits": {"cpu": "1"}}), limit_range(defaultRequest="2")]),
                    ("the pod has no limit", [running(), limit_range("Pod", max="2")]),
                    ("maxLimitRequestRatio", [running(containers=limited("3")), limit_range(maxLimitRequestRatio="2.5")]),
                    (REPLACED, [running(containers=limited("2")), limit_range(min="1", max="2", maxLimitRequestRatio="2")]))
@@ -168,6 +169,18 @@ class Manifests(AdmissionTest):
         for version, kind, lost in (("acid.zalan.do/v1", "postgresql", True), ("apps/v1", "Deploymnet", True), ("v1", "Secret", False),
                                     ("monitoring.coreos.com/v1", "Prometheus", True), ("monitoring.coreos.com/v1", "PodMonitor", False)):
             self.assertEqual(kind in self.losses_in(self.fit([pod("new"), thing(kind, "x", apiVersion=version)])), lost, kind)
+
+    def test_a_namespace_of_the_manifests_keeps_its_other_labels(self) -> None:
+        self.cluster(thing("Namespace", "shop", {ENFORCE: "restricted"}))
+        for labels, fits in (({"team": "x"}, False), ({ENFORCE: "baseline"}, True)):
+            self.assertEqual(self.fit([pod("new"), thing("Namespace", "shop", labels)])["fits"], fits)
+
+    def test_an_autoscaler_of_the_cluster_counts(self) -> None:
+        spec = {"scaleTargetRef": {"name": "api"}, "minReplicaCount": 2, "maxReplicaCount": 47}
+        self.cluster(thing("ScaledObject", "s", apiVersion="keda.sh/v1alpha1", spec=spec))
+        answer = self.fit(thing("Deployment", "api", spec={"template": pod("")}))
+        self.assertEqual(answer["workloads"][0]["placed"], 2)
+        self.assertIn(" 47", answer["answer"])
 
     def test_a_quota_for_pods(self) -> None:
         self.cluster(running("old-0"), quota({"pods": "3"}))

@@ -172,7 +172,7 @@ class Rules(KubernetesTest):
 
     def test_only_a_whole_dump_is_exact(self) -> None:
         whole = [*WHOLE, node("a"), pod("p", "a", volumes=mounting("c")), thing("PersistentVolumeClaim", "c", spec={"volumeName": "v"}),
-                 thing("PersistentVolume", "v", spec={"csi": {"driver": "disk"}})]
+                 thing("PersistentVolume", "v", spec={"csi": {"driver": "disk"}}), node("b")]
         for missing, loss in ((None, "^$"), (WHOLE[0], "disruption budgets"), (WHOLE[1], "quotas and limit ranges"), (WHOLE[2], "attach"),
                               (WHOLE[3], "one namespace")):
             self.imported([item for item in whole if item is not missing])
