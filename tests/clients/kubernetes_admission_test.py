@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests what an import says about the pods that Kubernetes will make: their preferences, their admission, and the scopes of their losses."""
+"""Tests what an import says about new pods: their preferences, their admission, and the scopes of their losses."""
 
 import os
 import re
