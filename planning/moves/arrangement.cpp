@@ -18,7 +18,7 @@ using placement::Standing;
 namespace {
 
 placement::Layout layout_of_state(const ClusterState& state) {
-  placement::Layout layout = layout_of(state.scenario);
+  placement::Layout layout = meseta::layout_of(state.scenario);
   layout.agents.clear();
   for (const auto& host : state.agents) layout.agents.push_back({host.name, host.of_class});
   layout.kinds.insert(layout.kinds.end(), state.more_kinds.begin(), state.more_kinds.end());

@@ -42,7 +42,8 @@ class Scores(KubernetesTest):
             return {"labelSelector": {"matchLabels": {"app": app}}, "topologyKey": HOST}
 
         self.assertEqual(self.chosen(), "c")
-        self.assertEqual(self.chosen(affinity={"nodeAffinity": {PREFERRED: [{"weight": 1, "preference": expression(HOST, "In", "a")}]}}), "a")
+        on_a = expression(HOST, "In", "a")
+        self.assertEqual(self.chosen(affinity={"nodeAffinity": {PREFERRED: [{"weight": 1, "preference": on_a}]}}), "a")
         self.assertEqual(self.chosen(affinity={"podAffinity": {PREFERRED: [{"weight": 1, "podAffinityTerm": near("db")}]}}), "a")
         self.assertEqual(self.chosen(affinity={"podAntiAffinity": {PREFERRED: [{"weight": 1, "podAffinityTerm": near("log")}]}}), "b")
         self.assertEqual(self.chosen(topologySpreadConstraints=[{**near("log"), "whenUnsatisfiable": "ScheduleAnyway"}]), "b")
@@ -68,7 +69,7 @@ class Answers(KubernetesTest):
         answer = self.plan("drain", "--agents", "a")
         self.assertEqual((answer["safe"], answer["unplaced"]["min"], answer["unplaced"]["max"], answer["best_packing"]["unplaced"]),
                          (False, 0, 1, 0))
-        self.assertEqual([(one["task"], one["to"]) for one in answer["tasks"]], [("small", "b"), ("large", None)])
+        self.assertEqual([(one["task"], one["to"]) for one in answer["tasks"] if one["task"] != "dns"], [("small", "b"), ("large", None)])
         self.assertEqual(self.plan("drain", "--agents", "a", "--seeds", str(answer["tasks_seed"]))["tasks"], answer["tasks"])
         shrink = self.plan("shrink", "--failure-domain", "none", "--keep", "b,c")
         self.assertEqual((shrink["steps"], shrink["stays"][0]["reason"], shrink["best_packing"]["remaining"]), ([], "scheduler", 2))

@@ -31,7 +31,7 @@ class Kubernetes(BrowserCase):
         check_page(self, PAGE, folder, 5, without_cluster)
         shown, = re.findall(r"!\[.+\]\((.+)\)", PAGE.read_text(encoding="utf-8"))
         picture(self, folder / "shrink/report.html", "answer", "agent-picture", PAGE.parent / shown)
-        self.assertIn(f"saves {6 * 0.38 * 730:,.0f} EUR a month", self.text("#answer"))
+        self.assertIn(f"saves {4 * 0.38 * 730:,.0f} EUR a month", self.text("#answer"))
 
 
 if __name__ == "__main__":

@@ -46,7 +46,8 @@ class OwnedCluster(random.Random):
     def owner(kind: str, name: str, pod: Json, **more: object) -> Json:
         labels = {"app": name.split("/")[1]}
         template = {"metadata": {"labels": labels}, "spec": {**pod, "terminationGracePeriodSeconds": 0}}
-        return objects.make(kind, name, spec={"template": template, **more, **({} if kind == "Job" else {"selector": {"matchLabels": labels}})})
+        selector = {} if kind == "Job" else {"selector": {"matchLabels": labels}}
+        return objects.make(kind, name, spec={"template": template, **more, **selector})
 
     def rules(self, app: str, replicas: int) -> Json:
         def term(of: str, *keys: str) -> Json:
@@ -94,7 +95,8 @@ class OwnedCluster(random.Random):
                             spec={"maxUnavailable": self.choice((0, 1, 1, 1, 2)), "selector": owner["spec"]["selector"]})
 
     def add_admission(self) -> None:
-        bare = {"containers": [objects.container("main", self.choice(({}, {"memory": "512Mi"})))]}
+        requests: list[Json] = [{}, {"memory": "512Mi"}]
+        bare = {"containers": [objects.container("main", self.choice(requests))]}
         self.running.append(self.owner("ReplicaSet", f"{self.lab}/tool-{self.lab}", bare, replicas=self.randint(2, 4)))
         if self.chance(0.2):
             self.running.append(self.owner("Job", f"{self.lab}/job-{self.lab}", {**bare, "restartPolicy": "Never"}, backoffLimit=0))

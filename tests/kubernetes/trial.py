@@ -93,7 +93,8 @@ class Trial:
         for name, count in missing["classes"].items():
             model = live.nodes[re.findall(rf"(?s)- name: {name}\n.*?names: \[(\w+)", scenario)[0]]
             labels = {key: value for key, value in model["metadata"]["labels"].items() if key != HOST}
-            live.apply([objects.node(f"{name}-new{i}", labels, model["status"]["allocatable"], model["spec"]["taints"]) for i in range(count)])
+            live.apply([objects.node(f"{name}-new{i}", labels, model["status"]["allocatable"], model["spec"]["taints"])
+                        for i in range(count)])
         live.apply(self.case.wanted)
         require(not live.pending(), f"{missing['text']} But a pod stays pending.")
         counts.update({"plans of missing nodes that have held": 1, "nodes that they have added": missing["agents"],
