@@ -9,6 +9,10 @@ namespace meseta::planning {
 
 namespace {
 
+Quantities amounts_held(const Arrangement& cluster, std::uint32_t task) {
+  return cluster.state().shapes[cluster.held_shape_of(task)].needs.resources.scalars();
+}
+
 // The used part of the fullest resource of each agent, in thousandths.
 std::vector<std::uint32_t> fullness_of_agents(const Arrangement& cluster) {
   const ClusterState& state = cluster.state();
@@ -16,7 +20,7 @@ std::vector<std::uint32_t> fullness_of_agents(const Arrangement& cluster) {
   for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
     DrainUse use{.total = state.agents[agent].total.scalars()};
     for (const std::uint32_t task : cluster.tasks_on(agent))
-      use.used += state.tasks[task].held.scalars();
+      use.used += amounts_held(cluster, task);
     double most = 0;
     for (const KnownName name : kDrainedNames) most = std::max(most, use.share(name));
     parts.push_back(static_cast<std::uint32_t>(1000 * std::min(most, 1.0)));
@@ -54,7 +58,7 @@ class DrainSampler {
     for (const Move& move : moves.all) {
       const ClusterState::Task& task = state_.tasks[move.task];
       if (stays(move.from)) sample.after.used -= task.held.scalars();
-      if (stays(move.to)) sample.after.used += task.held.scalars();
+      if (stays(move.to)) sample.after.used += amounts_held(cluster_, move.task);
       if (move.evicted_before == kNowhere) ++sample.held;
       if (!move.preempted && !cluster_.rules_of(move.task).replaced) ++sample.by_hand;
       if (!cluster_.has_rules() || move.preempted || task.agent == kNowhere) continue;

@@ -184,7 +184,7 @@ const FreeTree& AgentFinder::level_of(Priority priority) {
     FreeTree::Amounts sums = FreeTree::amounts_of(cluster_.free(agent));
     bool any = false;
     for (const std::uint32_t task : cluster_.tasks_on(agent)) {
-      const std::uint32_t shape = cluster_.shape_of(task);
+      const std::uint32_t shape = cluster_.held_shape_of(task);
       if (state_.shapes[shape].priority >= priority) continue;
       any = true;
       for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += traits(shape).needs[i];

@@ -103,6 +103,7 @@ void Arrangement::add_tasks() {
     const ClusterState::Task& task = state_.tasks[index];
     tasks_.push_back({.shape = task.shape, .agent = task.agent, .home = task.home});
     held_.push_back(task.held);
+    has_replacements_ = has_replacements_ || task.runs_as != kNowhere;
     if (task.agent == kNowhere) continue;
     tasks_.back().position = static_cast<std::uint32_t>(tasks_on(task.agent).size());
     agents_[task.agent].tasks.push_back(index);
@@ -161,6 +162,13 @@ std::uint32_t Arrangement::find(std::uint32_t shape) { return finder_->find(shap
 std::uint32_t Arrangement::home_of(std::uint32_t task) const {
   if (!has_rules_ || !rules_of(task).every_agent) return kNowhere;
   return origin_of(task) != kNowhere ? origin_of(task) : tasks_[task].home;
+}
+
+std::uint32_t Arrangement::held_shape_of(std::uint32_t task) const {
+  if (!has_replacements_ || task >= state_.tasks.size()) return shape_of(task);
+  const ClusterState::Task& recorded = state_.tasks[task];
+  return recorded.runs_as != kNowhere && held_[task] == recorded.held ? recorded.runs_as
+                                                                      : recorded.shape;
 }
 
 std::uint32_t Arrangement::new_task(std::uint32_t shape, std::uint32_t home) {
@@ -255,7 +263,7 @@ void Arrangement::update_free(std::uint32_t agent, std::uint32_t task) {
   Resources left = totals_[host.of_class];
   std::vector<std::uint32_t> tasks = agents_[agent].tasks;
   std::sort(tasks.begin(), tasks.end());
-  for (const std::uint32_t one : tasks) state_.take(shape_of(one), left);
+  for (const std::uint32_t one : tasks) state_.take(held_shape_of(one), left);
   change_free(agent, std::move(left));
 }
 

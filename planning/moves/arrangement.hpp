@@ -71,6 +71,8 @@ class Arrangement {
   // The only agent for a task with `every_agent` that has none. kNowhere for other tasks.
   [[nodiscard]] std::uint32_t home_of(std::uint32_t task) const;
   [[nodiscard]] std::uint32_t shape_of(std::uint32_t task) const { return tasks_[task].shape; }
+  // That of what it holds now. Until a task moves, its replacement can have another.
+  [[nodiscard]] std::uint32_t held_shape_of(std::uint32_t task) const;
   [[nodiscard]] const placement::Rules& rules_of(std::uint32_t task) const {
     return state_.rules(state_.shapes[shape_of(task)].kind);
   }
@@ -165,6 +167,7 @@ class Arrangement {
 
   const ClusterState& state_;
   bool has_rules_;
+  bool has_replacements_ = false;
   placement::RuleIndex rule_index_;
   QuotaBooks books_;
   Limits max_offer_;

@@ -48,7 +48,7 @@ void MasterVictims::take(const std::string& allowance, std::int64_t all, std::in
 }
 
 void MasterVictims::add_candidate(std::uint32_t task, const Quantities& lacking) {
-  const ClusterState::Shape& shape = state_.shapes[cluster_.shape_of(task)];
+  const ClusterState::Shape& shape = state_.shapes[cluster_.held_shape_of(task)];
   const Quantities held = shape.needs.resources.scalars();
   master::VictimProblem::Candidate made{.level = {.priority = shape.priority},
                                         .lost = kNowhere - task,

@@ -324,7 +324,7 @@ void Purchase::list_agents(const Arrangement& cluster, const Selection& chosen,
     const ClusterState::Host& host = state.agents[agent];
     Quantities free = host.total.scalars();
     for (const std::uint32_t task : cluster.tasks_on(agent))
-      free -= state.shapes[cluster.shape_of(task)].needs.resources.scalars();
+      free -= state.shapes[cluster.held_shape_of(task)].needs.resources.scalars();
     agents.push_back({host.name, host.of_class, chosen[agent], fullness_of(host.total, free)});
     (*mix)[host.of_class] += chosen[agent] ? 1U : 0U;
   }

@@ -126,6 +126,15 @@ class Drain(RulesCase):
                                     imported_from="kubernetes")
             self.assertEqual(self.drain(scenario, 1)["tasks"][0]["victims"], [victim])
 
+    def test_a_task_has_the_size_of_its_replacement_only_after_its_move(self) -> None:
+        rules = [{"name": "grows", "replacement": "cpus:4"}, {"name": "shrinks", "replacement": "cpus:1"}]
+        answer = self.drain(self.cluster([node("a"), node("b")], "web,a,1,grows", rules=rules))
+        self.assertEqual(answer["utilization"]["cpus"]["after"]["mean"], 1)
+        answer = self.drain(self.cluster([node("a"), node("b")], "web,a,3", "low,b,4,shrinks,-1", rules=rules, policy=PREEMPTION))
+        self.assertEqual(places(answer), [("web", "b"), ("low", "b")])
+        overcommitted = self.cluster([node("a"), node("b")], "web,a,2", "big,b,4,shrinks", "low,b,2,,-1", rules=rules, policy=PREEMPTION)
+        self.assertEqual(places(self.drain(overcommitted, 1)), [("web", "no-cpus")])
+
     def test_a_preemption_that_breaks_a_budget_is_named(self) -> None:
         for away_max in (0, 1):
             scenario = self.cluster([node("a"), node("b"), node("c", 1)], "high,a,4", "low,b,1,web,-1", policy=PREEMPTION,
