@@ -16,7 +16,7 @@ struct AccountTable {
   std::vector<std::vector<std::string>> rows;  // The first names the columns.
 };
 
-// Only those that have rows.
+// Leaves out tables without rows.
 [[nodiscard]] std::vector<AccountTable> account_tables(const Summary& summary);
 // It must have been measured.
 [[nodiscard]] std::string replay_sentence(const ReplayError& replay);

@@ -6,7 +6,7 @@
 //     backfilling      at intervals                 plans a start for each job, and starts those
 //                                                   that delay no plan
 //
-// 1. Both take the jobs by reservation, tier, priority and number, and pass over those that a limit
+// 1. Both take the jobs by reservation, tier, priority and number, and skip each job that a limit
 //    holds back.
 // 2. Priorities change only at the end of a period.
 // 3. A pass is due only after a change, so a queue that cannot move costs nothing.

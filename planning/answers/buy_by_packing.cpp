@@ -82,7 +82,7 @@ void write_purchase(JsonWriter& json, const PackedPlan& input, const Purchase& f
   json.close();
 }
 
-// Those of the control plane stay, and those that a mark keeps from autoscalers.
+// An agent stays if it is in the control plane, or if a mark forbids autoscalers to remove it.
 Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
   const ClusterState& state = input.state;
   Selection kept = input.kept;
