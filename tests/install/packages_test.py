@@ -21,7 +21,7 @@ BUILD = Path(sys.argv[1]).resolve()
 # Where each package has files below /usr, except those about the package itself.
 FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
                      r"share/(man/man1|bash-completion/completions|zsh/vendor-completions|doc/meseta/.+|"
-                     r"meseta/monitoring|meseta/scenarios(/\w+)?)",
+                     r"meseta/monitoring|meseta/scenarios(/\w+|/examples/slurm)?)",
            "meseta-modules": r"lib/meseta/modules|share/meseta/policies",
            "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
 if "CPACK_DEBIAN_JVM_PACKAGE_NAME" in (BUILD / "CPackConfig.cmake").read_text(encoding="utf-8"):  # It needs a JDK.
