@@ -69,7 +69,7 @@ def check_page(test, page, folder, commands, adapted, patience=60, prefix=()):
     printed = out.replace("\r", "").split(f"\n{MARK}\n")
     for (command, expected), output in zip(told, printed):
         test.assertRegex(output.strip(), re.compile(f"^{pattern(expected.strip())}$", re.DOTALL),
-                         f"{command}\n{errors}")
+                         f"{errors}\n$ {command}\n{output[-1000:]}")  # Last, as some logs keep only their end.
     test.assertEqual((told[len(printed) - 1:][:1], shell.returncode), ([], 0), f"does not end\n{errors}")
 
 

@@ -170,6 +170,18 @@ class Times(LogsCase):
         self.assertIn("has no times", self.meseta("logs", "t", "-t", "--tail", "1"))
 
 
+class Updates(LogsCase):
+    def test_an_instance_that_a_failed_update_has_stopped_does_not_hide_the_cause(self) -> None:
+        self.local()
+        self.up(service(instances=2))
+        command = f"case $PWD in */web.4/*) touch {self.folder}/4; exec sleep 600;; esac; {self.gate('4')}; echo bad build; exit 1"
+        self.up(service(command=command, instances=2, update={"at_once": 2, "failures": 1, "healthy_for": "5m"}), status=1)
+        self.until(lambda: len(self.ps()["instances"]) == 2)
+        self.assertEqual(self.logs("web"), ["web.3 | bad build"])
+        self.meseta("rollback", "web")
+        self.assertEqual(self.logs("web"), [])
+
+
 class Jobs(LogsCase):
     def test_what_failed_a_run_and_an_index(self) -> None:
         self.local()

@@ -218,11 +218,14 @@ void LogChoice::hide_of_service(const std::vector<ServiceTask>& listed) {
   const bool is_forgotten =
       end != nullptr && std::ranges::count(listed, end->task, &ServiceTask::instance) == 0 &&
       (latest == listed.end() || launch_of(latest->instance) < launch_of(end->task));
+  // An update that fails stops its other new instances, which can be later than the cause.
+  const bool is_cause = end != nullptr && subject_.status->failed;
+  if (is_cause) shown.insert(end->task);
   if (is_forgotten) {
     // The failure of a version that has been replaced since is of no interest.
     const services::ServiceStatus& status = *subject_.status;
     const bool matters =
-        none_runs || status.instances.size() < status.wanted ||
+        is_cause || none_runs || status.instances.size() < status.wanted ||
         std::ranges::count(status.journal.counts, end->first, &services::RestartCount::first) > 0;
     const auto found = matters ? recall(end->task) : Result<void>();
     if (!found && none_runs) problems_.push_back(found.error().message);
