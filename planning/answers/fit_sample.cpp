@@ -1,6 +1,8 @@
 #include "planning/answers/fit_sample.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <iterator>
 
 #include "planning/moves/copy_counter.hpp"
 
@@ -105,6 +107,25 @@ FitSample packed_fit(Arrangement& cluster, CopyCounter& counter, std::uint32_t s
   return sample;
 }
 
+// Each task is lost once with each seed. If that alone takes the work of all seeds, their number is
+// known in advance, and each is worth a process.
+std::vector<FitSample> sample_seeds(const ClusterState& state, KubeScheduler& scheduler,
+                                    SchedulerSeeds seeds, const std::function<FitSample()>& look) {
+  std::vector<FitSample> samples;
+  if (state.tasks.size() * KubeScheduler::candidates_among(state.agents.size()) >=
+      SchedulerSeeds::kWork) {
+    seeds.count = seeds.count.value_or(SchedulerSeeds::kCountMin);
+    const auto all = in_parallel(*seeds.count, seeds.jobs, [&](std::size_t piece) {
+      scheduler.use_seed(seeds.first + piece);
+      return packed(look());
+    });
+    if (all) std::ranges::transform(*all, std::back_inserter(samples), unpacked_as<FitSample>);
+  }
+  // Also if the system has refused more processes.
+  if (samples.empty()) scheduler.each_seed(seeds, [&] { samples.push_back(look()); });
+  return samples;
+}
+
 }  // namespace
 
 FitSample look_at_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
@@ -121,16 +142,16 @@ std::vector<FitSample> look_at_likely_fit(ClusterState& state, const WantedTask&
   Arrangement cluster(state);
   CopyCounter counter(cluster, shape, true);
   FitSample best = packed_fit(cluster, counter, shape, domains);
-  std::vector<FitSample> samples;
   KubeScheduler scheduler(cluster);
-  scheduler.each_seed(seeds, [&] {
-    FitSample& sample = samples.emplace_back(best);
+  std::vector<FitSample> samples = sample_seeds(state, scheduler, seeds, [&] {
+    FitSample sample = best;
     if (best.order_decides && !best.cut_short) {
       place_fitting_copies(cluster, shape, sample, &scheduler);
       for (std::uint64_t* const part : {&sample.peaceful, &sample.after_waiting})
         *part = *part == best.now.tasks ? sample.now.tasks : std::min(*part, sample.now.tasks);
     }
     count_after_losses(cluster, counter, domains, sample, &scheduler);
+    return sample;
   });
   samples.push_back(std::move(best));
   return samples;

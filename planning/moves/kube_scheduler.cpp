@@ -1,7 +1,7 @@
 #include "planning/moves/kube_scheduler.hpp"
 
 #include <algorithm>
-#include <array>
+#include <bit>
 #include <cmath>
 #include <numeric>
 #include <utility>
@@ -93,7 +93,8 @@ void KubeScheduler::use_seed(std::uint64_t seed) {
   next_ = Choices(seed).below(nodes_.size(), kRoundStart, 0, 0);
 }
 
-void KubeScheduler::each_seed(const SchedulerSeeds& seeds, const std::function<void()>& look) {
+void KubeScheduler::each_seed(const SchedulerSeeds& seeds, const std::function<void()>& look,
+                              const std::function<bool()>& enough) {
   const Arrangement::Mark start = cluster_.mark();
   const std::uint64_t before = work();
   for (std::uint64_t done = 0, count = 1; done < count; ++done) {
@@ -102,7 +103,17 @@ void KubeScheduler::each_seed(const SchedulerSeeds& seeds, const std::function<v
     cluster_.roll_back(start);
     // Each answer also goes once through the state.
     if (done == 0) count = seeds.count_for(work() - before + 4 * state_.tasks.size());
+    if (!seeds.count && enough && enough()) return;
   }
+}
+
+bool KubeScheduler::is_of_manifest(std::uint32_t task) const {
+  return task < state_.tasks.size() && state_.tasks[task].framework >= frameworks_;
+}
+
+// Either the scheduler is faster than the controllers, or its queue fills.
+bool KubeScheduler::comes_in_turn(std::uint32_t task) const {
+  return seed_ / 2 % 2 == 1 && is_of_manifest(task);
 }
 
 // Controllers work on some owners at once, and make the pods of each in batches. So the tasks of
@@ -112,7 +123,7 @@ std::uint64_t KubeScheduler::turn_of(std::uint32_t task) const {
   constexpr std::uint64_t kMixedWorkloadsMax = 6;
   constexpr std::uint64_t kTurnsOfWorkload = 1U << 24U;
   const Choices choices(seed_);
-  if (task < state_.tasks.size() && state_.tasks[task].framework >= frameworks_) {
+  if (is_of_manifest(task)) {
     const std::uint64_t mixed = 1 + (seed_ - 1) % kMixedWorkloadsMax;
     return state_.tasks[task].framework * kTurnsOfWorkload +
            choices.below(mixed * kTurnsOfWorkload, kTaskTurn, task, 0);
@@ -184,21 +195,24 @@ void KubeScheduler::find_candidates(std::uint32_t shape) {
   suits.resize(nodes_.size());
   candidates_.resize(std::min(candidates_among(present_), round_.size()));
   std::size_t found = 0;
-  std::array<std::uint32_t, 64> roomy{};
+  constexpr std::size_t kBits = 64;
   for (std::size_t left = round_.size(); left > 0 && found < candidates_.size();) {
     next_ %= round_.size();
     const std::size_t part =
-        std::min({left, roomy.size(), round_.size() - next_, candidates_.size() - found});
+        std::min({left, kBits, round_.size() - next_, candidates_.size() - found});
     // Without branches, as the processor cannot predict which agents have room.
-    std::size_t count = 0;
-    for (const std::uint32_t agent : std::span(round_).subspan(next_, part)) {
-      const Node& node = nodes_[agent];
-      roomy[count] = agent;
-      count +=
-          static_cast<std::size_t>(std::max(suits[agent], allowed_[node.of_class]) != Suits::No) &
-          static_cast<std::size_t>(std::min(node.free.cpus - cpus, node.free.mem - mem) >= 0);
+    const std::span<const std::uint32_t> agents = std::span(round_).subspan(next_, part);
+    std::uint64_t roomy = 0;
+    for (std::size_t i = part; i-- > 0;) {
+      const Node& node = nodes_[agents[i]];
+      roomy =
+          2 * roomy +
+          (static_cast<std::uint64_t>(std::max(suits[agents[i]], allowed_[node.of_class]) !=
+                                      Suits::No) &
+           static_cast<std::uint64_t>(std::min(node.free.cpus - cpus, node.free.mem - mem) >= 0));
     }
-    for (const std::uint32_t agent : std::span(roomy).first(count)) {
+    for (; roomy != 0; roomy &= roomy - 1) {
+      const std::uint32_t agent = agents[std::countr_zero(roomy)];
       if (suits[agent] == Suits::Unknown)
         suits[agent] = index.lasting_violation(wanted.kind, agent) ? Suits::No : Suits::Yes;
       if (suits[agent] == Suits::No || !tasks_allow(wanted.kind, agent, by_class)) continue;
@@ -236,10 +250,10 @@ void KubeScheduler::score_resources(std::uint32_t shape) {
 
 std::uint32_t KubeScheduler::choose(std::uint32_t task) {
   refresh();
-  if (round_.empty()) return kNowhere;
   const std::uint32_t shape = cluster_.shape_of(task);
   find_candidates(shape);
   if (candidates_.empty()) return kNowhere;
+  fewest_candidates_ = std::min(fewest_candidates_, candidates_.size());
   score_resources(shape);
   preferences_.add_to(candidates_, state_.shapes[shape].kind);
   const std::int32_t best = std::ranges::max(candidates_, {}, &ScoredAgent::score).score;

@@ -25,6 +25,7 @@ struct SchedulerSeeds {
 
   std::uint64_t first = 1;
   std::optional<std::uint64_t> count;  // Without: as many as the work allows.
+  unsigned jobs = 1;                   // The most that run at once.
 
   [[nodiscard]] std::uint64_t count_for(std::uint64_t work_of_one) const;
 };
@@ -39,13 +40,20 @@ class KubeScheduler final : private Arrangement::Watcher {
 
   void use_seed(std::uint64_t seed);
   [[nodiscard]] std::uint64_t seed() const { return seed_; }
-  // Calls `look` with each seed in use, and undoes what it does to the cluster.
-  void each_seed(const SchedulerSeeds& seeds, const std::function<void()>& look);
+  // Calls `look` with each seed in use, and undoes what it does to the cluster. If the seeds have
+  // no count, it ends early once `enough` says so.
+  void each_seed(const SchedulerSeeds& seeds, const std::function<void()>& look,
+                 const std::function<bool()>& enough = {});
 
+  // Whether the task comes before the scheduler has seen those of later workloads, so that their
+  // priorities do not let them go first.
+  [[nodiscard]] bool comes_in_turn(std::uint32_t task) const;
   // Among tasks of one priority, the lowest number is first.
   [[nodiscard]] std::uint64_t turn_of(std::uint32_t task) const;
   // kNowhere only if no agent admits the task.
   [[nodiscard]] std::uint32_t choose(std::uint32_t task);
+  // The fewest agents that it has chosen from so far.
+  [[nodiscard]] std::size_t fewest_candidates() const { return fewest_candidates_; }
   // So far, in looks at an agent.
   [[nodiscard]] std::uint64_t work() const { return work_ + preferences_.looks(); }
 
@@ -72,6 +80,7 @@ class KubeScheduler final : private Arrangement::Watcher {
 
   void task_counted(std::uint32_t shape, std::uint32_t agent, int change) override;
   void agent_changed(std::uint32_t agent) override;
+  [[nodiscard]] bool is_of_manifest(std::uint32_t task) const;
   void refresh();
   [[nodiscard]] bool tasks_allow(std::uint32_t kind, std::uint32_t agent, bool by_class);
   void find_candidates(std::uint32_t shape);
@@ -91,6 +100,7 @@ class KubeScheduler final : private Arrangement::Watcher {
   std::size_t next_ = 0;              // In the round.
   std::vector<Suits> allowed_;        // By class: what the other tasks mean for the present one.
   std::vector<ScoredAgent> candidates_;
+  std::size_t fewest_candidates_ = SIZE_MAX;
   std::uint64_t seed_ = 0;
   std::uint64_t work_ = 0;
 };

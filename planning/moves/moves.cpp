@@ -82,7 +82,9 @@ class Mover {
     const std::uint32_t evicted_before =
         cluster_.origin_of(task) == kNowhere ? kNowhere : next_move();
     if (options_.scheduler != nullptr) {
-      return {-std::int64_t{cluster_.state().shapes[shape].priority},
+      const bool in_turn =
+          options_.preempt && evicted_before == kNowhere && options_.scheduler->comes_in_turn(task);
+      return {in_turn ? 0 : -std::int64_t{cluster_.state().shapes[shape].priority},
               options_.scheduler->turn_of(task), task, evicted_before};
     }
     const AgentFinder::Traits& traits = cluster_.finder().traits(shape);

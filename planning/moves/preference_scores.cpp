@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cmath>
 
 #include "engine/event/encoder.hpp"
@@ -13,7 +14,6 @@ namespace {
 constexpr std::int32_t kPluginPoints = 100;
 constexpr std::int32_t kTaintWeight = 3;
 constexpr std::int32_t kPreferenceWeight = 2;
-constexpr double kIgnoredCandidate = -1;
 
 const std::array<placement::SpreadRule, 2>& default_spread() {
   static const std::array<placement::SpreadRule, 2> kRules{
@@ -160,22 +160,25 @@ bool PreferenceScores::lacks_a_place(std::uint32_t kind, std::uint32_t agent) co
                              [&](const auto& one) { return one.places->of_agent[agent] == 0; });
 }
 
+std::size_t PreferenceScores::places_among(std::span<const ScoredAgent> candidates,
+                                           const Places& places) {
+  if (places.single) return candidates.size();
+  if (places.count <= 64) {
+    std::uint64_t seen = 0;
+    for (const ScoredAgent& one : candidates) seen |= 1ULL << places.of_agent[one.agent];
+    return static_cast<std::size_t>(std::popcount(seen));
+  }
+  for (const ScoredAgent& one : candidates) add_to_place(places.of_agent[one.agent], 1);
+  const std::size_t count = used_places_.size();
+  clear_places();
+  return count;
+}
+
 // A task in the same place counts for more if the candidates have many places.
 void PreferenceScores::add_crowding(std::span<const ScoredAgent> candidates, std::uint32_t kind,
                                     const Spread& one) {
   const std::vector<std::uint32_t>& place_of = one.places->of_agent;
-  std::size_t places = 0;
-  if (one.places->single) {
-    places = candidates.size() - ignored_;
-  } else {
-    for (std::size_t i = 0; i < candidates.size(); ++i) {
-      const std::uint32_t place = place_of[candidates[i].agent];
-      if (by_place_[place] == 0 && by_candidate_[i] != kIgnoredCandidate) add_to_place(place, 1);
-    }
-    places = used_places_.size();
-    clear_places();
-  }
-  const double weight = std::log(static_cast<double>(places + 2));
+  const double weight = std::log(static_cast<double>(places_among(candidates, *one.places) + 2));
   const placement::Rules& rules = index_.layout().kinds[kind];
   const bool all_count = one.places->single || (rules.constraints.empty() && rules.any_of.empty() &&
                                                 rules.prefers.spread.empty());
@@ -190,33 +193,27 @@ void PreferenceScores::add_crowding(std::span<const ScoredAgent> candidates, std
   const double slack = one.rule->skew_max - 1;
   for (std::size_t i = 0; i < candidates.size(); ++i) {
     const std::uint32_t place = place_of[candidates[i].agent];
-    if (place != 0 && by_candidate_[i] != kIgnoredCandidate)
-      by_candidate_[i] += static_cast<double>(by_place_[place]) * weight + slack;
+    if (place != 0) by_candidate_[i] += static_cast<double>(by_place_[place]) * weight + slack;
   }
   clear_places();
 }
 
 void PreferenceScores::score_spread(std::span<ScoredAgent> candidates, std::uint32_t kind) {
+  if (!index_.layout().kinds[kind].prefers.spread.empty()) {
+    const auto has_places = [&](const ScoredAgent& one) { return !lacks_a_place(kind, one.agent); };
+    candidates = {candidates.begin(),
+                  std::partition(candidates.begin(), candidates.end(), has_places)};
+  }
   // With a half, the cut to a whole number rounds.
   by_candidate_.assign(candidates.size(), 0.5);
-  ignored_ = 0;
-  const bool has_own_rules = !index_.layout().kinds[kind].prefers.spread.empty();
-  for (std::size_t i = 0; has_own_rules && i < candidates.size(); ++i) {
-    if (!lacks_a_place(kind, candidates[i].agent)) continue;
-    by_candidate_[i] = kIgnoredCandidate;
-    ++ignored_;
-  }
   for (const Spread& one : kinds_[kind].spread) add_crowding(candidates, kind, one);
   std::int64_t least = INT64_MAX;
-  std::int64_t most = 0;
+  std::int64_t most = 1;
   for (const double crowding : by_candidate_) {
-    if (crowding == kIgnoredCandidate) continue;
     least = std::min(least, static_cast<std::int64_t>(crowding));
     most = std::max(most, static_cast<std::int64_t>(crowding));
   }
-  most = std::max<std::int64_t>(most, 1);
   for (std::size_t i = 0; i < candidates.size(); ++i) {
-    if (by_candidate_[i] == kIgnoredCandidate) continue;
     const std::int64_t above = static_cast<std::int64_t>(by_candidate_[i]) - least;
     const double points =
         static_cast<double>(kPluginPoints * (most - above)) / static_cast<double>(most);

@@ -26,7 +26,7 @@ class PreferenceScores {
 
   // `change` is 1 or -1.
   void count(std::uint32_t kind, std::uint32_t agent, int change);
-  // Adds to their scores. Points that all of them would get can be left out.
+  // Adds to their scores, and can reorder them. Points that all of them would get can be left out.
   void add_to(std::span<ScoredAgent> candidates, std::uint32_t kind);
   // How often it has looked at the tasks of one kind on one agent.
   [[nodiscard]] std::uint64_t looks() const { return looks_; }
@@ -66,6 +66,8 @@ class PreferenceScores {
   [[nodiscard]] const Lasting& lasting_of(std::uint32_t kind);
   void score_neighbours(std::span<ScoredAgent> candidates, const Kind& kind);
   void score_spread(std::span<ScoredAgent> candidates, std::uint32_t kind);
+  [[nodiscard]] std::size_t places_among(std::span<const ScoredAgent> candidates,
+                                         const Places& places);
   void add_crowding(std::span<const ScoredAgent> candidates, std::uint32_t kind, const Spread& one);
   [[nodiscard]] bool lacks_a_place(std::uint32_t kind, std::uint32_t agent) const;
   void add_to_place(std::uint32_t place, std::int64_t amount);
@@ -82,7 +84,6 @@ class PreferenceScores {
   std::vector<std::int64_t> by_place_;
   std::vector<std::uint32_t> used_places_;
   std::vector<double> by_candidate_;
-  std::size_t ignored_ = 0;  // Candidates that lack a place.
 };
 
 }  // namespace meseta::planning

@@ -31,7 +31,8 @@ Priority VictimChoice::priority_of(std::uint32_t task) const {
 
 std::uint64_t VictimChoice::age_of(std::uint32_t task) const {
   constexpr Site kTaskAge{"plan.task_age"};
-  return scheduler_ == nullptr ? 0 : Choices(scheduler_->seed()).choose(kTaskAge, task, 0);
+  if (scheduler_ == nullptr || scheduler_->comes_in_turn(task)) return 0;
+  return Choices(scheduler_->seed()).choose(kTaskAge, task, 0);
 }
 
 // Returns the number of the tasks whose end would break a budget.

@@ -14,6 +14,14 @@ constexpr std::uint64_t kLikelySearchWork = 8 * SchedulerSeeds::kWork;
 // Agents that it takes one by one, before it doubles their number in each round.
 constexpr std::size_t kCarefulRounds = 8;
 
+// Users act on a plan, so a small cluster is also tried with orders that are rare.
+std::uint64_t seeds_of_plan(const SchedulerSeeds& seeds, std::uint64_t work_of_one) {
+  constexpr std::uint64_t kPlanSeedsMax = 1000;
+  const std::uint64_t cheap =
+      std::min(SchedulerSeeds::kWork / 4 / (work_of_one + 1), kPlanSeedsMax);
+  return seeds.count.value_or(std::max(seeds.count_for(work_of_one), cheap));
+}
+
 struct StrandedTask {
   std::uint32_t task = 0;
   std::uint32_t lost = kNowhere;  // The domain.
@@ -163,7 +171,7 @@ class LikelySearch {
     for (std::uint64_t done = 0; done == 0 || done < found_.seeds; ++done) {
       const std::uint64_t before = trial_.work();
       auto stranded = trial_.run(chosen_, options_.seeds.first + next_seed_, found_.left_today);
-      if (found_.seeds == 0) found_.seeds = options_.seeds.count_for(trial_.work() - before);
+      if (found_.seeds == 0) found_.seeds = seeds_of_plan(options_.seeds, trial_.work() - before);
       if (!stranded.empty()) return stranded;
       next_seed_ = (next_seed_ + 1) % found_.seeds;
     }
