@@ -19,6 +19,8 @@ from planner import Disagreement
 from trial import Trial
 
 PLANS_EVERY = 10
+# In a cluster of this size, the scheduler looks only at some of the nodes.
+LARGE_EVERY, LARGE_TIMES = 30, 25
 
 
 def main() -> None:
@@ -36,13 +38,18 @@ def main() -> None:
         for seed in options.seeds:
             folder, misses = options.out / f"forecast-{seed}", len(score.misses)
             try:
-                for seen in Trial(live, OwnedCluster(seed, roomy=False), folder).observations():
+                trial = Trial(live, OwnedCluster(seed, roomy=False), folder)
+                for seen in [trial.choice(), *trial.observations()]:
                     records += [seen] if options.record else []
                     score.judge(seen, folder / seen["question"])
                 if seed % PLANS_EVERY == 0:
                     trial = Trial(live, OwnedCluster(10**9 + seed, roomy=True), folder)
                     trial.carry_out_shrink(counts)
-                    trial.add_missing_nodes(counts)
+                    for seen in trial.add_missing_nodes(counts):
+                        score.judge(seen, folder / f"loss-{seen['zone']}")
+                if seed % LARGE_EVERY == 0:
+                    for seen in Trial(live, OwnedCluster(2 * 10**9 + seed, roomy=False, times=LARGE_TIMES), folder).observations():
+                        score.judge(seen, folder / f"large-{seen['question']}")
                 if len(score.misses) == misses:
                     shutil.rmtree(folder)
             except Disagreement as error:

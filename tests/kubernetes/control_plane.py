@@ -132,16 +132,19 @@ class ControlPlane:
         """Each change from now on, as JSON."""
         version = self.call("GET", path_of("Pod") + "?limit=1")["metadata"]["resourceVersion"]
         connection = self.connect(None)
-        connection.request("GET", f"{path_of('Pod')}?watch=1&timeoutSeconds=1000000&resourceVersion={version}",
-                           headers={"Authorization": f"Bearer {self.token}"})
         events: queue.SimpleQueue[bytes] = queue.SimpleQueue()
 
-        def read() -> None:
+        def read(since: str) -> None:
             with contextlib.closing(connection), contextlib.suppress(OSError, http.client.HTTPException):
-                for line in connection.getresponse():
-                    events.put(line)
+                while True:  # The server ends a watch that falls behind.
+                    connection.request("GET", f"{path_of('Pod')}?watch=1&timeoutSeconds=1000000&resourceVersion={since}",
+                                       headers={"Authorization": f"Bearer {self.token}"})
+                    line = b""
+                    for line in connection.getresponse():
+                        events.put(line)
+                    since = json.loads(line)["object"]["metadata"]["resourceVersion"] if line.endswith(b"\n") else since
 
-        threading.Thread(target=read, daemon=True).start()
+        threading.Thread(target=read, args=[version], daemon=True).start()
         return events
 
     def cpu_seconds(self, name: str) -> float:

@@ -11,12 +11,12 @@ OLD = {"key": "old", "effect": "PreferNoSchedule"}
 
 
 class OwnedCluster(random.Random):
-    def __init__(self, seed: int, roomy: bool) -> None:
-        """A roomy one can shrink, and has no admission."""
+    def __init__(self, seed: int, roomy: bool, times: int = 1) -> None:
+        """A roomy one can shrink, and has no admission. `times` multiplies the number of nodes."""
         super().__init__(seed)
         self.shop, self.lab = f"shop-{seed}", f"lab-{seed}"
         self.apps: list[str] = []
-        self.nodes = [self.node(index) for index in range(self.randint(8, 12) if roomy else self.randint(6, 9))]
+        self.nodes = [self.node(index) for index in range(times * (self.randint(8, 12) if roomy else self.randint(6, 9)))]
         cpus = sum(MACHINES[node["metadata"]["labels"][TYPE]][0] for node in self.nodes)
         proxy = {"containers": [objects.container("proxy", {"cpu": "100m", "memory": "64Mi"})], "tolerations": [{"operator": "Exists"}],
                  "priorityClassName": "polite"}
@@ -29,7 +29,7 @@ class OwnedCluster(random.Random):
             self.add_admission()
         self.single = self.workload("Deployment", 1)[0]
         self.wanted = self.workloads(("Deployment",), self.uniform(0.6, 1.1) * (1 - share) * cpus, large=True)
-        self.drained = sorted(self.sample([*map(objects.name_of, self.nodes)], self.randint(1, 2)))
+        self.drained = sorted(self.sample([*map(objects.name_of, self.nodes)], times * self.randint(1, 2)))
         self.lost_zone = self.choice(ZONES)
         self.probe = (self.choice((250, 500, 1000, 2000)), self.choice((256, 1024, 4096)))  # Thousandths of CPUs, and MiB.
 

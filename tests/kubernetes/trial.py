@@ -48,9 +48,12 @@ class Trial:
         total = amounts_of(self.live.nodes[node]["status"]["allocatable"])
         return min((total[i] - sum(one[i] for one in used)) // self.case.probe[i] for i in (0, 1))
 
+    def choice(self) -> Json:
+        wanted = [self.case.single]
+        return {"question": "choice", "dump": self.live.dump(), "wanted": wanted, "node": "".join(self.try_out(wanted))}
+
     def observations(self) -> Iterator[Json]:
         live, case = self.live, self.case
-        yield {"question": "choice", "dump": live.dump(), "wanted": [case.single], "node": "".join(self.try_out([case.single]))}
         yield {"question": "fit", "dump": live.dump(), "wanted": case.wanted, "placed": len(self.try_out(case.wanted))}
         dump = live.dump()
         live.taint(case.drained, [objects.CORDON])
@@ -60,10 +63,14 @@ class Trial:
         live.taint(case.drained, [])
         live.settle()
         live.drop_unfinished()
-        dump, lost = live.dump(), self.nodes_of(case.lost_zone)
+        yield self.loss(case.lost_zone)
+
+    def loss(self, zone: str) -> Json:
+        live = self.live
+        dump, lost = live.dump(), self.nodes_of(zone)
         live.lose(lost)
-        yield {"question": "loss", "dump": dump, "zone": case.lost_zone, "task": "cpu={}m,memory={}Mi".format(*case.probe),
-               "left": len(live.pending()), "room": sum(self.room_on(node) for node in live.nodes if node not in lost)}
+        return {"question": "loss", "dump": dump, "zone": zone, "task": "cpu={}m,memory={}Mi".format(*self.case.probe),
+                "left": len(live.pending()), "room": sum(self.room_on(node) for node in live.nodes if node not in lost)}
 
     def carry_out_shrink(self, counts: Counter[str]) -> None:
         live = self.live
@@ -83,7 +90,8 @@ class Trial:
         counts.update({"plans of shrink that have held": 1, "nodes that they have removed": len(leaving),
                        "nodes that the best packing would remove": answer["present"] - answer["best_packing"]["remaining"]})
 
-    def add_missing_nodes(self, counts: Counter[str]) -> None:
+    def add_missing_nodes(self, counts: Counter[str]) -> Iterator[Json]:
+        """Such a plan keeps no room for the loss of a zone, so what each loss does is only observed."""
         live = self.live
         planner = Planner(self.folder / "missing", live.dump(), self.case.wanted)
         missing = planner.plan("fit", "--file", "wanted.json")["missing"]
@@ -99,3 +107,7 @@ class Trial:
         require(not live.pending(), f"{missing['text']} But a pod stays pending.")
         counts.update({"plans of missing nodes that have held": 1, "nodes that they have added": missing["agents"],
                        "nodes that the best packing needs at least": missing["bound"]})
+        places = live.places()
+        for zone in filter(self.nodes_of, ZONES):
+            yield self.loss(zone)
+            live.restore(live.remove_nodes(self.nodes_of(zone)), places)
