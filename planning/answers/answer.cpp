@@ -22,7 +22,8 @@ constexpr std::string_view kExactWord = "Exact";
 std::string answer_text(const Answer& answer) {
   // The first line is not wrapped, so that scripts can take it.
   std::string text = answer.sentence + "\n\n" + wrapped(answer.certainty, {.width = 100});
-  text += doubts_text(loss_summaries(answer.losses));
+  for (const std::string& line : answer.doubts)
+    text += (&line == answer.doubts.data() ? "\n" : "  - ") + line + "\n";
   for (const Answer::Table& one : answer.tables) {
     if (one.rows.size() < 2) continue;
     const auto shown = static_cast<std::ptrdiff_t>(std::min(one.rows.size(), kPrintedRowsMax + 1));
@@ -93,7 +94,7 @@ std::string answer_page(const Question& question, const Answer& answer) {
                   .charts = charts_in_words(answer.charts),
                   .more_charts = charts_in_words(answer.more_charts),
                   .answer = answer.sentence,
-                  .doubts = doubts_of(loss_summaries(answer.losses)),
+                  .doubts = answer.doubts,
                   .assumptions = answer.notes,
                   .agents = answer.agents};
   page.assumptions.insert(page.assumptions.begin(), answer.certainty);
@@ -132,6 +133,7 @@ RenderedAnswer render_answer(const Question& question, Answer answer,
   const std::string json =
       question.json || question.out ? answer_json(question, answer, figures) : "";
   answer.title = question_in_words(answer);
+  answer.doubts = doubts_of(loss_summaries(answer.losses));
   use_system_words(scenario, answer);
   RenderedAnswer rendered{.output = question.json ? json : answer_text(answer),
                           .folder = question.out,

@@ -40,9 +40,10 @@ struct Answer {
   AgentPicture agents = {};
   std::vector<ImportLoss> losses = {};  // Besides those of the scenario, such as of manifests.
   std::optional<std::vector<ImportLoss>> import_losses =
-      {};                               // Those of the scenario that count. Without: all.
-  std::uint64_t scheduler_seeds = 0;    // With which kube-scheduler has placed the tasks.
-  std::vector<std::string> names = {};  // In its texts, besides those of the scenario.
+      {};                                // Those of the scenario that count. Without: all.
+  std::uint64_t scheduler_seeds = 0;     // With which kube-scheduler has placed the tasks.
+  std::vector<std::string> names = {};   // In its texts, besides those of the scenario.
+  std::vector<std::string> doubts = {};  // The losses in words. render_answer() sets them.
 };
 
 // The forms of an answer that its question asks for.

@@ -106,15 +106,18 @@ Selection kept_in_purchase(const PackedPlan& input, Answer& remarks) {
   return kept;
 }
 
-void add_scheduler_to_purchase(const ClusterState& state, const LikelyPurchase& likely,
+void add_scheduler_to_purchase(const PackedPlan& input, const LikelyPurchase& likely,
                                const Purchase& best, bool grows, Answer& answer) {
+  const ClusterState& state = input.state;
   describe_scheduler(state.scenario, likely.seeds, answer);
   if (likely.found.mix) answer.certainty += " The mix holds with each seed.";
   if (best.price < likely.found.price)
     answer.sentence +=
         " The best packing found costs " + monthly_text(best.price, state.scenario.currency) + ".";
   ConcernedTasks concerned(state);
-  concerned.add_running();
+  concerned.add(likely.found.moves);
+  concerned.add_daemons();
+  if (grows || !likely.found.mix || !input.domains.of_class.empty()) concerned.add_running();
   for (std::size_t i = 0; grows && i < state.tenants.size(); ++i)
     concerned.add_role(state.tenants[i].role);
   answer.import_losses = concerned.losses(false);
@@ -158,7 +161,7 @@ RenderedAnswer buy_by_packing(const Question& question, PackedPlan& input,
   answer.losses.insert(answer.losses.end(), remarks.losses.begin(), remarks.losses.end());
   answer.certainty += bought.bound_text();
   if (likely) {
-    add_scheduler_to_purchase(state, *likely, best, future.growth_per_million > 0, answer);
+    add_scheduler_to_purchase(input, *likely, best, future.growth_per_million > 0, answer);
   } else if (found.mix) {
     answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";
   }

@@ -32,9 +32,9 @@ void ConcernedTasks::add_role(const std::string& role) {
   roles_.push_back(role == "*" ? "default" : role);
 }
 
-void ConcernedTasks::add_running() {
+void ConcernedTasks::add_all(bool of_every_agent) {
   for (std::size_t task = 0; task < tasks_.size(); ++task) {
-    if (!state_.rules(state_.shapes[state_.tasks[task].shape].kind).every_agent)
+    if (state_.rules(state_.shapes[state_.tasks[task].shape].kind).every_agent == of_every_agent)
       tasks_[task] = true;
   }
 }
@@ -61,6 +61,10 @@ std::vector<ImportLoss> ConcernedTasks::losses(bool evicts) const {
       found.push_back(std::move(part));
   }
   return found;
+}
+
+void drop_losses(std::vector<ImportLoss>& losses, ImportLoss::Errs errs) {
+  std::erase_if(losses, [&](const ImportLoss& loss) { return loss.errs == errs; });
 }
 
 }  // namespace meseta::planning

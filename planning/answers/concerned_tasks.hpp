@@ -18,7 +18,9 @@ class ConcernedTasks {
 
   void add(std::span<const Move> moves);
   // Those that move if their agents are lost.
-  void add_running();
+  void add_running() { add_all(false); }
+  // Those of which a new agent gets a copy.
+  void add_daemons() { add_all(true); }
   // For new tasks that have passed no admission, as those of manifests have.
   void add_role(const std::string& role);
 
@@ -26,9 +28,14 @@ class ConcernedTasks {
   [[nodiscard]] std::vector<ImportLoss> losses(bool evicts) const;
 
  private:
+  void add_all(bool of_every_agent);
+
   const ClusterState& state_;
   std::vector<bool> tasks_;
   std::vector<std::string> roles_;
 };
+
+// For an answer that more room cannot change (`Pessimistic`), or less room (`Optimistic`).
+void drop_losses(std::vector<ImportLoss>& losses, ImportLoss::Errs errs);
 
 }  // namespace meseta::planning

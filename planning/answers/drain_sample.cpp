@@ -122,12 +122,7 @@ LikelyDrain LikelyDrain::of(const ClusterState& state, const std::vector<bool>& 
     made.best_unplaced = std::min(made.best_unplaced, sample.unplaced);
   });
   made.losses = sampler.concerned().losses(!best.moves.all.empty());
-  // More room changes nothing then.
-  if (best.sure && best.by_hand == 0) {
-    std::erase_if(made.losses, [](const ImportLoss& loss) {
-      return loss.errs == ImportLoss::Errs::Pessimistic;
-    });
-  }
+  if (best.sure && best.by_hand == 0) drop_losses(made.losses, ImportLoss::Errs::Pessimistic);
   return made;
 }
 

@@ -12,6 +12,11 @@ namespace meseta::planning {
 
 namespace {
 
+// If each task has had so many agents to choose from with so many seeds, another order is unlikely
+// to leave one with none.
+constexpr std::size_t kRoomyCandidates = 5;
+constexpr std::size_t kRoomySeeds = 10;
+
 class FileSampler {
  public:
   FileSampler(ClusterState& state, const std::vector<WantedWorkload>& workloads)
@@ -40,7 +45,8 @@ class FileSampler {
     FileSample::Likely made{.best_placed = best.placed};
     std::vector<std::tuple<std::uint64_t, std::size_t, std::uint64_t>> harms;  // By seed.
     KubeScheduler scheduler(cluster_);
-    scheduler.each_seed(seeds, [&] {
+    bool roomy = all_have_a_choice();
+    const auto try_seed = [&] {
       const Moves moves = place(cluster_, added_.tasks, {.preempt = true, .scheduler = &scheduler});
       concerned_.add(moves.all);
       const auto placed = std::ranges::count_if(
@@ -48,7 +54,10 @@ class FileSampler {
       made.placed.push_back(static_cast<double>(placed));
       made.best_placed = std::max(made.best_placed, static_cast<std::uint64_t>(placed));
       harms.emplace_back(moves.unplaced, 0, moves.victims);
-    });
+      roomy = roomy && moves.unplaced + moves.victims == 0 &&
+              scheduler.fewest_candidates() >= kRoomyCandidates;
+    };
+    scheduler.each_seed(seeds, try_seed, [&] { return roomy && harms.size() == kRoomySeeds; });
     seeds.count = harms.size();
     const std::vector<RollingUpdate> updates = roll_out(state_, added_, seeds);
     for (std::size_t i = 0; i < harms.size(); ++i) {
@@ -58,7 +67,9 @@ class FileSampler {
     }
     const auto worst = static_cast<std::size_t>(std::ranges::max_element(harms) - harms.begin());
     made.worst_seed = seeds.first + worst;
+    if (made.failures > 0) concerned_.add_daemons();  // The answer names missing agents.
     made.losses = concerned_.losses(false);
+    if (best.sure && made.failures == 0) drop_losses(made.losses, ImportLoss::Errs::Pessimistic);
     scheduler.use_seed(made.worst_seed);
     FileSample sample = look(&scheduler);
     if (sample.has_room()) add_update(updates[worst], sample);
@@ -69,6 +80,12 @@ class FileSampler {
   }
 
  private:
+  // A daemon has one agent, and a rolling update is tried apart.
+  [[nodiscard]] bool all_have_a_choice() const {
+    const auto is_daemon = [&](std::uint32_t task) { return cluster_.home_of(task) != kNowhere; };
+    return added_.overlaps.empty() && std::ranges::none_of(added_.tasks, is_daemon);
+  }
+
   FileSample look(KubeScheduler* scheduler) {
     FileSample sample{.tasks = added_.tasks.size(), .replaced = added_.replaced};
     for (const std::uint64_t replaces : added_.replaces)

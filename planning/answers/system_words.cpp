@@ -67,6 +67,7 @@ void use_system_words(const Scenario& scenario, Answer& answer) {
        {&answer.sentence, &answer.certainty, &answer.title, &answer.agents.title})
     translate(*text);
   translate(answer.agents.noun);
+  for (std::string& doubt : answer.doubts) translate(doubt);
   for (std::string& note : answer.notes) translate(note);
   for (AgentPicture::Agent& agent : answer.agents.agents) translate(agent.note);
   for (FigurePage::Headline& headline : answer.headlines) {

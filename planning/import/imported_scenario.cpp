@@ -33,6 +33,10 @@ class UnwrittenTaskList final : public FileReader {
   const std::string& text_;
 };
 
+std::string agent_noun(const ClusterSnapshot& snapshot) {
+  return snapshot.system == SeenSystem::Mesos ? "agent" : "node";
+}
+
 std::string snapshot_summary(const ClusterSnapshot& snapshot) {
   std::uint64_t running = 0;
   std::uint64_t waiting = 0;
@@ -43,11 +47,13 @@ std::string snapshot_summary(const ClusterSnapshot& snapshot) {
       (task.agent.empty() ? waiting : running) += task.count;
   }
   const auto agents = std::ranges::count(snapshot.agents, false, &SeenAgent::offered);
-  return counted(static_cast<std::uint64_t>(agents), "agent") + ", " +
-         counted(snapshot.frameworks.size(), "framework") + ", " +
-         (snapshot.replays
-              ? counted(jobs, "recorded job")
-              : counted(running, "running task") + ", " + with_separators(waiting) + " waiting");
+  const bool of_pods = snapshot.system == SeenSystem::Kubernetes;
+  return counted(static_cast<std::uint64_t>(agents), agent_noun(snapshot)) + ", " +
+         counted(snapshot.frameworks.size(), of_pods ? "namespace" : "framework") + ", " +
+         (snapshot.replays ? counted(jobs, "recorded job")
+                           : counted(running, of_pods ? "running pod" : "running task") + ", " +
+                                 with_separators(waiting) + " waiting") +
+         (snapshot.date.empty() ? "" : ". The data are from " + snapshot.date);
 }
 
 // Limits alone cannot contradict each other.
@@ -95,13 +101,13 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
     const auto price = prices.find({agent.name, classes[i], agent.instance_type}, is_spot(agent));
     TRY(price);
     if (!*price) {
-      snapshot.remark("agents have no price",
+      snapshot.remark(agent_noun(snapshot) + "s have no price",
                       agent.instance_type.empty() ? classes[i] : agent.instance_type);
       continue;
     }
     any = true;
     if (prices.has_spot_prices() && (*price)->spot != is_spot(agent))
-      snapshot.remark("agents have the price of another capacity type, as their own is not listed",
+      snapshot.remark("nodes have the price of another capacity type, as their own is not listed",
                       agent.name);
     agent.price = (*price)->monthly;
     currencies.insert((*price)->currency);

@@ -11,6 +11,7 @@ namespace meseta::planning::kubernetes {
 namespace {
 
 constexpr std::int64_t kEvictionsMax = 100'000'000;
+constexpr const char* kUnprotected = ".unprotected";
 
 // The controller asks the owners how many pods they want. Here it is those that exist.
 std::uint32_t allowed_evictions(const DisruptionBudget& budget, const std::vector<PodGroup>& groups,
@@ -45,7 +46,8 @@ DisruptionBudget read_budget(Field budget, const std::string& space) {
       .budget = {space + "/" + budget["metadata"]["name"].scalar(), std::move(tasks),
                  static_cast<std::uint32_t>(allowed.value_or(0))},
       .has_status = allowed && !unseen,
-      .limits_unavailable = !spec["minAvailable"]};
+      .limits_unavailable = !spec["minAvailable"],
+      .protects_unready = spec["unhealthyPodEvictionPolicy"].text() != "AlwaysAllow"};
   const Field limit = spec[made.limits_unavailable ? "maxUnavailable" : "minAvailable"];
   const std::string text = limit.scalar();
   made.in_percent = text.ends_with('%');
@@ -69,27 +71,35 @@ std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
   for (const PodGroup& group : groups) layout.kinds.push_back({.labels = group.shape.rules.labels});
   const placement::RuleIndex rule_index = rule_index_of(std::move(layout));
   std::vector<std::vector<std::size_t>> budgets_of(groups.size());
+  std::vector<bool> protects_unready;  // By budget.
   for (const auto& [name, read] : budgets) {
     placement::Budget& budget = made.emplace_back(read.budget);
     const std::vector<std::uint32_t> selected = rule_index.kinds_of(budget.tasks);
     if (!read.has_status) budget.away_max = allowed_evictions(read, groups, selected);
     bool has_terminating = false;
+    protects_unready.push_back(read.protects_unready);
     for (const std::uint32_t index : selected) {
       PodGroup& group = groups[index];
       has_terminating = has_terminating || group.terminating;
       if (group.terminating || group.waits) continue;
       if (budgets_of[index].size() < 2) budgets_of[index].push_back(made.size() - 1);
-      if (group.ready || budget.away_max > 0) continue;
+      if (group.ready || budget.away_max > 0 || !read.protects_unready) continue;
       group.shape
           .losses["budgets also protect pods that are not ready, which a drain can often evict"] =
           Errs::Pessimistic;
     }
     if (has_terminating) budget.tasks.push_back(negated(having(kTerminating)));
   }
+  for (std::size_t index = 0; index < groups.size(); ++index) {
+    const std::vector<std::size_t>& own = budgets_of[index];
+    if (groups[index].ready || own.size() != 1 || protects_unready[own[0]]) continue;
+    groups[index].shape.rules.labels.push_back({kUnprotected, "true"});
+    add_missing(made[own[0]].tasks, {negated(having(kUnprotected))});
+  }
   // The API server evicts no pod that has two budgets.
   for (const auto& two : std::set(budgets_of.begin(), budgets_of.end())) {
     if (two.size() < 2) continue;
-    placement::Budget both{made[two[0]].name + " overlapping " + made[two[1]].name,
+    placement::Budget both{made[two[0]].name + "-overlapping-" + made[two[1]].name,
                            made[two[0]].tasks, 0};
     both.tasks.insert(both.tasks.end(), made[two[1]].tasks.begin(), made[two[1]].tasks.end());
     made.push_back(std::move(both));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/components/scenario_rule_index.hpp"
+#include "planning/import/kubernetes_admission.hpp"
 #include "planning/import/kubernetes_groups.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -63,11 +64,10 @@ void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgen
       group.shape.rules.any_of = rule_index.layout().kinds[2 * i + 1].any_of;
     } else if (group.owner_kind == "Node") {
       group.shape.rules.constraints = {having(kNothing)};
-      group.shape.standing_losses
-          ["new nodes get none of the static pods that only some equal nodes have"] =
+      group.shape.losses["new nodes get none of the static pods that only some equal nodes have"] =
           Errs::Optimistic;
     } else {
-      group.shape.standing_losses
+      group.shape.losses
           ["the node affinity of daemon sets, which matters for new nodes, is unknown; add "
            "`daemonsets` to `kubectl get`"] = Errs::Pessimistic;
     }
@@ -102,11 +102,30 @@ std::map<std::string, Daemon> find_daemons(std::vector<PodGroup>& groups) {
 
 }  // namespace
 
-DaemonSet read_daemon_set(Field set) {
-  const Field spec = set["spec"]["template"]["spec"];
-  return {.constraints = read_node_labels(spec["nodeSelector"]),
-          .any_of = read_node_terms(spec["affinity"]["nodeAffinity"][kRequired]),
-          .pods = set["status"]["currentNumberScheduled"].integer().value_or(0)};
+DaemonSet read_daemon_set(Field set, const std::string& space) {
+  const Field pod = set["spec"]["template"];
+  const Field status = set["status"];
+  DaemonSet made{.pod = read_template(pod, "DaemonSet", space, {}),
+                 .pods = std::max(status["currentNumberScheduled"].integer().value_or(0),
+                                  status["desiredNumberScheduled"].integer().value_or(0))};
+  make_daemon(pod["spec"], made.pod.rules);
+  made.pod.rules.name = space + "." + set["metadata"]["name"].scalar();
+  return made;
+}
+
+void add_idle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, const Facts& facts) {
+  std::set<std::string> running;
+  for (const PodGroup& group : groups) {
+    if (group.owner_kind == "DaemonSet" && !group.waits) running.insert(group.owner);
+  }
+  Admission admission(facts);
+  for (const auto& [name, set] : sets) {
+    PodShape pod = set.pod;
+    if (running.contains(name) || !admission.admit(pod).empty()) continue;
+    pod.rules.replacement = scenario_text(pod.requests);
+    if (pod.rules.replacement.empty()) continue;
+    groups.push_back({.shape = std::move(pod), .owner_kind = "DaemonSet", .owner = name});
+  }
 }
 
 void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into) {
@@ -119,7 +138,8 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
       into.lose("daemon sets report pods that the files lack", name,
                 {Errs::Optimistic, static_cast<std::uint64_t>(missing)});
     } else if (daemon.versions.empty() && daemon.waiting == 0) {
-      into.remark("left out daemon sets that run on no node", name);
+      into.remark("left out daemon sets that run on no node, and request nothing or are refused",
+                  name);
     }
   }
   std::vector<Daemon*> unexplained;
@@ -134,7 +154,7 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
     // A new node gets one pod, also while the daemon set is being updated.
     for (PodGroup* const other : daemon.versions) {
       if (other->needs != usual->needs) {
-        other->shape.standing_losses
+        other->shape.losses
             ["the pods of a daemon set differ in their requests; new nodes get the largest"] =
             Errs::Either;
       }
@@ -145,8 +165,8 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
       }
     }
     if (const auto set = sets.find(name); set != sets.end()) {
-      usual->shape.rules.constraints = set->second.constraints;
-      usual->shape.rules.any_of = set->second.any_of;
+      usual->shape.rules.constraints = set->second.pod.rules.constraints;
+      usual->shape.rules.any_of = set->second.pod.rules.any_of;
     } else if (daemon.nodes.size() < into.agents.size()) {
       unexplained.push_back(&daemon);
     }

@@ -90,14 +90,17 @@ bool Facts::read(Field object, std::string_view kind, const std::string& space) 
     add(kQuotaFact, space + "/" + name).labels = PodQuota::read(object).fact();
     learn({.space = space});
   } else if (kind == "MutatingWebhookConfiguration") {
-    int hooks = 0;
-    for (Labels& hook : Webhook::read(object))
-      add(kWebhookFact, read_value(object["metadata"]["name"]) + "/" + std::to_string(++hooks))
-          .labels = std::move(hook);
+    add_webhooks(read_value(object["metadata"]["name"]), Webhook::read(object));
   } else {
     return read_storage(object, kind, space);
   }
   return true;
+}
+
+void Facts::add_webhooks(const std::string& configuration, std::vector<Labels> hooks) {
+  int number = 0;
+  for (Labels& hook : hooks)
+    add(kWebhookFact, configuration + "/" + std::to_string(++number)).labels = std::move(hook);
 }
 
 // A manifest leaves the labels and annotations that it does not name as they are.

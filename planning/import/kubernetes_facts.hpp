@@ -43,6 +43,7 @@ class Facts {
 
   // False for other kinds.
   bool read(Field object, std::string_view kind, const std::string& space);
+  void add_webhooks(const std::string& configuration, std::vector<Labels> hooks);
   // Notes what a pod of the cluster tells about objects that the files can lack.
   void learn(const PodShape& pod);
   Fact& add(const std::string& kind, const std::string& name) { return facts_[kind][name]; }

@@ -49,13 +49,15 @@ using Owners = std::map<std::string, Owner>;  // By `kind/namespace/name`.
 void settle_replacements(std::vector<PodGroup>& groups, const Owners& owners, Facts& facts);
 
 struct DaemonSet {
-  Selector constraints;
-  std::vector<Selector> any_of;
+  PodShape pod;           // Its template.
   std::int64_t pods = 0;  // By its status.
 };
 using DaemonSets = std::map<std::string, DaemonSet>;  // By PodGroup::owner.
 
-[[nodiscard]] DaemonSet read_daemon_set(Field set);
+[[nodiscard]] DaemonSet read_daemon_set(Field set, const std::string& space);
+// Adds a group without members for each daemon set that runs nowhere, as it can suit a new node.
+// Call it before Facts::resolve().
+void add_idle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, const Facts& facts);
 // Gives daemons and static pods the rules that say which new agents get one.
 void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into);
 
@@ -65,6 +67,7 @@ struct DisruptionBudget {
   bool limits_unavailable = false;
   bool in_percent = false;
   std::int64_t limit = 0;
+  bool protects_unready = true;
 };
 using DisruptionBudgets = std::map<std::string, DisruptionBudget>;  // By `namespace/name`.
 

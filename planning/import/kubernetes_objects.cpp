@@ -65,10 +65,24 @@ std::string_view keeping_mark(Field annotations, std::string_view owner_kind) {
              : "";
 }
 
+// An operator that runs a pod on each node sets `nodeName` itself. The managed fields show that,
+// but kubectl hides them. A label with the name of the node is the other sign.
+bool is_tied_by_operator(Field metadata, std::string_view owner_kind, std::string_view node) {
+  if (node.empty() || owner_kind.empty() || is_known_owner(owner_kind)) return false;
+  for (const Field entry : metadata["managedFields"].items()) {
+    if (entry["fieldsV1"]["f:spec"]["f:nodeName"]) return true;
+  }
+  return std::ranges::count(read_labels(metadata["labels"]), node, &placement::Label::value) > 0;
+}
+
 void apply_state(PodGroup& group) {
   PodShape& pod = group.shape;
   pod.rules.replaced = !group.owner_kind.empty() || group.terminating;
-  if (!group.owner_kind.empty() && !is_known_owner(group.owner_kind)) {
+  if (!pod.node.empty()) {
+    pod.losses
+        ["pods that a custom controller ties to a node cannot move, though it may not need them "
+         "elsewhere"] = Errs::Pessimistic;
+  } else if (!group.owner_kind.empty() && !is_known_owner(group.owner_kind)) {
     pod.losses["custom controllers are taken to replace the pods that a drain ends"] =
         Errs::Optimistic;
   }
@@ -117,7 +131,7 @@ class ClusterReader {
                    into_.agents.back().name, {Errs::Either, 0, 1});
       }
     } else if (kind == "DaemonSet") {
-      daemon_sets_[name] = read_daemon_set(object);
+      daemon_sets_[name] = read_daemon_set(object, space);
     } else if (!custom &&
                is_one_of(kind, {"ReplicaSet", "StatefulSet", "ReplicationController", "Job"})) {
       if (auto owner = read_owner(object, kind, space))
@@ -126,6 +140,10 @@ class ClusterReader {
       budgets_[name] = read_budget(object, space);
     } else if (kind == "ResourceQuota") {
       add_quota(object, space);
+    } else if (kind == "MutatingWebhookConfiguration") {
+      webhooks_[read_value(metadata["name"])] = Webhook::read(object);
+    } else if (kind == kUnknownKind) {
+      into_.remark("left out objects without a kind", name);
     } else if (kind == "CSINode") {
       add_attach_limits(object);
     } else if ((custom && kind != "ScaledObject") || !facts_.read(object, kind, space)) {
@@ -138,12 +156,14 @@ class ClusterReader {
     into_.preemption = true;
     facts_.bind_claims();
     settle_cards();
+    settle_webhooks();
     // Each whole list of priority classes has this one.
     if (facts_.find("PriorityClass", "system-node-critical") != nullptr)
       facts_.add(kListedFact, "PriorityClass");
     if (has("RuntimeClass")) facts_.add(kListedFact, "RuntimeClass");
     for (const PodGroup& group : groups_) facts_.learn(group.shape);
     settle_replacements(groups_, owners_, facts_);
+    add_idle_daemons(groups_, daemon_sets_, facts_);
     drop_own_labels(groups_, budgets_, facts_);
     for (PodGroup& group : groups_) group.needs = facts_.resolve(group.shape);
     round_nodes();
@@ -196,9 +216,10 @@ class ClusterReader {
     const bool changed = metadata["generation"].integer(0, INT64_MAX) > 1;
     const std::string_view mark =
         terminating ? "" : keeping_mark(metadata["annotations"], owner.kind);
+    const std::string_view tie = is_tied_by_operator(metadata, owner.kind, node) ? node : "";
     print_.assign({node.empty() ? 'w' : '-', ready ? 'r' : '-', terminating ? 't' : '-',
                    changed ? 'c' : '-'});
-    for (const std::string_view part : {std::string_view(space), owner.kind, owner.name, mark})
+    for (const std::string_view part : {std::string_view(space), owner.kind, owner.name, mark, tie})
       print_.append(part) += '\0';
     append_fingerprint(print_, pod, owner.kind != "DaemonSet" || node.empty());
     const auto [known, is_new] = group_of_.try_emplace(print_, groups_.size());
@@ -213,6 +234,7 @@ class ClusterReader {
       groups_.back().changed = changed || shape.requests != shape.resources.scheduled();
       shape.rules.name = space + "." + (owner.name.empty() ? name : std::string(owner.name));
       shape.rules.keeps_agent = mark;
+      shape.node = tie;
       apply_state(groups_.back());
       if (!pod["spec"]["schedulerName"]) {
         shape.standing_losses["pods lack fields that each real one has, so rules can be missing"] =
@@ -270,6 +292,16 @@ class ClusterReader {
     for (SeenAgent& agent : into_.agents) agent.total.others.erase(name);
     for (auto& [space, quota] : into_.quotas) {
       if (const auto limit = quota.limits.extract(name)) quota.limits["gpus"] = limit.mapped();
+    }
+  }
+
+  void settle_webhooks() {
+    for (auto& [name, hooks] : webhooks_) {
+      if (is_harmless_webhook(name, into_.agents)) {
+        into_.remark("left out well-known webhooks that do not change where pods run", name);
+      } else {
+        facts_.add_webhooks(name, std::move(hooks));
+      }
     }
   }
 
@@ -396,10 +428,11 @@ class ClusterReader {
 
   void add_tasks(PodGroup& group) {
     PodShape& pod = group.shape;
+    const std::uint32_t rules = into_.add_rules(std::move(pod.rules));
+    if (group.members.empty()) return;
     SeenFramework& framework = into_.frameworks[pod.space];
     framework.name = framework.role = pod.space;
     framework.tasks.resize(pods_[pod.space].size());
-    const std::uint32_t rules = into_.add_rules(std::move(pod.rules));
     const LossScope scope{.rules = {rules}};
     const auto priority = static_cast<Priority>(pod.priority.value_or(0));
     if (priority > 0) into_.quotas[pod.space].priority_max = kPriorityMax;
@@ -424,7 +457,8 @@ class ClusterReader {
   Owners owners_;
   DaemonSets daemon_sets_;
   DisruptionBudgets budgets_;
-  std::map<std::string, std::int64_t> attach_limits_;  // The lowest, by driver.
+  std::map<std::string, std::vector<Labels>> webhooks_;  // By configuration.
+  std::map<std::string, std::int64_t> attach_limits_;    // The lowest, by driver.
   std::set<std::string, std::less<>> kinds_;
   std::map<std::string, bool> has_last_page_;  // By the kind of the list.
 };

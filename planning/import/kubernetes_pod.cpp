@@ -228,6 +228,20 @@ PodShape read_template(Field pod, std::string_view owner_kind, const std::string
   return made;
 }
 
+void make_daemon(Field spec, placement::Rules& rules) {
+  const auto tolerate = [&](const std::string& state, placement::Effect effect) {
+    rules.tolerations.push_back({"node.kubernetes.io/" + state, std::nullopt, effect});
+  };
+  rules.every_agent = true;
+  for (const char* const state : {"not-ready", "unreachable"})
+    tolerate(state, placement::Effect::NoExecute);
+  for (const char* const state :
+       {"disk-pressure", "memory-pressure", "pid-pressure", "unschedulable"}) {
+    tolerate(state, placement::Effect::NoSchedule);
+  }
+  if (spec["hostNetwork"].is_true()) tolerate("network-unavailable", placement::Effect::NoSchedule);
+}
+
 StorageClassName storage_class_of(Field claim) {
   const Field old = claim["metadata"]["annotations"]["volume.beta.kubernetes.io/storage-class"];
   const Field name = old ? old : claim["spec"]["storageClassName"];

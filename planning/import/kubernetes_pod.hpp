@@ -62,6 +62,8 @@ void add_missing(std::vector<Item>& to, const std::vector<Item>& more) {
 // The same for a pod that does not exist yet.
 [[nodiscard]] PodShape read_template(Field pod, std::string_view owner_kind,
                                      const std::string& space, const Labels& labels);
+// Adds what the controller of daemon sets adds to a template with this `spec`.
+void make_daemon(Field spec, placement::Rules& rules);
 [[nodiscard]] StorageClassName storage_class_of(Field claim);
 
 // Pods with the same fingerprint have the same shape, and it is much cheaper. Without

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <filesystem>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/traces/table.hpp"
+#include "text/page_values.hpp"
 #include "text/yaml_stream.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -17,6 +19,7 @@ namespace {
 static_assert(TextStream::kPadding >= simdjson::SIMDJSON_PADDING);
 
 constexpr std::size_t kObjectBytesMax = 64U << 20U;
+constexpr int kFolderDepthMax = 2;
 constexpr std::size_t kUnfinished = std::string_view::npos;
 
 std::string_view behind(std::string_view text, std::string_view characters) {
@@ -66,6 +69,25 @@ void check_spelling(Field kind) {
   }
 }
 
+// Support bundles have bare arrays of objects without kinds. The API server always sets these
+// fields.
+std::string_view kind_by_fields(Field object) {
+  const Field spec = object["spec"];
+  if (object["status"]["desiredNumberScheduled"]) return "DaemonSet";
+  if (object["status"]["disruptionsAllowed"]) return "PodDisruptionBudget";
+  if (object["provisioner"]) return "StorageClass";
+  for (const auto& [key, kind] : {std::pair("podManagementPolicy", "StatefulSet"),
+                                  {"backoffLimit", "Job"},
+                                  {"strategy", "Deployment"},
+                                  {"persistentVolumeReclaimPolicy", "PersistentVolume"},
+                                  {"accessModes", "PersistentVolumeClaim"},
+                                  {"limits", "LimitRange"},
+                                  {"finalizers", "Namespace"}}) {
+    if (spec[key]) return kind;
+  }
+  return spec["template"] && spec["selector"]["matchLabels"] ? "ReplicaSet" : kUnknownKind;
+}
+
 // The API server leaves out the kind of the items of a `NodeList`.
 std::string_view kind_of(Field object, std::string_view list) {
   check_spelling(object["kind"]);
@@ -75,6 +97,7 @@ std::string_view kind_of(Field object, std::string_view list) {
   if (object["spec"]["containers"]) return "Pod";
   if (object["spec"]["hard"]) return "ResourceQuota";
   if (object["status"]["allocatable"] || object["status"]["capacity"]["cpu"]) return "Node";
+  if (object["metadata"]["uid"]) return kind_by_fields(object);
   object["kind"].refuse("a kind such as Pod");
   return "";
 }
@@ -260,6 +283,31 @@ bool has_objects(std::string_view head) {
     head = behind(head.substr(line.size()), "\n");
   }
   return false;
+}
+
+Result<std::vector<std::string>> files_with_objects(const std::string& folder) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  // The other folders of a support bundle have logs and its own settings.
+  const fs::path of_bundle = fs::path(folder) / "cluster-resources";
+  const fs::path top = fs::is_directory(of_bundle, error) ? of_bundle : fs::path(folder);
+  std::vector<std::string> files;
+  for (fs::recursive_directory_iterator at(top, error), end; !error && at != end;
+       at.increment(error)) {
+    // A bundle hides values there in a way that breaks the YAML.
+    if (at.depth() == kFolderDepthMax || at->path() == of_bundle / "custom-resources")
+      at.disable_recursion_pending();
+    const fs::path name = at->path().extension() == ".gz" ? at->path().stem() : at->path();
+    if (!is_one_of(content_key(name.extension()), {".json", ".yaml", ".yml"}) ||
+        !at->is_regular_file(error))
+      continue;
+    const auto text = TextStream::open(at->path());
+    TRY(text);
+    if (has_objects(text->view())) files.push_back(at->path());
+  }
+  if (error) return refuse("cannot read '" + folder + "': " + error.message());
+  std::ranges::sort(files);
+  return files;
 }
 
 Result<void> read_objects(TextStream& text, const std::string& source, const ObjectSink& sink) {

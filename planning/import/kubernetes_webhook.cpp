@@ -39,4 +39,18 @@ Webhook::Webhook(const std::string& configuration, const Labels& fact)
       spaces(kept_selector(fact, ".namespaces:")),
       pods(kept_selector(fact, ".pods:")) {}
 
+bool is_harmless_webhook(const std::string& configuration, const std::vector<SeenAgent>& nodes) {
+  // It requests network interfaces and addresses, which nodes have only if that feature is on.
+  if (configuration == "vpc-resource-mutating-webhook") {
+    return std::ranges::none_of(nodes, [](const SeenAgent& node) {
+      return std::ranges::any_of(node.total.others, [](const auto& one) {
+        return one.first.starts_with("vpc.amazonaws.com/");
+      });
+    });
+  }
+  // The first adds variables and a token, the others readiness gates.
+  return is_one_of(configuration, {"pod-identity-webhook", "aws-load-balancer-webhook",
+                                   "pod-ready.config.common-webhooks.networking.gke.io"});
+}
+
 }  // namespace meseta::planning::kubernetes

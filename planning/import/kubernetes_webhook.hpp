@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "planning/import/cluster_snapshot.hpp"
 #include "planning/import/kubernetes_selectors.hpp"
 
 namespace meseta::planning::kubernetes {
@@ -21,5 +22,9 @@ struct Webhook {
   Selector spaces;
   Selector pods;
 };
+
+// Whether it is one of a cloud that is known to change nothing that the scheduler looks at.
+[[nodiscard]] bool is_harmless_webhook(const std::string& configuration,
+                                       const std::vector<SeenAgent>& nodes);
 
 }  // namespace meseta::planning::kubernetes

@@ -26,9 +26,11 @@ std::string node_label(const SeenAgent& agent, const char* key, const char* othe
   return value == nullptr ? otherwise : content_key(*value);
 }
 
-// `m7g.large` of AWS, `t2a-standard-4` of Google, `Standard_D4ps_v5` of Azure, `cax21` of Hetzner.
+// `m7g.large` of AWS, `t2a-standard-4` of Google, `Standard_D4ps_v5` of Azure, `cax21` of Hetzner,
+// `VM.Standard.A1.Flex` of Oracle.
 bool has_name_of_arm(const std::string& name) {
-  for (const char* const family : {"a1.", "t2a-", "c4a-", "n4a-", "cax"}) {
+  for (const char* const family :
+       {"a1.", "t2a-", "c4a-", "n4a-", "cax", "vm.standard.a", "bm.standard.a"}) {
     if (name.starts_with(family)) return true;
   }
   const std::size_t at = name.find_first_not_of("0123456789", name.find_first_of("0123456789"));
@@ -144,9 +146,15 @@ class TypeOfferer {
       keep_best_value(offers, models.front()->total, snapshot_);
       for (const OfferedType& offer : offers) {
         snapshot_.remark(
-            "types of the price list became classes without agents, whose allocatable resources "
+            "types of the price list became classes without nodes, whose allocatable resources "
             "are estimated",
             offer.type.name);
+        if (offer.type.architecture.empty()) {
+          snapshot_.remark(
+              "the price list has no architecture, so by their names types are taken to be " +
+                  architecture,
+              offer.type.name);
+        }
         for (const SeenAgent* const model : models) {
           SeenAgent& made = to.emplace_back(node_like(*model, offer, architecture));
           made.id = made.name =

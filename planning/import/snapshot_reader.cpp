@@ -4,6 +4,7 @@
 
 #include "engine/base/try.hpp"
 #include "model/traces/table.hpp"
+#include "model/traces/usage_record.hpp"
 #include "planning/import/kubernetes_stream.hpp"
 #include "planning/import/master_snapshot.hpp"
 
@@ -40,6 +41,19 @@ Result<void> SnapshotReader::add_file(const std::string& path) {
   const auto content = std::move(*text).rest();
   if (!content) return refuse(path + ": " + content.error().message);
   return add(*content, path);
+}
+
+Result<void> SnapshotReader::add_path(const std::string& path) {
+  auto files = with_usage_files({path});
+  if (!files) files = kubernetes::files_with_objects(path);
+  TRY(files);
+  if (files->empty()) {
+    return refuse("'" + path +
+                  "' is a folder without files usage-*.jsonl and without objects of Kubernetes; "
+                  "expected a file, the --usage-dir of a master, or a dump");
+  }
+  for (const std::string& file : *files) TRY(add_file(file));
+  return {};
 }
 
 Result<void> SnapshotReader::add_kubernetes(TextStream text, const std::string& source) {

@@ -22,6 +22,8 @@ class SnapshotReader {
   [[nodiscard]] Result<void> add(Json document, const std::string& source);
   // `-` is the standard input. A file of Kubernetes can have any size.
   [[nodiscard]] Result<void> add_file(const std::string& path);
+  // A file, or a folder with the usage of a master or with objects of Kubernetes.
+  [[nodiscard]] Result<void> add_path(const std::string& path);
 
   // Call it once, after all files.
   [[nodiscard]] ClusterSnapshot finish();

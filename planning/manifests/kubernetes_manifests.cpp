@@ -97,20 +97,6 @@ void check_depth_of_rules(Field spec, Field pod, bool has_template) {
   }
 }
 
-void make_daemon(Field spec, placement::Rules& rules) {
-  const auto tolerate = [&](const std::string& state, placement::Effect effect) {
-    rules.tolerations.push_back({"node.kubernetes.io/" + state, std::nullopt, effect});
-  };
-  rules.every_agent = true;
-  for (const char* const state : {"not-ready", "unreachable"})
-    tolerate(state, placement::Effect::NoExecute);
-  for (const char* const state :
-       {"disk-pressure", "memory-pressure", "pid-pressure", "unschedulable"}) {
-    tolerate(state, placement::Effect::NoSchedule);
-  }
-  if (spec["hostNetwork"].is_true()) tolerate("network-unavailable", placement::Effect::NoSchedule);
-}
-
 bool asks_for_sidecar(const Labels& labels) {
   return std::ranges::any_of(labels, [](const placement::Label& label) {
     return is_one_of(label.name, {"istio-injection", "istio.io/rev", "sidecar.istio.io/inject",

@@ -35,7 +35,7 @@ std::set<ResourceName> wanted_resources(const ClusterState& state) {
   return wanted;
 }
 
-// The largest of each kind.
+// The largest of each kind. A kind with a replacement needs no task.
 std::vector<std::uint32_t> shapes_for_every_agent(const ClusterState& state) {
   std::map<std::uint32_t, std::uint32_t> by_kind;
   for (const auto* const tasks : {&state.tasks, &state.pending}) {
@@ -45,6 +45,11 @@ std::vector<std::uint32_t> shapes_for_every_agent(const ClusterState& state) {
       std::uint32_t& known = by_kind.try_emplace(shape.kind, task.shape).first->second;
       if (state.shapes[known].needs.resources < shape.needs.resources) known = task.shape;
     }
+  }
+  for (std::uint32_t shape = 0; shape < state.shapes.size(); ++shape) {
+    const std::uint32_t kind = state.shapes[shape].kind;
+    if (state.rules(kind).every_agent && !state.rules(kind).replacement.empty())
+      by_kind.try_emplace(kind, shape);
   }
   std::vector<std::uint32_t> shapes;
   shapes.reserve(by_kind.size());

@@ -89,6 +89,16 @@ void use_replacements(ClusterState& state) {
   }
 }
 
+void add_shapes_for_new_agents(ClusterState& state) {
+  for (std::uint32_t kind = 1; kind <= state.scenario.rules.size(); ++kind) {
+    const placement::Rules& rules = state.rules(kind);
+    if (!rules.every_agent || rules.replacement.empty()) continue;
+    state.shape_of({.needs = {.resources = unwrap(parse_resources(rules.replacement))},
+                    .tenant = state.tenant_of(nullptr, "*"),
+                    .kind = kind});
+  }
+}
+
 }  // namespace
 
 bool has_recorded_state(const Scenario& scenario) {
@@ -155,6 +165,7 @@ ClusterState recorded_state(const Scenario& scenario) {
   use_replacements(state);
   state.form_groups();
   for (ClusterState::Task& task : state.pending) task.shape = state.shape_of(later[task.shape]);
+  add_shapes_for_new_agents(state);
   return state;
 }
 

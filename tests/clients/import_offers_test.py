@@ -60,6 +60,10 @@ class Offers(KubernetesTest):
             self.priced([worker("a"), worker("b"), *more], "type,CPUs,RAM,USD/h\nplain,4,8,0.2\nm7g.large,4,8,0.1\n")
             self.assertEqual((self.bought(), self.bought("--any-architecture")), ({"plain"}, {"m7g-large"}))
 
+    def test_a_guess_of_the_architecture_is_said(self) -> None:
+        warnings = self.priced([worker("a")], "type,CPUs,RAM,USD/h\nplain,4,8,0.2\nVM.Standard.A1.Flex,4,8,0.1\nodd,8,16,0.5\n")
+        self.assertRegex(warnings, r"taken to be amd64: 1, 'odd'\n.*taken to be arm64: 1, 'VM.Standard.A1.Flex'")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -162,6 +162,62 @@ class Losses(AdmissionTest):
         self.cluster(webhook(objectSelector=expression("inject", "In", "yes", "on")))
         self.assertEqual(["injector" in self.losses_in(self.fit(pod("new", "", {"inject": one}))) for one in ("yes", "no")], [True, False])
 
+    def test_the_usual_webhooks_of_a_cloud_are_no_loss(self) -> None:
+        usual = [marked(webhook(), name=name) for name in ("pod-identity-webhook", "vpc-resource-mutating-webhook")]
+        for room, certain in (({}, True), ({"vpc.amazonaws.com/pod-eni": "9"}, False)):
+            self.cluster(node("b", room=room), *usual)
+            self.assertEqual((self.plan("drain", "--agents", "a")["certain"], self.fit(pod("new"))["certain"]), (certain, certain))
+
+    def test_what_concerns_new_nodes_is_no_loss_of_a_drain(self) -> None:
+        self.cluster(node("b"), running(owner="DaemonSet"), pod("q", "b", owner="DaemonSet", containers=asking({"cpu": "2"})))
+        self.assertEqual(self.plan("drain", "--agents", "a")["losses"], [])
+        self.assertEqual(self.fit(pod("new"))["losses"], [])
+        self.assertIn("new nodes get the largest", self.losses_in(self.fit([pod(f"new{i}") for i in range(5)])))
+
+    def test_a_loss_counts_only_in_its_direction(self) -> None:
+        self.cluster(running(containers=asking({"memory": "100M"})))
+        self.assertEqual([bool(self.fit(pod("new", containers=asking({"memory": size})))["losses"]) for size in ("1Gi", "8Gi")],
+                         [False, True])
+        for nodes, lost in ((["a"], False), (["a", "b"], True)):
+            self.imported([*map(node, nodes), running()])
+            self.assertEqual(bool(self.plan("shrink", "--failure-domain", "none")["losses"]), lost)
+
+    def test_a_loss_counts_pods(self) -> None:
+        self.cluster(node("b"), running(owner="Cluster"))
+        self.assertIn("here shop/p (1 pod)", self.meseta("plan", "drain", "cluster.yaml", "--agents", "a").stdout)
+
+
+class Controllers(AdmissionTest):
+    def test_a_pod_that_an_operator_ties_to_its_node_does_not_move(self) -> None:
+        managed = [{"fieldsV1": {"f:spec": {"f:nodeName": {}}}}]
+        for marks, moves in (({}, True), ({"labels": {"storage/node": "a"}}, False), ({"managedFields": managed}, False)):
+            self.cluster(node("b"), marked(running(owner="InstanceManager"), **marks))
+            self.assertEqual(self.drains("a"), moves)
+
+    def test_a_daemon_set_without_pods_takes_room_on_new_nodes(self) -> None:
+        for selector, nodes in (({"os": "windows"}, 1), ({}, 2)):
+            self.cluster(owner("DaemonSet", containers=asking({"cpu": "2"}), nodeSelector=selector))
+            self.assertEqual(self.fit([pod(f"new{i}") for i in range(7)])["missing"]["agents"], nodes)
+
+    def test_a_budget_can_let_pods_go_that_are_not_ready(self) -> None:
+        for ready, policy, drains in (("False", "AlwaysAllow", True), ("True", "AlwaysAllow", False), ("False", "IfHealthyBudget", False)):
+            budget = thing("PodDisruptionBudget", "b", spec={"selector": {}, "minAvailable": 1, "unhealthyPodEvictionPolicy": policy})
+            self.cluster(node("b"), budget, {**running(), "status": {"conditions": [{"type": "Ready", "status": ready}]}})
+            self.assertEqual(self.drains("a"), drains)
+
+    def test_a_folder_with_bare_arrays_gives_the_same_cluster(self) -> None:
+        changed = owner(containers=asking({"cpu": "2"}))
+        changed["spec"]["selector"] = {"matchLabels": {}}
+        wanted = self.rules(running(), changed)
+        self.assertIn("replacement", wanted)
+        os.makedirs(f"{self.folder}/dump/shop")
+        self.assertIn("without objects of Kubernetes", self.meseta("scenario", "from", "dump", "--force").stderr)
+        self.write("dump/nodes.json", [*WHOLE, node("a"), running()])
+        self.write("dump/shop/more.json", [{**marked(one, uid="1"), "kind": None} for one in (changed, thing("Service", "s"))])
+        self.write("dump/shop/errors.json", ["forbidden"])
+        self.assertIn("objects without a kind: 1, 'shop/s'", self.meseta("scenario", "from", "dump", "--force").stderr)
+        self.assertIn(wanted, self.read())
+
 
 class Manifests(AdmissionTest):
     def test_an_unknown_kind_is_a_loss(self) -> None:

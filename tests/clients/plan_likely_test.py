@@ -5,7 +5,7 @@ import unittest
 from typing import Any
 
 from import_case import Json
-from kubernetes_case import HOST, WHOLE, ZONE, KubernetesTest, asking, expression, node, pod, thing
+from kubernetes_case import HOST, REQUIRED, WHOLE, ZONE, KubernetesTest, asking, expression, node, pod, thing
 
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 SIX = [node(name, {ZONE: "xyz"[index % 3], "node.kubernetes.io/instance-type": "plain"}) for index, name in enumerate("abcdef")]
@@ -55,6 +55,22 @@ class Scores(KubernetesTest):
 
 
 class Answers(KubernetesTest):
+    def test_few_seeds_are_enough_only_with_many_nodes_to_choose_from(self) -> None:
+        self.imported([node("a"), *(node(f"n{i}") for i in range(20)), *WHOLE])
+        for replicas, seeds in ((5, 10), (18, 100)):
+            apart = deployment("db", replicas, 1)
+            term = {"labelSelector": {"matchLabels": {"app": "db"}}, "topologyKey": HOST}
+            apart["spec"]["template"]["spec"]["affinity"] = {"podAntiAffinity": {REQUIRED: [term]}}
+            answer = self.fit([apart, deployment("web", 25, 1), deployment("large", 1, 2), deployment("log", 20, 0)])
+            self.assertEqual(answer["scheduler_seeds"], seeds)
+
+    def test_a_late_workload_of_high_priority_can_find_its_room_taken(self) -> None:
+        self.imported([*map(node, "ab"), *WHOLE])
+        urgent = deployment("urgent", 1, 4)
+        urgent["spec"]["template"]["spec"]["priorityClassName"] = "system-node-critical"
+        answer = self.fit([deployment("web", 2, 1), urgent])
+        self.assertEqual((answer["fits"], sum(bool(task.get("preempted")) for task in answer["tasks"])), (True, 1))
+
     def test_lost_pods_are_spread_and_leave_no_large_gap(self) -> None:
         self.imported([*SIX, *(sized_pod(f"web-{i}", "abcdef"[i % 6], 1) for i in range(12)), *WHOLE])
         answer = self.plan("fit", "--task", "cpu=2")

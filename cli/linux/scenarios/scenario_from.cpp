@@ -89,9 +89,7 @@ Result<void> read_import_sources(const Flags& flags, planning::SnapshotReader& r
   } else if (flags.has("master") && flags.source("master").empty()) {
     return refuse("--master is given together with files; expected one of them");
   }
-  const auto all = with_usage_files(files);
-  TRY(all);
-  for (const std::string& file : *all) TRY(reader.add_file(file));
+  for (const std::string& path : files) TRY(reader.add_path(path));
   return {};
 }
 
