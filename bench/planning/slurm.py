@@ -13,7 +13,7 @@ from pathlib import Path
 MESETA = os.path.abspath(os.environ.get("MESETA", "build/meseta"))
 CPUS = 32
 LOAD = 0.9
-CONFIG = "PriorityType = priority/multifactor\nPriorityWeightAge = 1000\nPriorityWeightFairShare = 10000\n"
+CONFIG = "PriorityType = priority/multifactor\nPriorityWeightAge = 1000\nPriorityWeightFairShare = 10000\nName|Priority\nnormal|0\n"
 
 
 def log(nodes: int, days: int) -> str:

@@ -50,19 +50,20 @@ std::map<std::string, std::string> queues_of(
 
 }  // namespace
 
+// Scripts that give only sacct and scontrol rely on frameworks with the names of partitions.
 void SlurmCluster::read_policy(const SacctLog& log, std::span<const SacctJob> jobs) {
-  if (config_.has("PriorityType")) {
+  if (!listings_.any_table()) {
+    into_.lose(
+        "jobs start by EASY backfilling, without Slurm's priorities, limits and reservations; "
+        "these need `sacctmgr -P show qos` and `scontrol show config`",
+        "", {Errs::Either, jobs.size()});
+  } else if (config_.has("PriorityType")) {
     add_slurm_policy(
         {config_, listings_, jobs, log.period(), std::max(listed_at_, log.period().last), into_});
-  } else if (listings_.any_table()) {
+  } else {
     into_.fail(
         "sacctmgr and sshare do not say which weights and limits hold; expected also a file of "
         "`scontrol show config`");
-  } else {
-    into_.lose(
-        "jobs start by EASY backfilling, without Slurm's priorities, limits and reservations; add "
-        "`scontrol show config`",
-        "", {Errs::Either, jobs.size()});
   }
 }
 

@@ -33,7 +33,7 @@ def site(nodes=1, partitions=("all",), **config):
     config = {"PriorityType": "priority/multifactor", "AccountingStorageEnforce": "limits", **config}
     return (f"NodeName=n[1-{nodes}] CPUTot=4 RealMemory=8000 State=IDLE\n"
             + "".join(f"PartitionName={one} Nodes=n[1-{nodes}] State=UP\n" for one in partitions)
-            + "".join(f"{key} = {value}\n" for key, value in config.items()))
+            + "".join(f"{key} = {value}\n" for key, value in config.items()) + SHARES)
 
 
 def log(jobs):
@@ -145,6 +145,11 @@ class Sources(SlurmTest):
         for name in ("=defer", "NO_FAIR_TREE", "PreemptMode", "GrpWall", "GrpTRES other than", "show qos", "show reservations"):
             self.assertIn(name, self.losses())
         self.assertNotIn("bf_window", self.losses())
+
+    def test_sacct_and_scontrol_alone_give_frameworks_with_the_names_of_partitions(self):
+        self.imported(log([job()]), site(SchedulerParameters="bf_window=x").removesuffix(SHARES))
+        self.assertIn("sacctmgr -P show qos", self.losses())
+        self.assertEqual(self.summary("--set=frameworks.all.trace.start=apart")["tasks"]["finished"], 1)
 
     def test_bad_sources_are_refused(self):
         self.refused("scontrol show config", log([job()]), site().split("Priority")[0], ACCOUNTS)
