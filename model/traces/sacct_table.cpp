@@ -53,6 +53,8 @@ class SacctTable {
   }
 
  private:
+  static constexpr std::size_t kSurplusMax = 32;
+
   // The further cells that free texts take, by their columns.
   using Surplus = std::map<std::size_t, std::size_t>;
   struct Readings {
@@ -73,7 +75,7 @@ class SacctTable {
     bool year_first = false;
     while ((decimal_ids_ || (!year_first && dates_ == DateOrder::Unknown)) &&
            rows_.next().value_or(false)) {
-      split();
+      split(rows_.row());
       if (cells_.size() != columns_.size()) continue;
       for (std::size_t i = 0; i < cells_.size(); ++i) {
         const std::string_view text = content(cells_[i]);
@@ -101,8 +103,7 @@ class SacctTable {
   }
 
   // sacct itself writes no quotes, but a spreadsheet does.
-  void split() {
-    const std::string_view row = rows_.row();
+  void split(std::string_view row) {
     cells_.clear();
     for (std::size_t at = 0; separator_ == ' ' ? cells_.size() < ends_.size() : at <= row.size();) {
       const std::string_view rest = row.substr(std::min(at, row.size()));
@@ -127,7 +128,7 @@ class SacctTable {
         "JobName", "Constraints",  "SubmitLine",    "WorkDir",
         "Comment", "AdminComment", "SystemComment", "Extra"};
     const auto& names = SacctFields::kNames;
-    split();
+    split(rows_.row());
     columns_.clear();
     free_.clear();
     for (const std::string_view cell : cells_) {
@@ -177,7 +178,6 @@ class SacctTable {
 
   // sacct does not escape its separator. Such a row counts if it can be read in only one way.
   [[nodiscard]] Result<SacctRow> row_of_other_width() const {
-    constexpr std::size_t kSurplusMax = 32;
     Readings found;
     if (columns_.size() < cells_.size() && cells_.size() <= columns_.size() + kSurplusMax) {
       find_readings(0, cells_.size() - columns_.size(), found);
@@ -187,13 +187,58 @@ class SacctTable {
                   std::to_string(columns_.size()));
   }
 
+  [[nodiscard]] Result<SacctRow> row_of_cells() const {
+    return cells_.size() == columns_.size() ? sacct_row(fields({})) : row_of_other_width();
+  }
+
+  // It tells a row, even one that is cut off, from the line of a script.
+  [[nodiscard]] bool has_id() const {
+    const std::string_view id = fields({}).id();
+    return cells_.size() > 1 && id.find_first_of("0123456789") == 0 &&
+           id.find(' ') == std::string_view::npos;
+  }
+
+  // sacct does not escape line breaks either, as in the SubmitLine of `sbatch --wrap`. A row takes
+  // the next lines if it can then be read. Otherwise it stays as it is.
+  bool join_lines() {
+    constexpr std::size_t kLinesMax = 1000;
+    if (separator_ == ' ' || free_.empty() || cells_.size() <= free_.front()) return false;
+    const Rows first = rows_;
+    std::size_t cells = cells_.size();
+    for (std::size_t lines = 1; lines < kLinesMax && cells <= columns_.size() + kSurplusMax &&
+                                rows_.next().value_or(false);
+         ++lines) {
+      const std::string_view line = rows_.row();
+      split(line);
+      if (cells_.size() >= columns_.size() && has_id()) break;
+      cells += cells_.size() - 1;
+      if (cells_.size() == 1 || cells < columns_.size()) continue;
+      split({first.row().data(), line.data() + line.size()});
+      if (fields({}).is_step() || row_of_cells()) return true;
+    }
+    rows_ = first;
+    return false;
+  }
+
+  // If the text is the first or the last column, one line has all the others.
+  [[nodiscard]] bool is_line_of_outer_text() const {
+    if (free_.empty() || cells_.size() >= columns_.size()) return false;
+    const bool first = free_.front() == 0 && columns_.front() == Count;
+    const bool last = free_.back() + 1 == columns_.size() && columns_.back() == Count;
+    return (first || last) && !has_id();
+  }
+
   Result<void> add_row() {
-    split();
+    split(rows_.row());
+    if (is_line_of_outer_text()) return {};
     while (cells_.size() > columns_.size() && trimmed(cells_.back()).empty() && separator_ != '|') {
       cells_.pop_back();
     }
     const SacctFields plain = fields({});
-    if (plain.is_step()) return {};
+    if (plain.is_step()) {
+      if (cells_.size() < columns_.size()) join_lines();
+      return {};
+    }
     for (const auto column : {JobId, Partition, Constraints, Reservation, AllocTres, ReqTres}) {
       const std::string_view text = plain.texts[column];
       if (separator_ != ' ' || !text.ends_with('+')) continue;
@@ -203,6 +248,7 @@ class SacctTable {
                                           "%100");
     }
     auto row = cells_.size() == columns_.size() ? sacct_row(plain) : row_of_other_width();
+    if (!row && join_lines()) row = row_of_cells();
     if (row) {
       if (row->id.find('.') == std::string::npos) made_.rows.push_back(*std::move(row));
     } else if (made_.unreadable++ == 0) {

@@ -100,6 +100,20 @@ class Sacct(UsageTest):
         table = "SubmitLine|" + HEAD + "ls | wc|" + row(1, name="a|b", features="fast|new")
         self.assertEqual(self.jobs(table), {"1": "0,0,100,,1,4,0,0,,0"})
 
+    def test_a_submit_line_can_have_several_lines(self) -> None:
+        script = "sbatch --wrap cd data\n\n./run.sh | wc\n7z x a | tee\nsleep 1"
+        lines = (HEAD + row(1) + row(1).replace("1", "1.0", 1) + row(2) + row(3)).splitlines()
+        for place in (0, 1, 5, 9):
+            cells = zip((line.split("|") for line in lines), ("SubmitLine", script, "srun a\nb\n", "sbatch x", script))
+            table = "".join("|".join([*one[:place], text, *one[place:]]) + "\n" for one, text in cells)
+            self.assertEqual(self.jobs(table), dict.fromkeys("123", "0,0,100,,1,4,0,0,,0"), place)
+            self.assertNotIn("cannot be read", self.losses())
+
+    def test_a_row_that_is_cut_off_does_not_take_the_next_one(self) -> None:
+        for cut in ("1|job\n", row(1, name="\n" * 1000)):
+            self.assertEqual(list(self.jobs(HEAD + cut + row(2) + row(3))), ["2", "3"])
+            self.assertIn("cannot be read", self.losses())
+
     def test_bad_input_is_refused_or_is_a_loss(self) -> None:
         commented = HEAD.replace("Constraints", "Constraints|Comment")
         self.refused("lists no nodes", TABLE)
