@@ -55,13 +55,16 @@ void SlurmNodeMap::add(std::uint32_t job, const Shares& shares, Duration end) {
     agents_[share.agent].free.subtract(share.room);
     std::vector<Tenant>& jobs = nodes_[node_of_[share.agent]].jobs;
     jobs.insert(std::ranges::upper_bound(jobs, end, {}, &Tenant::end), {end, job, share.room});
+    if (end < kNever) ends_.insert(end);
   }
 }
 
 void SlurmNodeMap::remove(std::uint32_t job, const Shares& shares) {
   for (const JobQueue::Share& share : shares) {
-    std::erase_if(nodes_[node_of_[share.agent]].jobs,
-                  [&](const Tenant& one) { return one.job == job; });
+    std::vector<Tenant>& jobs = nodes_[node_of_[share.agent]].jobs;
+    const auto tenant = std::ranges::find(jobs, job, &Tenant::job);
+    if (tenant->end < kNever) ends_.erase(ends_.find(tenant->end));
+    jobs.erase(tenant);
   }
 }
 
@@ -118,37 +121,56 @@ bool SlurmNodeMap::fits_without_jobs(const Request& request) const {
   return tasks >= request.tasks;
 }
 
-// Slurm takes the smallest row of neighbours that is enough, or else the largest, and goes on.
+// Slurm takes the row of neighbours with the least space that is enough, or else that with the
+// most, and goes on. A last task takes the fullest node of its row.
 std::vector<SlurmNodeMap::Room> SlurmNodeMap::best_fit(std::span<const Room> rooms,
                                                        std::uint32_t tasks) {
   struct Row {
     std::size_t first = 0;
+    std::size_t nodes = 0;
     std::uint64_t tasks = 0;
+    std::int64_t space = 0;
   };
   std::vector<Row> rows;
   for (std::size_t i = 0; i < rooms.size(); ++i) {
     if (i == 0 || rooms[i].node != rooms[i - 1].node + 1) rows.push_back({i});
+    ++rows.back().nodes;
     rows.back().tasks += rooms[i].tasks;
+    rows.back().space += rooms[i].space;
   }
   std::vector<Room> chosen;
   while (tasks > 0) {
-    Row& best = *std::min_element(rows.begin(), rows.end(), [&](const Row& a, const Row& b) {
-      return std::min(a.tasks, b.tasks) >= tasks ? a.tasks < b.tasks : a.tasks > b.tasks;
+    Row& best = *std::ranges::min_element(rows, {}, [&](const Row& row) {
+      return row.tasks >= tasks ? std::pair(0, row.space) : std::pair(1, -row.space);
     });
-    while (tasks > 0 && best.tasks > 0) {
-      Room& room = chosen.emplace_back(rooms[best.first++]);
+    std::span<const Room> row = rooms.subspan(best.first, best.nodes);
+    if (tasks == 1) row = {std::ranges::min_element(row, {}, &Room::space), 1};
+    for (std::size_t i = 0; i < row.size() && tasks > 0; ++i) {
+      Room& room = chosen.emplace_back(row[i]);
       room.tasks = std::min(room.tasks, tasks);
-      best.tasks -= room.tasks;
       tasks -= room.tasks;
     }
+    best = {};
   }
   return chosen;
+}
+
+std::uint32_t SlurmNodeMap::space_at(std::uint32_t node, const Request& request,
+                                     Duration at) const {
+  std::int64_t cpus = agents_[nodes_[node].agent].free.cpus;
+  for (const Tenant& job : nodes_[node].jobs) {
+    if (expected_end(job) > at) break;
+    cpus += job.room.cpus;
+  }
+  const std::int64_t tasks = cpus / std::max<std::int64_t>(request.need->cpus, 1);
+  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(tasks, 1, UINT32_MAX));
 }
 
 SlurmNodeMap::Shares SlurmNodeMap::choose(const Request& request) const {
   std::vector<Room> rooms;
   for (const std::uint32_t node : open_) {
-    if (const std::uint32_t tasks = tasks_now(node, request)) rooms.push_back({now_, node, tasks});
+    if (const std::uint32_t tasks = tasks_now(node, request))
+      rooms.push_back({now_, node, tasks, space_at(node, request, now_)});
   }
   Shares shares;
   for (const Room& room : best_fit(rooms, request.tasks)) {
@@ -160,7 +182,24 @@ SlurmNodeMap::Shares SlurmNodeMap::choose(const Request& request) const {
   return shares;
 }
 
+// Slurm does not try a job after each end, but after all ends in a window, which doubles each time.
+// The windows count from the next half minute of its clock, which is 15 s away on average.
+void SlurmNodeMap::group_ends() {
+  constexpr Duration kFirstWindow = seconds(30);
+  group_ends_.clear();
+  for (Duration window = kFirstWindow; !ends_.empty(); window = window * 2) {
+    const auto after = ends_.upper_bound(*ends_.begin() + kFirstWindow / 2 + window);
+    group_ends_.push_back(*std::prev(after));
+    if (after == ends_.end()) break;
+  }
+}
+
 // A job that is overdue is expected to end in a second.
+Duration SlurmNodeMap::expected_end(const Tenant& job) const {
+  const auto group = std::ranges::lower_bound(group_ends_, job.end);
+  return std::max(group == group_ends_.end() ? job.end : *group, now_ + seconds(1));
+}
+
 SlurmNodeMap::Room SlurmNodeMap::later_room(std::uint32_t node, const Request& request) const {
   const JobQueue::Agent& agent = agents_[nodes_[node].agent];
   NodeCapacity free = agent.free;
@@ -170,12 +209,13 @@ SlurmNodeMap::Room SlurmNodeMap::later_room(std::uint32_t node, const Request& r
     if (room.tasks == request.tasks_per_node_max) break;
     free.add(job.room);
     const std::uint32_t tasks = free.copies(*request.need, request.tasks_per_node_max);
-    if (tasks > room.tasks) room = {std::max(job.end, now_ + seconds(1)), node, tasks};
+    if (tasks > room.tasks) room = {expected_end(job), node, tasks};
   }
   return room;
 }
 
 SlurmNodeMap::Rooms& SlurmNodeMap::later_rooms(const Request& request) {
+  if (later_.empty()) group_ends();
   auto& known = later_[{request.shape, request.tasks_per_node_max}];
   const auto [plain, fresh] = known.try_emplace({Duration{-1}, Text()});
   for (std::uint32_t node = 0; fresh && node < nodes_.size(); ++node) {
@@ -224,6 +264,7 @@ SlurmNodeMap::Slot SlurmNodeMap::find_slot(const Request& request) {
   for (const Room& room : seen) unseen.push(room);
   if (tasks < request.tasks) return {};
   std::ranges::sort(ready, {}, &Room::node);
+  for (Room& room : ready) room.space = space_at(room.node, request, slot.from);
   for (const Room& room : best_fit(ready, request.tasks)) {
     slot.shares.push_back({.agent = nodes_[room.node].agent});
   }

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <queue>
+#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -81,6 +82,7 @@ class SlurmNodeMap {
     Duration from;
     std::uint32_t node = 0;
     std::uint32_t tasks = 0;
+    std::uint32_t space = 0;  // Only for best_fit().
 
     friend bool operator>(const Room& a, const Room& b) { return a.from > b.from; }
   };
@@ -90,6 +92,11 @@ class SlurmNodeMap {
   // The first time from this one on at which no reservation and no plan is in the way.
   [[nodiscard]] Duration first_gap(std::uint32_t node, const Request& request, Duration from) const;
   [[nodiscard]] std::uint32_t tasks_now(std::uint32_t node, const Request& request) const;
+  // For how many tasks the node has free CPUs, however many the job has. At least 1.
+  [[nodiscard]] std::uint32_t space_at(std::uint32_t node, const Request& request,
+                                       Duration at) const;
+  void group_ends();
+  [[nodiscard]] Duration expected_end(const Tenant& job) const;
   [[nodiscard]] Room later_room(std::uint32_t node, const Request& request) const;
   // Their times are not after their first gaps, which plans can only put off.
   [[nodiscard]] Rooms& later_rooms(const Request& request);
@@ -103,7 +110,9 @@ class SlurmNodeMap {
   std::map<std::uint32_t, Mask> allowed_;  // By kind.
   std::span<JobQueue::Agent> agents_;
   Duration now_;
-  std::vector<std::uint32_t> open_;  // Nodes with a free CPU.
+  std::multiset<Duration> ends_;      // Of the tenants with a time limit.
+  std::vector<Duration> group_ends_;  // Ascending. Valid as long as `later_`.
+  std::vector<std::uint32_t> open_;   // Nodes with a free CPU.
   // By shape and tasks on a node, and then by length and reservation. Valid until a job starts.
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::map<std::pair<Duration, Text>, Rooms>>
       later_;

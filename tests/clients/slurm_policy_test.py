@@ -11,7 +11,7 @@ from pathlib import Path
 
 sys.path[:0] = [os.path.dirname(__file__), "tests/slurm"]
 
-from comparison import RECORDS, compare, holds, verdict
+from comparison import RECORDS, compare, judge
 from docs_test import check_page
 from import_case import ImportTest
 
@@ -119,6 +119,15 @@ class Backfilling(SlurmTest):
             self.assertEqual(self.starts(jobs, site(2, SchedulerParameters=parameters)), expected, parameters)
         self.assertEqual(self.starts(jobs, site(2), sets=["detail=full"]), [0, 4, 5, 0])
 
+    def test_a_job_takes_the_fullest_node(self):
+        self.assertEqual(self.starts([job(cpus=2), job(hours=5, cpus=3), job(70, hours=5, cpus=1), job(71)], site(2)), [0, 0, 1, 1])
+
+    def test_a_start_is_planned_after_all_ends_of_a_window(self):
+        # One window reaches from 4.3 to 8.5 hours after the first end.
+        for last_end, expected in ((9, [8, 0]), (10, [6, 7])):
+            running = [job(hours=hours, cpus=1) for hours in (1, 6, last_end)]
+            self.assertEqual(self.starts([*running, job(1, cpus=3), job(2, hours=8, cpus=1)], site())[3:], expected)
+
     def test_a_job_of_two_nodes_does_not_run_on_one(self):
         self.assertEqual(self.starts([job(), job(1, cpus=2, nodes=2)], site(2)), [0, 1])
 
@@ -193,8 +202,12 @@ class Trust(SlurmTest):
 
     def test_the_records_of_a_real_slurm(self):
         records = json.loads(lzma.decompress(Path(RECORDS).read_bytes()))
-        waits = [wait for seed, files in records.items() for wait in compare(seed, files)]
-        self.assertTrue(holds(waits), verdict(waits))
+        self.assertTrue(*judge(records))
+
+    def test_most_accounts_are_close_under_a_steady_full_load(self):
+        records = json.loads(lzma.decompress(Path("tests/slurm/steady_records.json.xz").read_bytes()))
+        close = [wait.close() for seed, files in records.items() for wait in compare(seed, files)]
+        self.assertEqual((sum(close), len(close)), (29, 36), "README.md and docs/planning/slurm.md have this count")
 
     def test_the_commands_of_the_manual(self):
         os.symlink(os.path.abspath("scenarios"), os.path.join(self.folder, "scenarios"))

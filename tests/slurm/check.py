@@ -9,10 +9,11 @@ import re
 import subprocess
 import sys
 import tempfile
+import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from comparison import MESETA, RECORDS, Files, compare, holds, verdict
+from comparison import MESETA, RECORDS, Files, judge
 from lab import Accounting, Cluster
 from workload import Workload
 
@@ -37,16 +38,21 @@ def check_sweep(cluster: Cluster) -> None:
     print("The sweep under srun has the results of a single process.")
 
 
-def record(seeds: range) -> list[Files]:
+def record(seeds: range, file: Path) -> dict[str, Files]:
     commands = commands_in("docs/planning/slurm.md", "sacct ")
     with tempfile.TemporaryDirectory(prefix="meseta-slurm-", ignore_cleanup_errors=True) as folder:
         os.chmod(folder, 0o755)  # Jobs run as other users.
         accounting = Accounting(Path(folder) / "accounting")
-        clusters = [Cluster(accounting, number, Workload(seed)) for number, seed in enumerate(seeds)]
-        with ThreadPoolExecutor(len(clusters)) as threads:
-            records = list(threads.map(Cluster.record, clusters, [commands] * len(clusters)))
+        clusters, runs = [], []
+        with ThreadPoolExecutor(len(seeds)) as threads:
+            for number, seed in enumerate(seeds):
+                clusters.append(Cluster(accounting, number, Workload(seed)))
+                runs.append(threads.submit(clusters[-1].record, commands))
+                time.sleep(12)  # Waves of all clusters at once would overload a small machine.
+        records = {str(seed): {name: text.replace(folder, "/lab") for name, text in run.result().items()} for seed, run in zip(seeds, runs)}
+        file.write_bytes(lzma.compress(json.dumps(records, indent=1).encode()))  # First, so that a failure does not lose them.
         check_sweep(clusters[0])
-    return [{name: text.replace(folder, "/lab") for name, text in files.items()} for files in records]
+    return records
 
 
 def main() -> int:
@@ -59,13 +65,13 @@ def main() -> int:
     if not 0 < len(seeds) <= SEEDS_MAX:
         parser.error(f"seeds is '{flags.seeds}'; expected 1 to {SEEDS_MAX} of them")
     if "MESETA_SLURM_LAB" not in os.environ:
-        return subprocess.call(["unshare", "--net", "--uts", "--pid", "--kill-child", "--mount-proc", sys.executable, *sys.argv],
+        reaper = ["bash", "-c", '"$@"; exit', "-"]  # Each job leaves an orphan to the first process.
+        return subprocess.call(["unshare", "--net", "--uts", "--pid", "--kill-child", "--mount-proc", *reaper, sys.executable, *sys.argv],
                                env=os.environ | {"MESETA_SLURM_LAB": "1"})
-    records = dict(zip(seeds, record(seeds)))
-    Path(RECORDS if flags.record else "build/slurm-records.json.xz").write_bytes(lzma.compress(json.dumps(records, indent=1).encode()))
-    waits = [wait for seed, files in records.items() for wait in compare(str(seed), files)]
-    print(verdict(waits))
-    return 0 if holds(waits) else 1
+    records = record(seeds, Path(RECORDS if flags.record else "build/slurm-records.json.xz"))
+    holds, report = judge(records)
+    print(report)
+    return 0 if holds else 1
 
 
 if __name__ == "__main__":

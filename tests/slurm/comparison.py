@@ -42,14 +42,17 @@ def compare(seed: str, files: Files) -> list[Wait]:
             for one in json.loads(done.stdout)["accounts"]]
 
 
-def holds(waits: list[Wait]) -> bool:
-    """Which of two jobs ends first within a second can change the rest of a schedule, so not each account can be close."""
-    return sum(wait.close() for wait in waits) >= 0.8 * len(waits)
+def tally(waits: list[Wait]) -> str:
+    return (f"{sum(wait.close() for wait in waits)} of {len(waits)} accounts are within 15 % or one bf_interval, "
+            f"and {sum(abs(wait.error()) <= 0.15 for wait in waits)} within 15 %. "
+            f"The median error is {statistics.median(abs(wait.error()) for wait in waits):.1%}.")
 
 
-def verdict(waits: list[Wait]) -> str:
+def judge(records: dict[str, Files]) -> tuple[bool, str]:
+    """Whether each account is close, and a report. A replay without the policy shows how much the workloads ask."""
+    waits = [wait for seed, files in records.items() for wait in compare(seed, files)]
+    plain = [wait for seed, files in records.items() for wait in compare(seed, {name: files[name] for name in ("jobs.txt", "nodes.txt")})]
     rows = [f"{one.seed:>4}  {one.account:8}{one.recorded:8.1f}s{one.simulated:9.1f}s{one.error():+7.0%}"
             + ("" if one.close() else "  too far") for one in waits]
-    return "\n".join(["seed  account  recorded simulated  error", *rows,
-                      f"{sum(wait.close() for wait in waits)} of {len(waits)} accounts are within 15 % or one bf_interval. "
-                      f"The median error is {statistics.median(abs(wait.error()) for wait in waits):.1%}."])
+    report = ["seed  account  recorded simulated  error", *rows, tally(waits), f"Without the policy, {tally(plain)}"]
+    return all(wait.close() for wait in waits), "\n".join(report)

@@ -71,7 +71,7 @@ class Cluster(Folder):
         name = f"lab{number}"
         super().__init__(accounting.path.parent / name)
         self.workload = workload
-        path, port = self.path, 10000 + 10 * number
+        path, port = self.path, 10000 + (NODES + 1) * number
         self.configure(
             "slurm.conf", **accounting.settings, **workload.settings, ClusterName=name, SlurmctldPort=port, StateSaveLocation=path,
             SlurmdSpoolDir=path / "%n", SlurmctldPidFile=path / "slurmctld.pid", SlurmdPidFile=path / "%n.pid",
@@ -98,6 +98,8 @@ class Cluster(Folder):
     def record(self, commands: str) -> dict[str, str]:
         """Runs the workload, and returns the files that the commands write."""
         self.start("slurmctld", "-D")
+        # Its timers begin when it is ready, and a replay takes BOOT_TIME for that. So nothing else should slow its start.
+        wait_until("slurmctld", lambda: "UP" in self.run("scontrol", "ping", check=False))
         for node in range(1, NODES + 1):
             self.start("slurmd", "-D", "-N", f"n{node}")
         wait_until("the nodes", lambda: self.run("sinfo", "-hN", "-o%T", check=False).split() == ["idle"] * NODES, pause=3)
