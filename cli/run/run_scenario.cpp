@@ -71,8 +71,8 @@ Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options)
   if (planning::replays_imported_log(plan.scenario) && !report.interrupted) {
     const bool changed =
         plan.again.find(" --set ") != std::string::npos || summary.recorded.jobs == 0;
-    summary.replay =
-        changed ? planning::measure_replay(plan.scenario_path) : planning::replay_error_of(summary);
+    summary.replay = changed ? planning::measure_replay(plan.scenario_path).mean
+                             : planning::replay_error_of(summary);
   }
   if (screen.out || plan.chart) {
     report.chart = run_chart(outcome->points, outcome->capacity,
@@ -80,6 +80,11 @@ Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options)
   }
   report.time_series = run_csv(outcome->points);
   return report;
+}
+
+std::string text_of_report(const planning::RunPlan& plan, const Report& report) {
+  return summary_text(report.summary,
+                      {.chart = report.chart, .imported_at = plan.scenario.imported_at});
 }
 
 using NamedFiles = std::initializer_list<std::pair<const char*, std::string>>;
@@ -97,12 +102,11 @@ Result<void> write_folder(const planning::RunPlan& plan, const std::string& fold
   planning::RunPage page{summary, report.recorder->recording(), plan.again, {}};
   if (report.interrupted) page.warnings.emplace_back("The run was interrupted. It is incomplete.");
   for (const std::string& what : plan.left_out) page.warnings.push_back("Left out: " + what);
-  auto written =
-      write_files(folder, {{"summary.json", summary_json(summary)},
-                           {"summary.txt", summary_text(summary, {.chart = report.chart})},
-                           {"timeseries.csv", report.time_series},
-                           {"waits.csv", waits_csv(summary)},
-                           {"report.html", planning::run_page_html(page)}});
+  auto written = write_files(folder, {{"summary.json", summary_json(summary)},
+                                      {"summary.txt", text_of_report(plan, report)},
+                                      {"timeseries.csv", report.time_series},
+                                      {"waits.csv", waits_csv(summary)},
+                                      {"report.html", planning::run_page_html(page)}});
   if (written && summary.waits.size() < summary.waited) {
     std::fprintf(stderr, "meseta: waits.csv has a random sample: %s of %s waiting tasks\n",
                  with_separators(summary.waits.size()).c_str(),
@@ -216,8 +220,7 @@ int run_scenario(const planning::RunPlan& plan, const RunOptions& options) {
     std::fputs("meseta: the run was interrupted; the results are incomplete\n", stderr);
     if (status == Met) status = Missed;
   }
-  return print_out(
-      plan.json ? summary_json(summary) : summary_text(summary, {.chart = report->chart}), status);
+  return print_out(plan.json ? summary_json(summary) : text_of_report(plan, *report), status);
 }
 
 }  // namespace meseta::cli

@@ -50,7 +50,7 @@ std::string spread_text(const Spread& spread) {
          to_text(spread.p90) + "  p99 " + to_text(spread.p99) + "  max " + to_text(spread.max);
 }
 
-std::string heading(const Summary& summary) {
+std::string heading(const Summary& summary, std::string_view date) {
   std::string text = summary.scenario + ", seed " + std::to_string(summary.seed) + ", backend " +
                      summary.backend + "\n";
   text += plural(summary.agents, "agent") + ", " + plural(summary.frameworks, "framework") + ", " +
@@ -63,8 +63,9 @@ std::string heading(const Summary& summary) {
         Uint128{summary.events} * 1'000'000'000 / static_cast<std::uint64_t>(summary.wall.ns);
     text += ", " + with_separators(static_cast<std::uint64_t>(rate)) + " per second";
   }
-  return text + ", " + bytes_text(summary.peak_rss_bytes) + " of memory\n" +
-         doubts_text(summary.losses) + "\n";
+  text += ", " + bytes_text(summary.peak_rss_bytes) + " of memory\n";
+  if (!date.empty()) text += "The data are from " + std::string(date) + ".\n";
+  return text + doubts_text(summary.losses) + "\n";
 }
 
 std::string never_placed(const TaskCounts& tasks) {
@@ -342,7 +343,7 @@ std::string makespan_text(const CriticalPath& path) {
 }
 
 std::string summary_text(const Summary& summary, const TextOptions& options) {
-  std::string text = heading(summary) + totals(summary);
+  std::string text = heading(summary, options.imported_at) + totals(summary);
   if (!options.chart.empty()) text += std::string(options.chart) + "\n";
   if (summary.recorded.jobs > 0) {
     text += table(recorded_rows(summary.recorded), 1, 2);

@@ -1,5 +1,6 @@
 #include "planning/answers/replay_answer.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "model/results/account_text.hpp"
@@ -7,24 +8,120 @@
 
 namespace meseta::planning {
 
+namespace {
+
+// A goal that bounds a recorded wait from above.
+struct WaitGoal {
+  std::size_t index = 0;
+  const Goal& goal;
+  std::string figure;
+  const ReplayError& replay;
+
+  [[nodiscard]] Duration wait(const GoalRun& run) const {
+    return Duration{run.goals[index].measure.value};
+  }
+  // Below 0 if the run misses the bound.
+  [[nodiscard]] Duration margin(const GoalRun& run) const {
+    return Duration{goal.bound} - wait(run);
+  }
+  [[nodiscard]] std::string against_error(Duration by) const {
+    return "'" + goal.expr + "' by only " + to_text(by) + ", and the replay is off the record by " +
+           to_text(replay.error) + ".";
+  }
+};
+
+std::vector<WaitGoal> wait_goals(const std::vector<Goal>& goals, const WaitErrors& errors) {
+  std::vector<WaitGoal> made;
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    const Goal& goal = goals[i];
+    if (goal.op != Goal::Op::Less && goal.op != Goal::Op::LessEqual) continue;
+    const std::string figure = goal.path + (goal.framework.empty() ? "" : " for " + goal.framework);
+    if (const ReplayError* const error = error_of_wait(errors, figure))
+      made.push_back({i, goal, figure, *error});
+  }
+  return made;
+}
+
+// Each doubt is a sentence, or empty. This one: the error explains each goal that is missed.
+std::string doubt_of_need(const std::vector<WaitGoal>& goals, const GoalRun& given) {
+  auto unexplained = std::ranges::count(given.goals, false, &GoalRun::Value::met);
+  std::string doubt;
+  for (const WaitGoal& one : goals) {
+    const Duration miss = Duration{} - one.margin(given);
+    if (miss <= Duration{} || miss > one.replay.error) continue;
+    --unexplained;
+    doubt = "No recommendation: the given cluster misses " + one.against_error(miss);
+    if (one.replay.recorded.ns < one.goal.bound && one.goal.path.starts_with("job_")) {
+      doubt += " The record itself meets the goal, with " + to_text(one.replay.recorded) + ".";
+    }
+  }
+  return unexplained == 0 ? doubt : "";
+}
+
+// The proposal changes no wait of a goal by more than its error. Without such a goal, the mean
+// counts.
+std::string doubt_of_change(const std::vector<WaitGoal>& goals, const ReplayError& mean,
+                            const GoalRun& given, const GoalRuns& proposed) {
+  const auto same_seed = std::ranges::find(proposed.all, given.seed, &GoalRun::seed);
+  const GoalRun& run = same_seed == proposed.all.end() ? proposed.all.front() : *same_seed;
+  std::string doubt = doubt_of_effect("job_waiting.mean", mean, run.job_wait - given.job_wait);
+  for (const WaitGoal& one : goals) {
+    doubt = doubt_of_effect(one.figure, one.replay, one.wait(run) - one.wait(given));
+    if (doubt.empty()) break;
+  }
+  return doubt;
+}
+
+// The real cluster could miss a goal that these runs meet.
+std::string doubt_of_margin(const std::vector<WaitGoal>& goals, const GoalRuns& runs) {
+  for (const WaitGoal& one : goals) {
+    Duration margin = one.replay.error;
+    for (const GoalRun& run : runs.all) {
+      if (run.good()) margin = std::min(margin, one.margin(run));
+    }
+    if (margin < one.replay.error)
+      return "No recommendation: the simulated answer meets " + one.against_error(margin);
+  }
+  return "";
+}
+
+void note_safe_setting(const std::vector<WaitGoal>& goals, const std::vector<FurtherRuns>& further,
+                       Answer& answer) {
+  for (const auto& [setting, runs] : further) {
+    if (runs.all.empty() || runs.good() < runs.all.size() || !doubt_of_margin(goals, runs).empty())
+      continue;
+    answer.notes.push_back("Of the values that were tried, " + setting +
+                           " is the first that meets the goals by more than the error.");
+    return;
+  }
+}
+
+}  // namespace
+
 RenderedAnswer render_with_replay(const Question& question, Answer answer, const GoalRuns* proposed,
-                                  const std::function<void(JsonWriter&)>& figures) {
+                                  const std::function<void(JsonWriter&)>& figures,
+                                  const std::vector<FurtherRuns>& further) {
   const RunPlan& plan = question.plan;
-  const ReplayError replay =
-      replays_imported_log(plan.scenario) ? measure_replay(plan.scenario_path) : ReplayError{};
+  const MeasuredReplay measured =
+      replays_imported_log(plan.scenario) ? measure_replay(plan.scenario_path) : MeasuredReplay{};
+  const ReplayError& replay = measured.mean;
   if (replay.jobs == 0) return render_answer(question, std::move(answer), figures);
   answer.certainty = replay_sentence(replay) + " " + answer.certainty;
   bool recommended = proposed != nullptr;
   if (proposed != nullptr) {
     // With --set, as for more load, the effect is that of the answer alone.
-    Duration effect = Duration{} - GoalRun::of(plan, question.seeds.first).job_wait;
-    for (const GoalRun& run : proposed->all) {
-      if (run.seed == question.seeds.first) effect = effect + run.job_wait;
+    const GoalRun given = GoalRun::of(plan, question.seeds.first);
+    const std::vector<WaitGoal> goals = wait_goals(plan.goals, measured.waits);
+    std::string doubt = doubt_of_need(goals, given);
+    if (doubt.empty()) doubt = doubt_of_change(goals, replay, given, *proposed);
+    if (doubt.empty()) {
+      doubt = doubt_of_margin(goals, *proposed);
+      if (!doubt.empty()) note_safe_setting(goals, further, answer);
     }
-    recommended = !hides_effect(replay, effect);
+    recommended = doubt.empty();
     if (!recommended) {
       answer.notes.insert(answer.notes.begin(), "In the simulation only: " + answer.sentence);
-      answer.sentence = hidden_effect_sentence(replay, effect);
+      answer.sentence = doubt;
       answer.headlines.clear();
     }
   }

@@ -86,7 +86,7 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
     lines.emplace_back(
         "What never started counts with its wait until it was withdrawn or the run ended.");
   }
-  if (!layout.imported_at.empty()) lines.push_back("The data are of " + layout.imported_at + ".");
+  if (!layout.imported_at.empty()) lines.push_back("The data are from " + layout.imported_at + ".");
   if (summary.replay.jobs > 0) {
     lines.push_back(replay_sentence(summary.replay));
   } else if (const RecordedFigures& recorded = summary.recorded; recorded.jobs > 0) {

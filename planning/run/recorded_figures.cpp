@@ -58,17 +58,15 @@ bool is_as_recorded(const TraceJob* job, const Scenario& scenario) {
   });
 }
 
-}  // namespace
-
-RecordedFigures recorded_figures(const EndedRun& run, const Census& census) {
+RecordedFigures figures_of_books(const EndedRun& run, const std::vector<const JobBook*>& books) {
   const Duration horizon = run.scenario.duration.value_or(Duration{INT64_MAX});
   ComparedSide real(horizon);
   ComparedSide simulated(horizon);
   std::uint64_t jobs = 0;
-  for (const auto& [framework, book] : census.jobs()) {
-    if (book.jobs().empty() || !is_as_recorded(book.jobs().front().recorded, run.scenario))
+  for (const JobBook* const book : books) {
+    if (book->jobs().empty() || !is_as_recorded(book->jobs().front().recorded, run.scenario))
       continue;
-    for (const JobBook::Job& one : book.jobs()) {
+    for (const JobBook::Job& one : book->jobs()) {
       const TraceJob& job = *one.recorded;
       if (!job.recorded_wait || one.too_large) continue;
       ++jobs;
@@ -88,6 +86,24 @@ RecordedFigures recorded_figures(const EndedRun& run, const Census& census) {
           .simulated_utilization = simulated.use_of(run.usage.total()),
           .makespan = real.makespan(),
           .simulated_makespan = simulated.makespan()};
+}
+
+}  // namespace
+
+RecordedFigures recorded_figures(const EndedRun& run, const Census& census) {
+  std::vector<const JobBook*> books;
+  books.reserve(census.jobs().size());
+  for (const auto& [framework, book] : census.jobs()) books.push_back(&book);
+  return figures_of_books(run, books);
+}
+
+std::map<std::uint32_t, RecordedFigures> recorded_by_framework(const EndedRun& run,
+                                                               const Census& census) {
+  std::map<std::uint32_t, RecordedFigures> made;
+  if (census.jobs().size() < 2) return made;
+  for (const auto& [framework, book] : census.jobs())
+    made[framework] = figures_of_books(run, {&book});
+  return made;
 }
 
 }  // namespace meseta::planning

@@ -11,5 +11,8 @@
 namespace meseta::planning {
 
 [[nodiscard]] RecordedFigures recorded_figures(const EndedRun& run, const Census& census);
+// Empty unless several frameworks have jobs.
+[[nodiscard]] std::map<std::uint32_t, RecordedFigures> recorded_by_framework(const EndedRun& run,
+                                                                             const Census& census);
 
 }  // namespace meseta::planning

@@ -4,10 +4,49 @@
 #include <cstdlib>
 
 #include "model/reader/reader.hpp"
+#include "model/results/account_text.hpp"
 #include "modules/loader/modules.hpp"
+#include "planning/report/figure_words.hpp"
 #include "planning/run/simulation.hpp"
 
 namespace meseta::planning {
+
+namespace {
+
+ReplayError error_between(const Spread& recorded, const Spread& simulated,
+                          Duration Spread::*figure) {
+  return {.jobs = recorded.count,
+          .recorded = recorded.*figure,
+          .simulated = simulated.*figure,
+          .error = Duration{std::abs((simulated.*figure - recorded.*figure).ns)}};
+}
+
+void add_wait_errors(const RecordedFigures& of, const std::string& scope, WaitErrors& errors) {
+  for (const auto& [path, figure] :
+       {std::pair("job_waiting.p50", &Spread::p50), std::pair("job_waiting.p90", &Spread::p90),
+        std::pair("job_waiting.p99", &Spread::p99), std::pair("job_waiting.max", &Spread::max),
+        std::pair("job_waiting.mean", &Spread::mean)}) {
+    errors[path + scope] = error_between(of.waiting, of.simulated_waiting, figure);
+  }
+}
+
+MeasuredReplay replay_of_outcome(const RunOutcome& outcome) {
+  const Summary& summary = outcome.summary;
+  MeasuredReplay made{.mean = replay_error_of(summary)};
+  add_wait_errors(summary.recorded, "", made.waits);
+  made.waits["job_waiting.mean"] = made.mean;
+  for (const auto& [framework, figures] : outcome.recorded) {
+    add_wait_errors(figures, " for " + summary.frameworks_detail[framework].name, made.waits);
+  }
+  for (const GroupWaits& one : summary.accounts) {
+    made.waits[wait_of_account(one.name)] =
+        error_between(one.recorded, one.simulated, &Spread::mean);
+  }
+  std::erase_if(made.waits, [](const auto& one) { return one.second.jobs == 0; });
+  return made;
+}
+
+}  // namespace
 
 // Errors of accounts in opposite directions must not cancel.
 ReplayError replay_error_of(const Summary& summary) {
@@ -25,7 +64,7 @@ ReplayError replay_error_of(const Summary& summary) {
                                  std::abs((all.simulated_waiting.mean - all.waiting.mean).ns))}};
 }
 
-ReplayError measure_replay(const std::string& path) {
+MeasuredReplay measure_replay(const std::string& path) {
   auto scenario = read_scenario(path, {});
   if (!scenario || !replays_imported_log(*scenario) ||
       !process_modules().check_policy(scenario->policy.allocator)) {
@@ -38,7 +77,29 @@ ReplayError measure_replay(const std::string& path) {
   Progress silent(false, 0);
   Simulation simulation(*scenario, {}, silent);
   simulation.run();
-  return replay_error_of(simulation.outcome().summary);
+  return replay_of_outcome(simulation.outcome());
+}
+
+std::string wait_of_account(const std::string& account) {
+  return "job_waiting.mean for account " + account;
+}
+
+const ReplayError* error_of_wait(const WaitErrors& errors, std::string figure) {
+  if (figure.starts_with("waiting.")) figure.insert(0, "job_");
+  while (!errors.contains(figure)) {
+    const std::size_t last_word = figure.rfind(' ');
+    if (last_word == std::string::npos) return nullptr;
+    figure.erase(last_word);
+  }
+  return &errors.at(figure);
+}
+
+std::string doubt_of_effect(const std::string& figure, const ReplayError& replay, Duration effect) {
+  if (!hides_effect(replay, effect)) return "";
+  if (figure == "job_waiting.mean") return hidden_effect_sentence(replay, effect);
+  return "No recommendation: the replay is off the recorded " + figure_phrase(figure) + " by " +
+         to_text(replay.error) + ", and the effect on it is only " +
+         to_text(Duration{std::abs(effect.ns)}) + ".";
 }
 
 }  // namespace meseta::planning

@@ -2,6 +2,7 @@
 // recorded waits. A smaller effect of a change says nothing about the real cluster.
 #pragma once
 
+#include <map>
 #include <string>
 
 #include "model/results/summary.hpp"
@@ -9,9 +10,26 @@
 
 namespace meseta::planning {
 
+// By figures such as `job_waiting.p99` and `job_waiting.mean for account guests`.
+using WaitErrors = std::map<std::string, ReplayError>;
+
+struct MeasuredReplay {
+  ReplayError mean;
+  WaitErrors waits;
+};
+
 // `summary` is that of a run without changes.
 [[nodiscard]] ReplayError replay_error_of(const Summary& summary);
 // Simulates the file. Not measured if it replays no imported log, or is valid only with overrides.
-[[nodiscard]] ReplayError measure_replay(const std::string& path);
+[[nodiscard]] MeasuredReplay measure_replay(const std::string& path);
+
+[[nodiscard]] std::string wait_of_account(const std::string& account);
+// Null if the figure is no recorded wait. Tasks have the error of their jobs, and a part of a run
+// has that of the whole.
+[[nodiscard]] const ReplayError* error_of_wait(const WaitErrors& errors, std::string figure);
+// `No recommendation: ...` if the replay is off by more than this change of the figure. Otherwise
+// empty.
+[[nodiscard]] std::string doubt_of_effect(const std::string& figure, const ReplayError& replay,
+                                          Duration effect);
 
 }  // namespace meseta::planning

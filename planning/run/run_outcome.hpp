@@ -1,6 +1,7 @@
 // RunOutcome: the results of a run, in the same form for each backend.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@ struct RunOutcome {
   Capacity capacity;
   std::vector<GoalResult> goals;  // By goal, for those about a part of the run.
   bool interrupted = false;       // A signal stopped the run early.
+  std::map<std::uint32_t, RecordedFigures> recorded = {};  // By framework, if several have jobs.
 };
 
 // What a backend knows of a run that has ended.

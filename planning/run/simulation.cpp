@@ -8,6 +8,7 @@
 #include "planning/money/money_watch.hpp"
 #include "planning/run/cost_warning.hpp"
 #include "planning/run/record_watch.hpp"
+#include "planning/run/recorded_figures.hpp"
 #include "planning/run/run_plan.hpp"
 
 namespace meseta::planning {
@@ -250,6 +251,7 @@ RunOutcome Simulation::outcome() {
   }
   RunOutcome outcome = outcome_of(run, tally_);
   fill_more(outcome.summary);
+  if (outcome.summary.recorded.jobs > 0) outcome.recorded = recorded_by_framework(run, tally_);
   if (money_) outcome.summary.money = money_->close(world_.end());
   if (recorder_ != nullptr) recorder_->finish(world_.end());
   parts_.finish(world_.end() - world_.start(),

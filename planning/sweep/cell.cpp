@@ -55,7 +55,10 @@ Result<std::string> encoded_cell(const std::string& path,
   cell.name = plan->scenario.name;
   cell.again = plan->again;
   cell.columns = columns_of(*plan);
-  for (const Goal& goal : plan->goals) cell.goals.push_back(goal.expr);
+  for (const Goal& goal : plan->goals) {
+    cell.goals.push_back(goal.expr);
+    cell.goal_figures.push_back(figure_of_goal(goal));
+  }
   cell.losses = plan->scenario.losses;
   cell.replays_log = replays_imported_log(plan->scenario);
   cell.imported_from = plan->scenario.imported_from;

@@ -27,6 +27,7 @@ struct Cell {
   bool replays_log = false;
   std::string imported_from = {};
   std::string imported_at = {};
+  std::vector<std::string> goal_figures = {};  // Names of columns.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -44,6 +45,7 @@ struct Cell {
     v("replays_log", self.replays_log);
     v("imported_from", self.imported_from);
     v("imported_at", self.imported_at);
+    v("goal_figures", self.goal_figures);
   }
 };
 

@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "planning/run/replay_error.hpp"
+
 namespace meseta::planning {
 
 namespace {
@@ -93,8 +95,16 @@ std::vector<std::size_t> SweepFindings::shown() const {
   const bool usual = plan_.shown.empty();
   std::vector<std::size_t> columns;
   const std::string waits = plan_.cells.front().has_jobs ? "job_waiting" : "waiting";
-  const std::vector<std::string> usual_names{"money.monthly", waits + ".mean", waits + ".p99",
-                                             "utilization.cpus", "utilization.gpus"};
+  std::vector<std::string> usual_names{"money.monthly", waits + ".mean", waits + ".p99",
+                                       "utilization.cpus", "utilization.gpus"};
+  for (const Axis& axis : plan_.grid.axes()) {
+    constexpr std::string_view kAccounts = "slurm.accounts.";
+    if (!axis.path.starts_with(kAccounts)) continue;
+    const std::string rest = axis.path.substr(kAccounts.size());
+    const std::string wait = wait_of_account(rest.substr(0, rest.find('.')));
+    if (std::ranges::count(usual_names, wait) == 0)
+      usual_names.insert(usual_names.begin() + 1, wait);
+  }
   for (const std::string& name : usual ? usual_names : plan_.shown) {
     const auto found = std::find_if(plan_.columns.begin(), plan_.columns.end(),
                                     [&](const Column& column) { return column.name == name; });

@@ -6,8 +6,8 @@
 #include <span>
 #include <utility>
 
-#include "model/results/account_text.hpp"
 #include "planning/report/figure_words.hpp"
+#include "planning/run/replay_error.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -118,8 +118,9 @@ std::optional<Ranking> ranking_of(const SweepFindings& findings,
     if (marks(means[i]) < marks(means[0])) std::swap(means[i], means[0]);
   }
   Ranking ranking{rivals[means.front().second], sign * means.front().first, means.size() - 1};
-  const bool is_wait = findings.plan().columns[column].name.find("waiting.") != std::string::npos;
-  const double error = is_wait ? static_cast<double>(findings.plan().replay.error.ns) / 1e9 : 0;
+  const ReplayError* const replay =
+      error_of_wait(findings.plan().wait_errors, findings.plan().columns[column].name);
+  const double error = replay != nullptr ? static_cast<double>(replay->error.ns) / 1e9 : 0;
   for (const auto& [mean, rival] : std::span(means).subspan(1)) {
     const auto difference = findings.difference(rivals[rival].cells, ranking.best.cells, column);
     const bool clear = difference && difference->interval &&
@@ -167,21 +168,35 @@ std::string without_good_cell(const SweepFindings& findings, bool in_words) {
          seeds_clause(findings, closest) + ".";
 }
 
-// What the settings change of the mean wait, if the replay is off by more.
-std::optional<Duration> hidden_effect(const SweepFindings& findings) {
+// Empty unless the figure is a wait, and the replay is off by more than the settings change of it.
+std::string doubt_of_figure(const SweepFindings& findings, const std::string& name) {
   const SweepPlan& plan = findings.plan();
-  const auto column =
-      std::ranges::find(plan.columns, std::string("job_waiting.mean"), &Column::name);
+  const ReplayError* const replay = error_of_wait(plan.wait_errors, name);
+  if (replay == nullptr) return "";
+  const auto column = std::ranges::find(plan.columns, name, &Column::name);
   std::vector<double> means;
-  for (std::size_t cell = 0; plan.replay.jobs > 0 && cell < plan.cells.size(); ++cell) {
+  for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
     const auto wait =
         findings.figure(cell, static_cast<std::size_t>(column - plan.columns.begin()));
     if (wait) means.push_back(wait->mean);
   }
-  if (means.size() < 2) return std::nullopt;
+  if (means.size() < 2) return "";
   const auto [least, most] = std::ranges::minmax(means);
-  const Duration effect{static_cast<std::int64_t>((most - least) * 1e9)};
-  return hides_effect(plan.replay, effect) ? std::optional(effect) : std::nullopt;
+  return doubt_of_effect(name, *replay, Duration{static_cast<std::int64_t>((most - least) * 1e9)});
+}
+
+// The first wait that the sweep compares decides: that of a goal, if a cell misses one, or else a
+// shown one.
+std::string doubt_of_sweep(const SweepFindings& findings) {
+  const SweepPlan& plan = findings.plan();
+  if (plan.wait_errors.empty()) return "";
+  std::vector<std::string> names;
+  if (good_cells(findings).size() < plan.cells.size()) names = plan.cells.front().goal_figures;
+  for (const std::size_t column : findings.shown()) names.push_back(plan.columns[column].name);
+  for (const std::string& name : names) {
+    if (error_of_wait(plan.wait_errors, name) != nullptr) return doubt_of_figure(findings, name);
+  }
+  return doubt_of_figure(findings, "job_waiting.mean");
 }
 
 }  // namespace
@@ -195,8 +210,7 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
                        : "The scenario has no goals") +
             figure_clause(findings, 0)};
   }
-  if (const auto effect = hidden_effect(findings))
-    return {hidden_effect_sentence(plan.replay, *effect)};
+  if (std::string doubt = doubt_of_sweep(findings); !doubt.empty()) return {std::move(doubt)};
   std::vector<CellGroup> good = good_cells(findings);
   if (good.empty()) return {without_good_cell(findings, in_words)};
   if (good.size() == 1) {
@@ -217,8 +231,8 @@ Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
   if (good.size() < before) text += "among those with room for the most jobs, ";
   for (const std::size_t column : findings.shown()) {
     const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
-    if (!ranking) continue;
     const std::string& name = plan.columns[column].name;
+    if (!ranking || !doubt_of_figure(findings, name).empty()) continue;
     text += setting_of(plan, ranking->best.labels, in_words) +
             (more_is_better(name) ? " has the highest " : " has the lowest ") +
             figure_phrase(name) + ", " + value_with_unit(plan, column, ranking->mean);
@@ -242,7 +256,9 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   constexpr std::size_t kNamedMax = 5;
   const SweepPlan& plan = findings.plan();
   const std::vector<CellGroup> rivals = rivals_in(findings, column);
-  if (rivals.size() < 2 || hidden_effect(findings)) return "";
+  if (rivals.size() < 2 || !doubt_of_sweep(findings).empty()) return "";
+  if (!doubt_of_figure(findings, plan.columns[column].name).empty())
+    return name + " differs by less than the error of the replay.";
   std::string text = name;
   if (rivals.front().cells.size() > 1) {
     text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + name;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "engine/base/number_text.hpp"
 #include "engine/event/decoder.hpp"
@@ -9,6 +10,7 @@
 #include "model/results/measures.hpp"
 #include "model/results/money_figures.hpp"
 #include "planning/money/money_book.hpp"
+#include "planning/run/replay_error.hpp"
 #include "planning/trials/trial.hpp"
 
 namespace meseta::planning {
@@ -23,6 +25,17 @@ std::string checksum_of_row(std::string_view bytes) {
   return digest.hex();
 }
 
+std::set<Text> accounts_of_jobs(const Scenario& scenario) {
+  std::set<Text> accounts;
+  for (const TraceSpec& trace : scenario.traces) {
+    for (const TraceJob& job : trace.jobs) accounts.insert(job.accounting.account);
+  }
+  accounts.erase(Text());
+  return accounts;
+}
+
+}  // namespace
+
 std::string figure_of_goal(const Goal& goal) {
   std::string name = goal.path;
   if (!goal.framework.empty()) name += " for " + goal.framework;
@@ -30,8 +43,6 @@ std::string figure_of_goal(const Goal& goal) {
   if (goal.to) name += " to " + print_duration(goal.to->ns);
   return name;
 }
-
-}  // namespace
 
 std::vector<Column> columns_of(const RunPlan& plan) {
   std::vector<Column> columns{{std::string(kGoalsMet), Measure::Unit::Count}};
@@ -59,6 +70,9 @@ std::vector<Column> columns_of(const RunPlan& plan) {
                                    [&](const Column& column) { return column.name == name; });
     if (!known) columns.push_back({name, units[goal.path]});
   }
+  for (const Text& account : accounts_of_jobs(plan.scenario)) {
+    columns.push_back({wait_of_account(account.str()), Measure::Unit::Millis});
+  }
   return columns;
 }
 
@@ -70,6 +84,9 @@ Row row_of(const Summary& summary, std::span<const Goal> goals, std::span<const 
     const auto is_its = [&](const Column& column) { return column.name.ends_with(suffix); };
     if (std::none_of(columns.begin(), columns.end(), is_its)) continue;
     for (const auto& [path, measure] : measures(framework)) all[path + suffix] = measure;
+  }
+  for (const GroupWaits& account : summary.accounts) {
+    all[wait_of_account(account.name)] = Measure::millis(account.waiting.mean);
   }
   bool met = summary.violations.empty();
   for (std::size_t i = 0; i < goals.size(); ++i) {

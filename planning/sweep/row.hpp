@@ -56,4 +56,7 @@ std::string row_bytes(const Row& row);
 // None: the bytes are damaged.
 std::optional<Row> read_row(std::string_view bytes);
 
+// The name of its column.
+std::string figure_of_goal(const Goal& goal);
+
 }  // namespace meseta::planning

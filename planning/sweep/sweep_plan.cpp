@@ -99,7 +99,11 @@ Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given) {
     return refuse(as_error_of_vary(read.error().message, plan.grid));
   }
   TRY(choose_columns(plan));
-  if (plan.cells.front().replays_log) plan.replay = measure_replay(plan.scenario_path);
+  if (plan.cells.front().replays_log) {
+    MeasuredReplay replay = measure_replay(plan.scenario_path);
+    plan.replay = replay.mean;
+    plan.wait_errors = std::move(replay.waits);
+  }
   return plan;
 }
 

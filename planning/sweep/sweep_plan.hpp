@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,6 +32,7 @@ struct SweepPlan {
   bool json = false;
   bool speaks = true;  // False for all ranks but the first.
   ReplayError replay = {};
+  std::map<std::string, ReplayError> wait_errors = {};  // Of the replay, by figure.
 
   [[nodiscard]] std::size_t runs() const { return cells.size() * seeds.count(); }
   [[nodiscard]] std::size_t cell_of(std::size_t run) const { return run / seeds.count(); }

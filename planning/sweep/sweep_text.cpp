@@ -124,7 +124,7 @@ std::vector<std::string> sweep_assumptions(const SweepPlan& plan) {
   }
   if (plan.replay.jobs > 0) lines.push_back(replay_sentence(plan.replay));
   if (const std::string& date = plan.cells.front().imported_at; !date.empty())
-    lines.push_back("The data are of " + date + ".");
+    lines.push_back("The data are from " + date + ".");
   std::set<std::string> told;
   for (std::size_t cell = 0; cell < plan.cells.size() && told.size() < kNamedInNotesMax; ++cell) {
     const std::string& note = plan.cells[cell].unpriced;

@@ -196,6 +196,53 @@ class Trust(SlurmTest):
             for what_if in (answer, json.loads(cells[1]), self.summary("--set=cluster.count=4")):
                 self.assertAlmostEqual(what_if["replay"]["error_ms"] / 3_600_000, 1.5 * (hours - 1), places=2)
 
+    def size(self, goal):
+        return json.loads(self.meseta("plan", "size", "cluster.yaml", "--goal", goal, "--seeds=1", "--json").stdout)
+
+    def sweep(self, *flags):
+        done = self.meseta("sweep", "cluster.yaml", "--seeds=1", *flags)
+        self.assertIn(done.returncode, (0, 1), done.stderr)
+        return done.stdout
+
+    def test_a_goal_must_be_missed_and_then_met_by_more_than_the_error(self):
+        # The recorded mean is 75m. One to four nodes give 90m, 30m, 15m and 0.
+        self.imported(log([job(waited=hours) for hours in (0, 1, 2, 2)]), site())
+        for goal, words in (("mean < 80m", "The record itself meets the goal"), ("mean < 40m", "answer meets"),
+                            ("max < 150m", "The record itself meets the goal"), ("max < 100m", "off the record by 1h")):
+            answer = self.size("job_waiting." + goal)
+            self.assertFalse(answer["recommended"], goal)
+            self.assertRegex(answer["answer"], "^No recommendation.*" + words)
+        self.assertTrue(self.size("job_waiting.mean < 50m")["recommended"])
+
+    def test_a_narrow_answer_names_a_value_that_is_safe(self):
+        self.imported(log([job(waited=hours) for hours in (0, 1, 2, 2)]), site())
+        self.assertIn("count=4 is the first that meets the goals by more", json.dumps(self.size("job_waiting.mean < 20m")))
+
+    def test_a_sweep_of_an_account_goes_by_the_error_of_that_account(self):
+        limit = ACCOUNTS + "a||root|1|1||\n"
+        self.imported(log([job(), job(waited=1), job(account="b", waited=9)]), site(3), limit)
+        vary = "--vary=slurm.accounts.a.limits.jobs=1,2"
+        self.assertRegex(self.sweep(vary), "jobs=2 has the lowest .* for account a")
+        self.assertIn("No recommendation", self.sweep(vary, "--show=job_waiting.mean"))
+        self.imported(log([job(waited=1, account="b")] + [job(waited=hours) for hours in range(1, 7)]), site())
+        self.assertNotIn("No recommendation", self.sweep("--vary=cluster.count=1,7"))
+        self.assertRegex(self.sweep("--vary=cluster.count=1,7", "--show=job_waiting.mean for account b"),
+                         "No recommendation.*account b by (59m|1h)")
+
+    def test_a_sweep_of_a_framework_goes_by_the_error_of_that_framework(self):
+        nodes = "".join(f"NodeName={name}1 CPUTot={cpus} RealMemory=8000 State=IDLE Partitions={name}\n"
+                        for name, cpus in (("x", 4), ("y", 5)))
+        self.imported(log([job(partition="x"), job(partition="x", waited=1), job(partition="y", waited=9)]), nodes)
+        vary = "--vary=cluster.*.count=1,2"
+        self.assertIn("No recommendation", self.sweep(vary))
+        self.assertIn("count=2 has the lowest", self.sweep(vary, "--show=job_waiting.mean for x"))
+
+    def test_each_result_has_the_date_of_its_data(self):
+        self.imported(log([job()]), site())
+        for text in (self.meseta("run", "cluster.yaml", "--out=out").stdout, self.read("out/summary.txt"), self.read("out/report.html"),
+                     self.sweep()):
+            self.assertIn("The data are from 2030-03-17.", text)
+
     def test_errors_of_accounts_do_not_cancel(self):
         self.imported(log([job(waited=1), job(account="b")]), site())
         self.assertAlmostEqual(self.summary()["replay"]["error_ms"] / 3_600_000, 1, places=2)
