@@ -111,11 +111,6 @@ bool KubeScheduler::is_of_manifest(std::uint32_t task) const {
   return task < state_.tasks.size() && state_.tasks[task].framework >= frameworks_;
 }
 
-// Either the scheduler is faster than the controllers, or its queue fills.
-bool KubeScheduler::comes_in_turn(std::uint32_t task) const {
-  return seed_ / 2 % 2 == 1 && is_of_manifest(task);
-}
-
 // Controllers work on some owners at once, and make the pods of each in batches. So the tasks of
 // manifests come in the order of their workloads, but the seed mixes those of 1 to 6 neighbours.
 // Other tasks come in any order, and with each third seed owner by owner.

@@ -82,8 +82,7 @@ class Mover {
     const std::uint32_t evicted_before =
         cluster_.origin_of(task) == kNowhere ? kNowhere : next_move();
     if (options_.scheduler != nullptr) {
-      const bool in_turn =
-          options_.preempt && evicted_before == kNowhere && options_.scheduler->comes_in_turn(task);
+      const bool in_turn = options_.scheduler->keeps_up();
       return {in_turn ? 0 : -std::int64_t{cluster_.state().shapes[shape].priority},
               options_.scheduler->turn_of(task), task, evicted_before};
     }

@@ -31,7 +31,7 @@ Priority VictimChoice::priority_of(std::uint32_t task) const {
 
 std::uint64_t VictimChoice::age_of(std::uint32_t task) const {
   constexpr Site kTaskAge{"plan.task_age"};
-  if (scheduler_ == nullptr || scheduler_->comes_in_turn(task)) return 0;
+  if (scheduler_ == nullptr || scheduler_->is_of_manifest(task)) return 0;
   return Choices(scheduler_->seed()).choose(kTaskAge, task, 0);
 }
 
