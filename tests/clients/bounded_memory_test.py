@@ -94,6 +94,7 @@ class BoundedMemory(unittest.TestCase):
 
     def answer(self, kind: str, body: bytes) -> str:
         with contextlib.closing(self.cluster.framework().connect()) as connection:
+            connection.timeout = 120  # The largest call takes long on a busy machine.
             connection.request("POST", "/api/v1/scheduler", body, {"Content-Type": kind})
             return connection.getresponse().read(1000).decode()
 

@@ -17,6 +17,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, Cluster
 from rights import needs_containers
+from waiting import wait_until
 
 CURL = "docs/frameworks/curl.md"
 NOBODY = 65534
@@ -104,6 +105,7 @@ class Docs(unittest.TestCase):
         first = Path(after).read_text(encoding="utf-8") if after else ""
         cluster = Cluster(*flags)
         self.addCleanup(cluster.close)
+        wait_until(lambda: cluster.page("/metrics/snapshot")["master/slaves_active"])
         check_page(self, page, cluster.folder.name, commands, lambda text: (first + text).replace(":5050", f":{cluster.port}"))
 
 
