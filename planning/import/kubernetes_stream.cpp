@@ -294,7 +294,7 @@ Result<std::vector<std::string>> files_with_objects(const std::string& folder) {
   std::vector<std::string> files;
   for (fs::recursive_directory_iterator at(top, error), end; !error && at != end;
        at.increment(error)) {
-    // A bundle hides values there in a way that breaks the YAML.
+    // A bundle masks values of custom resources with `***`, which is not valid YAML.
     if (at.depth() == kFolderDepthMax || at->path() == of_bundle / "custom-resources")
       at.disable_recursion_pending();
     const fs::path name = at->path().extension() == ".gz" ? at->path().stem() : at->path();
