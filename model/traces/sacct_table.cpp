@@ -191,7 +191,7 @@ class SacctTable {
     return cells_.size() == columns_.size() ? sacct_row(fields({})) : row_of_other_width();
   }
 
-  // It tells a row, even one that is cut off, from the line of a script.
+  // A row has a job id, even if it is cut off. A line of a script in SubmitLine has none.
   [[nodiscard]] bool has_id() const {
     const std::string_view id = fields({}).id();
     return cells_.size() > 1 && id.find_first_of("0123456789") == 0 &&

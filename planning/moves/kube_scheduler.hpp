@@ -49,7 +49,7 @@ class KubeScheduler final : private Arrangement::Watcher {
   // priority does not let a task go first.
   [[nodiscard]] bool keeps_up() const { return (seed_ - 1) / 2 % 2 == 1; }
   [[nodiscard]] bool is_of_manifest(std::uint32_t task) const;
-  // Among tasks of one priority, the lowest number is first.
+  // The lowest number is first: among all tasks if it keeps up, else among those of one priority.
   [[nodiscard]] std::uint64_t turn_of(std::uint32_t task) const;
   // kNowhere only if no agent admits the task.
   [[nodiscard]] std::uint32_t choose(std::uint32_t task);

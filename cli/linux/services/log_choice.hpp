@@ -1,8 +1,8 @@
 // A LogChoice says which tasks of a service or a job `meseta logs` shows.
 //
-//     a service    the instances that run, and the one that ended last if it has failed or none
-//                  runs; after a failed update the one that failed last
-//     a job        the instances of one run; of a failed run only the indexes that failed
+//     a service    The running instances. The last ended instance, if it failed or if none runs.
+//                  If an update has failed, also the last failed instance.
+//     a job        The instances of one run. If the run has failed, only its failed indexes.
 //
 // The master's list of tasks is completed by the journal, for instances that it has forgotten.
 #pragma once
