@@ -2,7 +2,7 @@
 //
 // A place is all agents with the same value of the property `per`, such as `zone` or `hostname`.
 // Rules are tested when a task is placed. A running task stays even if they no longer hold.
-// docs/planning/rules.md describes each.
+// docs/reference/placement.md describes each.
 #pragma once
 
 #include <cstdint>

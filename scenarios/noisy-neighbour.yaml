@@ -39,7 +39,7 @@ costs:
 
 policy:
   roles: [production, development]
-  # See docs/operators/rate_limiting.md. A principal without `qps` has no limit.
+  # See docs/reference/rate_limits.md. A principal without `qps` has no limit.
   rate_limits:
     limits:
       - {principal: production}

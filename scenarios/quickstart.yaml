@@ -2,7 +2,7 @@
 #
 #     build/meseta run scenarios/quickstart.yaml
 #
-# docs/planning/scenarios.md describes all fields. Any value can be changed on the command line:
+# docs/reference/scenarios.md describes all fields. Any value can be changed on the command line:
 #
 #     build/meseta run scenarios/quickstart.yaml --set cluster.rack-1.count=5 --set faults[0].at=2m
 name: quickstart

@@ -1,4 +1,4 @@
-# What do placement rules do when a zone is lost? docs/planning/rules.md explains them.
+# What do placement rules do when a zone is lost? docs/reference/placement.md explains them.
 #
 #     build/meseta run scenarios/rules.yaml
 name: rules

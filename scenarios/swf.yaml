@@ -23,7 +23,7 @@ traces:
     cpus_per_processor: 1
     mem_per_processor: 1024
 
-# All tasks of a job start together, with EASY backfilling: see docs/planning/parallel_jobs.md.
+# All tasks of a job start together, with EASY backfilling: see docs/reference/traces.md.
 frameworks:
   - name: hpc
     refuse_seconds: 1m

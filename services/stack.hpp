@@ -1,7 +1,7 @@
 // A Stack is what a services file says: services, jobs, and files that list their instances.
 //
 // It is valid: model/reader/build_services.cpp has checked all bounds, names and dependencies. The
-// fields are described in docs/services/service_files.md.
+// fields are described in docs/reference/service_files.md.
 #pragma once
 
 #include <cstdint>

@@ -12,8 +12,8 @@ namespace meseta::services {
 
 struct InstanceStatus {
   std::string task;
-  std::string
-      state;  // starting, healthy, unhealthy, draining, and so on, as in docs/services/http_api.md.
+  std::string state;  // starting, healthy, unhealthy, draining, and so on, as in
+                      // docs/reference/services_api.md.
   std::uint32_t version = 0;
   std::string hostname;
   std::string address;
@@ -60,7 +60,7 @@ struct VersionStatus {
 struct ServiceStatus {
   std::string name;
   bool job = false;
-  std::string state;  // One word; docs/services/service_scheduler.md lists them.
+  std::string state;  // One word; docs/reference/services.md lists them.
   std::uint32_t version = 0;
   std::uint32_t wanted = 0;
   std::uint32_t healthy = 0;

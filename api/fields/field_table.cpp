@@ -41,8 +41,7 @@ constexpr Cell kForPlugins{Outcome::Warned, "needs a network with a name", "netw
 constexpr Cells kForCniPlugins{kForPlugins, warned(kNeedsTypeMesos), kSkips, kSkips};
 
 constexpr std::string_view kShown = "shown in the state";
-constexpr std::string_view kOfPriorities =
-    "only in Meseta; [also a label](../frameworks/priorities.md)";
+constexpr std::string_view kOfPriorities = "only in Meseta; [also a label](preemption.md)";
 
 constexpr auto kTask = std::to_array<Row>({
     {"name", kNever, kShown},

@@ -1,6 +1,6 @@
 // MesosFlag is a flag of mesos-master or mesos-agent, and what Meseta makes of it.
 //
-// The table has all flags of Mesos 0.20 to 1.11. docs/mesos/flags.md is written from it.
+// The table has all flags of Mesos 0.20 to 1.11. docs/reference/mesos_flags.md is written from it.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // A Conversion is the services file for a file of Compose or Marathon, with notes on all that it
-// lacks or does otherwise. docs/services/convert.md has the rules.
+// lacks or does otherwise. docs/services/compose.md has the rules.
 #pragma once
 
 #include <cstdint>

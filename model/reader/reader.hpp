@@ -1,5 +1,5 @@
-// read_scenario() reads a scenario file, as `meseta run` does. docs/planning/scenarios.md describes
-// the format.
+// read_scenario() reads a scenario file, as `meseta run` does. docs/reference/scenarios.md
+// describes the format.
 //
 //     text -> tree (yaml) -> overrides -> messages, by the schema (message_reader)
 //          -> checked structs (builders), with the traces

@@ -1,7 +1,7 @@
 // Summary is the result of a run, as plain numbers. The command line prints it as text or JSON, and
 // goals refer to it.
 //
-// docs/planning/results.md defines each figure. Means over time are from the start to the end of
+// docs/reference/results.md defines each figure. Means over time are from the start to the end of
 // the run. fields.hpp lists all fields with their names and units.
 #pragma once
 

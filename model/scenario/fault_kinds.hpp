@@ -1,6 +1,6 @@
 // FaultKind is the description of one kind of fault. What can go wrong in a scenario?
 //
-// The reader of scenarios, the random faults of `meseta check` and docs/planning/faults.md all use
+// The reader of scenarios, the random faults of `meseta check` and docs/reference/faults.md all use
 // the table behind fault_kinds().
 #pragma once
 

@@ -2,7 +2,7 @@
 // written?
 //
 // Durations and other numbers are read by engine/base/number_text.hpp. The forms are documented in
-// docs/planning/scenarios.md.
+// docs/reference/scenarios.md.
 #pragma once
 
 #include <cstddef>

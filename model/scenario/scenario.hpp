@@ -2,7 +2,7 @@
 // equal histories. The first record of a history has the whole scenario, with its traces.
 //
 // A scenario is valid: reader.hpp has checked all bounds, names and references. The fields are
-// described in docs/planning/scenarios.md. This header needs neither protobuf nor YAML.
+// described in docs/reference/scenarios.md. This header needs neither protobuf nor YAML.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SacctLog is the jobs that Slurm's `sacct` has listed, as a table or as JSON.
 //
 // Steps are parts of their jobs, and are not read. Each attempt of a requeued job is a job here.
-// docs/planning/replaying.md says what becomes of each kind of job.
+// docs/reference/traces.md says what becomes of each kind of job.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // A task list is Meseta's own format of a trace: a CSV file with a row for each task or job.
-// `meseta scenario from` writes one. docs/planning/importing.md describes the columns.
+// `meseta scenario from` writes one. docs/reference/imports.md describes the columns.
 #pragma once
 
 #include <string>

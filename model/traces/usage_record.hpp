@@ -4,7 +4,7 @@
 //     master B                    gap  [ file ]
 //
 // Each file begins with all agents and running tasks, so it can be read alone. A task that several
-// files have is one task here. docs/operators/usage.md describes the lines. Times count from 1970.
+// files have is one task here. docs/reference/usage.md describes the lines. Times count from 1970.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // SlurmPolicy is the settings by which Slurm orders and limits jobs, as plain data.
-// docs/planning/scenarios.md describes the fields.
+// docs/reference/scenarios.md describes the fields.
 #pragma once
 
 #include <array>

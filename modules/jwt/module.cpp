@@ -1,4 +1,5 @@
-// The module meseta_jwt: an authenticator for JSON Web Tokens. docs/modules/access.md describes it.
+// The module meseta_jwt: an authenticator for JSON Web Tokens. docs/reference/modules.md describes
+// it.
 #include "modules/module.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // The module meseta_log_hook: a hook that writes one line of JSON for each launch and each agent
-// that starts or is lost. docs/modules/hooks.md describes it.
+// that starts or is lost. docs/reference/modules.md describes it.
 #include "modules/module.hpp"
 
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 // PriceTable is the prices of agents as people save them: a column with instance types, classes or
-// nodes, and one with prices. docs/planning/importing.md has the forms.
+// nodes, and one with prices. docs/reference/imports.md has the forms.
 //
 // The lists of vendors have rows without a price. So a bad row is an error only if it is needed.
 #pragma once

@@ -1,5 +1,5 @@
 // jobs.csv has a line for each job or task, with the columns of Batsim's file of that name. Its
-// resources are the CPUs of the cluster. docs/planning/reports.md describes the columns.
+// resources are the CPUs of the cluster. docs/reference/results.md describes the columns.
 #pragma once
 
 #include <string>

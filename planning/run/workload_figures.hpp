@@ -1,5 +1,5 @@
 // WorkloadFigures describe jobs without a cluster: when they arrive, how large they are and how
-// long they run. docs/planning/workloads.md defines them.
+// long they run. docs/reference/traces.md defines them.
 #pragma once
 
 #include <cstdint>

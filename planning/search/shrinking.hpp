@@ -29,7 +29,7 @@ struct Shrinking {
   };
   struct Stay {
     std::uint32_t agent = 0;
-    std::string_view reason;  // docs/planning/shrink.md has the words.
+    std::string_view reason;  // docs/reference/plans.md has the words.
     std::string text;
   };
 

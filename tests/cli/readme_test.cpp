@@ -171,7 +171,7 @@ TEST(Readme, EachExitStatusHasItsMeaning) {
                        " | an invariant is violated |",
                    "| " + status("check --seeds 1 --require-coverage", "") +
                        " | `check --require-coverage`: something was not covered |"};
-  const std::string page = text_of("docs/planning/scenarios.md");
+  const std::string page = text_of("docs/reference/scenarios.md");
   EXPECT_EQ(split(between(page, "| exit status | |\n|---|---|\n", "\n\n")), rows);
 }
 

@@ -17,7 +17,7 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
+import manual_page
 from cluster import meseta, wait_until
 from executor_test import encoded, executor
 from framework import Framework, scalar
@@ -96,7 +96,7 @@ class CniTest(AgentTest):
 
 class Networks(CniTest):
     def test_the_commands_of_the_page(self) -> None:
-        docs_test.check_page(self, "docs/containers/cni.md", self.folder, 7, lambda text: text)
+        manual_page.check_page(self, "docs/reference/networks.md", self.folder, 7, lambda text: text)
 
     def test_several_networks_are_joined_and_reported(self) -> None:
         (self.folder / "old.conf").write_text(json.dumps({"cniVersion": "0.2.0", "name": "old", **bridge(1)}))

@@ -20,7 +20,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, Daemon, free_port, started
 from disk import Disk, alone
-from docs_test import check_page
+from manual_page import check_page
 from fault_points import arm
 from namespace_case import NamespaceCase
 from service_case import Json, service
@@ -96,7 +96,7 @@ class Commands(DataCase):
         self.start_cluster("node-1")
         self.up(counter("1GB"))
         self.add_agent("node-2")
-        check_page(self, "docs/operators/retire.md", self.folder, 6, lambda text: text.replace("127.0.0.1:5050", self.masters))
+        check_page(self, "docs/operators/maintenance.md", self.folder, 6, lambda text: text.replace("127.0.0.1:5050", self.masters))
         self.assertEqual((self.volumes(), self.starts()), (["used node-2 1024"], "3"))
 
     def test_an_export_is_imported_again(self) -> None:

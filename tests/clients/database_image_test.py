@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the last command of docs/start/database.md with both containerizers, and cuts the power of the disk under it."""
+"""Runs the last command of docs/services/data.md with both containerizers, and cuts the power of the disk under it."""
 
 import contextlib
 import fcntl
@@ -117,7 +117,7 @@ class Image(CommandTest):
         self.disk = PoweredDisk(self)
 
     def start_database(self, flag: str) -> "subprocess.Popen[bytes]":
-        page = Path("docs/start/database.md").read_text(encoding="utf-8")
+        page = Path("docs/services/data.md").read_text(encoding="utf-8")
         line = re.findall(r"^    meseta (execute .*?)\n\n", page, re.DOTALL | re.MULTILINE)[0]
         words = shlex.split(line.replace("\\\n", "").replace("--image postgres:17", flag + " servers:postgres"))
         wait_until(lambda: " unused " in meseta("volumes", "--master", self.masters).stdout, PATIENCE)

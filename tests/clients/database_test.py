@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows docs/start/database.md, as another user than root."""
+"""Follows docs/services/data.md, as another user than root."""
 
 import glob
 import os
@@ -11,7 +11,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import free_port
-from docs_test import check_page, without_root
+from manual_page import check_page, without_root
 
 PORTS = ("5050", "5051", "5433")
 
@@ -23,7 +23,7 @@ class Guide(unittest.TestCase):
         ports = dict(zip(PORTS, {str(free_port()) for _ in range(2 * len(PORTS))}))
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
         os.symlink(max(glob.glob("/usr/lib/postgresql/*/bin/psql")), f"{folder}/psql")  # That in /usr/bin is a slow script in Perl.
-        check_page(self, "docs/start/database.md", folder, 28, lambda text: re.sub("|".join(PORTS), lambda port: ports[port[0]], text),
+        check_page(self, "docs/services/data.md", folder, 28, lambda text: re.sub("|".join(PORTS), lambda port: ports[port[0]], text),
                    patience=150, prefix=without_root(folder))
 
 

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from compose_apps import APPS, BLOG, App, image
 from docker_engine import NO_SECCOMP, Engine, need_engine
-from docs_test import check_page
+from manual_page import check_page
 from images import layer
 from joined import NO_REGISTRY, Host
 from routed_machines import Machine, become_router

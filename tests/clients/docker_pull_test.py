@@ -14,7 +14,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
+import manual_page
 from cluster import meseta, started, wait_until
 from docker_case import Docker, open_folder, start_engine
 from docker_engine import NO_SECCOMP, Registry
@@ -139,7 +139,7 @@ class Images(Docker):
                     text = text.replace(written, meant)
                 return text
 
-            docs_test.check_page(self, "docs/containers/docker.md", folder, 9, adapted)
+            manual_page.check_page(self, "docs/containers/docker.md", folder, 9, adapted)
 
 
 if __name__ == "__main__":

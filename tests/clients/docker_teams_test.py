@@ -10,7 +10,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 
 from docker_case import start_engine
 from docker_engine import NO_BRIDGE, Engine
-from docs_test import NOBODY
+from manual_page import NOBODY
 from images import Image, layer, shell
 from joined import NO_REGISTRY, Host, Person, service
 

@@ -54,7 +54,7 @@ class Doctor(unittest.TestCase):
         self.assertIn("4lw.commands.whitelist=dirs", meseta("doctor", "--master", f"127.0.0.1:{other.port}").stdout)
 
     def test_the_manual_has_each_kind_and_only_alerts_that_exist(self) -> None:
-        manual = pathlib.Path("docs/operators/doctor.md").read_text(encoding="utf-8")
+        manual = pathlib.Path("docs/reference/diagnosis.md").read_text(encoding="utf-8")
         source = pathlib.Path("cli/linux/doctor/diagnosis.cpp").read_text(encoding="utf-8")
         self.assertEqual([kind for kind in re.findall(r'add\("(\w+)"', source) if f"`{kind}`" not in manual], [])
         alerts = pathlib.Path("packaging/monitoring/alerts.yml").read_text(encoding="utf-8")

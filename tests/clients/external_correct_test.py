@@ -11,7 +11,7 @@ OWN_FAULTS = {"lose_call", "lose_answer", "break_stream", "silence_stream", "rep
               "kill_framework"}
 SEEDS = range(1, sized(7, 25))  # The first six have a lost launch, a failover and a silent stream.
 
-# The loop of docs/frameworks/reconciliation.md, with its pauses.
+# The loop of docs/reference/scheduler_api.md, with its pauses.
 PATIENT = {
     "from workers import Workers, main": "from workers import Workers, main, time",
     "self.unconfirmed = dict(self.tasks)": "self.unconfirmed, self.wait, self.asked = dict(self.tasks), 5, time.monotonic()",

@@ -7,7 +7,7 @@ import sys
 import unittest
 
 from cluster import free_port
-from docs_test import check_page
+from manual_page import check_page
 from python_frameworks import QUICK, QUICKER, FrameworkCase
 
 # The page shows one real run. Which seed is shrunk, and so its story, depends on timing.

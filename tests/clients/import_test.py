@@ -14,7 +14,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from busy_cluster import Constrained, get
 from cluster import Daemon, closed_port, started, wait_until
-from docs_test import check_page
+from manual_page import check_page
 from framework import scalar
 from import_case import EXAMPLES, ImportTest, Json, agent, framework, state, task
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests mesos-master, mesos-agent and mesos-init-wrapper with each flag of docs/mesos/flags.md."""
+"""Tests mesos-master, mesos-agent and mesos-init-wrapper with each flag of docs/reference/mesos_flags.md."""
 
 import json
 import os
@@ -13,7 +13,7 @@ from typing import NamedTuple
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, Daemon, free_port, meseta, started
-from docs_test import check_page
+from manual_page import check_page
 from master_client import MasterClient, credentials
 from module_case import ModuleCase
 
@@ -26,7 +26,7 @@ class Row(NamedTuple):
 
 
 def rows(program: str) -> list[Row]:
-    sections = dict(re.findall(r"^## (\S+)\n(.*?)(?=^## |\Z)", Path("docs/mesos/flags.md").read_text(encoding="utf-8"), re.M | re.S))
+    sections = dict(re.findall(r"^## (\S+)\n(.*?)(?=^## |\Z)", Path("docs/reference/mesos_flags.md").read_text(encoding="utf-8"), re.M | re.S))
     found = re.findall(r"^\| `--(\w+)` \| (\w+)(?: as `\S+`)?(?:, unless `(\S+)`)? \| (.*) \|$", sections["Both"] + sections[program], re.M)
     return [Row(name, fate, usual, words.replace("`", "")) for name, fate, usual, words in found]
 

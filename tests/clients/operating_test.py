@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of the guides for operators, as docs_test.py does."""
+"""Runs the commands of the guides for operators, as manual_page.py does."""
 
 import os
 import re
@@ -10,14 +10,14 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
+import manual_page
 from cluster import free_port
 
 PORTS = ("5050", "5070", "5080", "5051", "5071", "9095")
 
 
 class Guides(unittest.TestCase):
-    check = docs_test.Docs.check
+    check = manual_page.check_with_cluster
 
     def test_from_nothing_to_a_restored_cluster(self) -> None:
         for program in ("jq", "prometheus"):
@@ -29,7 +29,7 @@ class Guides(unittest.TestCase):
             return re.sub("|".join(PORTS), lambda port: ports[port[0]], text).replace("$SOURCE", os.getcwd())
 
         with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
-            docs_test.check_page(self, "docs/operators/operating.md", folder, 60, adapted, patience=240)
+            manual_page.check_page(self, "docs/operators/security.md", folder, 60, adapted, patience=240)
 
     def test_quotas_weights_and_reservations(self) -> None:
         self.check("docs/operators/quotas.md", commands=11)

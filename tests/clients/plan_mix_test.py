@@ -194,7 +194,7 @@ class Buy(MixCase):
         self.assertEqual(self.plan("buy", path, "--skip-goals", "--set", "cluster.a.count=9", *NO_LOSS)["price"], min(good))
 
     def test_the_example_of_the_manual(self) -> None:
-        page = pathlib.Path("docs/planning/buy.md").read_text()
+        page = pathlib.Path("docs/reference/plans.md").read_text()
         (self.folder / "offer.yaml").write_text(page.split("```yaml")[1].split("```")[0])
         self.assertIn(self.plan("buy", self.folder / "offer.yaml")["answer"], page)
 

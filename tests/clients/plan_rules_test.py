@@ -5,7 +5,7 @@ import json
 import unittest
 from typing import Any
 
-from docs_test import check_page
+from manual_page import check_page
 from plan_case import PlanCase, agents, service
 
 Json = dict[str, Any]
@@ -235,7 +235,7 @@ class Cordons(RulesCase):
 
 class Manual(unittest.TestCase):
     def test_the_page_of_the_rules(self) -> None:
-        check_page(self, "docs/planning/rules.md", ".", 1, lambda text: text)
+        check_page(self, "docs/reference/placement.md", ".", 1, lambda text: text)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Daemon, free_port, meseta, started, wait_until
-from docs_test import check_page, without_root
+from manual_page import check_page, without_root
 from framework import Refused, scalar
 from master_client import Json, subscribed
 from priority_case import PriorityCase, labels, launch, next_status, task

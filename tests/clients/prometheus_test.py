@@ -118,7 +118,7 @@ class Monitoring(unittest.TestCase):
         cluster = BusyCluster(self, "--preemption")
         cluster.operate("UPDATE_QUOTA", quota_configs=[
             {"role": "eng", "guarantees": {"cpus": {"value": 1}}, "limits": {"cpus": {"value": 8}}, "lend": True}])
-        manual = pathlib.Path("docs/operators/metrics.md").read_text(encoding="utf-8")
+        manual = pathlib.Path("docs/reference/metrics.md").read_text(encoding="utf-8")
         for daemon in (cluster.master, cluster.standby, cluster.agent):
             page = get(daemon, "/metrics").body
             promtool("check", "metrics", page=page)
@@ -204,7 +204,7 @@ class Certificates(RenewalCase):
         promtool("check", "metrics", page=page.encode())
         names = set(SECURITY_METRIC.findall(page))
         self.assertLessEqual(set(SECURITY_METRIC.findall((MONITORING / "alerts.yml").read_text())), names)
-        manual = pathlib.Path("docs/operators/metrics.md").read_text(encoding="utf-8")
+        manual = pathlib.Path("docs/reference/metrics.md").read_text(encoding="utf-8")
         self.assertEqual([name for name in names if f"`{name}`" not in manual], [])
 
 

@@ -10,7 +10,7 @@ import unittest
 from pathlib import Path
 
 from cluster import Daemon, meseta, started, wait_until
-from docs_test import check_page
+from manual_page import check_page
 
 BATCH = "docs/examples/python/batch.py"
 

@@ -21,7 +21,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from cluster import MESETA
-from docs_test import pattern
+from manual_page import pattern
 from rights import CONTAINERS, can_make_containers
 
 PAGE = Path("README.md").read_text(encoding="utf-8")

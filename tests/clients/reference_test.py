@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
 """The documentation agrees with the program.
 
-Links lead somewhere, and flags exist. The pages on metrics and on the log list what the program
+The pages on metrics and on the log list what the program
 writes: all of it, and nothing else. Events that a test cannot cause cheaply are compared with the
-calls in the sources that write them. The commands of other pages are run, as docs_test.py does.
+calls in the sources that write them.
 """
 
-import glob
 import os
 import re
 import sys
@@ -17,16 +16,14 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
 from busy_cluster import BusyCluster, get
 from cluster import RESOURCES, Daemon, leads, meseta, run_task, started, wait_until
-from command_case import manual
 from mapped_agent import MappedAgent, ports
 from tools import expanded
 from two_computers import HOST_IP
 
-METRICS = "docs/operators/metrics.md"
-EVENTS = "docs/operators/log_events.md"
+METRICS = "docs/reference/metrics.md"
+EVENTS = "docs/reference/log.md"
 
 LINE = re.compile(r"^\d{4}-\d\d-\d\dT[\d:.]+Z (?P<level>\w+) (?P<event>\w+)(?P<fields>.*)$")
 FIELD = re.compile(r' (\w+)=(?:"(?:[^"\\]|\\.)*"|\S*)')
@@ -34,7 +31,6 @@ FIELD = re.compile(r' (\w+)=(?:"(?:[^"\\]|\\.)*"|\S*)')
 CALL = re.compile(r'LogLevel::(?P<level>\w+),\s*"(?P<event>\w+)",\s*(?:\{(?P<fields>.*?)\}\);)?', re.DOTALL)
 
 Told = tuple[str, str, tuple[str, ...]]  # Level, event, fields.
-ETCD_FLAGS = {"auto-compaction-retention", "client-cert-auth", "config-file", "election-timeout", "prefix", "quota-backend-bytes"}
 
 
 def rows(page: str, section: str) -> Iterator[list[str]]:
@@ -80,52 +76,11 @@ def written() -> set[Told]:
             for call in calls() if call["fields"] is not None}
 
 
-def flags(text: str) -> set[str]:
-    return set(re.findall(r"(?<!\S)--(?:no-)?([a-z][a-z0-9-]+)", text))
-
-
-def anchors(page: str) -> set[str]:
-    """Of its headings, as GitHub makes them."""
-    with open(page, encoding="utf-8") as file:
-        headings = re.findall(r"^#+ (.*)$", file.read(), re.MULTILINE)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
-
-
-def pages() -> list[str]:
-    return glob.glob("*.md") + glob.glob("docs/**/*.md", recursive=True)
-
-
 class Pages(unittest.TestCase):
-    def test_links_lead_somewhere(self) -> None:
-        for page in pages():
-            with open(page, encoding="utf-8") as file:
-                links = re.findall(r"\]\((?!https?:)([^)#\s]*)#?([^)\s]*)\)", file.read())
-            for path, anchor in links:
-                target = os.path.join(os.path.dirname(page), path) if path else page
-                with self.subTest(page=page, link=f"{path}#{anchor}"):
-                    self.assertTrue(os.path.exists(target))
-                    self.assertTrue(not anchor or anchor in anchors(target))
-
-    def test_files_that_they_name_exist(self) -> None:
-        for page in pages():
-            with open(page, encoding="utf-8") as file:
-                paths = re.findall(r"(?<![\w./])(?:\w+/)+[\w-]+\.(?:[chp]pp|txt|py|sh|yaml|proto)\b",
-                                   file.read())
-            folders = set(os.listdir())
-            missing = [path for path in paths
-                       if path.split("/")[0] in folders and not os.path.exists(path)]
-            self.assertEqual(missing, [], page)
-
-    def test_each_is_in_the_index(self) -> None:
-        with open("docs/README.md", encoding="utf-8") as file:
-            index = file.read()
-        for page in glob.glob("docs/**/*.md", recursive=True):
-            self.assertTrue(page == "docs/README.md" or f"({page[5:]})" in index, page)
-
     def test_the_page_on_why_has_each_reason(self) -> None:
         sources = "".join(Path("backends/linux/daemon/why", name).read_text(encoding="utf-8")
                           for name in ("obstacle_words.cpp", "why_page.cpp"))
-        listed = {name for row in rows("docs/operators/why.md", "Reasons") for name in names(row[0])} - {"reason"}
+        listed = {name for row in rows("docs/reference/diagnosis.md", "Reasons") for name in names(row[0])} - {"reason"}
         self.assertEqual(listed, set(re.findall(r'\{\s*"([a-z_]+)",', sources)))
 
     def test_each_cpp_interface_is_in_its_header(self) -> None:
@@ -136,32 +91,6 @@ class Pages(unittest.TestCase):
             code = re.sub(r"//.*", "", Path(names(header)[0]).read_text(encoding="utf-8"))
             for name in filter(str.isidentifier, names(interface)):
                 self.assertRegex(code, rf"\b{name}\b", header)
-
-    def test_each_folder_with_sources_is_in_the_architecture(self) -> None:
-        named = set(names(Path("ARCHITECTURE.md").read_text(encoding="utf-8").replace("```", "")))
-        for parent in ("engine", "model", "backends/linux", *glob.glob("backends/linux/*/"), "planning", "external", "cli"):
-            folders = {path.relative_to(parent).parts[0] for path in Path(parent).glob("*/**/*.[ch]pp")}
-            self.assertEqual(folders - named, set(), parent)
-
-    def test_flags_exist(self) -> None:
-        known = flags(" ".join(manual().values()))
-        self.assertIn("work-dir", known)
-        for page in [*glob.glob("docs/operators/*.md"), *glob.glob("docs/services/*.md"), "docs/containers/isolation.md",
-                     "docs/containers/cni.md", "docs/planning/real_scenarios.md", "docs/start/tutorial.md", "docs/reference/limits.md"]:
-            with open(page, encoding="utf-8") as file:
-                # In the text, and in commands of the program: other programs have their own.
-                code = re.findall(r"`(--[^`]+)`|^ {4}.*(?:meseta|>) (.*)$", file.read(), re.MULTILINE)
-            of_etcd = ETCD_FLAGS if page.endswith("etcd.md") else set()
-            self.assertEqual(flags(" ".join(map(" ".join, code))) - known - of_etcd, set(), page)
-
-
-class Commands(unittest.TestCase):
-    check = docs_test.Docs.check
-
-    def test_each_prints_what_its_page_says(self) -> None:
-        for page, commands in {"run_tasks": 10, "cluster": 1, "http_api": 4, "metrics": 1}.items():
-            with self.subTest(page):
-                self.check(f"docs/operators/{page}.md", commands=commands)
 
 
 class MetricsCase(unittest.TestCase):

@@ -11,7 +11,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
+import manual_page
 import secret_case
 from agent_api import SMALL, call_of, new_id
 from cluster import MESETA, Daemon, meseta, started
@@ -216,7 +216,7 @@ class Flags(ModuleCase):
 
     @needs_containers
     def test_the_commands_of_the_page(self) -> None:
-        docs_test.check_page(self, "docs/containers/secrets.md", self.folder, 4, lambda text: text)
+        manual_page.check_page(self, "docs/containers/secrets.md", self.folder, 4, lambda text: text)
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ import tempfile
 import unittest
 
 from cluster import MESETA, free_port, meseta, started
-from docs_test import check_page
+from manual_page import check_page
 from libprocess import VERSIONS
 from master_client import MasterClient, Subscription, subscribed, with_task
 from served import SMALL, Served
@@ -220,7 +220,7 @@ class Leaders(unittest.TestCase):
 class Guide(unittest.TestCase):
     def test_its_commands_work(self) -> None:
         port = str(free_port())
-        check_page(self, "docs/frameworks/serve.md", self.enterContext(tempfile.TemporaryDirectory()), 6,
+        check_page(self, "docs/reference/serve.md", self.enterContext(tempfile.TemporaryDirectory()), 6,
                    lambda text: text.replace("5050", port).replace("scenarios/", os.getcwd() + "/scenarios/"), patience=120)
 
 

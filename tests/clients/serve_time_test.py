@@ -157,7 +157,7 @@ class Injection(Case):
         framework = self.subscribed(served, failover_timeout=600, checkpoint=True)
         framework.launch(self.offer(framework), "t", "work")
         framework.state_of("t", "TASK_RUNNING")
-        page = Path("docs/planning/faults.md").read_text(encoding="utf-8")
+        page = Path("docs/reference/faults.md").read_text(encoding="utf-8")
         rows = re.findall(r"^\| `(\w+)` \|.*\| (masters|agents)([^|]*)\| (\S*)[^|]*\| (optional|required|not allowed) \|$", page, re.M)
         self.assertGreater(len(rows), 50)
         for kind, first, others, size, end in rows:

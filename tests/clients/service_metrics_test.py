@@ -37,7 +37,7 @@ class ServiceMetrics(ServiceCase):
             "web service_instances_wanted": 3, "web service_instances_healthy": 1, "web service_instances_waiting": 2,
             "web service_failed": 0, "once service_instances_waiting": 0, "once service_failed": 0,
             "once job_success_timestamp_seconds": int(ended), "once job_missed_timestamp_seconds": 0})
-        manual = pathlib.Path("docs/services/metrics.md").read_text(encoding="utf-8")
+        manual = pathlib.Path("docs/reference/metrics.md").read_text(encoding="utf-8")
         self.assertEqual([key for key in metrics(alice) if f"`{key.split()[1]}`" not in manual], [])
         if shutil.which("promtool"):
             subprocess.run(["promtool", "check", "metrics"], input=alice.send("GET", "/metrics").body, check=True)

@@ -65,7 +65,7 @@ class InNamespace(NamespaceCase):
         self.assertAlmostEqual(found["db", "service_volume_fill_ratio"], 0.5, delta=0.05)
         self.assertGreaterEqual(found["hog", "service_restarts_total"], found["hog", "service_memory_kills_total"])
         self.assertGreater(found["hog", "service_memory_kills_total"], 0)
-        manual = Path("docs/services/metrics.md").read_text(encoding="utf-8")
+        manual = Path("docs/reference/metrics.md").read_text(encoding="utf-8")
         self.assertEqual([metric for _, metric in found if f"`{metric}`" not in manual], [])
 
     @needs_containers

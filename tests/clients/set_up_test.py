@@ -12,7 +12,7 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from docs_test import NOBODY
+from manual_page import NOBODY
 from joined import Host, JoinedCase, Person, service
 from rights import needs_other_users
 from two_computers import need

@@ -12,7 +12,7 @@ from pathlib import Path
 sys.path[:0] = [os.path.dirname(__file__), "tests/slurm"]
 
 from comparison import RECORDS, compare, judge
-from docs_test import check_page
+from manual_page import check_page
 from import_case import ImportTest
 
 BEGIN = 1_900_000_000

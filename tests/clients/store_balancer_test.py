@@ -25,7 +25,7 @@ HAPROXY = shutil.which("haproxy") or shutil.which("/usr/sbin/haproxy")
 class Balancer(RenewalCase):
     def haproxy(self, masters: list[Daemon], tls: bool) -> str:
         """Returns its address."""
-        guide = pathlib.Path("docs/operators/load_balancer.md").read_text(encoding="utf-8")
+        guide = pathlib.Path("docs/reference/masters.md").read_text(encoding="utf-8")
         config, = re.findall(r"```haproxy\n(.*?)```", guide, re.DOTALL)
         ports = {100: free_port(), **{number: master.port for number, master in enumerate(masters, 1)}}
         config = re.sub(r"10\.0\.0\.(\d+):5050", lambda found: f"127.0.0.1:{ports[int(found[1])]}", config)

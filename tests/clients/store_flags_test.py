@@ -7,7 +7,7 @@ import unittest
 import unittest.mock
 
 from cluster import MESETA, Daemon, free_port, meseta, started
-from docs_test import check_page
+from manual_page import check_page
 from migrating_test import MesosDaemon
 from module_case import ModuleCase
 from store_case import StoreCase, leader_of
@@ -81,7 +81,7 @@ class StoreFlags(StoreCase, ModuleCase):
     def test_the_commands_of_the_guide_work(self) -> None:
         ports = {"2181": self.server.port, **{port: free_port() for port in ("5050", "5051", "5070", "5080")}}
         with unittest.mock.patch.dict(os.environ, MESOS_ZK_SESSION_TIMEOUT="1mins"):
-            check_page(self, "docs/mesos/zookeeper.md", self.folder, 10,
+            check_page(self, "docs/reference/masters.md", self.folder, 10,
                        lambda text: re.sub("|".join(ports), lambda port: str(ports[port[0]]), text))
 
     def test_errors_have_no_password(self) -> None:

@@ -8,7 +8,7 @@ import tempfile
 import unittest
 
 from cluster import free_port
-from docs_test import check_page, without_root
+from manual_page import check_page, without_root
 from store_servers import ZOOKEEPER_JARS, need_package
 
 PORTS = ("5050", "5070", "5080", "5051", "2181", "12379", "12380")
@@ -31,7 +31,7 @@ class Guide(unittest.TestCase):
 
     def test_on_etcd(self) -> None:
         need_package(shutil.which("etcd") and shutil.which("etcdctl"), "etcd-server and etcd-client")
-        self.follow(pathlib.Path("docs/operators/etcd.md").read_text())
+        self.follow(pathlib.Path("docs/reference/masters.md").read_text())
 
 
 if __name__ == "__main__":

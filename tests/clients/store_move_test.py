@@ -3,7 +3,7 @@
 import itertools
 import unittest
 
-import docs_test
+import manual_page
 from cluster import MESETA, closed_port, free_port, started
 from identity_test import Program
 from master_client import subscribed, with_task
@@ -104,7 +104,7 @@ class Moves(RegistryCase):
 
     def test_the_commands_of_the_manual(self) -> None:
         port = free_port()
-        docs_test.check_page(self, "docs/operators/backup.md", self.folder, 14, patience=300,
+        manual_page.check_page(self, "docs/operators/backup.md", self.folder, 14, patience=300,
                              adapted=lambda text: text.replace("5050", str(port)).replace(":2181/", f":{self.zookeeper.port}/"))
 
 

@@ -9,7 +9,7 @@ import threading
 import unittest
 from pathlib import Path
 
-from docs_test import pattern
+from manual_page import pattern
 from images import Image, layer, shell
 from joined import TOKEN, Host, JoinedCase, Person, service
 from routed_machines import Machine, become_router

@@ -11,7 +11,7 @@ from joined import JoinedCase, Person, service
 from rights import needs_containers
 from waiting import wait_until
 
-TEAMS = pathlib.Path("docs/operators/teams.md").read_text(encoding="utf-8").split("```json\n")[1].split("```")[0]
+TEAMS = pathlib.Path("docs/reference/accounts.md").read_text(encoding="utf-8").split("```json\n")[1].split("```")[0]
 PRINCIPALS = ("ann", "bob", "ops")
 CREDENTIALS = json.dumps({"credentials": [{"principal": name, "secret": f"of {name}"} for name in PRINCIPALS]})
 HTTP = ("--authenticate-http-readonly", "--authenticate-http-readwrite")

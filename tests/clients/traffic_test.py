@@ -13,7 +13,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
+import manual_page
 from agent_api import AgentApi
 from busy_cluster import get
 from cluster import Cluster, launched, started, wait_until
@@ -146,7 +146,7 @@ class Page(unittest.TestCase):
         need("busybox", "curl", "jq", "gnuplot")
         make_computers()
         with tempfile.TemporaryDirectory() as folder:
-            docs_test.check_page(self, "docs/containers/networking.md", folder, 12, lambda text: text.replace("dev eth0", "dev public"))
+            manual_page.check_page(self, "docs/containers/networking.md", folder, 12, lambda text: text.replace("dev eth0", "dev public"))
             with open(folder + "/traffic.svg", encoding="utf-8") as graph:
                 self.assertIn("<path", graph.read())
             with open(folder + "/sent.txt", encoding="utf-8") as samples:

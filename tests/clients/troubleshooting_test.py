@@ -5,7 +5,7 @@ import json
 import signal
 import unittest
 
-from docs_test import check_page
+from manual_page import check_page
 from namespace_case import NamespaceCase
 from rights import needs_containers
 from service_case import service

@@ -11,7 +11,7 @@ from pathlib import Path
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import free_port
-from docs_test import check_page
+from manual_page import check_page
 
 TUTORIAL = "docs/start/tutorial.md"
 

@@ -7,7 +7,7 @@ import os
 import unittest
 from typing import Any
 
-from docs_test import check_page, without_root
+from manual_page import check_page, without_root
 from service_case import Json, service
 from side_by_side import side_by_side
 from stack_case import IMPATIENT, StackCase

@@ -18,7 +18,7 @@ from collections.abc import Callable, Iterator
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
+import manual_page
 from cluster import Cluster, Daemon, closed_port, leads, started
 from docker_engine import Engine, need_engine
 from images import Image, shell
@@ -27,7 +27,7 @@ from service_case import QUICK_MASTER, Json, ServiceCase, service
 from sizes import FULL_SIZE, sized
 from two_computers import need
 
-LISTINGS = pathlib.Path("docs/services/listings.md")
+LISTINGS = pathlib.Path("docs/reference/service_network.md")
 PROXY = 8080
 AT_ONCE = sized(1, 4)
 INSTANCES = sized(4, 20)  # The last fault comes after three steps of the update, and one must be left.
@@ -95,11 +95,11 @@ class Guide(WithProxy):
         file = self.folder / "shop.yaml"
         file.write_text(patient(file.read_text()))
         folder = str(self.folder)
-        docs_test.check_page(self, "docs/services/README.md", folder, 45, patient, patience=450, prefix=docs_test.without_root(folder))
+        manual_page.check_page(self, "docs/services/README.md", folder, 45, patient, patience=450, prefix=manual_page.without_root(folder))
 
     def test_its_file_in_the_simulator(self) -> None:
         shutil.copy("docs/examples/shop/shop.yaml", self.folder)
-        docs_test.check_page(self, "docs/services/simulating.md", str(self.folder), 2,
+        manual_page.check_page(self, "docs/services/updates.md", str(self.folder), 2,
                              lambda text: text.replace("--seeds 1..20", f"--seeds 1..{sized(4, 20)}"), patience=300)
 
     def test_the_template_for_nginx(self) -> None:

@@ -15,7 +15,7 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
+import manual_page
 from cluster import meseta, wait_until
 from named_volume_case import Answer, Plugin, VolumeTest, named
 from own_network import ENDED, enter_own_network, shell
@@ -46,7 +46,7 @@ class Rclone(VolumeTest):
         return plugin
 
     def test_the_commands_of_the_page(self) -> None:
-        docs_test.check_page(self, "docs/containers/named_volumes.md", self.folder, 10, lambda text: text)
+        manual_page.check_page(self, "docs/reference/volumes.md", self.folder, 10, lambda text: text)
 
     def test_tasks_share_a_mount_until_the_last_one_ends(self) -> None:
         plugin = self.serve()

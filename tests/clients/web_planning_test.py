@@ -10,7 +10,7 @@ from pathlib import Path
 sys.path.insert(0, os.path.dirname(__file__))
 
 from browser import BrowserCase, main
-from docs_test import check_page, steps
+from manual_page import check_page, steps
 from report_picture import picture
 
 PAGE = Path("docs/planning/README.md")

@@ -21,7 +21,7 @@ class Cause(enum.Enum):
 
 @dataclasses.dataclass(frozen=True)
 class Difference:
-    """A row of docs/mesos/differences.md. Each text is a phrase or a short sentence."""
+    """A row of docs/reference/mesos.md. Each text is a phrase or a short sentence."""
     subject: str
     mesos: str
     meseta: str

@@ -18,7 +18,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "clients"))
 import jvm
 from cluster import free_port
 from commands import make_packages, run
-from docs_test import NOBODY, check_page
+from manual_page import NOBODY, check_page
 from mesos_go import QUICKLY, go_cache, go_flags, go_program
 from store_servers import ZooKeeper
 

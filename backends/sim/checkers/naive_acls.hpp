@@ -1,5 +1,5 @@
 // naively_permits is what ACLs permit, evaluated from the first rule to the last, as in
-// docs/operators/authorization.md.
+// docs/reference/authorization.md.
 //
 // engine/authorizer gives the same answers from prepared tables.
 #pragma once

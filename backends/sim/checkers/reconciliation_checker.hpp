@@ -1,5 +1,5 @@
 // ReconciliationChecker is the check that a master answers reconciliations as the table in
-// docs/frameworks/reconciliation.md says.
+// docs/reference/scheduler_api.md says.
 //
 //     the master knows the task        the state that was reported last
 //     its agent is in transition       no answer

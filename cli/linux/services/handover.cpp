@@ -26,7 +26,7 @@ const CommandLine kHandoverLine{
     .about =
         "The folder's schedulers end, and the leading master continues their framework as a "
         "namespace. No instance is restarted. Afterwards commands on the folder use the namespace. "
-        "If it is interrupted, run it again. docs/services/handover.md has the details.",
+        "If it is interrupted, run it again. docs/reference/state_folders.md has the details.",
     .flags = {{.name = "namespace",
                .value = "NAME",
                .help = "Name of the new namespace.",

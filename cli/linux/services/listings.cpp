@@ -36,7 +36,7 @@ const CommandLine kListingsLine{
     .about =
         "Run it where the proxy is. It runs until it is stopped. A healthy instance is killed only "
         "after each such client has reloaded without it. While no master answers, the files stay "
-        "as they are. docs/services/listings.md has an example.",
+        "as they are. docs/reference/service_network.md has an example.",
     .flags = {{.name = "namespace",
                .value = "NAME",
                .help = "Namespace whose instances are listed.",

@@ -1,5 +1,5 @@
 // A NamespaceClient is the connection of a command to one namespace, by the routes of
-// docs/services/http_api.md.
+// docs/reference/services_api.md.
 //
 // It finds the leader as any MasterQuery. Once a master has answered, it also waits for one that
 // restarts: a request is repeated until --request-timeout is over. So a change needs a

@@ -1,5 +1,5 @@
 // The choice of a scheduler is what a command makes of its flags, its environment and its file:
-// a namespace, or a state folder. docs/services/service_scheduler.md has the rules.
+// a namespace, or a state folder. docs/reference/services.md has the rules.
 #pragma once
 
 #include <memory>

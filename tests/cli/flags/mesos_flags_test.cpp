@@ -33,7 +33,7 @@ TEST(MesosFlags, TheirPageIsUpToDate) {
         .append("\n\n| flag | in Meseta | |\n|---|---|---|\n");
     for (const MesosFlag& flag : table) page += mesos_flag_row(flag);
   }
-  meseta::testing::expect_generated("docs/mesos/flags.md", page);
+  meseta::testing::expect_generated("docs/reference/mesos_flags.md", page);
 }
 
 TEST(MesosFlags, EachIsListedOnceAndHasAReasonUnlessItIsApplied) {

@@ -108,7 +108,7 @@ TEST(CallLimiter, BeyondTheCapacityCallsAreDropped) {
             (CallCounters{.received = 5, .processed = 2, .dropped = 1, .queued = 2}));
 }
 
-// docs/operators/rate_limiting.md has this example.
+// docs/reference/rate_limits.md has this example.
 TEST(CallLimiter, AtTenASecondAndACapacityOfTwoCallsAreServedLikeThis) {
   Limited l(limits({limit("foo", 2)}));
   const auto foo = l.enter("foo");

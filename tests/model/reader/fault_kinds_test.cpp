@@ -28,7 +28,7 @@ std::string size_in_words(const FaultKind& kind) {
   return print_fault_size(kind, kind.size_min) + " to " + print_fault_size(kind, kind.size_max);
 }
 
-// The table in docs/planning/faults.md.
+// The table in docs/reference/faults.md.
 std::string table() {
   constexpr const char* kEnds[] = {"not allowed", "optional", "required"};
   std::string text = "| kind | effect | where | `size` | `for` |\n|---|---|---|---|---|\n";
@@ -41,7 +41,7 @@ std::string table() {
 }
 
 TEST(FaultKinds, TheirTableStandsInTheDocs) {
-  testing::expect_generated("docs/planning/faults.md", table());
+  testing::expect_generated("docs/reference/faults.md", table());
 }
 
 TEST(FaultKinds, AreFoundByTheirNamesAndNoTwoShareOne) {

@@ -1,4 +1,4 @@
-// The references in docs/planning/scenarios.md and docs/services/service_files.md are made of
+// The references in docs/reference/scenarios.md and docs/reference/service_files.md are made of
 // api/meseta/scenario.proto: its comments, and the rules that the reader enforces.
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/descriptor.pb.h>
@@ -28,8 +28,8 @@ using google::protobuf::EnumDescriptor;
 using google::protobuf::EnumValueDescriptor;
 using google::protobuf::FieldDescriptor;
 
-constexpr const char* kPage = "docs/planning/scenarios.md";
-constexpr const char* kServicesPage = "docs/services/service_files.md";
+constexpr const char* kPage = "docs/reference/scenarios.md";
+constexpr const char* kServicesPage = "docs/reference/service_files.md";
 
 // The schema with its comments. Compiled descriptors have none, so protoc reads the file again.
 class Comments {

@@ -1,4 +1,4 @@
-// docs/planning/results.md defines each figure that a goal can use.
+// docs/reference/results.md defines each figure that a goal can use.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -23,7 +23,7 @@ bool defines(const std::string& page, const std::string& path) {
 }
 
 TEST(ResultsPage, DefinesEachFigure) {
-  const std::string page = testing::text_of_file("docs/planning/results.md");
+  const std::string page = testing::text_of_file("docs/reference/results.md");
   for (const std::string& path : goal_paths()) EXPECT_TRUE(defines(page, path)) << path;
   for (const std::string& path : framework_goal_paths()) EXPECT_TRUE(defines(page, path)) << path;
 }

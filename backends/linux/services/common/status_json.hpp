@@ -1,5 +1,5 @@
 // The JSON of a ServiceStatus is what `meseta ps --json` prints, and what a master answers.
-// docs/services/http_api.md lists its keys.
+// docs/reference/services_api.md lists its keys.
 #pragma once
 
 #include "services/status.hpp"

@@ -1,4 +1,4 @@
-// ServicesEndpoint is the HTTP API of namespaces, below /services. docs/services/http_api.md
+// ServicesEndpoint is the HTTP API of namespaces, below /services. docs/reference/services_api.md
 // describes it.
 #pragma once
 

@@ -1,5 +1,5 @@
 // A ServiceUse is what readers are told of the use of one service or job. Its times are by the wall
-// clock. docs/services/http_api.md describes its JSON.
+// clock. docs/reference/services_api.md describes its JSON.
 #pragma once
 
 #include <optional>

@@ -1,7 +1,7 @@
-#!/usr/bin/env python3
-"""Runs the commands in the docs of the APIs in one shell and compares their output with the pages.
+"""Runs the commands of a page of the manual in one shell, and compares their output with the page.
 
-`    $ command`, `    >   its next line`, `    output`; `...` stands for anything.
+`    $ command`, `    >   its next line`, `    output`; `...` stands for anything. A reader is slower than a shell, so a command that
+only reads is repeated until it prints what the page shows.
 """
 
 import os
@@ -9,19 +9,18 @@ import re
 import shutil
 import signal
 import subprocess
-import sys
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, os.path.dirname(__file__))
-
 from cluster import MESETA, Cluster
-from rights import needs_containers
 from waiting import wait_until
 
-CURL = "docs/frameworks/curl.md"
 NOBODY = 65534
 MARK = "-- next --"
+READS = re.compile(r"meseta (ps|logs|history|listings|state|masters|agents|frameworks|tasks|roles|containers|reservations|why|usage|doctor)\b"
+                   r"|meseta (volumes|quota|maintenance|data)( [-|]|$)|(curl|cat|grep|jq|ls|tail|head|dig) ")
+WRITES = re.compile(r"<<|(?<!2)>|&$|&&|^curl\b[^|]* (-[a-zA-Z]*[dXT]|--data\S*|--json)\b")
+REPEAT_SECONDS = 45
 
 
 def steps(text):
@@ -42,6 +41,17 @@ def pattern(expected):
     return re.escape(expected).replace(re.escape("..."), ".*")
 
 
+def repeated(command: str, expected: str) -> str:
+    """The command for bash, in a loop if it only reads."""
+    if not READS.match(command) or WRITES.search(command):
+        return command
+    pieces = ".*".join("'" + piece.replace("'", "'\\''") + "'" for piece in expected.strip().split("..."))
+    return (f"give_up=$((SECONDS + {REPEAT_SECONDS}))\n"
+            f"until shown=$({command}\n)\n"
+            f"[[ ${{shown//$'\\r'/}} =~ ^[[:space:]]*{pieces}[[:space:]]*$ ]] || ((SECONDS > give_up)); do sleep 0.2; done\n"
+            'echo "$shown"')
+
+
 def without_root(folder: str) -> list[str]:
     """A `prefix` for check_page(). If root runs the test, the folder is given to another user."""
     if os.geteuid() != 0:
@@ -58,7 +68,7 @@ def check_page(test, page, folder, commands, adapted, patience=60, prefix=()):
     with open(page, encoding="utf-8") as file:
         told = steps(adapted(file.read()))
     test.assertGreaterEqual(len(told), commands)
-    script = "".join(f"{command}\necho; echo '{MARK}'\n" for command, _ in told)
+    script = "".join(f"{repeated(*step)}\necho; echo '{MARK}'\n" for step in told)
     path = f"{os.path.dirname(os.path.abspath(MESETA))}:{os.environ['PATH']}"
     with subprocess.Popen([*prefix, "bash", "-c", script], cwd=folder, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                           env={**os.environ, "PATH": path}, start_new_session=True) as shell:
@@ -74,40 +84,11 @@ def check_page(test, page, folder, commands, adapted, patience=60, prefix=()):
     test.assertEqual((told[len(printed) - 1:][:1], shell.returncode), ([], 0), f"does not end\n{errors}")
 
 
-class Docs(unittest.TestCase):
-    def test_a_framework_with_curl(self):
-        self.check("docs/frameworks/scheduler_api.md")
-
-    def test_an_executor_with_curl(self):
-        self.check("docs/frameworks/executor_api.md", commands=15, after=CURL)
-
-    def test_the_other_pages_for_framework_authors(self):
-        for page, commands in {"offers": 16, "on_demand": 13, "operations": 26, "task_groups": 14, "health_checks": 14,
-                               "reconciliation": 10, "errors": 11}.items():
-            with self.subTest(page):
-                self.check(f"docs/frameworks/{page}.md", commands=commands, after=CURL)
-
-    def test_commands_in_containers(self):
-        self.check("docs/operators/agent_api.md", commands=10)
-
-    def test_persistent_volumes(self) -> None:
-        self.check("docs/containers/volumes.md", commands=7)
-
-    def test_a_daemon_at_a_socket_file(self):
-        self.check("docs/operators/security.md", commands=19)
-
-    @needs_containers
-    def test_containers(self):
-        self.check("docs/containers/isolation.md", "--isolation=cgroups/mem", commands=12)
-
-    def check(self, page, *flags, commands=16, after=None):
-        """`after`: a page whose commands run first."""
-        first = Path(after).read_text(encoding="utf-8") if after else ""
-        cluster = Cluster(*flags)
-        self.addCleanup(cluster.close)
-        wait_until(lambda: cluster.page("/metrics/snapshot")["master/slaves_active"])
-        check_page(self, page, cluster.folder.name, commands, lambda text: (first + text).replace(":5050", f":{cluster.port}"))
-
-
-if __name__ == "__main__":
-    unittest.main()
+def check_with_cluster(test: unittest.TestCase, page: str, *flags: str, commands: int, after: str = "") -> None:
+    """For a page that begins with "Start `meseta local`". `after`: a page whose commands run first."""
+    first = Path(after).read_text(encoding="utf-8") if after else ""
+    cluster = Cluster(*flags)
+    test.addCleanup(cluster.close)
+    wait_until(lambda: cluster.page("/metrics/snapshot")["master/slaves_active"])
+    check_page(test, page, cluster.folder.name, commands, lambda text: (first + text).replace(":5050", f":{cluster.port}"),
+               patience=180, prefix=["env", f"MESETA_MASTER=127.0.0.1:{cluster.port}"])
