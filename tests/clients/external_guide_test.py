@@ -31,11 +31,18 @@ class Guide(FrameworkCase):
                 text = re.sub(pattern, replacement, text)
             for old, new in SMALLER.items():
                 text = text.replace(old, new)
-            text = text.replace("5050", str(free_port())).replace("~/", f"{self.folder()}/")
+            text = text.replace("~/", f"{self.folder()}/")
             text = re.sub(r"(?m)^(.*) -- ", lambda line: " ".join([line[1], *(QUICKER if "--faults" in line[1] else QUICK), "-- "]), text)
             return text.replace("python3 ", f"{sys.executable} -S ")
 
-        check_page(self, "docs/frameworks/testing.md", os.getcwd(), 18, adapted, patience=480)
+        check_page(self, "docs/frameworks/testing.md", os.getcwd(), 7, adapted, patience=480)
+
+    def test_faults_at_quiet_moments_do_not_show_the_bug(self) -> None:
+        folder, port = self.folder(), str(free_port())
+        for name in ("docs", "scenarios"):
+            (folder / name).symlink_to(os.path.abspath(name))
+        check_page(self, "tests/clients/sessions/frameworks/faults_by_hand.txt", folder, 11,
+                   lambda text: text.replace("5050", port).replace("python3 ", f"{sys.executable} -B -S "), patience=240)
 
 
 if __name__ == "__main__":

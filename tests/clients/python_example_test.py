@@ -6,6 +6,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import textwrap
 import unittest
 from pathlib import Path
 
@@ -48,6 +49,8 @@ class Batch(unittest.TestCase):
         check_page(self, "docs/frameworks/python.md", os.getcwd(), 1,
                    lambda text: text.replace("127.0.0.1:5050", self.address).replace("$ python3", f"$ {sys.executable} -B"))
         wait_until(lambda: [one["name"] for one in self.master.page("/frameworks")["completed_frameworks"]] == ["batch"])
+        shown = Path("docs/frameworks/python.md").read_text(encoding="utf-8").split("```")[1].removeprefix("python\n")
+        self.assertIn(textwrap.indent(shown, " " * 8), Path(BATCH).read_text(encoding="utf-8"))
 
     def test_a_task_that_fails_is_not_repeated_and_gives_the_exit_status(self) -> None:
         batch = self.start(2, "exit $ITEM")
