@@ -94,10 +94,10 @@ class Commands(DataCase):
 
     def test_the_page_retires_a_machine(self) -> None:
         self.start_cluster("node-1")
-        self.up(counter("1GB"))
+        self.up(counter("1GB"), service("web"))
         self.add_agent("node-2")
-        check_page(self, "docs/operators/maintenance.md", self.folder, 6, lambda text: text.replace("127.0.0.1:5050", self.masters))
-        self.assertEqual((self.volumes(), self.starts()), (["used node-2 1024"], "3"))
+        check_page(self, "docs/operators/maintenance.md", self.folder, 12, str, prefix=["env", f"MESETA_MASTER={self.masters}"])
+        self.assertEqual((self.volumes(), self.starts()), (["used node-2 1024"], "4"))
 
     def test_an_export_is_imported_again(self) -> None:
         self.start_cluster("a")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of the guides for operators, as manual_page.py does."""
+"""Runs the commands of the pages on quotas, monitoring and the operator API."""
 
 import os
 import re
@@ -7,35 +7,39 @@ import shutil
 import sys
 import tempfile
 import unittest
+from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import manual_page
-from cluster import free_port
-
-PORTS = ("5050", "5070", "5080", "5051", "5071", "9095")
+from cluster import Cluster, free_port, started
+from manual_page import check_page, check_with_cluster
+from two_computers import need
 
 
 class Guides(unittest.TestCase):
-    check = manual_page.check_with_cluster
+    def test_quotas_and_weights(self) -> None:
+        check_with_cluster(self, "docs/operators/quotas.md", commands=12)
 
-    def test_from_nothing_to_a_restored_cluster(self) -> None:
-        for program in ("jq", "prometheus"):
-            if not shutil.which(program):
-                (self.fail if os.environ.get("REQUIRE_LINUX") else self.skipTest)(f"needs {program}")
-        ports = dict(zip(PORTS, {str(free_port()) for _ in range(2 * len(PORTS))}))
+    def test_reservations(self) -> None:
+        check_with_cluster(self, "docs/reference/allocation.md", "--hostname=node-1", commands=3)
+
+    def test_the_operator_api(self) -> None:
+        check_with_cluster(self, "docs/reference/operator_api.md", commands=4)
+
+    def test_prometheus_finds_the_leader(self) -> None:
+        need("prometheus", root=False)
+        cluster = started(self, Cluster())
+        folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
+        installed = Path(shutil.copytree("packaging/monitoring", f"{folder}/share/monitoring"))
+        changes = {":5050": f":{cluster.port}", ":5051": f":{free_port()}", ":9095": f":{free_port()}", ": 15s": ": 1s",
+                   "/usr/share/meseta": "share"}
 
         def adapted(text: str) -> str:
-            return re.sub("|".join(PORTS), lambda port: ports[port[0]], text).replace("$SOURCE", os.getcwd())
+            return re.sub("|".join(changes), lambda found: changes[found[0]], text)
 
-        with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
-            manual_page.check_page(self, "docs/operators/security.md", folder, 60, adapted, patience=240)
-
-    def test_quotas_weights_and_reservations(self) -> None:
-        self.check("docs/operators/quotas.md", commands=11)
-
-    def test_maintenance(self) -> None:
-        self.check("docs/operators/maintenance.md", "--hostname=node-1", commands=7)
+        configuration = installed / "prometheus.yml"
+        configuration.write_text(adapted(configuration.read_text(encoding="utf-8")), encoding="utf-8")
+        check_page(self, "docs/operators/monitoring.md", folder, 6, adapted)
 
 
 if __name__ == "__main__":

@@ -2,6 +2,7 @@
 """Tests priorities as frameworks and operators give them to a real master."""
 
 import os
+import re
 import sys
 import tempfile
 import unittest
@@ -96,9 +97,14 @@ class Guide(unittest.TestCase):
     def test_its_commands_work_without_root(self) -> None:
         port = free_port()
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
-        check_page(self, "docs/operators/priorities.md", folder, 20,
-                   lambda text: text.replace(":5050", f":{port}").replace("meseta local", f"meseta local --port {port}"),
-                   patience=120, prefix=without_root(folder))
+
+        def with_cluster(text: str) -> str:
+            start, = re.findall(r"Start `(meseta local.*)`", text)
+            return (f"    $ {start} --port {port} --work-dir work > local.log 2>&1 & cluster=$!\n"
+                    f"    $ meseta agents --master 127.0.0.1:{port}\n    ... active ...\n\n"
+                    f"{text.replace(':5050', f':{port}')}\n    $ kill $cluster; wait\n")
+
+        check_page(self, "docs/operators/priorities.md", folder, 16, with_cluster, patience=120, prefix=without_root(folder))
 
 
 if __name__ == "__main__":

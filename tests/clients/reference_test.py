@@ -37,8 +37,8 @@ def rows(page: str, section: str) -> Iterator[list[str]]:
     """The cells of the tables below this heading, without those of the tables' own headings."""
     with open(page, encoding="utf-8") as file:
         text = file.read().split(f"\n## {section}\n")[1].split("\n## ")[0]
-    for line in re.findall(r"^\| `.*$", text, re.MULTILINE):
-        yield [cell.strip() for cell in line.strip("|").split(" | ")]
+    for line in re.findall(r"^\| (?:(?:debug|info|warning|error) )?`.*$", text, re.MULTILINE):
+        yield [cell.strip() for cell in re.split(r"(?<= )\|(?= )", line.strip("|"))]
 
 
 def names(cell: str) -> list[str]:
@@ -60,8 +60,8 @@ def pattern(metric: str) -> str:
 
 
 def events(*sections: str) -> set[Told]:
-    return {(level, names(event)[0], tuple(names(fields)))
-            for section in sections for event, level, fields, *_ in rows(EVENTS, section)}
+    return {(event.split()[0], names(event)[0], tuple(names(fields)))
+            for section in sections for event, fields, *_ in rows(EVENTS, section)}
 
 
 def calls() -> Iterator[re.Match[str]]:
@@ -122,7 +122,7 @@ class Metrics(MetricsCase):
             self.assert_listed(page, metrics("Connections", "Machine", *sections))
             self.assert_same(self.families_of(daemon), families("Connections", "Machine", *sections) | besides)
             zeros = expanded(" ".join(key for section in sections for row in rows(METRICS, section)
-                                      if row[2].startswith("always 0") for key in names(row[0])))
+                                      if row[1].endswith("always 0") for key in names(row[0])))
             self.assertEqual({key: page[key] for key in zeros}, dict.fromkeys(zeros, 0))
 
 

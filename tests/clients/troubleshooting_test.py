@@ -33,7 +33,9 @@ class Troubleshooting(NamespaceCase):
         master.start()
         self.until(lambda: all("cpus" in json.loads(self.meseta("ps", name, "--json"))["use"][0] for name in ("web", "db")))
         self.assertEqual({name: (self.ps(name)["ends"], self.ps(name)["events"]) for name in before}, before)
-        check_page(self, "docs/operators/troubleshooting.md", self.folder, 7, lambda text: text.replace("127.0.0.1:5050", self.masters))
+        self.start("up", self.file(service("mail", "echo SMTP_HOST is not set >&2; exit 1", backoff="1h"),
+                                   service("search", resources="cpus:1;mem:2048")))
+        check_page(self, "docs/operators/troubleshooting.md", self.folder, 10, str, prefix=["env", f"MESETA_MASTER={self.masters}"])
 
 
 if __name__ == "__main__":
