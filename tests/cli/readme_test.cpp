@@ -172,7 +172,7 @@ TEST(Readme, EachExitStatusHasItsMeaning) {
                    "| " + status("check --seeds 1 --require-coverage", "") +
                        " | `check --require-coverage`: something was not covered |"};
   const std::string page = text_of("docs/reference/scenarios.md");
-  EXPECT_EQ(split(between(page, "| exit status | |\n|---|---|\n", "\n\n")), rows);
+  EXPECT_EQ(split(between(page, "| exit status | meaning |\n|---|---|\n", "\n\n")), rows);
 }
 
 TEST(Readme, ItsSizesAreThoseOfTheScenarioAndThePage) {

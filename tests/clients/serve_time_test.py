@@ -158,14 +158,16 @@ class Injection(Case):
         framework.launch(self.offer(framework), "t", "work")
         framework.state_of("t", "TASK_RUNNING")
         page = Path("docs/reference/faults.md").read_text(encoding="utf-8")
-        rows = re.findall(r"^\| `(\w+)` \|.*\| (masters|agents)([^|]*)\| (\S*)[^|]*\| (optional|required|not allowed) \|$", page, re.M)
+        rows = [(victims, *row) for victims, table in re.findall(r"^## Faults of ((?:masters|agents).*)\n\n((?:\|.*\n)+)", page, re.M)
+                for row in re.findall(r"^\| `(\w+)` \| (.*) \|$", table, re.M)]
         self.assertGreater(len(rows), 50)
-        for kind, first, others, size, end in rows:
+        for victims, kind, effect in rows:
+            flags = [f"--size={size}" for size in re.findall(r"`size`: (\S+) to", effect)]
+            flags += [] if "Takes no `for`" in effect else ["--for", "30s"]
             for flag, target in (("agents", "rack"), ("masters", "leader")):
-                if flag in first + others:
+                if flag in victims:
                     # A new leader breaks some of these requests off.
-                    meseta("fault", kind, "--" + flag, target, *["--size", size] * bool(size), *["--for", "30s"] * (end != "not allowed"),
-                           "--master", served.address)
+                    meseta("fault", kind, "--" + flag, target, *flags, "--master", served.address)
         self.assertGreater(len(set(re.findall(r"the fault '(\w+)' hits", served.printed()))), len(rows) / 2)
         wait_until(lambda: meseta("execute", "--master", served.address, "--name", "last", "--command", "true").returncode == 0)
 

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <functional>
+#include <map>
 #include <set>
 #include <string>
 
@@ -25,23 +27,28 @@ std::string victims_in_words(const FaultKind& kind) {
 
 std::string size_in_words(const FaultKind& kind) {
   if (kind.unit == FaultKind::Unit::None) return "";
-  return print_fault_size(kind, kind.size_min) + " to " + print_fault_size(kind, kind.size_max);
+  return " `size`: " + print_fault_size(kind, kind.size_min) + " to " +
+         print_fault_size(kind, kind.size_max) + ".";
 }
 
-// The table in docs/reference/faults.md.
-std::string table() {
-  constexpr const char* kEnds[] = {"not allowed", "optional", "required"};
-  std::string text = "| kind | effect | where | `size` | `for` |\n|---|---|---|---|---|\n";
+std::string tables() {
+  constexpr const char* kEnds[] = {" Takes no `for`.", "", " Needs `for`."};
+  std::map<std::string, std::string, std::greater<>> rows;  // Kinds for all victims come first.
   for (const FaultKind& kind : fault_kinds()) {
-    text += "| `" + std::string(kind.name) + "` | " + std::string(kind.does) + " | " +
-            victims_in_words(kind) + " | " + size_in_words(kind) + " | " +
-            kEnds[static_cast<std::size_t>(kind.heals)] + " |\n";
+    rows[victims_in_words(kind)] += "| `" + std::string(kind.name) + "` | " +
+                                    std::string(kind.does) + size_in_words(kind) +
+                                    kEnds[static_cast<std::size_t>(kind.heals)] + " |\n";
   }
-  return text;
+  std::string text;
+  for (const auto& [victims, table] : rows) {
+    text += "\n## Faults of " + victims + "\n\n| kind | effect |\n|---|---|\n";
+    text += table;
+  }
+  return text.substr(1);
 }
 
-TEST(FaultKinds, TheirTableStandsInTheDocs) {
-  testing::expect_generated("docs/reference/faults.md", table());
+TEST(FaultKinds, TheirTablesStandInTheDocs) {
+  testing::expect_generated("docs/reference/faults.md", tables());
 }
 
 TEST(FaultKinds, AreFoundByTheirNamesAndNoTwoShareOne) {

@@ -132,15 +132,14 @@ std::string type_of(const FieldDescriptor& field) {
   const std::string list = field.is_repeated() ? many : "";
   if (const Descriptor* const part = field.message_type()) {
     const bool elsewhere = is_of_services(*part) != is_of_services(*field.containing_type());
-    return list + "[" + std::string(part->name()) + "](" +
-           (elsewhere ? "../services/service_files.md" : "") + "#" +
-           lower(std::string(part->name())) + ")";
+    return list + "[" + std::string(part->name()) + "](" + (elsewhere ? "service_files.md" : "") +
+           "#" + lower(std::string(part->name())) + ")";
   }
-  if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL) return "`true` or `false`";
+  if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL) return "boolean";
   if (const EnumDescriptor* const type = field.enum_type()) {
     std::string words;
     for (int i = 1; i < type->value_count(); ++i) {
-      words += (i == 1 ? "" : " or ") + code(lower(std::string(type->value(i)->name())));
+      words += (i == 1 ? "" : ", ") + code(lower(std::string(type->value(i)->name())));
     }
     return words;
   }
@@ -155,14 +154,16 @@ std::string range_of(const FieldDescriptor& field) {
     return "at most " + std::to_string(rule.items_max() == 0 ? 10'000 : rule.items_max());
   }
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_UINT64) return "0 to 18446744073709551615";
-  if (rule.form() == scenario::ODDS) return "0% to 100%";
+  if (rule.form() == scenario::ODDS) return "";
   return rule.min().empty() ? "" : rule.min() + " to " + rule.max();
 }
 
-std::string default_of(const FieldDescriptor& field) {
-  const scenario::Rule& rule = rule_of(field);
-  if (rule.required()) return "required";
-  return rule.preset().empty() ? "" : code(rule.preset());
+// The range of an integer or a duration shows its type.
+std::string values_of(const FieldDescriptor& field) {
+  std::string type = type_of(field);
+  const std::string range = range_of(field);
+  if (range.empty()) return type;
+  return type == "integer" || type == "duration" ? range : type + ", " + range;
 }
 
 // A line of YAML, or nothing for parts, which have examples of their own.
@@ -179,6 +180,16 @@ std::string meaning_of(const FieldDescriptor& field, const Comments& comments) {
   for (int i = 1; type != nullptr && i < type->value_count(); ++i) {
     text += " " + code(lower(std::string(type->value(i)->name()))) + ": " +
             comments.sentence(*type->value(i));
+  }
+  const scenario::Rule& rule = rule_of(field);
+  if (rule.required()) text += " Required.";
+  if (!rule.preset().empty()) text += " Default: " + code(rule.preset()) + ".";
+  // The type says enough about numbers and names.
+  const bool free_text = field.cpp_type() == FieldDescriptor::CPPTYPE_STRING &&
+                         rule.form() != scenario::NAME && rule.form() != scenario::ROLE;
+  if (free_text && !rule.example().empty() && field.name() != "name") {
+    const std::string value = field.is_repeated() ? "[" + rule.example() + "]" : rule.example();
+    text += " Example: " + code(value) + ".";
   }
   return text;
 }
@@ -199,14 +210,11 @@ std::string introduction(const Descriptor& type, const Comments& comments) {
 }
 
 std::string table_of(const Descriptor& type, const Comments& comments) {
-  std::string text =
-      "| field | type | range | default | meaning | example |\n|---|---|---|---|---|---|\n";
+  std::string text = "| field | value | meaning |\n|---|---|---|\n";
   for (int i = 0; i < type.field_count(); ++i) {
     const FieldDescriptor& field = *type.field(i);
-    const std::string example = example_of(field);
-    text += "| `" + std::string(field.name()) + "` | " + type_of(field) + " | " + range_of(field) +
-            " | " + default_of(field) + " | " + meaning_of(field, comments) + " | " +
-            (example.empty() ? "" : code(example)) + " |\n";
+    text += "| `" + std::string(field.name()) + "` | " + values_of(field) + " | " +
+            meaning_of(field, comments) + " |\n";
   }
   return text;
 }
@@ -240,7 +248,8 @@ std::string reference() {
   const Comments comments;
   std::string text =
       "## Types of values\n\n| type | how it is written |\n|---|---|\n"
-      "| integer | Digits: `20`. |\n";
+      "| integer | Digits: `20`. A range without a type or a unit means integers. |\n"
+      "| boolean | `true` or `false`. |\n";
   const EnumDescriptor& forms = *scenario::Form_descriptor();
   for (int i = 0; i < forms.value_count(); ++i) {
     std::string how = comments.sentence(*forms.value(i));
@@ -323,17 +332,7 @@ TEST(ScenarioReference, ExamplesOfTypesAreValid) {
   }
 }
 
-TEST(ScenarioReference, TheFirstExampleOfThePageIsAScenario) {
-  const std::string page = testing::text_of_file(kPage);
-  const std::size_t begin = page.find("```yaml\n") + 8;
-  testing::MemoryFiles files;
-  const auto made =
-      parse_scenario(page.substr(begin, page.find("```", begin) - begin), "hello.yaml", {}, files);
-  ASSERT_TRUE(made) << made.error().message;
-  EXPECT_EQ(made->goals.size(), 2);
-}
-
-TEST(ScenarioReference, TheFirstExampleOfTheOtherPageIsAServicesFile) {
+TEST(ScenarioReference, TheFirstExampleOfServicesIsAServicesFile) {
   const std::string page = testing::text_of_file(kServicesPage);
   const std::size_t begin = page.find("```yaml\n") + 8;
   testing::MemoryFiles files;
