@@ -96,7 +96,7 @@ class CniTest(AgentTest):
 
 class Networks(CniTest):
     def test_the_commands_of_the_page(self) -> None:
-        manual_page.check_page(self, "docs/reference/networks.md", self.folder, 7, lambda text: text)
+        manual_page.check_page(self, "docs/reference/networks.md", self.folder, 3, lambda text: text)
 
     def test_several_networks_are_joined_and_reported(self) -> None:
         (self.folder / "old.conf").write_text(json.dumps({"cniVersion": "0.2.0", "name": "old", **bridge(1)}))

@@ -183,7 +183,7 @@ class Parameters(Docker):
                 self.assertEqual(found, expected)
 
     def test_the_manual_has_each_flag(self) -> None:
-        page = (pathlib.Path(__file__).parents[2] / "docs/containers/docker.md").read_text(encoding="utf-8")
+        page = (pathlib.Path(__file__).parents[2] / "docs/reference/docker.md").read_text(encoding="utf-8")
         working, refused = ({name for cell in re.findall(r"^\| ([^|]*)", part, re.MULTILINE)
                              for name in re.findall(r"`([a-z0-9-]+)`", cell)}
                             for part in page.split("\n## Parameters")[1].split("\n## ")[0].split("### Refused parameters"))

@@ -139,7 +139,12 @@ class Images(Docker):
                     text = text.replace(written, meant)
                 return text
 
-            manual_page.check_page(self, "docs/containers/docker.md", folder, 9, adapted)
+            manual_page.check_page(self, "docs/reference/docker.md", folder, 1, adapted)
+            manual_page.check_page(self, "tests/clients/sessions/docker.md", folder, 6, adapted)
+
+    def test_the_guide_serves_a_page(self) -> None:
+        manual_page.check_with_cluster(self, "docs/containers/docker.md", "--containerizers=docker,mesos",
+                                       f"--docker-socket={self.engine.socket}", commands=5)
 
 
 if __name__ == "__main__":

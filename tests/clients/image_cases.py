@@ -27,7 +27,7 @@ class Case:
 
     script: str
     result: str  # Of `docker run` without --user.
-    row: str = ""  # Explains the difference in docs/containers/images.md.
+    row: str = ""  # Explains the difference in docs/reference/images.md.
     mesos: str | None = None
     docker: str | None = None
 

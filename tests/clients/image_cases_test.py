@@ -174,7 +174,7 @@ class Cases(unittest.TestCase):
 
 class Page(unittest.TestCase):
     def test_it_explains_each_difference(self) -> None:
-        section = Path("docs/containers/images.md").read_text(encoding="utf-8").split("\n## Differences from `docker run`\n")[1]
+        section = Path("docs/reference/images.md").read_text(encoding="utf-8").split("\n## Differences from `docker run`\n")[1]
         rows = re.findall(r"(?m)^\| (.*?) \|", section)
         for container in containers(b"").values():
             for case in container.cases:

@@ -45,8 +45,8 @@ class Rclone(VolumeTest):
         wait_until(lambda: subprocess.call(["curl", "-so/dev/null", "--unix-socket", socket, "http://localhost"]) == 0)
         return plugin
 
-    def test_the_commands_of_the_page(self) -> None:
-        manual_page.check_page(self, "docs/reference/volumes.md", self.folder, 10, lambda text: text)
+    def test_execute_uses_a_local_volume_and_a_plugin(self) -> None:
+        manual_page.check_page(self, "tests/clients/sessions/named_volumes.md", self.folder, 10, lambda text: text)
 
     def test_tasks_share_a_mount_until_the_last_one_ends(self) -> None:
         plugin = self.serve()

@@ -18,7 +18,7 @@ CAPABILITIES = " ".join(re.findall(r"(?m)^CapabilityBoundingSet=(.*)", UNIT)).sp
 BOUNDED = ["setpriv", "--bounding-set=-all" + "".join(f",+{name.removeprefix('CAP_').lower()}" for name in CAPABILITIES)]
 SKIPPED = 77  # The exit status of tests/runner.py.
 # The other cases of these files make the agent do the same with its capabilities, only for other requests or packets.
-TESTS = {"docs": ["Docs.test_containers"], "exec": ["Isolated"], "images": ["Images"],
+TESTS = {"manual_containers": ["Isolation"], "exec": ["Isolated"], "images": ["Images"],
          "ports": ["Ports.test_only_a_task_that_listens_on_a_foreign_port_is_killed", "Ports.test_a_detached_process_with_ipv6_is_found",
                    "Ports.test_a_recovered_task_is_watched"],
          "cni": ["Networks.test_the_commands_of_the_page", "Networks.test_a_port_of_the_task_is_mapped",
@@ -41,7 +41,7 @@ class Capabilities(unittest.TestCase):
                     self.skipTest("; ".join(re.findall(r"(?m)^skipped .*?: (.*)", said)))
 
     def test_the_page_names_each(self) -> None:
-        section = Path("docs/operators/systemd.md").read_text(encoding="utf-8").split("\n## Capabilities of the agent\n")[1]
+        section = Path("docs/reference/daemons.md").read_text(encoding="utf-8").split("\n## Capabilities of the agent\n")[1]
         table = "".join(re.findall(r"(?m)^\|.*", section.split("\n## ")[0]))
         self.assertEqual(set(re.findall(r"CAP_\w+", table)), set(CAPABILITIES))
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows docs/modules/README.md with nothing but the installed package.
+"""Follows the pages on modules with nothing but the installed package.
 
     tests/install/modules_test.py BUILD SCRATCH
 """
@@ -16,6 +16,9 @@ from pathlib import Path
 BUILD, SCRATCH = (Path(argument).resolve() for argument in sys.argv[1:3])
 PREFIX = SCRATCH / "prefix"
 PAGE = Path("docs/modules/README.md").read_text(encoding="utf-8")
+CPP_GUIDE = Path("docs/modules/cpp.md").read_text(encoding="utf-8")
+REFERENCE = Path("docs/reference/modules.md").read_text(encoding="utf-8")
+LUA_JSON, JWT_JSON, HOOK_JSON = re.findall(r"```json\n(.*?)```", REFERENCE, re.DOTALL)
 
 
 def shell(commands: str) -> str:
@@ -45,8 +48,9 @@ def setUpModule() -> None:
 class Installed(unittest.TestCase):
     def test_the_commands_of_the_page_work(self) -> None:
         # Each on a line of its own, as the shell would go on after a failure before `&&`.
-        printed = shell("\n".join(re.findall(r"^    \$ (.*)$", PAGE, re.MULTILINE)).replace(" && ", "\n"))
-        self.assertRegex(printed, r"drf +ssd\.lua\n")
+        printed = shell("\n".join(re.findall(r"^    \$ (.*)$", CPP_GUIDE, re.MULTILINE)).replace(" && ", "\n"))
+        for line in CPP_GUIDE.split("```cpp\n")[1].split("```")[0].splitlines():
+            self.assertIn(line, (SCRATCH / "open_files/open_files.cpp").read_text(encoding="utf-8"))
         self.assertIn("100% tests passed, 0 tests failed out of 1", printed)
         self.assertTrue(printed.endswith("\nup to 200 files\n"), printed)
 
@@ -57,24 +61,23 @@ class Installed(unittest.TestCase):
         self.assertLess(with_script, 2_000)
 
     def test_the_json_of_the_page_loads_the_installed_lua(self) -> None:
-        (SCRATCH / "lua.json").write_text(PAGE.split("```json\n")[1].split("```")[0], encoding="utf-8")
+        (SCRATCH / "lua.json").write_text(LUA_JSON, encoding="utf-8")
         self.assertRegex(shell("meseta module --modules lua.json"), r"meseta_lua +allocator")
 
     def test_the_examples_are_installed(self) -> None:
         self.assertEqual(sorted(os.listdir(PREFIX / "share/meseta/policies")),
-                         sorted(re.findall(r"^\| `(\w+\.lua)` \|", PAGE, re.MULTILINE)))
+                         sorted(re.findall(r"^\| `(\w+\.lua)` \|", REFERENCE, re.MULTILINE)))
 
-    def test_the_json_of_the_other_pages_loads_the_installed_modules(self) -> None:
+    def test_the_json_of_the_reference_loads_the_installed_modules(self) -> None:
         modulus = shell("openssl genpkey -algorithm RSA 2>/dev/null | openssl rsa -noout -modulus | cut -d= -f2 | "
                         "basenc -d --base16 | basenc -w0 --base64url").rstrip("=")
         (SCRATCH / "issuer.json").write_text(f'{{"keys": [{{"kty": "RSA", "e": "AQAB", "n": "{modulus}"}}]}}', encoding="utf-8")
-        for page, listed in {"access": "meseta_jwt +authenticator", "hooks": "meseta_log_hook +hook"}.items():
-            text = Path(f"docs/modules/{page}.md").read_text(encoding="utf-8").split("```json\n")[1].split("```")[0]
+        for text, listed in {JWT_JSON: "meseta_jwt +authenticator", HOOK_JSON: "meseta_log_hook +hook"}.items():
             (SCRATCH / "other.json").write_text(text.replace("/etc/meseta/", ""), encoding="utf-8")
             self.assertRegex(shell("meseta module --modules other.json"), listed)
 
     def test_a_new_module_of_each_kind_passes_its_test(self) -> None:
-        kinds = re.findall(r"^\| \[?`(\w+)`", PAGE.split("| kind |")[1].split("\n\n")[0], re.MULTILINE)
+        kinds = re.findall(r"^\| \[?`(\w+)`", REFERENCE.split("| kind |")[1].split("\n\n")[0], re.MULTILINE)
         self.assertEqual(sorted(kinds), sorted(set(os.listdir("modules/templates")) - {"common"}))
         # One build for all of them: to configure takes longer than to compile.
         (SCRATCH / "all").mkdir()
