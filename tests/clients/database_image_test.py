@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the last command of docs/services/data.md with both containerizers, and cuts the power of the disk under it."""
+"""Runs an image of PostgreSQL with both containerizers, and cuts the power of the disk under it."""
 
 import contextlib
 import fcntl
@@ -117,9 +117,9 @@ class Image(CommandTest):
         self.disk = PoweredDisk(self)
 
     def start_database(self, flag: str) -> "subprocess.Popen[bytes]":
-        page = Path("docs/services/data.md").read_text(encoding="utf-8")
-        line = re.findall(r"^    meseta (execute .*?)\n\n", page, re.DOTALL | re.MULTILINE)[0]
-        words = shlex.split(line.replace("\\\n", "").replace("--image postgres:17", flag + " servers:postgres"))
+        words = shlex.split(f"""execute --name db --role shop --mem 256 --checkpoint --failover-timeout 7d --user root
+            {flag} servers:postgres --persistent-volume db:/var/lib/postgresql/data --secret-file db-password:/run/secrets/password
+            --env POSTGRES_USER=shop --env POSTGRES_PASSWORD_FILE=/run/secrets/password --env PGPORT=5433""")
         wait_until(lambda: " unused " in meseta("volumes", "--master", self.masters).stdout, PATIENCE)
         client = subprocess.Popen([MESETA, *words, "--master", self.masters])
         self.addCleanup(client.wait)

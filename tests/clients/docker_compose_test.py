@@ -1,4 +1,4 @@
-"""Compose files run unedited on machines with Docker, and so does the first part of docs/services/README.md.
+"""Compose files run unedited on machines with Docker, and so does docs/services/compose.md.
 
 With FULL_SIZE=1 all applications run twice, on three machines, on one, and under Compose itself (tools/compose.sh), which tests the
 expectations and no code of Meseta.
@@ -110,24 +110,19 @@ class Applications(unittest.TestCase):
 
 
 class Guide(Applications):
-    def test_the_guide_and_the_front_page(self) -> None:
+    def test_the_guide(self) -> None:
         first = self.hosts[0]
         assert first.network
         shutil.copytree(BLOG, first.home / "docs/examples/blog")
-        shown = re.findall(r"^    node-1\$ .*\n(?:    .*\n)*", Path("README.md").read_text(encoding="utf-8"), re.MULTILINE)
-        guide = Path("docs/services/README.md").read_text(encoding="utf-8")
-        self.assertTrue(shown)
-        for line in "".join(shown).splitlines():
-            self.assertIn(line, guide)
 
         def adapted(page: str) -> str:
-            part = page.split("\n## ")[1].replace("node-1$", "$").replace("up compose.yaml", "up compose.yaml --pull missing")
-            part = part.replace("--retry 60", "--retry 250")  # A busy computer needs long for a new database.
-            return re.sub(r"node-(\d):", lambda found: self.hosts[int(found[1]) - 1].ip + ":", part)
+            page = page.replace("node-1$", "$").replace("up compose.yaml", "up compose.yaml --pull missing")
+            patient = "curl -s --retry 250 --retry-delay 1 --retry-all-errors --fail"  # A busy computer needs long for a new database.
+            return page.replace("/usr/share/doc/meseta/", "").replace("curl -s", patient)
 
         variables = [f"{name}={value}" for name, value in first.variables.items() if name != "PATH"]
         with first.network.entered():
-            check_page(self, "docs/services/README.md", first.home, 6, adapted, patience=400, prefix=["env", *variables])
+            check_page(self, "docs/services/compose.md", first.home, 7, adapted, patience=400, prefix=["env", *variables])
         for name in ("app", "db"):
             first.run("data", "delete", name, "-n", "blog", "--yes")
         wait_until(lambda: "blog" not in first.attempt("data", "list", "-n", "blog").stdout)

@@ -33,7 +33,7 @@ class Tutorial(unittest.TestCase):
 
         with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
             Path(folder, "web.yaml").write_text(services_file(TUTORIAL), encoding="utf-8")
-            check_page(self, TUTORIAL, folder, 21, adapted, patience=120)
+            check_page(self, TUTORIAL, folder, 18, adapted, patience=120)
 
 
 if __name__ == "__main__":

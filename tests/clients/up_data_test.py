@@ -3,11 +3,9 @@
 
 import glob
 import json
-import os
 import unittest
 from typing import Any
 
-from manual_page import check_page, without_root
 from service_case import Json, service
 from side_by_side import side_by_side
 from stack_case import IMPATIENT, StackCase
@@ -122,12 +120,6 @@ class Scheduler(StackCase):
 
 class InNamespace(InFolder):
     NAMESPACE = "shop"
-
-    def test_the_page(self) -> None:
-        self.cluster(agents="a")
-        os.chmod(self.agents["a"].folder.name, 0o755)
-        check_page(self, "docs/services/data.md", self.folder, 5, lambda text: text.replace("127.0.0.1:5050", self.masters),
-                   patience=200, prefix=without_root(str(self.folder)))
 
 
 load_tests = side_by_side

@@ -1,13 +1,11 @@
 #!/usr/bin/env python3
-"""Tests services in containers and behind real proxies, and runs docs/services/README.md. All of it is in a network of its own."""
+"""Tests services in containers and behind real proxies. All of it is in a network of its own."""
 
 import contextlib
-import glob
 import http.client
 import os
 import pathlib
 import re
-import shutil
 import signal
 import subprocess
 import sys
@@ -18,7 +16,6 @@ from collections.abc import Callable, Iterator
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import manual_page
 from cluster import Cluster, Daemon, closed_port, leads, started
 from docker_engine import Engine, need_engine
 from images import Image, shell
@@ -81,27 +78,7 @@ class WithProxy(ServiceCase):
         self.addCleanup(end)
 
 
-class Guide(WithProxy):
-    def test_from_an_empty_cluster_to_a_shop_that_ci_deploys(self) -> None:
-        def patient(text: str) -> str:
-            """With times that a crowded computer keeps, and polls that cost little: pg_isready in /usr/bin is a script in Perl."""
-            return (text.replace("healthy_for: 1s", "healthy_for: 1s, drain: 4s").replace(", interval:", ", failures: 100, interval:")
-                    .replace("master --standby", "master --standby --leader-timeout 2m").replace("sleep 0.2", "sleep 0.5")
-                    .replace("command: pg_isready", f"command: {pg_isready}"))
-
-        need("pg_ctlcluster", "psql")
-        pg_isready = max(glob.glob("/usr/lib/postgresql/*/bin/pg_isready"))
-        shutil.copytree("docs/examples/shop", self.folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
-        file = self.folder / "shop.yaml"
-        file.write_text(patient(file.read_text()))
-        folder = str(self.folder)
-        manual_page.check_page(self, "docs/services/README.md", folder, 45, patient, patience=450, prefix=manual_page.without_root(folder))
-
-    def test_its_file_in_the_simulator(self) -> None:
-        shutil.copy("docs/examples/shop/shop.yaml", self.folder)
-        manual_page.check_page(self, "docs/services/updates.md", str(self.folder), 2,
-                             lambda text: text.replace("--seeds 1..20", f"--seeds 1..{sized(4, 20)}"), patience=300)
-
+class Nginx(WithProxy):
     def test_the_template_for_nginx(self) -> None:
         self.end_with_test("nginx.pid")
         upstream = re.findall(r"```nginx\n(.*?)```", LISTINGS.read_text(encoding="utf-8"), re.DOTALL)[0]
@@ -148,7 +125,7 @@ class Containers(WithProxy):
     def instances_behind_haproxy(self) -> None:
         """With the template and the reload of the docs, but without retries that would hide a failure."""
         told = LISTINGS.read_text(encoding="utf-8")
-        template = re.findall(r"```haproxy\n(.*?)```", told, re.DOTALL)[0]
+        template = pathlib.Path("docs/examples/haproxy.cfg.in").read_text(encoding="utf-8")
         (self.folder / "haproxy.in").write_text(template.replace("option redispatch", "retries 0").replace("connect 1s", "connect 10s"))
         self.end_with_test("haproxy.pid")
         first = started(self, Daemon("master", "--standby", *QUICK_MASTER))

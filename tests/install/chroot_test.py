@@ -25,11 +25,18 @@ MARK = "-- next --"
 # The task prints its pid. The client is apart from the packages, as that of the release cannot checkpoint.
 SLEEPER = "exec /srv/client execute --master 127.0.0.1:5050 --name sleeper --user nobody --checkpoint " \
           "--command 'echo $$; exec sleep 3600' 2> /srv/sleeper.log"
+WITH_UNITS = [("sudo systemctl enable --now meseta-master meseta-agent", "..."),
+              ("until meseta agents 2> /dev/null | grep -w active; do sleep 1; done", "...active..."),
+              ("meseta execute --master 127.0.0.1:5050 --name clock --command 'while date; do sleep 1; done' &> /dev/null &", ""),
+              ("until meseta tasks | grep TASK_RUNNING; do sleep 1; done", "clock  TASK_RUNNING ..."),
+              ("timeout 3 meseta logs -f clock || true", "...:...:..."),
+              ("meseta drain $(hostname)", "Drained the agent ..."),
+              ("meseta reactivate $(hostname)", "Reactivated the agent ...")]
 
 
-def first_steps() -> list[tuple[str, str]]:
-    """The commands of docs/start/installing.md, each with its output. `...` stands for anything."""
-    page = Path("docs/start/installing.md").read_text(encoding="utf-8")
+def steps_of(path: str) -> list[tuple[str, str]]:
+    """The commands of a page, each with its output. `...` stands for anything."""
+    page = Path(path).read_text(encoding="utf-8")
     return [(command, re.sub(r"(?m)^    ", "", output).strip())
             for command, output in re.findall(r"(?m)^    \$ (.*)\n((?:    (?!\$ ).*\n)*)", page)]
 
@@ -103,8 +110,9 @@ class CleanDebian(unittest.TestCase):
         return self.system.shell(f"grep ^{field}: /proc/{self.main_pid(name)}/status").split()[1]
 
     def test_a_new_user_follows_the_page(self) -> None:
-        steps = first_steps()
-        self.assertGreaterEqual(len(steps), 8)
+        steps = steps_of("docs/start/installing.md")
+        self.assertGreaterEqual(len(steps), 2)
+        steps += WITH_UNITS
         script = f"cd {CLONE}\n" + "".join(f"{command}\necho '{MARK}'\n" for command, _ in steps)
         printed = self.system.shell(f"runuser -u newcomer -- bash -ec {shlex.quote(script)}").split(MARK)
         self.assertEqual(len(printed), len(steps) + 1)
@@ -121,7 +129,7 @@ class CleanDebian(unittest.TestCase):
     def test_the_units_work_as_they_are_installed(self) -> None:
         self.start()
         for check in (self.only_the_agent_runs_as_root, self.the_scheduler_of_services_takes_a_file_and_continues_after_a_restart,
-                      self.logs_continue_in_new_files_after_a_rotation):
+                      self.logs_continue_in_new_files_after_a_rotation, self.the_guide_changes_a_flag):
             with self.subTest(check.__name__):
                 check()
 
@@ -148,6 +156,14 @@ class CleanDebian(unittest.TestCase):
             self.system.shell(rf"exec 3<>/dev/tcp/127.0.0.1/{port}; printf 'GET /after HTTP/1.0\r\n\r\n' >&3; head -n 1 <&3")
             self.system.wait_for(f"grep path=/after {log}")
             self.assertNotIn("path=/after", self.system.shell(f"test -s {log}.1; cat {log}.1"))
+
+    def the_guide_changes_a_flag(self) -> None:
+        steps = steps_of("docs/operators/systemd.md")
+        self.assertGreaterEqual(len(steps), 5)
+        for command, expected in steps:
+            output = self.system.shell(command.replace("sudo ", ""))  # The shell is root's.
+            self.assertRegex(output, "(?s)^" + re.escape(expected).replace(re.escape("..."), ".*") + "$", command)
+        self.system.wait_for(r"exec 3<>/dev/tcp/127.0.0.1/5051; printf 'GET /flags HTTP/1.0\r\n\r\n' >&3; grep 'gc_delay.: *.2d' <&3")
 
     def test_a_checkpointed_task_runs_on_during_an_upgrade_and_a_restart(self) -> None:
         for n, programs in enumerate(self.previous):

@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
-PAGE = Path("docs/start/installing.md").read_text(encoding="utf-8")
+PAGE = Path("docs/reference/installation.md").read_text(encoding="utf-8")
 TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "WEB": "Web page", "LUA": "Lua module",
           "JEMALLOC": "jemalloc", "ZOOKEEPER": "Masters on ZooKeeper", "ETCD": "Masters on etcd", "LIBMESOS": "libmesos"}
 DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
