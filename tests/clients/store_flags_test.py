@@ -78,10 +78,10 @@ class StoreFlags(StoreCase, ModuleCase):
             self.logging("--session-timeout", "5s", kind="master")
         self.assertRegex(self.log(), "(?s)--leader-timeout: ignored.*--session-timeout: ignored.*MESOS_QUORUM: --quorum: ignored")
 
-    def test_the_commands_of_the_guide_work(self) -> None:
+    def test_a_cluster_with_the_command_lines_of_mesos_fails_over(self) -> None:
         ports = {"2181": self.server.port, **{port: free_port() for port in ("5050", "5051", "5070", "5080")}}
         with unittest.mock.patch.dict(os.environ, MESOS_ZK_SESSION_TIMEOUT="1mins"):
-            check_page(self, "docs/reference/masters.md", self.folder, 10,
+            check_page(self, "tests/clients/sessions/mesos_zookeeper.txt", self.folder, 10,
                        lambda text: re.sub("|".join(ports), lambda port: str(ports[port[0]]), text))
 
     def test_errors_have_no_password(self) -> None:

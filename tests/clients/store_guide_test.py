@@ -20,10 +20,11 @@ class Guide(unittest.TestCase):
 
         def adapted(text: str) -> str:
             whole = first_step + text[text.index("## 2."):] if first_step else text
+            whole = whole.replace("MASTER ", "MASTER ...")  # The ports of tests are longer.
             return re.sub("|".join(PORTS), lambda port: ports[port[0]], whole)
 
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
-        check_page(self, "docs/operators/masters.md", folder, 18, adapted, patience=180, prefix=without_root(folder))
+        check_page(self, "docs/operators/masters.md", folder, 17, adapted, patience=180, prefix=without_root(folder))
 
     def test_on_zookeeper(self) -> None:
         need_package(os.path.exists(ZOOKEEPER_JARS[0]), "zookeeper")

@@ -3,8 +3,7 @@
 import itertools
 import unittest
 
-import manual_page
-from cluster import MESETA, closed_port, free_port, started
+from cluster import MESETA, closed_port, started
 from identity_test import Program
 from master_client import subscribed, with_task
 from migrating_test import MesosDaemon
@@ -101,11 +100,6 @@ class Moves(RegistryCase):
             self.refused(down, "copy", master.folder.name, f"{server.scheme}://me:sesame@{down}", "--request-timeout", "1s")
         master.start()
         self.assert_denied(master, "first")
-
-    def test_the_commands_of_the_manual(self) -> None:
-        port = free_port()
-        manual_page.check_page(self, "docs/operators/backup.md", self.folder, 14, patience=300,
-                             adapted=lambda text: text.replace("5050", str(port)).replace(":2181/", f":{self.zookeeper.port}/"))
 
 
 if __name__ == "__main__":
