@@ -60,7 +60,7 @@ constexpr auto kTask = std::to_array<Row>({
     {"labels", kNever,
      "shown in the state and to modules. `meseta.ignore_image_user` and `meseta.readable_sandbox` "
      "have [an "
-     "effect](../containers/images.md), as have the labels of the fields below"},
+     "effect](images.md), as have the labels of the fields below"},
     {"discovery", kNever, kShown},
     {"priority", kAlways, kOfPriorities},
     {"away_group", kAlways, kOfPriorities},

@@ -19,10 +19,11 @@ def applied_cells() -> Iterator[Cell]:
     for section in Path("docs/reference/fields.md").read_text(encoding="utf-8").split("\n## "):
         title, *lines = section.splitlines()
         for line in (line for line in lines if line.startswith("| `")):
-            field, *cells = (cell.strip("` ") for cell in line.split("|")[1:-2])
-            for column, cell in zip(COLUMNS, cells * (len(COLUMNS) // len(cells)), strict=True):
-                if cell.startswith(("applied", "passed on")):
-                    yield title, field, column
+            fields, results = (cell.strip() for cell in line.split("|")[1:3])
+            for names, _, result in (part.rpartition(": ") for part in results.split("; ")):
+                if result.startswith(("applied", "passed on")):
+                    columns = names.split(", ") if names else COLUMNS
+                    yield from ((title, field.strip("`"), column) for field in fields.split(", ") for column in columns)
 
 
 def shown_cells() -> Iterator[tuple[str, Cell]]:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, Daemon, free_port, meseta, started
+from cluster import MESETA, Daemon, meseta, started
 from manual_page import check_page
 from master_client import MasterClient, credentials
 from module_case import ModuleCase
@@ -26,9 +26,11 @@ class Row(NamedTuple):
 
 
 def rows(program: str) -> list[Row]:
-    sections = dict(re.findall(r"^## (\S+)\n(.*?)(?=^## |\Z)", Path("docs/reference/mesos_flags.md").read_text(encoding="utf-8"), re.M | re.S))
-    found = re.findall(r"^\| `--(\w+)` \| (\w+)(?: as `\S+`)?(?:, unless `(\S+)`)? \| (.*) \|$", sections["Both"] + sections[program], re.M)
-    return [Row(name, fate, usual, words.replace("`", "")) for name, fate, usual, words in found]
+    page = Path("docs/reference/mesos_flags.md").read_text(encoding="utf-8").replace("\n  ", " ")
+    return [Row(name, fate.lower(), usual, words.replace("`", ""))
+            for fate, items in re.findall(rf"^## (\w+) by (?:both|{program})\n\n((?:- .*\n)+)", page, re.M)
+            for flags, _, words in (item.partition(": ") for item in items.splitlines())
+            for name, usual in re.findall(r"[-,] `--(\w+)`(?: \(unless `(\S+)`\))?", flags)]
 
 
 class Flags(ModuleCase):
@@ -39,7 +41,7 @@ class Flags(ModuleCase):
 
     def test_each_flag_that_is_not_applied_says_what_its_row_says(self) -> None:
         for program in ("mesos-master", "mesos-agent"):
-            for fate, status, form in (("warning", 0, "meseta: warning: --{}: ignored: {}"), ("refused", 2, "meseta: --{}: {}")):
+            for fate, status, form in (("ignored", 0, "meseta: warning: --{}: ignored: {}"), ("refused", 2, "meseta: --{}: {}")):
                 listed = [row for row in rows(program) if row.fate == fate]
                 self.assertGreater(len(listed), 5)
                 ran = meseta(program, "--ip=127.0.0.1", "--print-config", *(f"--{row.name}=x" for row in listed))
@@ -175,9 +177,7 @@ class Flags(ModuleCase):
         self.assertRegex(subprocess.check_output([link, "--version"], text=True), r"^meseta \d")
 
     def test_the_commands_of_the_page_work(self) -> None:
-        master, agent = str(free_port()), str(free_port())
-        check_page(self, "docs/mesos/migrating.md", self.folder, 11,
-                   lambda text: re.sub(r"(127.0.0.1:|=)5050", rf"\g<1>{master}", text).replace("=5051", f"={agent}"))
+        check_page(self, "docs/mesos/migrating.md", self.folder, 7, str)
 
 
 class MesosDaemon(Daemon):

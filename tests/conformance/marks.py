@@ -1,4 +1,4 @@
-"""The marks that tie a case to tests of Apache Mesos, and say where Meseta differs. table.py writes them into the manual."""
+"""The marks that tie a case to tests of Apache Mesos, and say where Meseta differs. table.py writes them into README.md."""
 
 import dataclasses
 import enum
@@ -21,7 +21,7 @@ class Cause(enum.Enum):
 
 @dataclasses.dataclass(frozen=True)
 class Difference:
-    """A row of docs/reference/mesos.md. Each text is a phrase or a short sentence."""
+    """A row of tests/conformance/README.md. Each text is a phrase or a short sentence."""
     subject: str
     mesos: str
     meseta: str

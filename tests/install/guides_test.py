@@ -73,7 +73,8 @@ class Guides(unittest.TestCase):
         zookeeper = ZooKeeper()
         self.addCleanup(zookeeper.close)
         own = {"2181": zookeeper.port, "5051": free_port(), "5070": free_port(), "go build": f"go build {shlex.join(QUICKLY)}"}
-        self.follow("docs/mesos/v0.md", ["meseta"], 24, lambda text: re.sub("|".join(own), lambda old: str(own[old[0]]), text),
+        more = Path("tests/clients/sessions/v0_logins_and_failover.md").read_text(encoding="utf-8")
+        self.follow("docs/mesos/v0.md", ["meseta"], 24, lambda text: re.sub("|".join(own), lambda old: str(own[old[0]]), text + more),
                     GOCACHE=cache, GOFLAGS=go_flags())
 
 

@@ -6,6 +6,8 @@
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
+#include <utility>
+#include <vector>
 
 #include "api/fields/field_table.hpp"
 
@@ -41,22 +43,38 @@ std::string notes_of(const Row& row) {
   return notes;
 }
 
-std::string table_of(const Section& section) {
-  const bool alike = std::all_of(section.rows.begin(), section.rows.end(), [](const Row& row) {
-    return std::all_of(row.cells.begin(), row.cells.end(), [&](const Cell& cell) {
-      return cell_text(cell) == cell_text(row.cells.front());
-    });
-  });
-  std::ostringstream text;
-  text << "\n## " << section.title << "\n\n| field of `" << section.message << "` | "
-       << (alike ? "all | notes |\n|---|---|---|\n"
-                 : "mesos | docker | process | module | notes |\n|---|---|---|---|---|---|\n");
-  for (const Row& row : section.rows) {
-    text << "| `" << row.path << "` | ";
-    for (std::size_t i = 0; i < (alike ? 1 : kColumns); ++i)
-      text << cell_text(row.cells[i]) << " | ";
-    text << notes_of(row) << " |\n";
+// Names by the text that they share, in the order in which the texts first occur.
+using SharedTexts = std::vector<std::pair<std::string, std::string>>;
+
+void add_name(SharedTexts& groups, const std::string& text, const std::string& name) {
+  const auto found = std::find_if(groups.begin(), groups.end(),
+                                  [&](const auto& group) { return group.first == text; });
+  if (found == groups.end()) {
+    groups.emplace_back(text, name);
+  } else {
+    found->second.append(", ").append(name);
   }
+}
+
+std::string result_text(const Row& row) {
+  constexpr std::array<const char*, kColumns> kNames{"mesos", "docker", "process", "module"};
+  SharedTexts groups;
+  for (std::size_t i = 0; i < kColumns; ++i) add_name(groups, cell_text(row.cells[i]), kNames[i]);
+  if (groups.size() == 1) return groups.front().first;
+  std::string text;
+  for (const auto& [result, names] : groups)
+    text.append(text.empty() ? "" : "; ").append(names).append(": ").append(result);
+  return text;
+}
+
+std::string table_of(const Section& section) {
+  SharedTexts groups;
+  for (const Row& row : section.rows)
+    add_name(groups, result_text(row) + " | " + notes_of(row), "`" + std::string(row.path) + "`");
+  std::ostringstream text;
+  text << "\n## " << section.title << "\n\n| fields of `" << section.message
+       << "` | result | notes |\n|---|---|---|\n";
+  for (const auto& [cells, names] : groups) text << "| " << names << " | " << cells << " |\n";
   return text.str();
 }
 
