@@ -1,4 +1,4 @@
-// sweep_files.hpp has the results of a sweep for programs. docs/planning/sweeps.md describes them.
+// sweep_files.hpp has the results of a sweep for programs: see docs/reference/results.md.
 #pragma once
 
 #include <string>
