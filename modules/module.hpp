@@ -1,6 +1,6 @@
 // Module is the descriptor by which a shared library adds a component to Meseta.
 //
-// It is a constant with C linkage, whose name is the name of the module. docs/modules/README.md
+// It is a constant with C linkage, whose name is the name of the module. docs/modules/cpp.md
 // shows how to write and load one.
 //
 //     meseta::Result<std::unique_ptr<meseta::AllocationPolicy>> create(

@@ -1,4 +1,4 @@
-// The arguments of a script's functions are tables, which docs/modules/README.md describes.
+// The arguments of a script's functions are tables, which docs/reference/modules.md describes.
 #pragma once
 
 #include "engine/allocator/allocation_policy.hpp"
