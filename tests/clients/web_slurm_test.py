@@ -20,7 +20,7 @@ class Slurm(BrowserCase):
         meseta("scenario", "from", *map(str, Path("scenarios/examples/slurm").resolve().iterdir()), cwd=folder)
         meseta("run", "cluster.yaml", "--out", "out", cwd=folder)
         self.driver.get(Path(folder, "out/report.html").as_uri())
-        self.assertRegex(self.text("#answer"), "(?s)In the simulation, 98 jobs.*recorded mean wait is 1m 44s.*6 nodes.*2026-12-31")
+        self.assertRegex(self.text("#answer"), "(?s)In the simulation, 1,020 jobs.*recorded mean wait is 1m 8s.*24 nodes.*2027-01-01")
         for part, text in (("job-queue", "Waiting, recorded"), ("job-waits", "Median, recorded"), ("utilization", "CPUs, recorded"),
                            ("agents", "Nodes"), ("accounts", "physics"), ("limits", "cpus of account guests")):
             self.script("document.getElementById(arguments[0]).scrollIntoView()", part)
