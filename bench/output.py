@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure what the times of lines add to the cost of a task's output.
 
-docs/reference/performance.md has the method.
+bench/README.md has the method.
 """
 
 import argparse

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure tasks per second through the v0 protocol and through libmesos in a JVM, beside v1 with protobuf.
 
-The clients take turns, each with a new daemon. docs/reference/performance.md has the method.
+The clients take turns, each with a new daemon. bench/README.md has the method.
 """
 
 import argparse

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure a real master at the supported size: its memory, the commands, launches beside them, and a failover.
 
-The agents and frameworks are played, on real connections with TLS. docs/reference/performance.md has the method.
+The agents and frameworks are played, on real connections with TLS. bench/README.md has the method.
 """
 
 import argparse

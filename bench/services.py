@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure services in a namespace: their start beside that in a folder, and what they cost the master and another framework.
 
-docs/reference/performance.md has the method.
+bench/README.md has the method.
 """
 
 import argparse

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure `meseta init` and `join`, and tasks per second with accounts beside credentials in files.
 
-docs/reference/performance.md has the method.
+bench/README.md has the method.
 """
 
 import argparse

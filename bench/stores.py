@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure masters on ZooKeeper and etcd, beside SQLite: failover, loading of the registry, and tasks per second.
 
-It starts one server of each store, with its usual timing. docs/reference/performance.md has the method.
+It starts one server of each store, with its usual timing. bench/README.md has the method.
 """
 
 import argparse

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure the private network between two machines beside their bare link, and what it adds to the start of an instance.
 
-The machines are network namespaces, so it needs root. docs/reference/performance.md has the method.
+The machines are network namespaces, so it needs root. bench/README.md has the method.
 """
 
 import argparse

@@ -1,7 +1,7 @@
 # Runs during the installation (MesetaInstall.cmake): installs the README and docs/, with the examples that they link to.
 # Each file has the same relative path as in the source, so the links work. A link to the rest of the source becomes plain text.
 
-set(manual README.md ARCHITECTURE.md CONTRIBUTING.md STYLE.md bench/peers/README.md)
+set(manual README.md ARCHITECTURE.md CONTRIBUTING.md STYLE.md bench/README.md bench/peers/README.md)
 foreach(folder docs modules/policies packaging/monitoring)
   file(GLOB_RECURSE files RELATIVE "${source}" "${source}/${folder}/*")
   list(FILTER files EXCLUDE REGEX "/([.][^/]*|__pycache__|build[^/.]*)(/|$)")

@@ -5,7 +5,7 @@
 // the median if the workload repeats the step. With `on_release:0`, released resources are offered
 // at the next interval, as in Mesos. With `on_release:1` they are offered every 10 ms, the default.
 //
-// docs/contributors/testing.md explains the counters.
+// bench/README.md explains the counters.
 #include <algorithm>
 #include <cctype>
 #include <string>
