@@ -24,7 +24,7 @@ include(MesetaEmbed)
 include(MesetaModule)
 include(MesetaParts)
 
-# Each is an option, such as MESETA_LINUX. docs/start/installing.md lists them.
+# Each is an option, such as MESETA_LINUX. docs/reference/installation.md lists them.
 meseta_part(LINUX "Linux backend" FOR linux PACKAGES
   "libacl1-dev PKG_CONFIG libacl libacl"
   "libarchive-dev PKG_CONFIG libarchive libarchive"

@@ -326,7 +326,7 @@ constexpr Cells kOnItsDisk =
 
 constexpr auto kResource = std::to_array<Row>({
     {"name", kAlways,
-     "[isolators](../containers/isolation.md) enforce the amounts; `gpus` without theirs get a "
+     "[isolators](isolators.md) enforce the amounts; `gpus` without theirs get a "
      "warning"},
     {"type", kAlways},
     {"scalar", kAlways},

@@ -1,6 +1,5 @@
-// What README.md shows and claims is true. Times on the clock are not compared.
+// What README.md and scenarios/README.md show is true. Times on the clock are not compared.
 // tests/clients/readme_test.py runs its examples in one shell, except the two largest.
-#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -17,13 +16,10 @@
 namespace meseta::cli::readme {
 namespace {
 
-using ::testing::HasSubstr;
 using Lines = std::vector<std::string>;
 using Figures = std::vector<std::int64_t>;
 
 constexpr std::size_t kNowhere = std::string::npos;
-
-bool has(const std::string& text, const std::string& part) { return text.find(part) != kNowhere; }
 
 // What follows the first `begin`, up to `end` or the end of the text.
 std::string between(const std::string& text, const std::string& begin, const std::string& end) {
@@ -46,10 +42,6 @@ std::string text_of(const std::string& path) {
   std::ostringstream text;
   text << std::ifstream(path).rdbuf();
   return text.str();
-}
-
-std::int64_t lines_with(const std::string& text, const std::string& part) {
-  return std::ranges::count_if(split(text), [&](const auto& line) { return has(line, part); });
 }
 
 // The numbers in a text, also those in words: "two million tasks on 6,100 agents".
@@ -97,7 +89,7 @@ std::vector<AgentClass> hit(const std::string& name, FaultSpec::Kind kind) {
 
 // The figures in the comment that follows this command.
 Figures figures_of(const std::string& command) {
-  return figures_in(between(text_of("README.md"), "    meseta " + command + " ", "\n"));
+  return figures_in(between(text_of("scenarios/README.md"), "    meseta " + command + " ", "\n"));
 }
 
 TEST(Readme, ItsFaultsAreThoseOfTheScenarios) {
@@ -142,7 +134,7 @@ TEST(Readme, DevRunPrintsWhatItShows) {
       split(meseta("run scenarios/" + between(script, " run scenarios/", "\n")).out +
             meseta("execute " + between(script, "meseta execute ", "\n")).out);
   const Lines shown = split(between(text_of("README.md"), "`./dev run` prints\n\n", "\n\n"));
-  ASSERT_GE(shown.size(), 5);
+  ASSERT_GE(shown.size(), 4);
   auto next = printed.begin();
   for (const std::string& line : shown) {
     const std::string expected = comparable(line);
@@ -173,17 +165,6 @@ TEST(Readme, EachExitStatusHasItsMeaning) {
                        " | `check --require-coverage`: something was not covered |"};
   const std::string page = text_of("docs/reference/scenarios.md");
   EXPECT_EQ(split(between(page, "| exit status | meaning |\n|---|---|\n", "\n\n")), rows);
-}
-
-TEST(Readme, ItsSizesAreThoseOfTheScenarioAndThePage) {
-  const std::string page = text_of("README.md");
-  EXPECT_EQ(figure_after(page, "(docs/planning/README.md) answers "),
-            lines_with(text_of("docs/planning/README.md"), "## "));
-  const Scenario scenario = scenario_of("quickstart");
-  std::uint32_t agents = 0;
-  for (const AgentClass& some : scenario.cluster) agents += some.count;
-  EXPECT_THAT(page, HasSubstr("| " + std::to_string(scenario.duration.value() / minutes(1)) +
-                              " minutes of " + std::to_string(agents) + " agents |"));
 }
 
 }  // namespace

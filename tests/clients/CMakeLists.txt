@@ -4,9 +4,10 @@
 # The lists are for meseta_schedule_test(). These tests keep a core busy.
 set(busy bounded_memory calibrate database_image debian_image detail docker docker_compose docker_up_postgres external_correct image_cases job_chains
          kubernetes_answers large_cluster large_tasks mesos_go mesos_go_v0 models parallel_jobs plan plan_mix plan_search shared_pages slurm_policy spark store_faults
-         store_mesos_go sweep trace web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
+         store_mesos_go sweep trace web_manual web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
 # Seconds on an idle computer, for those that take more than 10.
-set(costs accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 private_network 50 docker_private_network 20
+set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_services 75 web_manual 20
+          accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 private_network 50 docker_private_network 20
           docker_container_keys 20 docker_compose 90 data_moves 110
           bounded_memory 15 cni 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 45
           docker_fault_steps 50 docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 35
@@ -16,7 +17,7 @@ set(costs accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 pr
           priorities_upgrade 55 readme 70 registry 20 serve_time 15 service_commands 25 service_drain 20 service_use 25 shop 70 spark 40
           stay_up 25
           store_faults 100 store_finding 20 store_served 25 store_guide 20 store_handover 55 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15
-          up_addresses 60 up_data 25 up_failover 30 up_proxy 80 up_sidecars 25 usage 30 web_page 40 web_planning 20 web_report 30
+          up_addresses 60 up_data 25 up_failover 30 up_proxy 40 up_sidecars 25 usage 30 web_page 40 web_planning 20 web_report 30
           web_services 20)
 
 if(TARGET meseta)

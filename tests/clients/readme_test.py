@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the examples of README.md into one shell, in their order, and gives them nothing that the page does not show.
+"""Types the examples of README.md and scenarios/README.md into one shell, in their order, and adds nothing to them.
 
 The lines below a command must be in its output, in their order, and `...` stands for anything. As a reader does, the test waits for them
 before it goes on. tests/cli/readme_test.cpp has the output of `./dev run`, and the two largest runs in a smaller size.
@@ -22,15 +22,13 @@ from pathlib import Path
 
 from cluster import MESETA
 from manual_page import pattern
-from rights import CONTAINERS, can_make_containers
 
-PAGE = Path("README.md").read_text(encoding="utf-8")
+PAGE = "".join(Path(page).read_text(encoding="utf-8") for page in ("README.md", "scenarios/README.md"))
 PORT = 5050
 PATIENCE = 200
-CTRL_C = "^C"
 TOO_LARGE = ("meseta run scenarios/c2m.yaml", "meseta sweep ")
 # The commands whose exit status is not 0.
-STATUS = {"--wait 1s": 1, "workers.py": 3}
+STATUS = {"workers.py": 3}
 # What the output of a command must be, if its comment is true. tests/cli/readme_test.cpp has the figures that only a scenario tells.
 CLAIMS = {
     "stops the service and the cluster": r"web: stops",
@@ -40,8 +38,6 @@ CLAIMS = {
     "one workload with six allocation policies, four of them in Lua": r"\n\n( +\w+){2}( +\w+\.lua){4}\n",
     "100 seeds, each with its own faults": r"\Aswarm: 100 seeds",
     "forty real tasks, with the same frameworks": r"submitted 40 ",
-    "one real task, its output and its exit status": r"\Ahello\nuid=.*\n\Z",
-    "as root: a task in a container": r"\A/proc/1\n/proc/2\n\Z",
     "open out/report.html": r"\Aquickstart, seed 7, ",
     "the result as one JSON object": r"(?s)\A\{.*\}\n\Z",
     "the first 100 events": r"\A(?:(?:(?!.* <- ).*\n)*.* <- .*\n){100}(?:(?!.* <- ).*\n)*\Z",
@@ -94,7 +90,6 @@ class Shell:
                                             env={"HOME": str(folder), "PATH": f"{Path(sys.executable).parent}:{os.defpath}"},
                                             start_new_session=True)
         test.addCleanup(self.close)
-        self.type("trap : INT")  # Ctrl-C ends the command, and not the shell.
 
     def type(self, text: str) -> None:
         print(text, file=self.process.stdin, flush=True)
@@ -113,11 +108,9 @@ class Shell:
         self.screen.write_text("")
         self.status.write_text("")
         self.type(f"{{ {example.command}\n}}; echo $? > {self.status}")  # One command, so that no program reads the rest.
-        shown = [line for line in example.output if line != CTRL_C]
-        if example.command.endswith("&") or CTRL_C in example.output:
+        shown = example.output
+        if example.command.endswith("&"):
             self.wait(lambda: has_lines(self.printed(), shown), f"{example.command} does not print {shown}", 60)
-        if CTRL_C in example.output:
-            os.killpg(self.process.pid, signal.SIGINT)
         self.wait(lambda: self.status.read_text().endswith("\n"), f"{example.command} does not end")
         self.test.assertTrue(has_lines(self.printed(), shown), f"{example.command} does not print {shown}\n{self.printed()}")
         return int(self.status.read_text())
@@ -145,16 +138,12 @@ class Readme(unittest.TestCase):
         for example in examples():
             if example.command.startswith(TOO_LARGE):
                 continue
-            if example.comment.startswith("as root") and not can_make_containers():
-                with self.subTest(example.command):
-                    self.skipTest(f"needs {CONTAINERS}")
-                continue
             status = next((status for part, status in STATUS.items() if part in example.command), 0)
             self.assertEqual(shell.run(example), status, f"{example.command}\n{shell.printed()}")
             outputs[example.command] = shell.printed()
             if example.comment:
                 self.assertRegex(shell.printed(), CLAIMS[example.comment], example.command)
-        self.assertGreaterEqual(len(outputs), 25)
+        self.assertGreaterEqual(len(outputs), 18)
         self.assertTrue((shell.clone / "out/report.html").exists())
         # The same scenario and seed give the same events, and another seed gives others.
         quickstart = "meseta run scenarios/quickstart.yaml"
