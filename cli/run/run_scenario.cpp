@@ -83,8 +83,9 @@ Result<Report> run_by_backend(const planning::RunPlan& plan, RunOptions options)
 }
 
 std::string text_of_report(const planning::RunPlan& plan, const Report& report) {
-  return summary_text(report.summary,
-                      {.chart = report.chart, .imported_at = plan.scenario.imported_at});
+  return summary_text(report.summary, {.chart = report.chart,
+                                       .imported_at = plan.scenario.imported_at,
+                                       .imported_from = plan.scenario.imported_from});
 }
 
 using NamedFiles = std::initializer_list<std::pair<const char*, std::string>>;

@@ -11,6 +11,7 @@
 #include "model/results/account_text.hpp"
 #include "model/results/loss_text.hpp"
 #include "model/results/money_figures.hpp"
+#include "model/results/system_nouns.hpp"
 #include "text/table.hpp"
 
 namespace meseta {
@@ -28,12 +29,12 @@ std::string plural(std::uint64_t n, const std::string& noun) {
 std::string to_text(Fraction fraction) { return meseta::to_text(Measure::fraction(fraction)); }
 
 // `a 1  b 2`. Zeros are left out, except the first.
-std::string counts(const std::vector<std::pair<const char*, std::uint64_t>>& named) {
+std::string counts(const std::vector<std::pair<std::string, std::uint64_t>>& named) {
   std::string text;
   for (const auto& [name, n] : named) {
     if (n == 0 && !text.empty()) continue;
     if (!text.empty()) text += "  ";
-    text += std::string(name) + " " + with_separators(n);
+    text += name + " " + with_separators(n);
   }
   return text;
 }
@@ -50,11 +51,11 @@ std::string spread_text(const Spread& spread) {
          to_text(spread.p90) + "  p99 " + to_text(spread.p99) + "  max " + to_text(spread.max);
 }
 
-std::string heading(const Summary& summary, std::string_view date) {
+std::string heading(const Summary& summary, std::string_view date, const SystemNouns& nouns) {
   std::string text = summary.scenario + ", seed " + std::to_string(summary.seed) + ", backend " +
                      summary.backend + "\n";
-  text += plural(summary.agents, "agent") + ", " + plural(summary.frameworks, "framework") + ", " +
-          to_text(summary.simulated) +
+  text += plural(summary.agents, nouns.agent) + ", " + plural(summary.frameworks, nouns.framework) +
+          ", " + to_text(summary.simulated) +
           (summary.backend == "sim" ? " simulated in " + to_text(summary.wall) : " of real time") +
           "\n";
   text += plural(summary.events, "event");
@@ -68,9 +69,10 @@ std::string heading(const Summary& summary, std::string_view date) {
   return text + doubts_text(summary.losses) + "\n";
 }
 
-std::string never_placed(const TaskCounts& tasks) {
+std::string never_placed(const TaskCounts& tasks, const SystemNouns& nouns) {
   return with_separators(tasks.pending + tasks.withdrawn) + " of " +
-         with_separators(tasks.submitted) + " tasks; they count with their wait until the end";
+         with_separators(tasks.submitted) + " " + nouns.task +
+         "s; they count with their wait until the end";
 }
 
 std::string outage_text(const Outage& outage) {
@@ -102,8 +104,9 @@ std::string work_text(std::int64_t seconds_milli) {
   return meseta::to_text(Measure::thousandths(small ? seconds_milli : seconds_milli / 1000 * 1000));
 }
 
-void add_preemption_rows(const Preemptions& all, Rows& rows) {
-  rows.push_back({"preemptions", counts({{"tasks", all.tasks}, {"for loans", all.for_loans}})});
+void add_preemption_rows(const Preemptions& all, const SystemNouns& nouns, Rows& rows) {
+  rows.push_back(
+      {"preemptions", counts({{nouns.task + "s", all.tasks}, {"for loans", all.for_loans}})});
   if (all.tasks == 0) return;
   rows.push_back({"lost work", "cpus " + to_text(all.cpus) + " (" +
                                    work_text(all.cpu_seconds_milli) +
@@ -113,18 +116,18 @@ void add_preemption_rows(const Preemptions& all, Rows& rows) {
                           " card seconds)"});
 }
 
-std::string totals(const Summary& summary) {
+std::string totals(const Summary& summary, const SystemNouns& nouns) {
   const TaskCounts& tasks = summary.tasks;
   const OfferCounts& offers = summary.offers;
-  Rows rows{{"tasks", counts({{"submitted", tasks.submitted},
-                              {"finished", tasks.finished},
-                              {"failed", tasks.failed},
-                              {"killed", tasks.killed},
-                              {"lost", tasks.lost},
-                              {"error", tasks.error},
-                              {"withdrawn", tasks.withdrawn},
-                              {"pending", tasks.pending},
-                              {"running", tasks.running}})},
+  Rows rows{{nouns.task + "s", counts({{"submitted", tasks.submitted},
+                                       {"finished", tasks.finished},
+                                       {"failed", tasks.failed},
+                                       {"killed", tasks.killed},
+                                       {"lost", tasks.lost},
+                                       {"error", tasks.error},
+                                       {"withdrawn", tasks.withdrawn},
+                                       {"pending", tasks.pending},
+                                       {"running", tasks.running}})},
             {"", counts({{"most running at the same time", tasks.running_max}})},
             {"offers", counts({{"made", offers.made},
                                {"accepted", offers.accepted},
@@ -132,7 +135,8 @@ std::string totals(const Summary& summary) {
                                {"rescinded", offers.rescinded}})},
             {"launch latency", spread_text(summary.launch_latency)},
             {"waiting time", spread_text(summary.waiting)}};
-  if (tasks.pending + tasks.withdrawn > 0) rows.push_back({"never placed", never_placed(tasks)});
+  if (tasks.pending + tasks.withdrawn > 0)
+    rows.push_back({"never placed", never_placed(tasks, nouns)});
   add_job_rows(summary.jobs, rows);
   if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
     rows.push_back({"critical path", to_text(path.length) + ", " + chain_text(path)});
@@ -145,7 +149,7 @@ std::string totals(const Summary& summary) {
     rows.push_back({"money", money_text(money.total, money.currency) + " for the run, " +
                                  money_text(money.monthly, money.currency) + " a month"});
   }
-  if (summary.preempts) add_preemption_rows(summary.preemptions, rows);
+  if (summary.preempts) add_preemption_rows(summary.preemptions, nouns, rows);
   if (summary.outage.instances > 0) rows.push_back({"outages", outage_text(summary.outage)});
   if (summary.calls != CallCounts{}) {
     rows.push_back(
@@ -169,10 +173,10 @@ std::string totals(const Summary& summary) {
   return table(rows, 2, 2) + "\n";
 }
 
-std::string frameworks(const Summary& summary, std::size_t rows_max) {
+std::string frameworks(const Summary& summary, const SystemNouns& nouns, std::size_t rows_max) {
   if (summary.frameworks_detail.empty()) return {};
-  Rows rows{{"framework", "role", "share", "submitted", "finished", "failed", "lost", "withdrawn",
-             "pending", "running", "launch p50", "p99"}};
+  Rows rows{{nouns.framework, "role", "share", "submitted", "finished", "failed", "lost",
+             "withdrawn", "pending", "running", "launch p50", "p99"}};
   const std::size_t shown = std::min(summary.frameworks_detail.size(), rows_max);
   for (std::size_t i = 0; i < shown; ++i) {
     const FrameworkSummary& one = summary.frameworks_detail[i];
@@ -234,9 +238,9 @@ std::string services_table(const Summary& summary) {
   return table(rows, 2, 2) + details + "\n";
 }
 
-std::string waits(const Summary& summary, std::size_t rows_max) {
+std::string waits(const Summary& summary, const SystemNouns& nouns, std::size_t rows_max) {
   if (summary.waited_for.empty() || rows_max == 0) return {};
-  Rows rows{{"waited for", "example", "tasks", "never placed", "mean wait", "longest"}};
+  Rows rows{{"waited for", "example", nouns.task + "s", "never placed", "mean wait", "longest"}};
   const std::size_t shown = std::min(summary.waited_for.size(), rows_max);
   for (const WaitGroup& group : std::span(summary.waited_for).first(shown)) {
     rows.push_back({group.reason, shortened(group.example, kExampleMax),
@@ -343,7 +347,8 @@ std::string makespan_text(const CriticalPath& path) {
 }
 
 std::string summary_text(const Summary& summary, const TextOptions& options) {
-  std::string text = heading(summary, options.imported_at) + totals(summary);
+  const SystemNouns nouns = SystemNouns::of(options.imported_from);
+  std::string text = heading(summary, options.imported_at, nouns) + totals(summary, nouns);
   if (!options.chart.empty()) text += std::string(options.chart) + "\n";
   if (summary.recorded.jobs > 0) {
     text += table(recorded_rows(summary.recorded), 1, 2);
@@ -362,11 +367,11 @@ std::string summary_text(const Summary& summary, const TextOptions& options) {
     text += table(one.rows, one.left, 2) +
             (more > 0 ? "  and " + with_separators(more) + " more\n\n" : "\n");
   }
-  text += frameworks(summary, options.frameworks_max);
+  text += frameworks(summary, nouns, options.frameworks_max);
   text += money_table(summary.money, options.frameworks_max);
   text += victims_table(summary, options.frameworks_max);
   text += services_table(summary);
-  text += waits(summary, options.waits_max);
+  text += waits(summary, nouns, options.waits_max);
   text += notes(summary, options.frameworks_max);
   text += goals(summary);
   text += violations(summary);

@@ -11,10 +11,11 @@
 namespace meseta {
 
 struct TextOptions {
-  std::size_t frameworks_max = 10;    // Rows of each table.
-  std::size_t waits_max = 20;         // Rows of the table of reasons for waiting.
-  std::string_view chart;             // Printed below the totals. Can be empty.
-  std::string_view imported_at = {};  // The date of the data. Can be empty.
+  std::size_t frameworks_max = 10;      // Rows of each table.
+  std::size_t waits_max = 20;           // Rows of the table of reasons for waiting.
+  std::string_view chart;               // Printed below the totals. Can be empty.
+  std::string_view imported_at = {};    // The date of the data. Can be empty.
+  std::string_view imported_from = {};  // The system whose nouns the text uses.
 };
 
 std::string summary_text(const Summary& summary, const TextOptions& options);

@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 
+#include "model/results/system_nouns.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -13,12 +14,10 @@ namespace {
 class SystemWords {
  public:
   SystemWords(const Scenario& scenario, const std::vector<std::string>& names) {
-    add("agent", "node");
-    // A job of Slurm has a task on each of its nodes, so tasks cannot be called jobs.
-    if (scenario.imported_from == "kubernetes") {
-      add("task", "pod");
-      add("framework", "namespace");
-    }
+    const SystemNouns nouns = SystemNouns::of(scenario.imported_from);
+    add("agent", nouns.agent);
+    add("task", nouns.task);
+    add("framework", nouns.framework);
     // A word that is also a name cannot be told from it.
     for (const std::string& name : names) words_.erase(name);
     for (const FrameworkSpec& framework : scenario.frameworks) words_.erase(framework.name);
@@ -61,7 +60,7 @@ class SystemWords {
 }  // namespace
 
 void use_system_words(const Scenario& scenario, Answer& answer) {
-  if (scenario.imported_from != "kubernetes" && scenario.imported_from != "slurm") return;
+  if (SystemNouns::of(scenario.imported_from) == SystemNouns{}) return;
   const SystemWords translate(scenario, answer.names);
   for (std::string* const text :
        {&answer.sentence, &answer.certainty, &answer.title, &answer.agents.title})

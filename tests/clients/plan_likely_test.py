@@ -114,6 +114,10 @@ class Answers(KubernetesTest):
         self.assertTrue(answer["fits"])
         self.assertIn("At the maximum of the autoscalers (api 50), there is a place for 8 of 50 tasks.", answer["answer"])
 
+    def test_the_summary_of_a_run_says_nodes_and_pods(self) -> None:
+        self.imported([*map(node, "ab"), sized_pod("web", "a", 1), *WHOLE])
+        self.assertRegex(self.meseta("run", "cluster.yaml").stdout, r"(?s)\n2 nodes, 2 namespaces, .*\n  pods +submitted 2 .*\n  namespace +role")
+
     def test_a_name_is_not_taken_for_a_word(self) -> None:
         self.imported([*map(node, "ab"), *WHOLE])
         file = self.write("wanted.yaml", [deployment("agent", 1, 1)])
