@@ -5,9 +5,10 @@ if(MESETA_ONLY_RUN)
 endif()
 # The commands that need only the simulator.
 meseta_library(cli EXCEPT memory ${unused} INTERNAL command_reference empty_variables packing_flags wanted_files
-  external_flags junit_file shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
+  examples flag_choice foreign_words external_flags junit_file shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
   COLD * !replay/* EXCEPTIONS flags/flags)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
+meseta_embed(cli help_files "examples=${CMAKE_CURRENT_SOURCE_DIR}/manual/examples.txt")
 
 # The program finds the scenarios by this link in the build, and by this relative path in an installation.
 file(CREATE_LINK "${PROJECT_SOURCE_DIR}/scenarios" "${PROJECT_BINARY_DIR}/shipped_scenarios" SYMBOLIC)

@@ -9,6 +9,8 @@
 #include "cli/flags/flag_sources.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/flags/shipped_scenarios.hpp"
+#include "cli/manual/command_list.hpp"
+#include "cli/manual/foreign_words.hpp"
 #include "cli/meseta.hpp"
 #include "cli/module/module_commands.hpp"
 #include "cli/plan/plan_commands.hpp"
@@ -34,16 +36,10 @@ std::vector<Command>& known() {
   return commands;
 }
 
-const CommandLine* line_named(const std::string& name) {
-  for (const Command& command : known()) {
-    if (command.line->command == name) return command.line;
-  }
-  return nullptr;
-}
-
 // Makes one argument of a name with two words, such as `quota set`.
 void join_name(std::vector<std::string>& arguments) {
-  const auto first = arguments.begin() + (arguments.front() == "help" ? 1 : 0);
+  auto first = arguments.begin();
+  if (*first == "help") first += arguments.size() > 1 && arguments[1] == "--all" ? 2 : 1;
   if (arguments.end() - first < 2 || first[1].starts_with('-')) return;
   if (first[1].find("://") != std::string::npos) return;  // No error may repeat its password.
   const bool has_verbs = std::any_of(known().begin(), known().end(), [&](const Command& command) {
@@ -51,11 +47,22 @@ void join_name(std::vector<std::string>& arguments) {
   });
   if (!has_verbs) return;
   // The first word can have an argument of its own, as in `fault new_leader`.
-  const CommandLine* const group = line_named(*first);
-  const bool is_verb = first[1] == "list" || line_named(*first + " " + first[1]) != nullptr;
+  const CommandLine* const group = line_named(*first, known());
+  const bool is_verb =
+      first[1] == "list" || line_named(*first + " " + first[1], known()) != nullptr;
   if (!is_verb && group != nullptr && !group->argument.empty()) return;
   if (first[1] != "list") *first += " " + first[1];  // The first word alone lists.
   arguments.erase(first + 1);
+}
+
+// Beside --help, each subcommand takes --all.
+Result<Flags> parse_with_help(const CommandLine& line, std::span<const std::string> arguments) {
+  auto flags = parse_flags(line, arguments);
+  if (flags || line.find("all") != nullptr) return flags;
+  CommandLine with_all = line;
+  with_all.flags.push_back({.name = "all"});
+  if (auto asked = parse_flags(with_all, arguments); asked && asked->has("help")) return asked;
+  return flags;
 }
 
 // Only `check` uses it, for its workers.
@@ -74,8 +81,8 @@ void add_command(const Command& command) { known().insert(known().end() - 2, com
 std::string unknown_subcommand(const std::string& name) {
   std::vector<std::string> names;
   for (const Command& command : commands()) names.push_back(command.line->command);
-  if (name == "stop" && std::count(names.begin(), names.end(), "down") > 0) {
-    return "unknown subcommand 'stop'; `meseta down` stops services, and `meseta kill` a task";
+  if (const std::string advice = foreign_word_advice(name, commands()); !advice.empty()) {
+    return "unknown subcommand '" + name + "'; " + advice;
   }
   const std::string_view near = closest(name, names);
   const std::size_t blank = name.find(' ');
@@ -95,9 +102,9 @@ int run_meseta(int argc, char** argv) {
   if (name == "--version") name = "version";
   for (const Command& command : commands()) {
     if (command.line->command != name) continue;
-    auto flags = parse_flags(*command.line, std::span(arguments).subspan(1));
+    auto flags = parse_with_help(*command.line, std::span(arguments).subspan(1));
     if (!flags) return bad_input(flags.error().message);
-    if (flags->has("help")) return print_out(help_of(command), Met);
+    if (flags->has("help")) return print_out(help_of(command, flags->has("all")), Met);
     std::vector<const CommandLine*> lines;
     lines.reserve(commands().size());
     for (const Command& other : commands()) lines.push_back(other.line);

@@ -22,10 +22,11 @@ Command version_command();
 // The list of subcommands that `meseta help` prints.
 [[nodiscard]] std::string overview();
 
-// The help of a subcommand, with a list of those whose names begin with its own.
-[[nodiscard]] std::string help_of(const Command& command);
+// The help of a subcommand, with a list of those whose names begin with its own. It leaves the
+// flags of a connection to `meseta help connection`.
+[[nodiscard]] std::string help_of(const Command& command, bool with_all_flags = false);
 
-// The error about an unknown subcommand, with the most similar one.
+// The error about an unknown subcommand, with the one that was probably meant.
 [[nodiscard]] std::string unknown_subcommand(const std::string& name);
 
 }  // namespace meseta::cli

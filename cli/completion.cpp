@@ -18,11 +18,10 @@ int print_completion(const Flags& flags) {
 }  // namespace
 
 Command completion_command() {
-  static const CommandLine kLine{
-      .command = "completion",
-      .argument = "bash|zsh",
-      .summary = "Print the completion script of a shell.",
-      .about = "An installation has both scripts. Without one: source <(meseta completion bash)"};
+  static const CommandLine kLine{.command = "completion",
+                                 .argument = "bash|zsh",
+                                 .summary = "Print the completion script of a shell.",
+                                 .about = "An installation has both scripts."};
   return {Purpose::Help, &kLine, print_completion};
 }
 

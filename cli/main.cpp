@@ -37,15 +37,15 @@ int main(int argc, char** argv) {
         cli::logs_command(), cli::exec_command(), cli::kill_command(), cli::state_command(),
         cli::masters_command(), cli::agents_command(), cli::frameworks_command(),
         cli::tasks_command(), cli::roles_command(), cli::containers_command(), cli::up_command(),
-        cli::ps_command(), cli::listings_command(), cli::handover_command(),
-        cli::convert_command()}) {
+        cli::ps_command()}) {
     cli::add_command(command);
   }
   for (const std::vector<cli::Command>& group :
-       {cli::service_change_commands(), cli::quota_commands(), cli::weights_commands(),
-        cli::reservation_commands(), std::vector{cli::volumes_command()},
-        cli::volume_change_commands(), cli::drain_commands(), cli::maintenance_commands(),
-        cli::access_commands(), cli::scenario_commands(),
+       {cli::service_change_commands(),
+        std::vector{cli::convert_command(), cli::listings_command(), cli::handover_command()},
+        cli::quota_commands(), cli::weights_commands(), cli::reservation_commands(),
+        std::vector{cli::volumes_command()}, cli::volume_change_commands(), cli::drain_commands(),
+        cli::maintenance_commands(), cli::access_commands(), cli::scenario_commands(),
         std::vector{cli::teardown_command(), cli::top_command(), cli::events_command(),
                     cli::why_command(), cli::usage_command()}}) {
     for (const cli::Command& command : group) cli::add_command(command);

@@ -6,8 +6,8 @@
 # The keys are the paths below FOLDER. A change of a file configures the build again.
 function(meseta_embed target function)
   set(files ${ARGN})
-  list(POP_FRONT files folder)
-  if(folder)
+  if(files AND NOT files MATCHES "^[^/][^;]*=")
+    list(POP_FRONT files folder)
     file(GLOB_RECURSE keys CONFIGURE_DEPENDS RELATIVE "${folder}" "${folder}/*")
     foreach(key IN LISTS keys)
       list(APPEND files "${key}=${folder}/${key}")

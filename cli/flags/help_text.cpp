@@ -106,7 +106,8 @@ std::vector<HelpEntry> value_kinds(const CommandLine& line) {
 
 std::string other_sources(const CommandLine& line) {
   if (is_client(line)) {
-    return "--master, --credential and the TLS flags can also be set in the environment, such as "
+    return "--master, --credential and the --ssl-* flags can also be set in the environment, such "
+           "as "
            "--master by MESETA_MASTER or MESOS_MASTER, and in the file given by --config, such as "
            "`master: 127.0.0.1:5050`. The command line takes precedence over the environment, and "
            "the environment over the file.";
@@ -117,10 +118,14 @@ std::string other_sources(const CommandLine& line) {
          "line takes precedence over the environment, and the environment over the file.";
 }
 
-std::string help_text(const CommandLine& line, std::size_t width) {
+std::string help_head(const CommandLine& line, std::size_t width) {
   std::string text = "Usage: " + usage_of(line) + "\n\n" + wrapped(line.summary, {.width = width});
   if (!line.about.empty()) text += "\n" + wrapped(line.about, {.width = width});
+  return text;
+}
 
+std::string flags_help(const CommandLine& line, std::size_t width) {
+  std::string text;
   const std::size_t column = column_beside(flags_with_help(line));
   for (const auto& [heading, entries] : flag_groups(line)) {
     text += "\n" + heading + ":\n" + two_columns(entries, {.column = column, .width = width});
@@ -128,6 +133,11 @@ std::string help_text(const CommandLine& line, std::size_t width) {
   if (const auto kinds = value_kinds(line); !kinds.empty()) {
     text += "\nValues:\n" + two_columns(kinds, {.column = 12, .width = width});
   }
+  return text;
+}
+
+std::string help_text(const CommandLine& line, std::size_t width) {
+  std::string text = help_head(line, width) + flags_help(line, width);
   if (const std::string sources = other_sources(line); !sources.empty()) {
     text += "\n" + wrapped(sources, {.width = width});
   }

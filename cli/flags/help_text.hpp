@@ -39,7 +39,13 @@ struct HelpGroup {
 // A paragraph on where else flags can be set. Empty: only on the command line.
 [[nodiscard]] std::string other_sources(const CommandLine& line);
 
-// Usage, description and flags.
+// Usage and description.
+[[nodiscard]] std::string help_head(const CommandLine& line, std::size_t width);
+
+// The flags below their headings, and the kinds of their values.
+[[nodiscard]] std::string flags_help(const CommandLine& line, std::size_t width);
+
+// Both, and the other sources of flags.
 [[nodiscard]] std::string help_text(const CommandLine& line, std::size_t width = 80);
 
 }  // namespace meseta::cli

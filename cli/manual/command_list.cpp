@@ -1,5 +1,6 @@
 #include "cli/manual/command_list.hpp"
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -11,23 +12,40 @@ struct Section {
   Purpose purpose;
   const char* heading;
 };
-constexpr std::array<Section, 7> kSections{{{Purpose::Simulate, "Simulate a cluster"},
+constexpr std::array<Section, 7> kSections{{{Purpose::Services, "Manage services"},
                                             {Purpose::Start, "Start a cluster"},
                                             {Purpose::RunTasks, "Run tasks"},
-                                            {Purpose::Services, "Keep services running"},
                                             {Purpose::Inspect, "Inspect a cluster"},
                                             {Purpose::Operate, "Change a cluster"},
+                                            {Purpose::Simulate, "Simulate a cluster"},
                                             {Purpose::Help, "Help"}}};
+
+constexpr std::array kFirstCommands{"local", "up", "ps", "logs", "why", "down"};
 
 }  // namespace
 
+const CommandLine* line_named(const std::string& name, std::span<const Command> commands) {
+  for (const Command& command : commands) {
+    if (command.line->command == name) return command.line;
+  }
+  return nullptr;
+}
+
 std::vector<HelpGroup> by_purpose(std::span<const Command> commands) {
   std::vector<HelpGroup> groups;
+  HelpGroup first{"Get started", {}};
+  for (const char* const name : kFirstCommands) {
+    const CommandLine* const line = line_named(name, commands);
+    if (line != nullptr) first.entries.push_back({name, line->summary});
+  }
+  if (!first.entries.empty()) groups.push_back(std::move(first));
   for (const auto& [purpose, heading] : kSections) {
     HelpGroup group{heading, {}};
     for (const Command& command : commands) {
-      if (command.purpose == purpose && command.line->command.find(' ') == std::string::npos) {
-        group.entries.push_back({command.line->command, command.line->summary});
+      const std::string& name = command.line->command;
+      if (std::count(kFirstCommands.begin(), kFirstCommands.end(), name) > 0) continue;
+      if (command.purpose == purpose && name.find(' ') == std::string::npos) {
+        group.entries.push_back({name, command.line->summary});
       }
     }
     if (!group.entries.empty()) groups.push_back(std::move(group));

@@ -5,35 +5,37 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/flags/flag_sources.hpp"
 #include "cli/manual/command_list.hpp"
+#include "cli/manual/examples.hpp"
+#include "cli/manual/flag_choice.hpp"
 
 namespace meseta::cli {
 
 namespace {
 
-// Masters and agents share flags only with `local`, so their sections stay complete.
+// A flag that fewer sections share is described in each of them.
 constexpr int kCommonUsesMin = 5;
 
 constexpr const char* kReferenceHead = R"(# Commands
 
 <!-- Generated from the tables of flags by: meseta manual --markdown docs/reference -->
 
-This page lists each subcommand of `meseta` with its flags, as `meseta help SUBCOMMAND` and the man pages do. `--flag value` and
-`--flag=value` are the same, and so are `-` and `_` in the name of a flag.
+This page lists each subcommand of `meseta` with examples and all its flags. `--flag value` and `--flag=value` are the same, and so are
+`-` and `_` in the name of a flag. Where a section describes a flag and also links to a description, its own description holds.
 )";
 
 // Text by name.
 using Descriptions = std::map<std::string, std::string>;
 
-// Help texts mark code with backticks, as Markdown does. There only `|` has a meaning, in a table.
+// Help texts mark code with backticks, as Markdown does.
 std::string markdown(const std::string& text) {
   std::string escaped;
   bool in_code = false;
   for (const char c : text) {
     if (c == '`') in_code = !in_code;
-    const std::string_view special = in_code ? "|" : "|\\*<[";
-    if (special.find(c) != std::string_view::npos) escaped += '\\';
-    escaped += c == '\n' ? ' ' : c;
+    if (!in_code && std::string_view("\\*[").find(c) != std::string_view::npos) escaped += '\\';
+    escaped += !in_code && c == '<' ? "&lt;" : std::string(1, c);
   }
   return escaped;
 }
@@ -44,25 +46,69 @@ std::string command_link(const std::string& command) {
   return "[`" + command + "`](#meseta-" + anchor + ")";
 }
 
-std::string table_head(const std::string& first) {
-  return "\n| " + first + " | meaning |\n|---|---|\n";
+std::string list_item(const HelpEntry& entry) {
+  return "- `" + entry.name + "`: " + markdown(entry.text) + "\n";
 }
 
-std::string table_row(const HelpEntry& entry) {
-  return "| " + markdown("`" + entry.name + "`") + " | " + markdown(entry.text) + " |\n";
-}
-
-std::string table_of(const std::string& first, const Descriptions& descriptions) {
-  std::string text = table_head(first);
-  for (const auto& [name, about] : descriptions) text += table_row({name, about});
+std::string described_list(const Descriptions& descriptions) {
+  std::string text = "\n";
+  for (const auto& [name, about] : descriptions) text += list_item({name, about});
   return text;
+}
+
+// Flags that another section describes.
+struct LinkedFlags {
+  std::string link;
+  std::vector<Flag> flags;
+};
+
+std::vector<LinkedFlags> linked_flags(const CommandLine& line, std::span<const Command> commands) {
+  std::vector<LinkedFlags> linked;
+  if (is_client(line)) {
+    linked.push_back({"[connection flags](#connection-flags)", connection_flags(commands)});
+  }
+  const CommandLine* const master = line_named("master", commands);
+  const CommandLine* const agent = line_named("agent", commands);
+  if (master == nullptr || agent == nullptr) return linked;
+  if (line.command == "local") {
+    linked.push_back({"flags of " + command_link("master"), master->flags});
+    linked.push_back({"flags of " + command_link("agent"), agent->flags});
+  } else if (line.command == "execute") {
+    linked.push_back({"flags under **Containers** of " + command_link("agent"), agent->flags});
+    std::erase_if(linked.back().flags, [](const Flag& flag) { return flag.group != "Containers"; });
+  }
+  return linked;
+}
+
+// A flag also stays if two links lead to different descriptions, as for --port of `local`.
+CommandLine without_linked_flags(CommandLine line, std::span<const Command> commands) {
+  const std::vector<LinkedFlags> linked = linked_flags(line, commands);
+  std::erase_if(line.flags, [&](const Flag& flag) {
+    bool is_linked = false;
+    for (const LinkedFlags& other : linked) {
+      if (std::ranges::count(other.flags, flag.name, &Flag::name) == 0) continue;
+      if (!is_described_in(other.flags, flag)) return false;
+      is_linked = true;
+    }
+    return is_linked;
+  });
+  return line;
+}
+
+std::string link_paragraph(const CommandLine& line, const LinkedFlags& linked) {
+  std::string lacking;
+  for (const Flag& flag : linked.flags) {
+    if (std::ranges::count(line.flags, flag.name, &Flag::name) > 0) continue;
+    lacking += (lacking.empty() ? ", except `--" : ", `--") + flag.name + "`";
+  }
+  return "\nIt takes the " + linked.link + lacking + ".\n";
 }
 
 // Of a flag with several descriptions, only the most frequent one is common.
 Descriptions common_flags(std::span<const Command> commands) {
   std::map<std::string, std::map<std::string, int>> uses;
   for (const Command& command : commands) {
-    for (const HelpGroup& group : flag_groups(*command.line)) {
+    for (const HelpGroup& group : flag_groups(without_linked_flags(*command.line, commands))) {
       for (const auto& [name, text] : group.entries) ++uses[name][text];
     }
   }
@@ -76,26 +122,46 @@ Descriptions common_flags(std::span<const Command> commands) {
   return common;
 }
 
-std::string command_section(const CommandLine& line, const Descriptions& common) {
+std::string command_section(const CommandLine& line, const Descriptions& common,
+                            std::span<const Command> commands) {
   std::string text = "\n## meseta " + line.command + "\n\n    " + usage_of(line) + "\n\n" +
                      markdown(line.summary) + "\n";
   if (!line.about.empty()) text += "\n" + markdown(line.about) + "\n";
+  if (const std::string examples = examples_of(line.command, 4); !examples.empty()) {
+    text += "\n" + examples;
+  }
   std::string shared;
-  for (const auto& [heading, entries] : flag_groups(line)) {
+  for (const auto& [heading, entries] : flag_groups(without_linked_flags(line, commands))) {
     std::string rows;
     for (const HelpEntry& entry : entries) {
       const auto found = common.find(entry.name);
       if (found == common.end() || found->second != entry.text) {
-        rows += table_row(entry);
+        rows += list_item(entry);
       } else if (entry.name != "-h, --help") {
         shared += (shared.empty() ? "`" : ", `") + entry.name + "`";
       }
     }
     if (rows.empty()) continue;
     if (heading != "Flags") text += "\n**" + heading + "**\n";
-    text += table_head("flag") + rows;
+    text += "\n" + rows;
   }
-  return shared.empty() ? text : text + "\n[Common flags](#common-flags): " + shared + ".\n";
+  if (!shared.empty()) text += "\n[Common flags](#common-flags): " + shared + ".\n";
+  for (const LinkedFlags& linked : linked_flags(line, commands))
+    text += link_paragraph(line, linked);
+  return text;
+}
+
+std::string connection_section(std::span<const Command> commands) {
+  const CommandLine connection{.flags = connection_flags(commands)};
+  if (connection.flags.empty()) return {};
+  std::string text = "\n## Connection flags\n\n" + markdown(kAboutConnections) + "\n\n" +
+                     examples_of("connection", 4) + "\n";
+  for (const HelpGroup& group : flag_groups(connection)) {
+    for (const HelpEntry& entry : group.entries) {
+      if (entry.name != "-h, --help") text += list_item(entry);
+    }
+  }
+  return text;
 }
 
 std::string values_section(std::span<const Command> commands) {
@@ -103,7 +169,7 @@ std::string values_section(std::span<const Command> commands) {
   for (const Command& command : commands) {
     for (const auto& [name, text] : value_kinds(*command.line)) kinds[name] = text;
   }
-  return "\n## Values\n" + table_of("value", kinds);
+  return "\n## Values\n" + described_list(kinds);
 }
 
 std::string sources_section(std::span<const Command> commands) {
@@ -112,7 +178,11 @@ std::string sources_section(std::span<const Command> commands) {
     const std::string paragraph = other_sources(*command.line);
     if (paragraph.empty()) continue;
     std::string& names = users[paragraph];
-    names += (names.empty() ? "`" : ", `") + command.line->command + "`";
+    if (is_client(*command.line)) {
+      names = "each subcommand that takes the connection flags";
+    } else {
+      names += (names.empty() ? "`" : ", `") + command.line->command + "`";
+    }
   }
   std::string text = users.empty() ? "" : "\n## Environment and files\n";
   for (const auto& [paragraph, names] : users) {
@@ -130,21 +200,20 @@ std::string command_reference(std::span<const Command> commands) {
   for (const auto& [purpose, entries] : by_purpose(commands)) {
     std::string links;
     for (const HelpEntry& entry : entries) {
-      const auto command = std::find_if(commands.begin(), commands.end(), [&](const Command& one) {
-        return one.line->command == entry.name;
-      });
-      std::vector<const CommandLine*> lines = verbs_of(*command->line, commands);
-      lines.insert(lines.begin(), command->line);
+      const CommandLine* const first = line_named(entry.name, commands);
+      std::vector<const CommandLine*> lines = verbs_of(*first, commands);
+      lines.insert(lines.begin(), first);
       for (const CommandLine* line : lines) {
         links += (links.empty() ? "" : ", ") + command_link(line->command);
-        sections += command_section(*line, common);
+        sections += command_section(*line, common, commands);
       }
     }
     index += "| " + purpose + " | " + links + " |\n";
   }
-  return kReferenceHead + index + sections + "\n## Common flags\n\n" +
-         "Each subcommand takes `--help`, and those of the others that its section names.\n" +
-         table_of("flag", common) + values_section(commands) + sources_section(commands);
+  return kReferenceHead + index + sections + connection_section(commands) +
+         "\n## Common flags\n\n" +
+         "Each subcommand takes `--help`, and the other flags here if its section names them.\n" +
+         described_list(common) + values_section(commands) + sources_section(commands);
 }
 
 }  // namespace meseta::cli

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "cli/manual/command_list.hpp"
+#include "cli/manual/examples.hpp"
 
 namespace meseta::cli {
 
@@ -99,6 +100,10 @@ ManPage command_page(const CommandLine& line, std::span<const Command> commands,
     verbs.push_back({verb->command, verb->summary});
   }
   if (!verbs.empty()) text += ".SH SUBCOMMANDS\n" + page_references(verbs);
+
+  if (const std::string examples = examples_of(line.command, 0); !examples.empty()) {
+    text += ".SH EXAMPLES\n.nf\n" + roff(examples) + ".fi\n";
+  }
 
   text += ".SH OPTIONS\n";
   const std::vector<HelpGroup> groups = flag_groups(line);

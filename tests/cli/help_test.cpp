@@ -25,7 +25,7 @@ TEST(Help, DescribesEachSubcommandInLinesThatFit) {
   const std::vector<std::string> names = subcommands();
   ASSERT_GE(names.size(), 16U);
   for (const std::string& name : names) {
-    const Ran ran = meseta("help " + name);
+    const Ran ran = meseta("help " + name + " --all");
     EXPECT_EQ(ran.status, 0) << name << ran.err;
     EXPECT_TRUE(ran.out.starts_with("Usage: meseta " + name + " ")) << ran.out;
     std::istringstream text(ran.out);

@@ -43,8 +43,7 @@ COMMANDS = {
                      "down db -n shop", "data delete db -n shop --yes", "teardown shop"), "team"),
 }
 # They are for simulated clusters or daemons, or use only routes of which another command above shows the rule.
-UNTRIED = {"fault", "fault heal", "local", "master", "agent", "events", "listings", "handover", "promote", "resume", "data forget",
-           "data move"}
+UNTRIED = {"fault", "fault heal", "events", "listings", "handover", "promote", "resume", "data forget", "data move"}
 
 
 def routes_in(heading: str) -> dict[str, set[str]]:
@@ -94,7 +93,7 @@ class Roles(unittest.TestCase):
 
     def test_each_command_has_a_row(self) -> None:
         sections = Path("docs/reference/commands.md").read_text(encoding="utf-8").split("\n## meseta ")[1:]
-        names = {section.split("\n")[0] for section in sections if "--credential" in section.split("\n## ")[0]}
+        names = {section.split("\n")[0] for section in sections if "(#connection-flags)" in section}
         tried = {max((name for name in names if f"{line} ".startswith(f"{name} ")), key=len) for line in COMMANDS}
         self.assertEqual(names - tried, UNTRIED)
 

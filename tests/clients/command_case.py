@@ -15,11 +15,18 @@ from cluster import MESETA, meseta
 
 
 def manual() -> dict[str, str]:
-    """The text about each subcommand, and that about their common flags. `meseta help` would need a process for each."""
+    """The text about each subcommand, with the connection flags that it takes. `meseta help` would need a process for each."""
     with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
         meseta("manual", "--markdown", folder).check_returncode()
         text = Path(folder, "commands.md").read_text(encoding="utf-8")
-    return dict(re.findall(r"(?ms)^## (?:meseta |(?=Common flags))(.*?)$(.*?)(?=^## )", text.replace("`", " ")))
+    text = re.sub(r"(?m)^It takes the flags of .*", "", text)  # It names flags that the subcommand lacks.
+    sections = dict(re.findall(r"(?ms)^## (.*?)$(.*?)(?=^## )", text.replace("`", " ")))
+
+    def connection_flags(link: re.Match[str]) -> str:
+        return "".join(item for item, name in re.findall(r"(?m)^(-  (\S+ ).*\n)", sections["Connection flags"]) if name not in link[1])
+
+    return {name.removeprefix("meseta "): re.sub(r"\(#connection-flags\)(.*)", connection_flags, section)
+            for name, section in sections.items() if name.startswith("meseta ")}
 
 
 class Running:

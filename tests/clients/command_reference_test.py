@@ -25,8 +25,19 @@ class CommandReference(unittest.TestCase):
         sections = dict(re.findall(r"(?ms)^## meseta (.*?)$(.*?)(?=^## )", PAGE.read_text(encoding="utf-8")))
         self.assertEqual({name.split()[0] for name in sections}, set(re.findall(r"(?m)^  ([\w-]+) ", meseta("help").stdout)))
         for command in ("run", "agent", "quota set"):
-            flags = re.findall(r"(?m)^  (-.*?)(?:  .*)?$", meseta("help", *command.split()).stdout)
-            self.assertEqual([flag for flag in flags if f"`{flag}`" not in sections[command].replace("\\|", "|")], ["-h, --help"])
+            flags = re.findall(r"(?m)^  (-.*?)(?:  .*)?$", meseta("help", *command.split(), "--all").stdout)
+            self.assertEqual([flag for flag in flags if f"`{flag}`" not in sections[command]], ["-h, --help"])
+
+    def test_the_links_of_local_lead_to_exactly_its_flags(self) -> None:
+        sections = dict(re.findall(r"(?ms)^## meseta (.*?)$(.*?)(?=^## )", PAGE.read_text(encoding="utf-8")))
+
+        def named(text: str) -> set[str]:
+            return set(re.findall(r"`(--[\w-]+)", text))
+
+        found = named(sections["local"].split("\nIt takes ")[0])
+        for other, exceptions in re.findall(r"(?m)^It takes .*\(#meseta-(\w+)\)(.*)", sections["local"]):
+            found |= named(sections[other]) - named(exceptions)
+        self.assertEqual(found, set(re.findall(r"(?m)^  (--[\w-]+)", meseta("help", "local", "--all").stdout)))
 
 
 if __name__ == "__main__":

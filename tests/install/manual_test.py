@@ -46,7 +46,7 @@ def setUpModule() -> None:
 
 @functools.cache
 def help_of(command: str) -> str:
-    return run(PREFIX / "bin/meseta", "help", *command.split())
+    return run(PREFIX / "bin/meseta", "help", *command.split(), "--all")
 
 
 def subcommands() -> list[str]:
@@ -114,7 +114,8 @@ class ManPages(unittest.TestCase):
             page = self.page(file)
             # Without the headings and the list of further subcommands, which have another form.
             text = re.sub(r"(?m)^Usage: |^Subcommands:\n(  .*\n)*|^\w[\w ,]*:$", "", help_of(command))
-            for line in text.splitlines():
+            text, links = re.subn(r"(?m)^.*: meseta help connection$", "", text)
+            for line in text.splitlines() + ["--credential JSON", "--ssl-ca-file FILE"] * links:
                 self.assertIn(" ".join(line.split()), page, command)
 
     def test_the_first_leads_to_all_others(self) -> None:

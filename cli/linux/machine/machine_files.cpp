@@ -86,7 +86,8 @@ std::string socket_of_engine() {
 std::string settings_of(const std::string& daemon, const MachineFolder& folder,
                         const MachineRecord& record) {
   return "# Flags of the " + daemon + ", which `meseta help " + daemon +
-         "` lists. Restart it after a change.\n" + setting_line("machine_dir", folder.path()) +
+         " --all` lists. Restart it after a change.\n" +
+         setting_line("machine_dir", folder.path()) +
          (record.has_units ? setting_line("log_dir", "/var/log/meseta/" + daemon) : "");
 }
 

@@ -14,6 +14,7 @@
 #include "cli/flags/module_flags.hpp"
 #include "cli/linux/mesos/mesos_store.hpp"
 #include "cli/linux/mesos/mesos_translation.hpp"
+#include "cli/manual/examples.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 
@@ -40,6 +41,17 @@ Flags:
   --help, --version
       Print this help, or the version.
 )";
+
+int print_mesos_help() { return print_out(kMesosUsage + examples_help("mesos-master"), Met); }
+
+// `meseta help mesos-master`, also with --all.
+bool asks_for_mesos_help(std::span<const std::string> words) {
+  return words.size() > 2 && words[1] == "help" &&
+         std::any_of(words.begin() + 2, words.end(), [](const std::string& word) {
+           return word == "mesos-master" || word == "mesos-agent" || word == "mesos-slave" ||
+                  word == "mesos-init-wrapper";
+         });
+}
 
 // Removes the setting of the command line with this name, and returns its value.
 std::optional<std::string> take_setting(MesosSettings& settings, const std::string& name) {
@@ -130,7 +142,7 @@ int run_mesos_daemon(MesosDaemon daemon, bool with_files, std::span<const std::s
   if (const auto read = read_mesos_arguments(arguments, settings); !read) {
     return bad_input(read.error().message);
   }
-  if (take_setting(settings, "help") == "true") return print_out(kMesosUsage, Met);
+  if (take_setting(settings, "help") == "true") return print_mesos_help();
   if (take_setting(settings, "version") == "true")
     return print_out("meseta " MESETA_VERSION "\n", Met);
   const bool prints = take_setting(settings, "print-config") == "true";
@@ -158,7 +170,7 @@ std::optional<int> run_mesos_program(std::span<const std::string> words, const C
     std::span<const std::string> arguments = words.subspan(at + 1);
     const bool wrapper = name == "mesos-init-wrapper";
     if (wrapper && !arguments.empty()) {
-      if (arguments.front() == "--help") return print_out(kMesosUsage, Met);
+      if (arguments.front() == "--help") return print_mesos_help();
       name = "mesos-" + arguments.front();
       arguments = arguments.subspan(1);
     }
@@ -170,6 +182,7 @@ std::optional<int> run_mesos_program(std::span<const std::string> words, const C
     }
     if (wrapper) return bad_input("mesos-init-wrapper: expected master or slave");
   }
+  if (asks_for_mesos_help(words)) return print_mesos_help();
   return std::nullopt;
 }
 

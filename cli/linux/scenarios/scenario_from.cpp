@@ -145,6 +145,9 @@ std::vector<Command> scenario_commands() {
            "`scontrol show node`, `partition`, `reservation` and `config` are read, "
            "too. With the output of `sacct`, or a master's --usage-dir, the scenario replays "
            "the recorded jobs. `sacctmgr -P` and `sshare -P` add the limits and shares of Slurm. "
+           "FILE can also be a folder of Kubernetes objects, such as a dump by `kubectl "
+           "cluster-info dump -A --output-directory`, or an unpacked support bundle of "
+           "troubleshoot.sh. "
            "`-` is the standard input. Warnings say what was left out.",
        .flags = {
            {.name = "out",

@@ -39,8 +39,7 @@ CommandLine exec_line() {
           "signal that ended it. "
           "TASK can also be a service, for one of its instances, or SERVICE.NAME for a sidecar. "
           "If several frameworks run a task with this id, --namespace or --framework must name "
-          "one. "
-          "Example: meseta exec web -it -- sh",
+          "one.",
       .flags = {{.name = "interactive",
                  .help = "Pass the standard input on to the command.",
                  .letter = "i"},
