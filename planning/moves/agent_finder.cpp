@@ -65,7 +65,8 @@ AgentFinder::AgentFinder(const Arrangement& cluster)
       state_(cluster.state()),
       positions_(state_.agents.size()),
       stale_(state_.agents.size()),
-      lowest_(cluster.rule_index().layout().kinds.size(), kPriorityMax) {
+      lowest_(cluster.rule_index().layout().kinds.size(), kPriorityMax),
+      open_(state_.agents.size() / kWordBits + 1) {
   add_rows();
   add_searches();
   if (!state_.scenario.policy.preemption.enabled) return;
@@ -156,8 +157,15 @@ void AgentFinder::focus(std::uint32_t shape) {
   stale_ = Stale(positions_.size());
 }
 
+void AgentFinder::note_open(std::uint32_t agent) {
+  const std::size_t position = positions_[agent][0].index;
+  open_[position / kWordBits] &= ~bit_of_position(position);
+  if (cluster_.open(agent)) open_[position / kWordBits] |= bit_of_position(position);
+}
+
 void AgentFinder::refresh() {
   stale_.take([&](std::uint32_t agent) {
+    note_open(agent);
     const bool full = !cluster_.open(agent) || cluster_.slots(agent) == 0U;
     for (const Position& position : positions_[agent]) {
       Row& row = rows_[position.row];
@@ -173,27 +181,37 @@ void AgentFinder::refresh() {
   });
 }
 
-const FreeTree& AgentFinder::level_of(Priority priority) {
+AgentFinder::Level& AgentFinder::level_of(Priority priority) {
   auto level = std::ranges::find(levels_, priority, &Level::priority);
   if (level == levels_.end()) {
     if (levels_.size() == kPriorityLevelsMax) levels_.pop_back();
     level = levels_.insert(levels_.end(),
-                           {priority, FreeTree(positions_.size()), Stale(positions_.size())});
+                           {priority, FreeTree(positions_.size()), Stale(positions_.size()),
+                            std::vector<bool>(positions_.size())});
   }
   level->stale.take([&](std::uint32_t agent) {
-    FreeTree::Amounts sums = FreeTree::amounts_of(cluster_.free(agent));
-    bool any = false;
-    for (const std::uint32_t task : cluster_.tasks_on(agent)) {
-      const std::uint32_t shape = cluster_.held_shape_of(task);
-      if (state_.shapes[shape].priority >= priority) continue;
-      any = true;
-      for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += traits(shape).needs[i];
-    }
-    sums[4] = sums[3];  // All of it may be on one card.
-    level->tree.set(positions_[agent][0].index,
-                    any && cluster_.open(agent) ? sums : FreeTree::kClosed);
+    constexpr FreeTree::Amounts kUnbounded{INT64_MAX, INT64_MAX, INT64_MAX, INT64_MAX, INT64_MAX};
+    note_open(agent);
+    const std::size_t position = positions_[agent][0].index;
+    level->unbounded[position] = cluster_.open(agent);
+    level->tree.set(position, cluster_.open(agent) ? kUnbounded : FreeTree::kClosed);
   });
-  return level->tree;
+  return *level;
+}
+
+void AgentFinder::set_bound(Level& level, std::size_t position) {
+  const std::uint32_t agent = agents()[position];
+  FreeTree::Amounts sums = FreeTree::amounts_of(cluster_.free(agent));
+  bool any = false;
+  for (const std::uint32_t task : cluster_.tasks_on(agent)) {
+    const std::uint32_t shape = cluster_.held_shape_of(task);
+    if (state_.shapes[shape].priority >= level.priority) continue;
+    any = true;
+    for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += traits(shape).needs[i];
+  }
+  sums[4] = sums[3];  // All of it may be on one card.
+  level.tree.set(position, any ? sums : FreeTree::kClosed);
+  level.unbounded[position] = false;
 }
 
 AgentFinder::Bits& AgentFinder::suitable(std::uint32_t shape) {
@@ -247,7 +265,9 @@ void AgentFinder::skip_place(Sweep& sweep, placement::RuleViolation violation,
   if (sweep.places == nullptr || sweep.places->members.empty()) return;
   if (sweep.left.empty()) sweep.left = suitable(sweep.shape);
   const Bits& members = sweep.places->members[sweep.places->of_agent[agent]];
-  for (std::size_t word = 0; word < members.size(); ++word) sweep.left[word] &= ~members[word];
+  // Often only a lost zone remains, and its agents need not be tried one by one.
+  for (std::size_t word = 0; word < members.size(); ++word)
+    sweep.left[word] &= open_[word] & ~members[word];
 }
 
 bool AgentFinder::victims_can_end(std::uint32_t shape, placement::RuleViolation violation) {
@@ -333,10 +353,16 @@ void AgentFinder::each_with_victims(std::uint32_t shape, std::size_t& position,
                                     const std::function<bool(std::uint32_t agent)>& enough) {
   // A loan is called back from tasks of any priority.
   const bool calls_loan = !lender_for(cluster_, shape).empty();
-  Sweep sweep{shape, level_of(calls_loan ? kPriorityMax + 1 : state_.shapes[shape].priority), true};
+  Level& level = level_of(calls_loan ? kPriorityMax + 1 : state_.shapes[shape].priority);
+  Sweep sweep{shape, level.tree, true};
   for (const std::size_t end : {positions_.size(), position}) {
-    for (; (position = next_allowed(sweep, position, end)) < end; ++position) {
+    while ((position = next_allowed(sweep, position, end)) < end) {
+      if (level.unbounded[position]) {
+        set_bound(level, position);
+        continue;
+      }
       if (enough(agents()[position])) return;
+      ++position;
     }
     position = 0;
   }

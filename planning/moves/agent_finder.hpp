@@ -93,11 +93,13 @@ class AgentFinder {
     template <class Visit>
     void take(Visit visit);
   };
-  // What would be free without the tasks below one priority.
+  // What would be free without the tasks below one priority. Most agents change several times
+  // before a search reaches them, so until then the tree has no bound for a changed agent.
   struct Level {
     Priority priority;
     FreeTree tree;
     Stale stale;
+    std::vector<bool> unbounded;  // By position.
   };
   struct Search {
     Traits traits;
@@ -120,7 +122,9 @@ class AgentFinder {
   void add_row(const std::string& role, std::vector<std::uint32_t> agents);
   void add_searches();
   void refresh();
-  const FreeTree& level_of(Priority priority);
+  void note_open(std::uint32_t agent);
+  Level& level_of(Priority priority);
+  void set_bound(Level& level, std::size_t position);
   Bits& suitable(std::uint32_t shape);
   std::size_t next_allowed(Sweep& sweep, std::size_t from, std::size_t end);
   void skip_place(Sweep& sweep, placement::RuleViolation violation, std::uint32_t agent);
@@ -141,6 +145,7 @@ class AgentFinder {
   std::map<FilterKey, Bits> filters_;
   std::map<std::string, Places> places_;
   std::uint32_t focused_ = kNowhere;
+  Bits open_;   // As of the latest refresh of any tree.
   Bits roomy_;  // For the focused shape.
   std::uint64_t epoch_ = 0;
 };

@@ -67,7 +67,15 @@ KubeScheduler::KubeScheduler(Arrangement& cluster)
       preferences_(cluster),
       suits_(cluster.rule_index().layout().kinds.size()),
       nodes_(state_.agents.size()),
-      order_(zones_in_turn(cluster)) {
+      order_(zones_in_turn(cluster)),
+      members_(state_.scenario.cluster.size()) {
+  for (std::uint32_t position = 0; position < order_.size(); ++position) {
+    nodes_[order_[position]].position = position;
+    auto& blocks = members_[state_.agents[order_[position]].of_class];
+    const std::size_t block = position / RoomScreen::kBlock;
+    if (blocks.empty() || blocks.back().first != block) blocks.emplace_back(block, 0);
+    blocks.back().second |= RoomScreen::bit(position);
+  }
   for (const placement::Rules& rules : cluster.rule_index().layout().kinds) {
     const std::string& text = rules.prefers.assumed;
     const Resources more = text.empty() ? Resources() : unwrap(parse_resources(text));
@@ -154,71 +162,85 @@ void KubeScheduler::refresh() {
     if (std::exchange(node.gone, cluster_.gone(agent)) != cluster_.gone(agent))
       node.gone ? --present_ : ++present_;
     round_changed |= std::exchange(node.open, cluster_.open(agent)) != cluster_.open(agent);
-    if (!node.open) continue;
     const Resources& free = cluster_.free(agent);
     node.free = {thousandths_of(free, KnownName::Cpus), thousandths_of(free, KnownName::Mem)};
-    if (cluster_.slots(agent) == 0U) node.free = {-1, -1};
+    if (!node.open || cluster_.slots(agent) == 0U) node.free = {-1, -1};
+    screen_.set(node.position, node.free);
     node.plain = !cluster_.reserves(agent) &&
                  cluster_.rule_index().standing(agent) == placement::Standing::Open;
   }
   stale_.clear();
   if (!round_changed) return;
   round_.clear();
-  std::ranges::copy_if(order_, std::back_inserter(round_),
-                       [&](std::uint32_t agent) { return nodes_[agent].open; });
+  for (const std::uint32_t agent : order_) {
+    if (nodes_[agent].open) round_.push_back(nodes_[agent].position);
+  }
 }
 
-bool KubeScheduler::tasks_allow(std::uint32_t kind, std::uint32_t agent, bool by_class) {
-  Suits& known = allowed_[nodes_[agent].of_class];
-  if (known != Suits::Unknown) return known == Suits::Yes;
+bool KubeScheduler::suits(std::uint32_t kind, std::size_t position) {
+  Verdicts& known = suits_[cluster_.rule_index().filter_of(kind)];
+  const bool yes = !cluster_.rule_index().lasting_violation(kind, order_[position]);
+  (yes ? known.yes : known.no)[position / RoomScreen::kBlock] |= RoomScreen::bit(position);
+  return yes;
+}
+
+bool KubeScheduler::tasks_allow(std::uint32_t kind, std::size_t position, bool by_class) {
+  const std::uint32_t agent = order_[position];
   const auto violation = cluster_.rule_index().violation_by_tasks(kind, agent);
-  if (by_class || (violation && cluster_.rule_index().holds_for_class(kind, violation)))
-    known = violation ? Suits::No : Suits::Yes;
+  if (by_class || (violation && cluster_.rule_index().holds_for_class(kind, violation))) {
+    Bits& known = violation ? allowed_.no : allowed_.yes;
+    for (const auto& [block, bits] : members_[nodes_[agent].of_class]) known[block] |= bits;
+  }
   return !violation;
 }
 
-void KubeScheduler::find_candidates(std::uint32_t shape) {
-  const ClusterState::Shape& wanted = state_.shapes[shape];
-  const placement::RuleIndex& index = cluster_.rule_index();
-  const double cpus = thousandths_of(wanted.needs.resources, KnownName::Cpus);
-  const double mem = thousandths_of(wanted.needs.resources, KnownName::Mem);
+// Adds candidates until there are so many. Returns the first position that it has not looked at.
+std::size_t KubeScheduler::search(std::uint32_t shape, std::size_t from, std::size_t end,
+                                  std::size_t wanted) {
+  const ClusterState::Shape& of = state_.shapes[shape];
+  const Amounts needs{thousandths_of(of.needs.resources, KnownName::Cpus),
+                      thousandths_of(of.needs.resources, KnownName::Mem)};
   const bool plain =
-      is_plain_shape(state_, wanted) && cluster_.forbids(shape, wanted.needs.resources).empty();
-  const bool by_class = index.holds_for_class(wanted.kind, std::nullopt);
-  allowed_.assign(state_.scenario.cluster.size(), Suits::Unknown);
-  std::vector<Suits>& suits = suits_[index.filter_of(wanted.kind)];
-  suits.resize(nodes_.size());
-  candidates_.resize(std::min(candidates_among(present_), round_.size()));
-  std::size_t found = 0;
-  constexpr std::size_t kBits = 64;
-  for (std::size_t left = round_.size(); left > 0 && found < candidates_.size();) {
-    next_ %= round_.size();
-    const std::size_t part =
-        std::min({left, kBits, round_.size() - next_, candidates_.size() - found});
-    // Without branches, as the processor cannot predict which agents have room.
-    const std::span<const std::uint32_t> agents = std::span(round_).subspan(next_, part);
-    std::uint64_t roomy = 0;
-    for (std::size_t i = part; i-- > 0;) {
-      const Node& node = nodes_[agents[i]];
-      roomy =
-          2 * roomy +
-          (static_cast<std::uint64_t>(std::max(suits[agents[i]], allowed_[node.of_class]) !=
-                                      Suits::No) &
-           static_cast<std::uint64_t>(std::min(node.free.cpus - cpus, node.free.mem - mem) >= 0));
+      is_plain_shape(state_, of) && cluster_.forbids(shape, of.needs.resources).empty();
+  const bool by_class = cluster_.rule_index().holds_for_class(of.kind, std::nullopt);
+  Verdicts& lasting = suits_[cluster_.rule_index().filter_of(of.kind)];
+  for (Bits* const bits : {&lasting.yes, &lasting.no}) bits->resize(screen_.blocks());
+  std::uint64_t ahead = ~(RoomScreen::bit(from) - 1);
+  for (std::size_t block = from / RoomScreen::kBlock; block * RoomScreen::kBlock < end; ++block) {
+    std::uint64_t left =
+        std::exchange(ahead, UINT64_MAX) & ~lasting.no[block] & ~allowed_.no[block];
+    if (left != 0) left &= screen_.passing(block, needs);
+    for (; left != 0; left &= (left - 1) & ~allowed_.no[block]) {
+      const std::size_t position =
+          block * RoomScreen::kBlock + static_cast<std::size_t>(std::countr_zero(left));
+      if (position >= end) return end;
+      const std::uint64_t bit = RoomScreen::bit(position);
+      if ((lasting.yes[block] & bit) == 0 && !suits(of.kind, position)) continue;
+      if ((allowed_.yes[block] & bit) == 0 && !tasks_allow(of.kind, position, by_class)) continue;
+      const std::uint32_t agent = order_[position];
+      const Node& node = nodes_[agent];
+      if (node.free.cpus < needs.cpus || node.free.mem < needs.mem) continue;
+      if (!(plain && node.plain) && !cluster_.admits(shape, agent)) continue;
+      candidates_.push_back({.agent = agent});
+      if (candidates_.size() == wanted) return position + 1;
     }
-    for (; roomy != 0; roomy &= roomy - 1) {
-      const std::uint32_t agent = agents[std::countr_zero(roomy)];
-      if (suits[agent] == Suits::Unknown)
-        suits[agent] = index.lasting_violation(wanted.kind, agent) ? Suits::No : Suits::Yes;
-      if (suits[agent] == Suits::No || !tasks_allow(wanted.kind, agent, by_class)) continue;
-      if ((plain && nodes_[agent].plain) || cluster_.admits(shape, agent))
-        candidates_[found++].agent = agent;
-    }
-    next_ += part;
-    left -= part;
-    work_ += part;
   }
-  candidates_.resize(found);
+  return end;
+}
+
+void KubeScheduler::find_candidates(std::uint32_t shape) {
+  candidates_.clear();
+  if (round_.empty()) return;
+  for (Bits* const bits : {&allowed_.yes, &allowed_.no}) bits->assign(screen_.blocks(), 0);
+  const std::size_t wanted = candidates_among(present_);
+  const std::size_t first = next_ % round_.size();
+  std::size_t end = search(shape, round_[first], order_.size(), wanted);
+  if (candidates_.size() < wanted && first > 0) {
+    end = search(shape, 0, round_[first], wanted);
+    work_ += round_.size();
+  }
+  next_ = static_cast<std::size_t>(std::ranges::lower_bound(round_, end) - round_.begin());
+  work_ = work_ + next_ - first;
 }
 
 // Only the first score counts containers without requests. A task without any has no second score.

@@ -11,10 +11,12 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "engine/base/choices.hpp"
 #include "planning/moves/preference_scores.hpp"
+#include "planning/moves/room_screen.hpp"
 
 namespace meseta::planning {
 
@@ -62,27 +64,33 @@ class KubeScheduler final : private Arrangement::Watcher {
   [[nodiscard]] static std::size_t candidates_among(std::size_t agents);
 
  private:
-  // In thousandths.
-  struct Amounts {
-    double cpus = 0;
-    double mem = 0;
-  };
+  using Amounts = RoomScreen::Amounts;  // In thousandths.
+  using Bits = AgentFinder::Bits;       // By position in the order of all agents.
+
   struct Node {
-    Amounts free;  // Negative if it has as many tasks as it may.
+    Amounts free;  // Negative if it is closed, or has as many tasks as it may.
     Amounts assumed;
     Amounts percent;  // Of its total, for one thousandth.
     std::uint32_t of_class = 0;
+    std::uint32_t position = 0;
     bool open = false;
     bool gone = true;
     bool plain = false;  // It has no reservations and no cordon.
     bool stale = false;
   };
-  enum class Suits : std::uint8_t { Unknown, Yes, No };
+  // What is known so far of the agents that some rules allow.
+  struct Verdicts {
+    Bits yes;
+    Bits no;
+  };
 
   void task_counted(std::uint32_t shape, std::uint32_t agent, int change) override;
   void agent_changed(std::uint32_t agent) override;
   void refresh();
-  [[nodiscard]] bool tasks_allow(std::uint32_t kind, std::uint32_t agent, bool by_class);
+  [[nodiscard]] bool suits(std::uint32_t kind, std::size_t position);
+  [[nodiscard]] bool tasks_allow(std::uint32_t kind, std::size_t position, bool by_class);
+  [[nodiscard]] std::size_t search(std::uint32_t shape, std::size_t from, std::size_t end,
+                                   std::size_t wanted);
   void find_candidates(std::uint32_t shape);
   void score_resources(std::uint32_t shape);
 
@@ -90,15 +98,18 @@ class KubeScheduler final : private Arrangement::Watcher {
   const ClusterState& state_;
   std::uint32_t frameworks_ = framework_count(state_.scenario);  // Workloads follow them.
   PreferenceScores preferences_;
-  std::vector<Amounts> assumed_;           // By kind.
-  std::vector<std::vector<Suits>> suits_;  // By filter and agent.
-  std::vector<Node> nodes_;                // By agent.
+  std::vector<Amounts> assumed_;  // By kind.
+  std::vector<Verdicts> suits_;   // By filter.
+  std::vector<Node> nodes_;       // By agent.
   std::vector<std::uint32_t> stale_;
   std::vector<std::uint32_t> order_;  // Of all agents.
-  std::vector<std::uint32_t> round_;  // The same with only the open ones.
-  std::size_t present_ = 0;           // Agents that are not gone.
-  std::size_t next_ = 0;              // In the round.
-  std::vector<Suits> allowed_;        // By class: what the other tasks mean for the present one.
+  std::vector<std::uint32_t> round_;  // The positions of the open ones.
+  RoomScreen screen_{order_.size()};
+  // By class: the blocks that have its agents, with their bits.
+  std::vector<std::vector<std::pair<std::size_t, std::uint64_t>>> members_;
+  std::size_t present_ = 0;  // Agents that are not gone.
+  std::size_t next_ = 0;     // In the round.
+  Verdicts allowed_;         // What the other tasks mean for the present one.
   std::vector<ScoredAgent> candidates_;
   std::size_t fewest_candidates_ = SIZE_MAX;
   std::uint64_t seed_ = 0;
