@@ -78,24 +78,26 @@ Result<RenderedAnswer> buy_by_simulation(const Question& question,
           .run();
   TRY(found);
   const BoughtMix bought{question.plan.scenario, choice, found->mix, found->bound};
-  return render_with_replay(question, answer_of_simulated_mix(question, bought, *found),
-                            found->mix ? &found->tried.at(*found->mix) : nullptr,
-                            [&](JsonWriter& json) {
-                              json.key("method").text("simulation");
-                              bought.write(json);
-                              if (found->mix) {
-                                write_money(json.key("assumed_bound"), found->assumed_bound);
-                                found->tried.at(*found->mix).write(json, question.plan.goals);
-                              }
-                              json.key("tried").open_array();
-                              for (const auto& [mix, runs] : found->tried) {
-                                json.open_object();
-                                bought.write(json, mix);
-                                runs.write(json, question.plan.goals);
-                                json.close();
-                              }
-                              json.close();
-                            });
+  return render_with_replay(
+      question, answer_of_simulated_mix(question, bought, *found),
+      found->mix ? &found->tried.at(*found->mix) : nullptr,
+      [&](JsonWriter& json) {
+        json.key("method").text("simulation");
+        bought.write(json);
+        if (found->mix) {
+          write_money(json.key("assumed_bound"), found->assumed_bound);
+          found->tried.at(*found->mix).write(json, question.plan.goals);
+        }
+        json.key("tried").open_array();
+        for (const auto& [mix, runs] : found->tried) {
+          json.open_object();
+          bought.write(json, mix);
+          runs.write(json, question.plan.goals);
+          json.close();
+        }
+        json.close();
+      },
+      [&](const Question& other) { return buy_by_simulation(other, options); });
 }
 
 }  // namespace meseta::planning

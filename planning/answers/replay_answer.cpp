@@ -1,6 +1,7 @@
 #include "planning/answers/replay_answer.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "model/results/account_text.hpp"
@@ -85,39 +86,47 @@ std::string doubt_of_margin(const std::vector<WaitGoal>& goals, const GoalRuns& 
   return "";
 }
 
-void note_safe_setting(const std::vector<WaitGoal>& goals, const std::vector<FurtherRuns>& further,
-                       Answer& answer) {
-  for (const auto& [setting, runs] : further) {
-    if (runs.all.empty() || runs.good() < runs.all.size() || !doubt_of_margin(goals, runs).empty())
-      continue;
-    answer.notes.push_back("Of the values that were tried, " + setting +
-                           " is the first that meets the goals by more than the error.");
-    return;
+// None if the error is as large as a bound.
+std::optional<Question> with_lowered_goals(Question question, const std::vector<WaitGoal>& goals) {
+  question.goals_lowered = true;
+  for (const WaitGoal& one : goals) {
+    Goal& goal = question.plan.goals[one.index];
+    goal.bound -= one.replay.error.ns;
+    if (goal.bound <= 0) return std::nullopt;
+    goal.expr += ", less the error of " + to_text(one.replay.error);
   }
+  return question;
 }
 
 }  // namespace
 
-RenderedAnswer render_with_replay(const Question& question, Answer answer, const GoalRuns* proposed,
-                                  const std::function<void(JsonWriter&)>& figures,
-                                  const std::vector<FurtherRuns>& further) {
+Result<RenderedAnswer> render_with_replay(const Question& question, Answer answer,
+                                          const GoalRuns* proposed,
+                                          const std::function<void(JsonWriter&)>& figures,
+                                          const AskAgain& again) {
   const RunPlan& plan = question.plan;
   const MeasuredReplay measured =
       replays_imported_log(plan.scenario) ? measure_replay(plan.scenario_path) : MeasuredReplay{};
   const ReplayError& replay = measured.mean;
   if (replay.jobs == 0) return render_answer(question, std::move(answer), figures);
-  answer.certainty = replay_sentence(replay) + " " + answer.certainty;
+  answer.certainty = replay_sentence(replay) +
+                     (question.goals_lowered ? " The goals were lowered by the error. " : " ") +
+                     answer.certainty;
   bool recommended = proposed != nullptr;
   if (proposed != nullptr) {
     // With --set, as for more load, the effect is that of the answer alone.
     const GoalRun given = GoalRun::of(plan, question.seeds.first);
     const std::vector<WaitGoal> goals = wait_goals(plan.goals, measured.waits);
-    std::string doubt = doubt_of_need(goals, given);
-    if (doubt.empty()) doubt = doubt_of_change(goals, replay, given, *proposed);
-    if (doubt.empty()) {
+    std::string doubt = question.goals_lowered ? "" : doubt_of_need(goals, given);
+    if (doubt.empty() && !question.goals_lowered) {
+      // In a large cluster one node changes little, so the smallest size is nearly always too
+      // narrow.
       doubt = doubt_of_margin(goals, *proposed);
-      if (!doubt.empty()) note_safe_setting(goals, further, answer);
+      if (const auto lowered = with_lowered_goals(question, goals); lowered && !doubt.empty()) {
+        if (auto safer = again(*lowered); !safer || safer->status != Missed) return safer;
+      }
     }
+    if (doubt.empty()) doubt = doubt_of_change(goals, replay, given, *proposed);
     recommended = doubt.empty();
     if (!recommended) {
       answer.notes.insert(answer.notes.begin(), "In the simulation only: " + answer.sentence);

@@ -6,17 +6,12 @@
 
 namespace meseta::planning {
 
-// What was also tried, and goes further than the proposal.
-struct FurtherRuns {
-  std::string setting;
-  const GoalRuns& runs;
-};
+using AskAgain = std::function<Result<RenderedAnswer>(const Question&)>;
 
 // Like render_answer(). `proposed` are the runs of what the answer recommends, or null. If they
-// meet the goals too narrowly, a note names the first of `further` that does not.
-[[nodiscard]] RenderedAnswer render_with_replay(const Question& question, Answer answer,
-                                                const GoalRuns* proposed,
-                                                const std::function<void(JsonWriter&)>& figures,
-                                                const std::vector<FurtherRuns>& further = {});
+// meet the goals too narrowly, it asks again with goals that leave room for the error.
+[[nodiscard]] Result<RenderedAnswer> render_with_replay(
+    const Question& question, Answer answer, const GoalRuns* proposed,
+    const std::function<void(JsonWriter&)>& figures, const AskAgain& again);
 
 }  // namespace meseta::planning

@@ -253,13 +253,10 @@ Result<RenderedAnswer> answer_size(const Question& question, const Setting& sett
   const SizeFigures figures{
       setting,       question.plan.goals, search.tried(), *found, static_cast<double>(share) / 1e6,
       search.bound()};
-  std::vector<FurtherRuns> further;
-  for (const auto& [index, one] : figures.tried) {
-    if (index > figures.shown()) further.push_back({setting.assignment(index), one.runs});
-  }
   return render_with_replay(
       question, answer_of_size(figures), figures.found ? &figures.runs() : nullptr,
-      [&](JsonWriter& json) { write_size(json, figures); }, further);
+      [&](JsonWriter& json) { write_size(json, figures); },
+      [&](const Question& other) { return answer_size(other, setting, options); });
 }
 
 }  // namespace meseta::planning

@@ -27,6 +27,7 @@ struct Question {
   std::optional<std::string> out;
   std::shared_ptr<RunCount> shown = {};  // Null: it shows no progress.
   bool seeds_given = false;              // If not, `seeds` are the default.
+  bool goals_lowered = false;            // By the error of a replay.
 };
 
 // Adds goals of the command line to those of the scenario.

@@ -46,7 +46,7 @@ Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
   const auto misses = [&] { return tried.runs.all.size() - tried.runs.good(); };
   if (misses() > demanded.misses || seeds.empty()) return misses() <= demanded.misses;
 
-  const auto plan = setting_.plan(index);
+  auto plan = setting_.plan(index);
   if (!plan) {
     // With too few agents, a fault can name one that does not exist.
     const bool larger_ran = std::any_of(tried_.upper_bound(index), tried_.end(),
@@ -55,6 +55,7 @@ Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
     tried.invalid = plan.error().message;
     return false;
   }
+  if (question_.goals_lowered) plan->goals = question_.plan.goals;
   tried.agents = agent_count(plan->scenario);
   TRY(tried.runs.add(*plan, seeds, demanded.misses - misses(), question_.jobs,
                      question_.shown.get()));

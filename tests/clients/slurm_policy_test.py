@@ -196,8 +196,8 @@ class Trust(SlurmTest):
             for what_if in (answer, json.loads(cells[1]), self.summary("--set=cluster.count=4")):
                 self.assertAlmostEqual(what_if["replay"]["error_ms"] / 3_600_000, 1.5 * (hours - 1), places=2)
 
-    def size(self, goal):
-        return json.loads(self.meseta("plan", "size", "cluster.yaml", "--goal", goal, "--seeds=1", "--json").stdout)
+    def size(self, goal, *flags):
+        return json.loads(self.meseta("plan", "size", "cluster.yaml", "--goal", goal, "--seeds=1", "--json", *flags).stdout)
 
     def sweep(self, *flags):
         done = self.meseta("sweep", "cluster.yaml", "--seeds=1", *flags)
@@ -207,16 +207,20 @@ class Trust(SlurmTest):
     def test_a_goal_must_be_missed_and_then_met_by_more_than_the_error(self):
         # The recorded mean is 75m. One to four nodes give 90m, 30m, 15m and 0.
         self.imported(log([job(waited=hours) for hours in (0, 1, 2, 2)]), site())
-        for goal, words in (("mean < 80m", "The record itself meets the goal"), ("mean < 40m", "answer meets"),
-                            ("max < 150m", "The record itself meets the goal"), ("max < 100m", "off the record by 1h")):
+        for goal, words in (("mean < 80m", "The record itself meets the goal"), ("mean < 10m", "answer meets"),
+                            ("max < 150m", "The record itself meets the goal"), ("max < 50m", "off the record by 1h")):
             answer = self.size("job_waiting." + goal)
             self.assertFalse(answer["recommended"], goal)
             self.assertRegex(answer["answer"], "^No recommendation.*" + words)
         self.assertTrue(self.size("job_waiting.mean < 50m")["recommended"])
 
-    def test_a_narrow_answer_names_a_value_that_is_safe(self):
+    def test_an_answer_leaves_room_for_the_error(self):
         self.imported(log([job(waited=hours) for hours in (0, 1, 2, 2)]), site())
-        self.assertIn("count=4 is the first that meets the goals by more", json.dumps(self.size("job_waiting.mean < 20m")))
+        goal = "job_waiting.mean < 40m"
+        self.assertRegex(self.size(goal)["answer"], "^3 agents are ")
+        self.assertRegex(self.size(goal, "--max=2")["answer"], "^No recommendation.*answer meets")
+        bought = self.meseta("plan", "buy", "cluster.yaml", "--set=cluster.price=1/month", "--goal", goal, "--seeds=1", "--json")
+        self.assertEqual([json.loads(bought.stdout)[key] for key in ("recommended", "price")], [True, 3])
 
     def test_a_sweep_of_an_account_goes_by_the_error_of_that_account(self):
         limit = ACCOUNTS + "a||root|1|1||\n"
