@@ -1,5 +1,7 @@
 #include "planning/answers/packed_plan.hpp"
 
+#include <algorithm>
+
 #include "text/readable.hpp"
 
 namespace meseta::planning {
@@ -13,6 +15,13 @@ void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& expose
                                         ? "."
                                         : ", except for " + counted(exposed.size(), "task") +
                                               " for which no place was found anyway."));
+  const auto spreads = [](const placement::Rules& rules) { return !rules.spread.empty(); };
+  if (!domains.of_class.empty() && domains.noun != "agent" &&
+      std::ranges::any_of(state.scenario.rules, spreads)) {
+    answer.notes.emplace_back(
+        "The loss of a single agent was not tried. It can be worse, as rules for spread can keep "
+        "its tasks nearby: check it with `--failure-domain agent`.");
+  }
   if (held_back > 0) {
     answer.notes.push_back("After such a loss, rules for spread can hold back " +
                            counted(held_back, "task") +

@@ -16,6 +16,7 @@
 #include "engine/resources/role.hpp"
 #include "model/scenario/forms.hpp"
 #include "model/workload/agent_classes.hpp"
+#include "placement/control_plane.hpp"
 #include "placement/matcher.hpp"
 #include "planning/import/agent_conditions.hpp"
 #include "planning/import/kubernetes_webhook.hpp"
@@ -54,7 +55,7 @@ bool is_standard_key(const std::string& key) {
   return key.empty() || key == placement::kCordonTaint || key == "kubernetes.io/hostname" ||
          key == "kubernetes.io/arch" || key == "topology.kubernetes.io/zone" ||
          key == "topology.kubernetes.io/region" || key == "hostname" || key == "domain" ||
-         key == "region" || key == "zone";
+         key == "region" || key == "zone" || placement::marks_control_plane(key);
 }
 
 bool is_plain_byte(char c) {

@@ -3,15 +3,12 @@
 #include <algorithm>
 #include <string_view>
 
+#include "placement/control_plane.hpp"
+
 namespace meseta::planning {
 
 bool is_control_plane(const AgentClass& agents) {
-  const auto marks = [](std::string_view key) {
-    constexpr std::string_view kRole = "node-role.kubernetes.io/";
-    if (!key.starts_with(kRole)) return key == "node.kubernetes.io/microk8s-controlplane";
-    key.remove_prefix(kRole.size());
-    return key == "control-plane" || key == "controlplane" || key == "master" || key == "etcd";
-  };
+  const auto marks = placement::marks_control_plane;
   return std::ranges::any_of(agents.terms.labels, marks, &placement::Label::name) ||
          std::ranges::any_of(agents.terms.taints, marks, &placement::Taint::key);
 }

@@ -114,9 +114,21 @@ class Answers(KubernetesTest):
         self.assertTrue(answer["fits"])
         self.assertIn("At the maximum of the autoscalers (api 50), there is a place for 8 of 50 tasks.", answer["answer"])
 
+    def test_a_plan_for_zones_says_that_spread_can_make_one_node_worse(self) -> None:
+        rule = {"labelSelector": {"matchLabels": {"app": "web"}}, "topologyKey": ZONE, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}
+        for rules, domain, warns in (([rule], "zone", True), ([rule], "agent", False), ([], "zone", False)):
+            self.imported([*SIX, sized_pod("web", "a", 1, topologySpreadConstraints=rules), *WHOLE])
+            self.assertEqual("single agent was not tried" in "".join(self.plan("shrink", "--failure-domain", domain)["notes"]), warns)
+
+    def test_an_anonymous_import_keeps_its_control_plane(self) -> None:
+        masters = [node(name, {"node-role.kubernetes.io/control-plane": ""}) for name in "abc"]
+        self.imported([*masters, node("d"), *WHOLE], flags=("--anonymous",))
+        self.assertEqual([one["reason"] for one in self.plan("shrink")["stays"]], ["control-plane"] * 3)
+
     def test_the_summary_of_a_run_says_nodes_and_pods(self) -> None:
         self.imported([*map(node, "ab"), sized_pod("web", "a", 1), *WHOLE])
-        self.assertRegex(self.meseta("run", "cluster.yaml").stdout, r"(?s)\n2 nodes, 2 namespaces, .*\n  pods +submitted 2 .*\n  namespace +role")
+        self.assertRegex(self.meseta("run", "cluster.yaml").stdout,
+                         r"(?s)\n2 nodes, 2 namespaces, .*\n  pods +submitted 2 .*\n  namespace +role")
 
     def test_a_name_is_not_taken_for_a_word(self) -> None:
         self.imported([*map(node, "ab"), *WHOLE])
