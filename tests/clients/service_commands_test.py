@@ -193,7 +193,8 @@ class Choice(NamespaceCase):
                           ("scale web=1", "no answer from the master")):
             self.assertIn(why, self.meseta(*line.split(), status=2))
         self.variables["MESETA_NAMESPACE"] = ""
-        self.assertIn("MESETA_NAMESPACE is empty", self.meseta("down", status=2))
+        for line in ("down", "data import db", "data move db"):
+            self.assertIn("MESETA_NAMESPACE is empty", self.meseta(*line.split(), status=2))
         self.assertIn("--credential is not for a state folder", self.meseta("ps", "--state-dir", "x", "--credential", "x", status=2))
         self.assertIn("Not simulated: ", self.meseta("up", file, "--dry-run", status=4))
         self.assertFalse((self.folder / "home").exists())
