@@ -107,10 +107,9 @@ std::vector<HelpEntry> value_kinds(const CommandLine& line) {
 std::string other_sources(const CommandLine& line) {
   if (is_client(line)) {
     return "--master, --credential and the --ssl-* flags can also be set in the environment, such "
-           "as "
-           "--master by MESETA_MASTER or MESOS_MASTER, and in the file given by --config, such as "
-           "`master: 127.0.0.1:5050`. The command line takes precedence over the environment, and "
-           "the environment over the file.";
+           "as --master by MESETA_MASTER or MESOS_MASTER, and in the file given by --config, such "
+           "as `master: 127.0.0.1:5050`. The command line takes precedence over the environment, "
+           "and the environment over the file.";
   }
   if (!line.configurable) return {};
   return "Flags can also be set in the environment, such as --work-dir by MESETA_WORK_DIR or "

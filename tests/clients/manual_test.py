@@ -7,14 +7,12 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-from command_case import manual
-
 DOCS = sorted(Path("docs").rglob("*.md"))
 PAGES = [*Path().glob("*.md"), *Path("bench").rglob("*.md"), *Path("tests").glob("*/*.md"), *DOCS]
 GUIDES = [page for page in DOCS if page.parent.name not in ("docs", "reference", "contributors")]
 LINK = re.compile(r"\]\((?!https?:)([^)#\s]*)#?([^)\s]*)\)")
 OF_OTHER_PROGRAMS = {"build-arg", "component", "delete-emptydir-data", "device", "duplicates", "enable-recovery", "exclude", "exclusive",
-                     "flag", "group-add", "ignore-daemonsets", "mount", "nodelist", "requeue", "ssl-"}
+                     "group-add", "ignore-daemonsets", "mount", "nodelist", "requeue", "ssl-"}
 SOURCE_SUFFIXES = {".cpp", ".hpp", ".proto", ".py", ".sh", ".js", ".txt", ".cmake", ".yaml", ".yml", ".lua", ".service"}
 
 
@@ -97,7 +95,8 @@ class Contents(unittest.TestCase):
 
     def test_flags_exist(self) -> None:
         """In the text, and in commands of the program. Pages also name some flags of other programs."""
-        known = flags(" ".join(manual().values())) | flags(text(Path("docs/reference/mesos_flags.md")))
+        known = flags(text(Path("docs/reference/commands.md")) + text(Path("docs/reference/mesos_flags.md")))
+        known |= flags(text(Path("cli/linux/mesos/mesos_programs.cpp")))
         self.assertIn("work-dir", known)
         unknown = {f"{page.stem}: {flag}" for page in DOCS if page.parent.name != "contributors"
                    for parts in re.findall(r"(?m)`(?:meseta [^`]*?)?(--[^`]+)`|^ {4}.*\bmeseta ([^|\n]*)", text(page))
