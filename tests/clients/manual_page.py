@@ -17,8 +17,8 @@ from waiting import wait_until
 
 NOBODY = 65534
 MARK = "-- next --"
-READS = re.compile(r"meseta (ps|logs|history|listings|state|masters|agents|frameworks|tasks|roles|containers|reservations|why|usage|doctor)\b"
-                   r"|meseta (volumes|quota|maintenance|data)( [-|]|$)|(curl|cat|grep|jq|ls|tail|head|dig) ")
+READS = re.compile(r"meseta (ps|logs|history|listings|state|masters|agents|frameworks|tasks|roles|containers|reservations"
+                   r"|why|usage|doctor)\b|meseta (volumes|quota|maintenance|data)( [-|]|$)|(curl|cat|grep|jq|ls|tail|head|dig) ")
 WRITES = re.compile(r"<<|(?<!2)>|&$|&&|^curl\b[^|]* (-[a-zA-Z]*[dXT]|--data\S*|--json)\b")
 REPEAT_SECONDS = 45
 

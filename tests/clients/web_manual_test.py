@@ -20,7 +20,8 @@ class Site(BrowserCase):
     @classmethod
     def setUpClass(cls) -> None:
         super().setUpClass()
-        if subprocess.run([DEBIAN_PYTHON, "-c", "import material, mkdocs"], capture_output=True, check=False).returncode != 0:
+        themes = subprocess.run([DEBIAN_PYTHON, "-m", "mkdocs", "build", "--help"], capture_output=True, text=True, check=False)
+        if "material" not in themes.stdout:
             raise unittest.SkipTest("needs mkdocs and mkdocs-material")
         cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-")))
         subprocess.run([DEBIAN_PYTHON, "-m", "mkdocs", "build", "--config-file=tools/docs/mkdocs.yml", f"--site-dir={cls.folder}"],
