@@ -109,9 +109,10 @@ Result<RenderedAnswer> render_with_replay(const Question& question, Answer answe
       replays_imported_log(plan.scenario) ? measure_replay(plan.scenario_path) : MeasuredReplay{};
   const ReplayError& replay = measured.mean;
   if (replay.jobs == 0) return render_answer(question, std::move(answer), figures);
-  answer.certainty = replay_sentence(replay) +
-                     (question.goals_lowered ? " The goals were lowered by the error. " : " ") +
-                     answer.certainty;
+  answer.certainty =
+      replay_sentence(replay) +
+      (question.goals_lowered ? " The goals were made stricter by the error. " : " ") +
+      answer.certainty;
   bool recommended = proposed != nullptr;
   if (proposed != nullptr) {
     // With --set, as for more load, the effect is that of the answer alone.

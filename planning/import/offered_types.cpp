@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "engine/base/int128.hpp"
+#include "placement/control_plane.hpp"
 #include "planning/import/kubernetes_selectors.hpp"
 
 namespace meseta::planning {
@@ -45,9 +46,7 @@ bool is_ordinary_worker(const SeenAgent& agent) {
     return taint.effect != placement::Effect::PreferNoSchedule;
   };
   const auto sets_apart = [](const placement::Label& label) {
-    return kubernetes::is_one_of(label.name,
-                                 {placement::kKeptLabel, "node-role.kubernetes.io/control-plane",
-                                  "node-role.kubernetes.io/master"});
+    return label.name == placement::kKeptLabel || placement::marks_control_plane(label.name);
   };
   return agent.price && !agent.terms.cordoned && agent.total.gpus == 0 && agent.total.cpus > 0 &&
          agent.total.mem > 0 &&

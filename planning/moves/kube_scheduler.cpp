@@ -72,9 +72,9 @@ KubeScheduler::KubeScheduler(Arrangement& cluster)
   for (std::uint32_t position = 0; position < order_.size(); ++position) {
     nodes_[order_[position]].position = position;
     auto& blocks = members_[state_.agents[order_[position]].of_class];
-    const std::size_t block = position / RoomScreen::kBlock;
+    const std::size_t block = position / FreeBlocks::kBlock;
     if (blocks.empty() || blocks.back().first != block) blocks.emplace_back(block, 0);
-    blocks.back().second |= RoomScreen::bit(position);
+    blocks.back().second |= FreeBlocks::bit(position);
   }
   for (const placement::Rules& rules : cluster.rule_index().layout().kinds) {
     const std::string& text = rules.prefers.assumed;
@@ -165,7 +165,7 @@ void KubeScheduler::refresh() {
     const Resources& free = cluster_.free(agent);
     node.free = {thousandths_of(free, KnownName::Cpus), thousandths_of(free, KnownName::Mem)};
     if (!node.open || cluster_.slots(agent) == 0U) node.free = {-1, -1};
-    screen_.set(node.position, node.free);
+    free_.set(node.position, node.free);
     node.plain = !cluster_.reserves(agent) &&
                  cluster_.rule_index().standing(agent) == placement::Standing::Open;
   }
@@ -180,7 +180,7 @@ void KubeScheduler::refresh() {
 bool KubeScheduler::suits(std::uint32_t kind, std::size_t position) {
   Verdicts& known = suits_[cluster_.rule_index().filter_of(kind)];
   const bool yes = !cluster_.rule_index().lasting_violation(kind, order_[position]);
-  (yes ? known.yes : known.no)[position / RoomScreen::kBlock] |= RoomScreen::bit(position);
+  (yes ? known.yes : known.no)[position / FreeBlocks::kBlock] |= FreeBlocks::bit(position);
   return yes;
 }
 
@@ -204,17 +204,17 @@ std::size_t KubeScheduler::search(std::uint32_t shape, std::size_t from, std::si
       is_plain_shape(state_, of) && cluster_.forbids(shape, of.needs.resources).empty();
   const bool by_class = cluster_.rule_index().holds_for_class(of.kind, std::nullopt);
   Verdicts& lasting = suits_[cluster_.rule_index().filter_of(of.kind)];
-  for (Bits* const bits : {&lasting.yes, &lasting.no}) bits->resize(screen_.blocks());
-  std::uint64_t ahead = ~(RoomScreen::bit(from) - 1);
-  for (std::size_t block = from / RoomScreen::kBlock; block * RoomScreen::kBlock < end; ++block) {
+  for (Bits* const bits : {&lasting.yes, &lasting.no}) bits->resize(free_.blocks());
+  std::uint64_t ahead = ~(FreeBlocks::bit(from) - 1);
+  for (std::size_t block = from / FreeBlocks::kBlock; block * FreeBlocks::kBlock < end; ++block) {
     std::uint64_t left =
         std::exchange(ahead, UINT64_MAX) & ~lasting.no[block] & ~allowed_.no[block];
-    if (left != 0) left &= screen_.passing(block, needs);
+    if (left != 0) left &= free_.passing(block, needs);
     for (; left != 0; left &= (left - 1) & ~allowed_.no[block]) {
       const std::size_t position =
-          block * RoomScreen::kBlock + static_cast<std::size_t>(std::countr_zero(left));
+          block * FreeBlocks::kBlock + static_cast<std::size_t>(std::countr_zero(left));
       if (position >= end) return end;
-      const std::uint64_t bit = RoomScreen::bit(position);
+      const std::uint64_t bit = FreeBlocks::bit(position);
       if ((lasting.yes[block] & bit) == 0 && !suits(of.kind, position)) continue;
       if ((allowed_.yes[block] & bit) == 0 && !tasks_allow(of.kind, position, by_class)) continue;
       const std::uint32_t agent = order_[position];
@@ -231,7 +231,7 @@ std::size_t KubeScheduler::search(std::uint32_t shape, std::size_t from, std::si
 void KubeScheduler::find_candidates(std::uint32_t shape) {
   candidates_.clear();
   if (round_.empty()) return;
-  for (Bits* const bits : {&allowed_.yes, &allowed_.no}) bits->assign(screen_.blocks(), 0);
+  for (Bits* const bits : {&allowed_.yes, &allowed_.no}) bits->assign(free_.blocks(), 0);
   const std::size_t wanted = candidates_among(present_);
   const std::size_t first = next_ % round_.size();
   std::size_t end = search(shape, round_[first], order_.size(), wanted);

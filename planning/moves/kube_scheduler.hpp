@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "engine/base/choices.hpp"
+#include "planning/moves/free_blocks.hpp"
 #include "planning/moves/preference_scores.hpp"
-#include "planning/moves/room_screen.hpp"
 
 namespace meseta::planning {
 
@@ -64,7 +64,7 @@ class KubeScheduler final : private Arrangement::Watcher {
   [[nodiscard]] static std::size_t candidates_among(std::size_t agents);
 
  private:
-  using Amounts = RoomScreen::Amounts;  // In thousandths.
+  using Amounts = FreeBlocks::Amounts;  // In thousandths.
   using Bits = AgentFinder::Bits;       // By position in the order of all agents.
 
   struct Node {
@@ -104,7 +104,7 @@ class KubeScheduler final : private Arrangement::Watcher {
   std::vector<std::uint32_t> stale_;
   std::vector<std::uint32_t> order_;  // Of all agents.
   std::vector<std::uint32_t> round_;  // The positions of the open ones.
-  RoomScreen screen_{order_.size()};
+  FreeBlocks free_{order_.size()};
   // By class: the blocks that have its agents, with their bits.
   std::vector<std::vector<std::pair<std::size_t, std::uint64_t>>> members_;
   std::size_t present_ = 0;  // Agents that are not gone.

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "model/results/money_figures.hpp"
+#include "model/results/system_nouns.hpp"
 
 namespace meseta::planning {
 
@@ -121,7 +122,7 @@ std::string figure_phrase(std::string_view figure) {
 std::string figure_words(std::string_view figure) { return with_capital(figure_phrase(figure)); }
 
 std::string setting_phrase(std::string_view path, std::string_view system) {
-  const std::string noun = agent_noun(system);
+  const std::string noun = SystemNouns::of(system).agent;
   const std::size_t dot = path.rfind('.');
   std::string words(path.substr(dot + 1));
   const std::string_view holder = path.substr(0, dot);

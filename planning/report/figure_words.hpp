@@ -15,11 +15,6 @@ namespace meseta::planning {
 // `agents in gpu` for `cluster.gpu.count`, and `latency of network` for `network.latency`.
 [[nodiscard]] std::string setting_phrase(std::string_view path, std::string_view system = "");
 
-// What the system in Scenario::imported_from calls an agent.
-[[nodiscard]] inline const char* agent_noun(std::string_view system) {
-  return system == "slurm" || system == "kubernetes" ? "node" : "agent";
-}
-
 [[nodiscard]] std::string with_capital(std::string text);
 
 }  // namespace meseta::planning

@@ -1,4 +1,4 @@
-// RoomScreen is the free CPUs and memory of a row of agents, which it compares 64 at a time.
+// FreeBlocks is the free CPUs and memory of a row of agents, which it compares 64 at a time.
 //
 // It keeps the amounts as floats, so that the processor compares several at once. Rounding keeps
 // their order: an agent with enough always passes, and one that lacks very little can pass too.
@@ -12,7 +12,7 @@
 
 namespace meseta::planning {
 
-class RoomScreen {
+class FreeBlocks {
  public:
   static constexpr std::size_t kBlock = 64;
 
@@ -22,7 +22,7 @@ class RoomScreen {
   };
 
   // At first nothing passes.
-  explicit RoomScreen(std::size_t positions) : blocks_(positions / kBlock + 1) {
+  explicit FreeBlocks(std::size_t positions) : blocks_(positions / kBlock + 1) {
     for (Block& block : blocks_) block.cpus.fill(-1);
   }
 
