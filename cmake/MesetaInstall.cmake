@@ -3,7 +3,7 @@
 #   find_package(meseta)                   the engine: link meseta::engine_limiter
 #   find_package(meseta COMPONENTS cli)    the simulator and the program too: link meseta::cli, and
 #                                          call meseta::cli::run_meseta() (docs/frameworks/policies.md)
-#   find_package(meseta COMPONENTS module) modules: call meseta_add_module() (docs/modules/README.md)
+#   find_package(meseta COMPONENTS module) modules: call meseta_add_module() (docs/modules/cpp.md)
 #
 # tests/install checks all of them.
 

@@ -87,7 +87,7 @@ class Contents(unittest.TestCase):
 
     def test_a_test_reads_each_guide(self) -> None:
         tests = "".join(text(file) for file in sources() if file.parts[0] == "tests")
-        self.assertEqual([page for page in GUIDES if f'"{page}"' not in tests and page.stem != "concepts"], [])
+        self.assertEqual([page for page in GUIDES if f'"{page}"' not in tests], [])
 
     def test_only_the_page_on_upgrades_names_releases(self) -> None:
         history = re.compile(r"(?<![\w.])0\.[12]\.0\b(?!\.\d)")

@@ -17,6 +17,9 @@ from two_computers import need
 
 
 class Guides(unittest.TestCase):
+    def test_concepts(self) -> None:
+        check_with_cluster(self, "docs/start/concepts.md", commands=1)
+
     def test_quotas_and_weights(self) -> None:
         check_with_cluster(self, "docs/operators/quotas.md", commands=12)
 
