@@ -37,11 +37,10 @@ void send_registration(State& a, const Turn& turn) {
   }
   if (a.inventory.total() != a.options.info->resources) message.total = a.inventory.total();
   message.outcomes = outcomes_to_report(a);
-  message.executors = a.executors.list();
+  message.executors = a.executors_to_report;
   for (RegisterAgent::Hosted& hosted : message.executors) {
     hosted.owner = a.owners.find(hosted.framework);
   }
-  static_cast<void>(a.executors.take_exited());  // The list tells the master as much.
   message.completed = a.completed.list();
   if (a.victims && a.id.valid()) message.preempted = victims_to_report(a);
   turn.out.send(a.link.session(), std::move(message));
@@ -54,7 +53,10 @@ void on_leader_is(State& a, const LeaderIs& report, const Turn& turn) {
 }
 
 void on_session_opened(State& a, const SessionOpened& report, const Turn& turn) {
-  if (a.link.opened(report, turn.now, turn.out)) send_registration(a, turn);
+  if (!a.link.opened(report, turn.now, turn.out)) return;
+  a.executors_to_report = a.executors.list();
+  static_cast<void>(a.executors.take_exited());  // The list tells the master as much.
+  send_registration(a, turn);
 }
 
 void on_session_closed(State& a, const SessionClosed& report, const Turn& turn) {
@@ -85,6 +87,7 @@ void on_agent_registered(State& a, const AgentRegistered& message, const Turn& t
 
 void finish_registration(State& a, const Turn& turn) {
   a.standing = Standing::Registered;
+  a.executors_to_report.clear();
   if (a.victims) a.victims->registered = turn.now;
   a.updates.resume();
   send_due_updates(a, turn);

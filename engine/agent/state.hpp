@@ -102,6 +102,9 @@ struct State {
   Time retry_armed = kTimeMax;          // When the Retry alarm goes off.
   std::shared_ptr<VolumeWork> volumes;  // Null without AgentOptions::keeps_volumes.
   std::shared_ptr<Victims> victims;     // Null before the first preemption.
+  // The executors when the session opened, until it is registered. The master uses only one
+  // registration of a session, so all list the same, and later ends follow as messages.
+  std::vector<RegisterAgent::Hosted> executors_to_report;
 };
 
 }  // namespace meseta::agent

@@ -163,12 +163,12 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
     if (!m.tasks[task].seen) handle_unreported(m, task, missed, turn);
   }
   if (!missed.tasks.empty()) turn.out.send(m.agents[agent].session, std::move(missed));
-  m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) { m.tasks[task].seen = false; });
   for (const RegisterAgent::Hosted& hosted : message.executors) {
     const Slot framework = m.frameworks.find(hosted.framework);
     if (framework == kNoSlot || !m.frameworks[framework].info) ended.push_back(hosted.framework);
   }
   compare_executors(m, agent, message, turn);
+  m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) { m.tasks[task].seen = false; });
   std::sort(ended.begin(), ended.end());
   ended.erase(std::unique(ended.begin(), ended.end()), ended.end());
   for (const FrameworkId framework : ended) {

@@ -34,10 +34,12 @@ void occupy(State& m, ExecutorRecord record, Time now) {
   add_executor(m, std::move(record));
 }
 
+// A task that the agent has reported is not launched again, although it may still be staging.
 bool is_needed(const State& m, const ExecutorRecord& executor) {
   bool needed = false;
   m.tasks.for_each(m.agents[executor.agent].tasks, [&](Slot task) {
     const TaskRecord& record = m.tasks[task];
+    if (record.seen) return;
     needed =
         needed || (record.framework == executor.framework && is_launched_again(m, record) &&
                    record.info->executor && record.info->executor->name == executor.info->name);

@@ -25,6 +25,25 @@ TEST_F(AgentTest, RegistersAgainWithDoublingBackoffUntilItIsAnswered) {
   EXPECT_EQ(sent, (std::vector<std::int64_t>{1, 3, 7, 15, 31, 63, 123, 183}));
 }
 
+TEST_F(AgentTest, AnExecutorThatEndsBetweenTwoRegistrationsIsListedInBothAndItsEndFollows) {
+  boot();
+  register_at();
+  TaskInfo info = task_info("a", kId, "cpus:1");
+  info.executor = make_ref(ExecutorInfo{.name = Text("e")});
+  stage_.say(kSession,
+             RunTask{.framework = kFramework, .task = make_ref(info), .new_executor = true});
+  start("a");
+  connect(SessionId{32}, NodeId{6}, {8});
+  ASSERT_EQ(stage_.said<RegisterAgent>().at(0).executors.size(), 1U);
+
+  finish("a");
+  stage_.advance(seconds(1));
+
+  EXPECT_EQ(stage_.said<RegisterAgent>().at(0).executors.size(), 1U);
+  stage_.say(SessionId{32}, AgentRegistered{kId});
+  EXPECT_EQ(stage_.said<ExitedExecutor>().size(), 1U);
+}
+
 TEST_F(AgentTest, ARegisteredAgentWithNothingToTellHasNoAlarm) {
   boot();
   register_at();

@@ -8,7 +8,9 @@ struct MasterExecutors : testing::Test {
   MasterExecutors() {
     m.elect();
     agent = m.admit_agent(kAgent);
-    m.admit_framework(kFramework);
+    FrameworkInfo info = framework_info();
+    info.checkpoint = true;  // So that a lost launch is repeated.
+    framework = m.admit_framework(kFramework, info);
   }
   [[nodiscard]] TaskInfo hosted(std::string_view name, ExecutorInfo executor) const {
     TaskInfo info = task_info(name, agent, "cpus:0.1;mem:32");
@@ -27,6 +29,7 @@ struct MasterExecutors : testing::Test {
 
   MasterHarness m;
   AgentId agent;
+  FrameworkId framework;
 };
 
 TEST_F(MasterExecutors, ATaskHasACommandOrAnExecutor) {
@@ -78,6 +81,30 @@ TEST_F(MasterExecutors, AnExecutorHasAGoodNameAndValidResourcesWithoutGpus) {
   EXPECT_EQ(refused(hosted("a", {.name = Text("e"), .resources = resources("cpus:9")})),
             "Executor uses cpus:9 but only cpus:4;mem:4096 is left of the offers");
   EXPECT_EQ(refused(hosted("a", {.name = Text("e")})), "");
+}
+
+// An agent reports the end of a task only when it is stored, but that of its executor at once.
+TEST_F(MasterExecutors, OneThatTheAgentNoLongerHasIsFreedThoughItsTaskIsReportedAsStaging) {
+  const TaskInfo info = hosted("a", {.name = Text("e"), .resources = resources("cpus:1")});
+  ASSERT_EQ(refused(info), "");
+
+  m.close(kAgent);
+  m.say(kAgain,
+        RegisterAgent{agent, agent_info(), {{framework, make_ref(info), TaskState::Staging}}});
+
+  EXPECT_EQ(m.said<ExecutorFailure>(kFramework).size(), 1);
+  EXPECT_EQ(m.master().allocator()->free(agent), resources("cpus:3.9;mem:4064"));
+}
+
+TEST_F(MasterExecutors, OneWhoseLaunchIsRepeatedKeepsItsResources) {
+  ASSERT_EQ(refused(hosted("a", {.name = Text("e"), .resources = resources("cpus:1")})), "");
+
+  m.close(kAgent);
+  m.say(kAgain, RegisterAgent{agent, agent_info()});
+
+  EXPECT_EQ(m.said<RunTask>(kAgain).size(), 1);
+  EXPECT_TRUE(m.said<ExecutorFailure>(kFramework).empty());
+  EXPECT_EQ(m.master().allocator()->free(agent), resources("cpus:2.9;mem:4064"));
 }
 
 }  // namespace
