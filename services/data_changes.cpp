@@ -167,7 +167,7 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
 
 Result<std::string> drop_data(Service& service, Change::Kind kind, const Change::Subject& subject) {
   const bool forgets = kind == Change::Kind::ForgetData;
-  if (!service.bindings.empty()) {
+  if (!service.bindings.empty() && !subject.old) {
     if (forgets) return forget_bindings(service, subject);
     return refuse("'" + service.name + "' has its data in a folder of " +
                   service.bindings.front().hostname + "; delete that there");

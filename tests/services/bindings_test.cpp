@@ -33,5 +33,14 @@ TEST_F(Bindings, ALostInstanceIsRememberedAlsoIfItIsNotWanted) {
   EXPECT_EQ(db_.instances.size(), 1);
 }
 
+TEST_F(Bindings, ForgettingOldCopiesKeepsThePresentFolder) {
+  review_bindings(db_);
+  db_.instances.front().phase = Instance::Phase::Lost;
+  EXPECT_EQ(answer_to({.kind = Change::Kind::ForgetData, .subjects = {{.name = "db", .old = true}}},
+                      state_),
+            "refused: 'db' has no such old copy; see `meseta data list`");
+  EXPECT_EQ(state_.find("db")->bindings.size(), 1);
+}
+
 }  // namespace
 }  // namespace meseta::services
