@@ -31,6 +31,8 @@ Result<void> read_wanted_services(const ServicesFile& file, Manifests& into) {
     made.needs.cards = static_cast<std::uint32_t>((made.needs.resources.gpus().milli + 999) / 1000);
     made.rules.every_agent = terms.everywhere;
     made.unavailable_max = terms.update.unavailable;
+    if (terms.update.order == services::UpdateTerms::Order::StopFirst)
+      made.unavailable_max = std::max(terms.update.unavailable, terms.update.at_once);
     // An instance with data must stop before its replacement can have them.
     if (task.data.megabytes == 0) made.unavailable_percent = 0;
     into.workloads.push_back(std::move(made));

@@ -26,8 +26,12 @@ bool is_named_after(const std::string& kind, std::string_view rest) {
   if (kind == "service" || kind == "StatefulSet") {
     return rest.find_first_not_of("0123456789") == std::string_view::npos;
   }
-  if (kind != "Deployment" && kind != "Rollout") return is_generated_suffix(rest, 5, 5);
   const std::size_t dash = rest.find('-');
+  if (kind == "DeploymentConfig") {  // `web-3-x7k2p` is of the third revision.
+    return dash != std::string_view::npos && rest.find_first_not_of("0123456789") == dash &&
+           is_generated_suffix(rest.substr(dash + 1), 5, 5);
+  }
+  if (kind != "Deployment" && kind != "Rollout") return is_generated_suffix(rest, 5, 5);
   return dash != std::string_view::npos && is_generated_suffix(rest.substr(0, dash), 6, 10) &&
          is_generated_suffix(rest.substr(dash + 1), 5, 5);
 }

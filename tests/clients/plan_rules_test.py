@@ -194,10 +194,14 @@ class File(RulesCase):
                 self.assertEqual(stops(answer["workloads"][0]), {} if fits else {"no-cpus": 1})
 
     def test_a_service_starts_its_new_instance_first(self) -> None:
-        for unavailable, stalled in ((0, ["web"]), (1, [])):
-            web = {"name": "web", "role": "default", "command": "true", "resources": "cpus:3", "update": {"unavailable": unavailable}}
+        for update, stalled in (({"unavailable": 0}, ["web"]), ({"unavailable": 1}, []), ({"order": "stop_first"}, [])):
+            web = {"name": "web", "role": "default", "command": "true", "resources": "cpus:3", "update": update}
             answer = self.fit(self.cluster([node("a")], "web.1,a,3"), {"services": [web]}, status=len(stalled))
             self.assertEqual(answer["stalled"], stalled)
+
+    def test_a_deployment_config_replaces_the_pods_of_its_revisions(self) -> None:
+        scenario = self.cluster([node("a", 5)], "web-3-x7k2p,a,1", "web-db-x7k2p,a,1", "web-3-deploy,a,1")
+        self.assertEqual(self.fit(scenario, workload("web", 1, "1", "DeploymentConfig"))["replaced"], ["web-3-x7k2p"])
 
     def test_a_rolling_update_can_preempt(self) -> None:
         answer = self.fit(self.running_web(1, 2, "low,a,1,,-1", policy=PREEMPTION), workload("web", 1, "1"))
