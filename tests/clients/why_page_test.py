@@ -59,6 +59,12 @@ class Why(WhyCase):
         self.api.change("TEARDOWN", framework_id={"value": "f"})
         self.says("framework_id=f", "removed", "Framework 'example' receives no offers because it has been removed")
 
+    def test_a_limit_is_named_that_leaves_offers_without_one_resource(self) -> None:
+        self.api.change("UPDATE_QUOTA", quota_configs=[{"role": "eng", "limits": {"cpus": {"value": 0}, "mem": {"value": 999}}}])
+        framework = subscribed(self, self.cluster, role="eng")
+        framework.call("DECLINE", decline={"offer_ids": [offer_to(framework)["id"]], "filters": {"refuse_seconds": 3600}})
+        self.says("role=eng", "refused", NO_OFFERS + r"it has declined .* s; role 'eng' uses 0 of its quota limit cpus:0, and 0 of mem:999")
+
     def test_obstacles_that_operators_make(self) -> None:
         everything = {"cpus": {"value": 1}, "mem": {"value": 32}}
         self.api.change("UPDATE_QUOTA", quota_configs=[{"role": "ads", "guarantees": everything}])

@@ -163,9 +163,9 @@ Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
     case PreemptionObstacle::Guarantee:
       return {"guarantee", role + " would fall below its guarantee; wait, or lower that"};
     case PreemptionObstacle::AwayLimit:
-      return {"away_limit",
-              "too many tasks of " + group_text(outlook.name) +
-                  " would be away; wait until they run again, or raise their away_max"};
+      return {"away_limit", "too many tasks of " + group_text(outlook.name) +
+                                " would be away; wait until they run again, raise their away_max, "
+                                "or lower their at_least"};
     case PreemptionObstacle::None:
       break;
   }

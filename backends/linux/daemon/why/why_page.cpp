@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <tuple>
+#include <utility>
 
 #include "backends/linux/daemon/why/obstacle_words.hpp"
 #include "backends/linux/daemon/why/preemption_answer.hpp"
@@ -226,7 +227,29 @@ class WhyPage {
                     [&](const RoleAmount& bound) { return view_.quota(bound.role) == nullptr; });
     }
     const Explanation why = explain_obstacle(client, now_);
-    return {why.reason, name + why.text};
+    const OfferObstacle obstacle = main_obstacle(client);
+    const bool has_had_offers =
+        obstacle == OfferObstacle::Refused || obstacle == OfferObstacle::RecentlyOffered;
+    return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "")};
+  }
+
+  // A limit of one resource stops no offers, but can make them useless.
+  [[nodiscard]] std::string limits_over(const Text& own) const {
+    const Quotas& quotas = master_.allocator()->quotas();
+    std::string text;
+    quotas.for_each_over(own, [&](const Text& role, const Quota& quota) {
+      if (view_.quota(role) == nullptr || !view_.sees_role(role)) return;
+      const Quantities used = quotas.consumed(role);
+      bool first = true;
+      quota.limits.for_each([&](const ResourceName& name, Quantity limit) {
+        const std::string amount = to_string(used.get(name));
+        text += std::exchange(first, false)
+                    ? "; role '" + role.str() + "' uses " + amount + " of its quota limit "
+                    : ", and " + amount + " of ";
+        text += std::string(name.view()) + ":" + to_string(limit);
+      });
+    });
+    return text;
   }
 
   [[nodiscard]] HttpResponse page(Explanation why) const {
