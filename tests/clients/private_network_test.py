@@ -114,6 +114,10 @@ class ThreeMachines(JoinedCase):
         self.start("wireguard")
         client = service("client", command=ASK, depends_on=["web"])
         self.up(web("one"), client)
+        assert self.first.network
+        with self.first.network.entered():
+            in_kernel = "meseta" in shell("ip link show type wireguard")
+        self.assertEqual("uses wireguard-go" in self.first.attempt("doctor").stdout, not in_kernel)
         with self.load() as answers:
             self.up(web("two"), client)
             self.first.run("scale", "-n", "shop", "web=3")

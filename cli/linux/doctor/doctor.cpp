@@ -110,7 +110,7 @@ class ClusterSurvey {
       std::string address = pid.substr(pid.find('@') + 1);
       if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(one, "hostname"));
       DaemonReadings agent{.name = "agent " + text_in(one, "hostname")};
-      if (json_at(one, "degraded")) agent.state = "it starts no tasks: " + text_in(one, "degraded");
+      if (json_at(one, "degraded")) agent.state = "it is degraded: " + text_in(one, "degraded");
       if (!is_set(one, "connected")) agent.silence = agent.state = "it is disconnected";
       add(address, std::move(agent));
     }
@@ -159,7 +159,8 @@ class ClusterSurvey {
     daemon.answered_at = seconds_now();
     TRY(metrics);
     for (const auto& [key, value] : members_in(*metrics, "")) {
-      if (daemon.is_master || key.starts_with("security/") || key.starts_with("system/"))
+      if (daemon.is_master || key.starts_with("security/") || key.starts_with("system/") ||
+          key == "slave/slow_tunnel")
         daemon.metrics[key] = number_in(value, "");
     }
     return {};
@@ -220,8 +221,9 @@ Command doctor_command() {
   return command_with_status<doctor>(
       {.command = "doctor",
        .summary = "Say what is wrong with the cluster, or will be, and how to repair it.",
-       .about = "It asks each master and agent about the store, keys, certificates, clocks, "
-                "versions and backups. The exit status is 1 if it has a finding.",
+       .about =
+           "It asks the masters and the connected agents, and checks the store, keys, "
+           "certificates, clocks, versions and backups. The exit status is 1 if it has a finding.",
        .flags = {json_flag()}});
 }
 
