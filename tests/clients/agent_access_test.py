@@ -5,6 +5,7 @@ import json
 import os
 import sys
 import unittest
+import urllib.request
 
 sys.path.insert(0, os.path.dirname(__file__))
 
@@ -89,6 +90,11 @@ class Decisions(unittest.TestCase):
         container = self.admin.launch(parent, "true")
         self.admin.wait(container)
         return caller.attach(container).end() if call.endswith("INPUT") else caller.status(call, container_id=container)
+
+    def test_a_task_has_the_user_of_its_executor_in_the_state_page(self) -> None:
+        request = urllib.request.Request(f"http://127.0.0.1:{self.agent.port}/state", headers={"Authorization": basic("admin", "s")})
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as page:
+            self.assertEqual(json.load(page)["frameworks"][0]["executors"][0]["tasks"][0]["user"], "nobody")
 
     def test_each_caller_gets_the_decision_of_the_table(self) -> None:
         other = self.start_executor("other")[1]

@@ -219,11 +219,13 @@ void AgentStatePage::write_tasks(const char* key, const Executor& executor, bool
 
 void AgentStatePage::write_task(const CompletedTask& task) {
   const TaskInfo& info = *task.task;
-  if (!reader_.tasks.permits({.value = info.user, .container = {}})) return;
+  // A task names no user if its executor does.
+  const Text& user = info.user.empty() && info.executor ? info.executor->user : info.user;
+  if (!reader_.tasks.permits({.value = user, .container = {}})) return;
   json_.open_object(JsonWriter::Shape::Flat);
   write_task_fields(ids_[task.framework], info, task.state, json_);
   json_.key("role").text(role_of(encoded_file_name(ids_[task.framework]), info));
-  json_.key("user").text(info.user.view());
+  json_.key("user").text(user.view());
   std::span<const api::StateChange> changes = changes_({task.framework, info.name});
   // They may be those of a later task with the same name.
   if (!changes.empty() && is_terminal(task.state) && changes.back().state != task.state)
