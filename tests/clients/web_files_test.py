@@ -143,9 +143,9 @@ class MockAgent(unittest.TestCase):
         self.files = files_of(self.client)
 
     def test_it_gets_only_the_page_its_parameters_and_the_credential(self) -> None:
-        self.client.send("GET", f"{self.files}/read?jsonp=f&offset=1&path=a%0d%0aX:%20y", Cookie="a=b")
+        self.client.send("GET", f"{self.files}/read?jsonp=f&offset=1&since=7&path=a%0d%0aX:%20y", Cookie="a=b")
         headers = {"Host": f"127.0.0.1:{self.port}", "Authorization": basic("ops", "secret"), "Connection": "close"}
-        self.assertEqual(self.asked.pop(), ("/files/read?path=a%0D%0AX:%20y&offset=1", headers))
+        self.assertEqual(self.asked.pop(), ("/files/read?path=a%0D%0AX:%20y&offset=1&since=7", headers))
         for path in (f"{self.files}/debug", f"{self.files}/read/../../flags", self.files, "/agents/", "/agents/none/files/read",
                      f"/agents/127.0.0.1:{self.port}/files/read"):
             self.assertEqual(self.client.send("GET", path).status, 404, path)

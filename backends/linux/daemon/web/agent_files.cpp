@@ -29,7 +29,7 @@ std::shared_ptr<const Tls> tls_for_readers(const std::shared_ptr<const Tls>& tls
 
 std::string file_query(const HttpRequest& request) {
   std::string query = "path=" + percent_encoded(request.parameter("path"));
-  for (const std::string name : {"offset", "length"}) {
+  for (const std::string name : {"offset", "length", "since"}) {
     const std::string value = request.parameter(name);
     if (!value.empty()) query += "&" + name + "=" + percent_encoded(value);
   }
