@@ -78,6 +78,8 @@ void convert_compose_container(const ForeignValue& from, ServiceDraft& to) {
     const std::vector<std::string> parts = parts_between(':', item.text());
     const bool moves = parts.size() > 1 && parts[1].starts_with('/');
     to.append("devices", text_node(parts[0] + (moves ? ":" + parts[1] : "")), item);
+    if (parts.size() > (moves ? 2U : 1U) && !parts.back().starts_with("rw"))
+      item.note("the permissions are left out, so the device can be read and written");
   }
   if (from["privileged"].is_true())
     from["privileged"].obstruct("there is no such key; name what it needs in cap_add and devices");

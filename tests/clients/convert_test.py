@@ -63,6 +63,11 @@ class ConvertTest(unittest.TestCase):
         self.has(text, "aliases: - my_db - pg - sql - store", "folders: - rows:/rows", "A='b' # c", "image_user: 1:2 shm_size: 1024MB",
                  "tmpfs: - /run:2MB", "nofile: 1:2")
 
+    def test_a_device_that_loses_a_restriction_has_a_note(self) -> None:
+        for device, noted in (("/dev/a:r", True), ("/dev/a:/dev/b:r", True), ("/dev/a:/dev/b", False), ("/dev/a:/dev/b:rwm", False)):
+            _, notes = self.meseta("convert", self.write(f'services: {{web: {{image: x, devices: ["{device}"]}}}}'))
+            self.assertEqual("the permissions are left out" in notes, noted, device)
+
     def test_services_with_common_volumes_have_one_with_folders(self) -> None:
         self.write("""services:
           job: {image: x, volumes: ["b:/b"], deploy: {mode: replicated-job}}
