@@ -65,6 +65,22 @@ class SetUp(JoinedCase):
         wait_until(lambda: first.run("ps", "web").partition("USE OF")[0] == before[-1])
         self.assertEqual((files_of(first), files_of(second), first.run("account"), first.run("machine", "--json")), before[:-1])
 
+    def test_accounts_keep_their_rights_when_the_acls_are_replaced(self) -> None:
+        first = self.host("first")
+        first.init()
+        first.stop()
+        with (first.folder / "master/master.yaml").open("a", encoding="utf-8") as settings:
+            settings.write("acl_admins: admin\n")
+        first.start("init")
+        first.run("up", "--wait", "0s", first.file({"namespace": "shop", "services": [service()]}))
+        blog = first.person(self.addCleanup, "blog", "--deploy", "blog")
+        shown = json.loads(first.run("acls", "--json"))
+        for acls in ({}, shown):
+            first.run("acls", "set", first.file(acls, "acls.json"))
+            self.assertIn("web", first.run("ps", "-n", "shop"))
+            self.assertIn("may not use", blog.refusal("ps", "-n", "shop"))
+            self.assertEqual(json.loads(first.run("acls", "--json")), shown)
+
     def test_a_failure_names_its_cause_and_leaves_nothing(self) -> None:
         first, other, late = self.host("first"), self.host("other"), self.host("late")
         with socket.create_server(("127.0.0.1", first.port + 1)):

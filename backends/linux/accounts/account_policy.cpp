@@ -1,5 +1,7 @@
 #include "backends/linux/accounts/account_policy.hpp"
 
+#include <algorithm>
+
 namespace meseta::accounts {
 
 namespace {
@@ -64,7 +66,9 @@ void leave_to_policy(Acls& acls) {
   const Entity any{.type = Entity::Type::Any};
   for (const Action action : {Action::ViewNamespaces, Action::ChangeNamespaces,
                               Action::TeardownFrameworks, Action::DestroyVolumes}) {
-    acls.list.push_back({action, any, any});
+    // ACLs that an operator has read from the master have it already.
+    const Acl rule{action, any, any};
+    if (std::ranges::count(acls.list, rule) == 0) acls.list.push_back(rule);
   }
 }
 

@@ -79,9 +79,9 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                   .daemon_calls = daemon_calls},
                  {.folder = options.store.url.servers.empty() ? options.work : "",
                   .acl_admins = options.security.acl_admins,
-                  .run_write = [writes = candidate_->writes()](const auto& write) {
-                    return writes->watch(write);
-                  }}) {
+                  .run_write = [writes = candidate_->writes()](
+                                   const auto& write) { return writes->watch(write); },
+                  .has_accounts = options.security.accounts != nullptr}) {
   if (!options.usage_dir.empty()) {
     usage_ = std::make_shared<UsageRecorder>(
         services.reactor, services.log, master,

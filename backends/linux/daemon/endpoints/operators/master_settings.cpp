@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "backends/linux/accounts/account_policy.hpp"
 #include "engine/authorizer/acls_json.hpp"
 #include "engine/base/utf8.hpp"
 
@@ -39,7 +40,10 @@ SavedSetting MasterSettings::saved_whitelist() const {
 }
 
 Result<void> MasterSettings::set_acls(const std::string& json) {
-  return parse_acls_json(json).and_then([&](const Acls& acls) { return master_.set_acls(acls); });
+  return parse_acls_json(json).and_then([&](Acls acls) {
+    if (options_.has_accounts) accounts::leave_to_policy(acls);
+    return master_.set_acls(acls);
+  });
 }
 
 // A value for another flag is removed.

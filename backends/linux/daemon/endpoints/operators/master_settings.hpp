@@ -29,6 +29,7 @@ class MasterSettings {
     std::function<Result<void>(const std::function<Result<void>()>&)> run_write =
         [](const auto& write) { return write(); };
     RegistryEntries* memory = nullptr;  // Takes the place of the registry, if that is simulated.
+    bool has_accounts = false;
   };
 
   // All references must outlive it. It must outlive the run of the reactor.
