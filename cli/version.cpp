@@ -28,7 +28,7 @@ Command version_command() {
       .summary = "Print the version, the history format and the commit of the program.",
       .about =
           "The commit is `unknown` if the source was neither a clone nor made by `git archive`. "
-          "`modified` follows it if files were changed."};
+          "`modified` follows it if tracked files of a clone were changed."};
   return {Purpose::Help, &kLine, version};
 }
 

@@ -92,22 +92,21 @@ Command check_command() {
        .about =
            "Each seed draws other faults. At the end of the scenario's duration they are healed. "
            "Then, within some time, a master must lead, all views of the cluster must agree, and "
-           "no task may wait. Each seed runs twice, and must give the same results. Failing "
-           "scenarios are shrunk.\n\n"
+           "no task may wait. Each seed runs at least twice, and must give the same results. "
+           "Failing scenarios are shrunk.\n\n"
            "With a COMMAND it tests that framework, in any language. Each seed starts it once, "
-           "with "
-           "the address of a simulated cluster in place of {master} and in MESOS_MASTER, and a "
-           "folder of its own in place of {folder} and in MESETA_FOLDER. {port} is a free "
-           "port. Faults also hit its connection. It fails if it does not know the state of its "
-           "tasks in the end. The seeds count only if it passes a run without faults.\n\n"
+           "with the address of a simulated cluster in place of {master} and in MESOS_MASTER, and "
+           "a folder of its own in place of {folder} and in MESETA_FOLDER. {port} is a free port. "
+           "Faults also hit its connection. It fails if it does not know the state of its tasks in "
+           "the end. If it fails a run without faults, the seeds do not count.\n\n"
            "The exit status is 0 if no seed failed, 2 for invalid input or a seed without a "
-           "verdict, 3 if a seed failed, and 4 "
-           "if --require-coverage found that something did not occur.",
+           "verdict, 3 if a seed failed, and 4 if --require-coverage found that something did not "
+           "occur.",
        .flags = {
            {.name = "seeds",
             .value = "A..B",
             .help = "Seeds to run, or a single one.",
-            .standard = "1..100, or 1..50 with a command"},
+            .standard = "1..100, or 1..50 with a command; unlimited with --for"},
            {.name = "for",
             .value = std::string(kDuration),
             .help = "Time for which to start new seeds.",
@@ -119,7 +118,8 @@ Command check_command() {
             .standard = "the number of processors, or up to 64 with a command"},
            {.name = "faults",
             .value = "KIND,...",
-            .help = "Kinds of random faults to add to those of the scenario, or all, or none.",
+            .help = "Kinds of random faults to add to those of the scenario, or all, or none. With "
+                    "a command, all is a selection.",
             .standard = "all"},
            {.name = "set",
             .value = "PATH=VALUE",

@@ -121,9 +121,9 @@ CommandLine line_of_buy() {
       .command = "plan buy",
       .summary = "Find the cheapest mix of classes that meets the goals or holds the tasks.",
       .about =
-          "A scenario with goals is simulated. Without goals, the tasks of one state are packed. "
-          "Each class with a price can get up to count_max agents. The exit status is 1 if no mix "
-          "is enough.",
+          "A scenario with goals is simulated. Without goals, the tasks of one state, from one "
+          "seed, are packed. Only classes with a price can grow, up to their count_max. The exit "
+          "status is 1 if no mix is enough.",
       .flags = flags_of_simulated_buy()};
   line.flags.push_back({.name = "skip-goals", .help = "Pack the tasks even if there are goals."});
   line.flags.push_back(

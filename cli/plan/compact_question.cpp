@@ -57,7 +57,7 @@ Command plan_compact_command() {
                   .standard = "1m"},
                  {.name = "copies-max",
                   .value = "N",
-                  .help = "Largest cluster to try, in copies of the present one.",
+                  .help = "Largest cluster to simulate, in copies of the present one.",
                   .range = "1 to 100",
                   .standard = "8"},
                  {.name = "simulate",

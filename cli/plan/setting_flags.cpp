@@ -21,11 +21,11 @@ std::vector<cli::Flag> Setting::flags() {
           {.name = "max",
            .value = "VALUE",
            .help = "Highest value to try. Required for settings other than numbers of agents.",
-           .standard = "ten times the agents of the class, at least 100"},
+           .standard = "ten times the class size or --min, at least 100"},
           {.name = "step",
            .value = "VALUE",
            .help = "Distance between two values.",
-           .standard = "1, or the last decimal or unit of the bounds"},
+           .standard = "1, or the last decimal of the bounds; for durations, a suitable unit"},
           {.name = "largest",
            .help = "Find the largest value instead of the smallest, such as that of a load."}};
 }

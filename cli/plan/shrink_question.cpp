@@ -28,8 +28,8 @@ CommandLine line_of_shrink() {
   CommandLine line{.command = "plan shrink",
                    .summary = "Find the agents that can go, their order, and the saving.",
                    .about =
-                       "After each step all tasks have a place, also after the loss of any one "
-                       "failure domain. Agents of the control plane stay.",
+                       "Room is kept for the loss of any one failure domain; the answer names "
+                       "exceptions. Agents of the control plane stay.",
                    .flags = packed_plan_flags()};
   line.flags.push_back(
       {.name = "headroom",
@@ -38,7 +38,8 @@ CommandLine line_of_shrink() {
        .range = "0% to 100%",
        .standard = "0%"});
   line = with_question_flags(std::move(line), "1");
-  std::ranges::find(line.flags, "seeds", &Flag::name)->help = "The one seed of a simulated state.";
+  std::ranges::find(line.flags, "seeds", &Flag::name)->help =
+      "The one seed of a simulated state, or the seeds of kube-scheduler.";
   return line;
 }
 

@@ -32,8 +32,8 @@ CommandLine line_of_size() {
       .command = "plan size",
       .summary = "Find the fewest agents, or the smallest setting, that meets the goals.",
       .about =
-          "The search assumes that a higher value never makes the goals harder to meet. The "
-          "exit status is 1 if no value in the range is enough.",
+          "The search assumes that a higher value (with --largest, a lower one) never makes the "
+          "goals harder to meet. The exit status is 1 if no value in the range is enough.",
       .flags = planning::Setting::flags()};
   line.flags.push_back(goal_flag());
   line.flags.push_back(seed_share_flag());

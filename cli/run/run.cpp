@@ -22,8 +22,8 @@ Command run_command() {
       {.command = "run",
        .argument = "SCENARIO",
        .summary = "Run a scenario and report the results.",
-       .about = "The exit status is 0 if all goals were met, 1 if a goal was missed, 2 for invalid "
-                "input, and 3 if an invariant was violated.",
+       .about = "The exit status is 0 if all goals were met, 1 if a goal was missed or after an "
+                "interruption, 2 for invalid input, and 3 if an invariant was violated.",
        .flags = {
            {.name = "backend",
             .value = "sim|linux",
@@ -43,9 +43,9 @@ Command run_command() {
             .repeatable = true},
            {.name = "out",
             .value = "DIR",
-            .help = "Folder for the results: report.html, summary.json, summary.txt, jobs.csv, "
-                    "timeseries.csv, waits.csv and, for runs with fewer than 5 million events, "
-                    "history.bin.",
+            .help = "Folder for the results, such as report.html, summary.json, summary.txt, "
+                    "jobs.csv, timeseries.csv, waits.csv and, for runs with fewer than 5 million "
+                    "events, history.bin.",
             .standard = "none"},
            {.name = "trace",
             .value = "FILE",

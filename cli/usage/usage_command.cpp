@@ -95,7 +95,7 @@ Command usage_command() {
       .summary = "Sum the resources that tasks have held, by role and principal.",
       .about =
           "Give the folder that --usage-dir names, or files from it, of all masters. `-` is the "
-          "standard input. The result names each time that the record lacks.",
+          "standard input. The result says if the record has gaps, and --json lists them.",
       .flags = {
           {.name = "from",
            .value = "TIME",

@@ -12,7 +12,7 @@ PAGES = [*Path().glob("*.md"), *Path("bench").rglob("*.md"), *Path("tests").glob
 GUIDES = [page for page in DOCS if page.parent.name not in ("docs", "reference", "contributors")]
 LINK = re.compile(r"\]\((?!https?:)([^)#\s]*)#?([^)\s]*)\)")
 OF_OTHER_PROGRAMS = {"build-arg", "component", "delete-emptydir-data", "device", "duplicates", "enable-recovery", "exclude", "exclusive",
-                     "group-add", "ignore-daemonsets", "mount", "nodelist", "requeue", "ssl-"}
+                     "group-add", "ignore-daemonsets", "mount", "nodelist", "requeue", "show-managed-fields", "ssl-"}
 SOURCE_SUFFIXES = {".cpp", ".hpp", ".proto", ".py", ".sh", ".js", ".txt", ".cmake", ".yaml", ".yml", ".lua", ".service"}
 
 

@@ -144,7 +144,7 @@ class Flags(ModuleCase):
         self.refused("--ip_discovery_command: it has failed", "mesos-agent", "--ip_discovery_command=false")
         self.refused("expected master or slave", "mesos-init-wrapper", "leader")
         self.refused("expected the folder mesos-master", "mesos-init-wrapper", "master", f"--etc={self.folder}")
-        self.refused("--launcher: meseta-init starts all containers", "agent", "--launcher=linux")
+        self.refused("--launcher: the containerizer mesos always uses meseta-init", "agent", "--launcher=linux")
         self.assertIn("MESOS_PORT: --port: 'many'", meseta("mesos-master", MESOS_PORT="many").stderr)
 
     def test_the_files_of_the_packages_count_in_order(self) -> None:

@@ -129,7 +129,7 @@ std::vector<Command> account_commands() {
                .argument = "NAME",
                .summary = "Add an account, and print a token for `meseta login`.",
                .about = "An account that exists gets these rights in place of its own, and keeps "
-                        "its logins.",
+                        "its logins. It cannot gain or lose --admin, --viewer or --metrics.",
                .flags = rights_flags()}),
           command_of<make_account_token>({.command = "account token",
                                           .argument = "NAME",

@@ -57,7 +57,8 @@ std::vector<Command> machine_commands() {
                                       .argument = "KIND",
                                       .argument_optional = true,
                                       .summary = "Print a token for `meseta join`.",
-                                      .about = "KIND is agent, which is the default, or master.",
+                                      .about = "KIND is agent, which is the default, or master. A "
+                                               "token for a master works only once.",
                                       .flags = token_flags("any number of agents, or one master")}),
       command_of<remove_machine>(
           {.command = "machine remove",

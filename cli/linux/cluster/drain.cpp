@@ -147,8 +147,8 @@ std::vector<Command> drain_commands() {
            .argument = "AGENT",
            .summary = "Stop offering an agent, and kill its tasks.",
            .about = "AGENT is an id or a hostname. The command waits until the tasks have ended "
-                    "and their frameworks have acknowledged that. Instances of a namespace are "
-                    "replaced first. The exit status is 1 if the at_least of a service does not "
+                    "and their frameworks have acknowledged that. Instances of a namespace first "
+                    "get time to move. The exit status is 1 if the at_least of a service does not "
                     "let one go. `meseta reactivate` undoes it.",
            .flags = {{.name = "max-grace-period",
                       .value = std::string(kDuration),

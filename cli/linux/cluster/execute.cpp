@@ -41,14 +41,14 @@ const CommandLine kExecuteLine{
     .summary = "Run one task and print its output.",
     .about =
         "Without --master the task runs in a cluster of its own on this machine, which ends with "
-        "the task. Ctrl-C kills the task. The exit status is the one of the task, or 128 and the "
-        "number of the signal that ended it, or 75 if it was preempted.",
+        "the task. Ctrl-C kills the task. Otherwise the exit status is the one of the task, or 128 "
+        "and the number of the signal that ended it, or 75 if it was preempted.",
     .flags = {
         {.name = "command", .value = "LINE", .help = "Command to run in a shell."},
         {.name = "task",
          .value = std::string(kJson),
-         .help = "Task as a TaskInfo of Mesos, instead of --command, --name, --cpus and --mem. Ids "
-                 "are optional."},
+         .help = "Task as a TaskInfo of Mesos, instead of the flags that describe it, such as "
+                 "--command and --env. Ids are optional."},
         {.name = "name", .value = "NAME", .help = "Name of the task.", .standard = "task"},
         {.name = "cpus", .value = "N", .help = "CPUs of the task.", .standard = "0.1"},
         {.name = "mem", .value = "MB", .help = "Memory of the task in MB.", .standard = "32"},

@@ -284,7 +284,9 @@ CommandLine machines_line(const std::string& verb, std::string summary,
   return {.command = "maintenance " + verb,
           .argument = "MACHINE,...",
           .summary = std::move(summary),
-          .about = "MACHINE is a hostname, an IP address, or the id of an agent on the machine.",
+          .about =
+              "MACHINE is a hostname, an IP address, or the id of an agent on the machine. Use the "
+              "same form in each step.",
           .flags = std::move(flags)};
 }
 

@@ -134,7 +134,7 @@ HttpRequest operator_call(const std::string& type, const std::string& content = 
 
 }  // namespace
 
-Flag json_flag() { return {.name = "json", .help = "Print the answer of the master as JSON."}; }
+Flag json_flag() { return {.name = "json", .help = "Print the answer as JSON."}; }
 
 Flag request_timeout_flag(const std::string& help) {
   return {.name = "request-timeout",

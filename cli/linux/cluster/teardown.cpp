@@ -24,7 +24,7 @@ Command teardown_command() {
       {.command = "teardown",
        .argument = "FRAMEWORK",
        .summary = "Remove a framework, and kill all its tasks.",
-       .about = "FRAMEWORK is an id or a name. It cannot subscribe with this id again."});
+       .about = "FRAMEWORK is an id or a name. Masters refuse this id while they remember it."});
 }
 
 }  // namespace meseta::cli

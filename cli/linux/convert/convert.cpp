@@ -60,8 +60,8 @@ Command convert_command() {
       .argument = "FILE",
       .summary = "Turn a Compose file or Marathon apps into a services file.",
       .about =
-          "All that is left out or works otherwise is listed on stderr. `-` is the standard input. "
-          "Variables of a Compose file are taken from the environment and from .env.",
+          "Notes on settings that are left out or work otherwise go to stderr. `-` is the standard "
+          "input. Variables of a Compose file are taken from the environment and from .env.",
       .flags = {{.name = "out",
                  .value = "FILE",
                  .help = "Services file to write.",

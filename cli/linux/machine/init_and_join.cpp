@@ -223,8 +223,8 @@ CommandLine init_line() {
        .summary = "Make this machine the first of a secure cluster.",
        .about = "It makes the authority, certificates and secrets, starts a master and an agent, "
                 "logs you in as admin, and prints the commands for other machines. With etcd "
-                "installed, more masters can join. Running it again changes nothing, but logs you "
-                "in again if your login is lost.",
+                "installed, more masters can join. Running it again keeps the cluster, starts "
+                "stopped daemons, and logs you in again if your login is lost.",
        .flags = machine_plan_flags()});
   std::erase_if(line.flags, [](const Flag& flag) { return flag.name == "store-tls"; });
   line.flags.push_back({.name = "store",
@@ -241,7 +241,7 @@ CommandLine init_line() {
                         .standard = "a new one"});
   line.flags.push_back({.name = "recover",
                         .help = "After most masters are lost for good: go on with this one alone, "
-                                "and remove the machines of all others."});
+                                "and remove the machines of the other masters."});
   return line;
 }
 

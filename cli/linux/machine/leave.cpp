@@ -134,7 +134,8 @@ Command leave_command() {
           "away first, use `meseta drain`.",
       .flags = {machine_folder_flag(),
                 {.name = "delete-data",
-                 .help = "Also delete volumes and sandboxes, and the registry of a last master."},
+                 .help = "Also delete the volumes and sandboxes in --dir, and the registry of a "
+                         "last master."},
                 {.name = "force",
                  .help = "Leave even if no master answers, or if this is the last one."}}};
   return {Purpose::Start, &kLine, [](const Flags& flags) {

@@ -116,7 +116,7 @@ OptionFlags image_flags() {
       text_flag({.name = "docker-registry",
                  .value = "HOST[:PORT][/PATH]",
                  .help = "Registry of Docker images that are not in --images-dir and whose name "
-                         "has no registry. It can be a mirror."},
+                         "has no registry. It can be a mirror. The Docker engine does not use it."},
                 docker_registry),
       text_flag({.name = "docker-store-dir",
                  .value = "DIR",
@@ -151,12 +151,12 @@ OptionFlags container_flags() {
                  .help = "Containerizers to try for each task, in this order: mesos, process, "
                          "docker, or modules."},
                 containerizers),
-      text_flag(
-          {.name = "isolation",
-           .value = "NAME,...",
-           .help = "Isolators of all containers, such as 'namespaces/pid,cgroups/mem', or modules.",
-           .standard = "none"},
-          isolation),
+      text_flag({.name = "isolation",
+                 .value = "NAME,...",
+                 .help = "Isolators of the containerizer mesos, such as "
+                         "'namespaces/pid,cgroups/mem', or modules.",
+                 .standard = "none"},
+                isolation),
       text_flag({.name = "isolation-on-request",
                  .value = "NAME,...",
                  .help = "Further isolators, for only those tasks that ask for an image, a volume "
@@ -164,26 +164,30 @@ OptionFlags container_flags() {
                 on_request),
       parsed_flag({.name = "effective-capabilities",
                    .value = std::string(kJson),
-                   .help = "CapabilityInfo of Mesos, for tasks that ask for no capabilities. Needs "
-                           "the isolator linux/capabilities.",
+                   .help = "CapabilityInfo of Mesos, for tasks of the containerizer mesos that ask "
+                           "for no capabilities. Needs the isolator linux/capabilities.",
                    .standard = "those of the task's user"},
                   read_effective, show_nothing),
       parsed_flag({.name = "bounding-capabilities",
                    .value = std::string(kJson),
-                   .help = "CapabilityInfo of Mesos, with all that a task can get. Needs the "
-                           "isolator linux/capabilities.",
+                   .help = "CapabilityInfo of Mesos, with all that a task of the containerizer "
+                           "mesos can get. Needs the isolator linux/capabilities.",
                    .standard = "all"},
                   read_bounding, show_nothing),
       text_flag({.name = "cgroups-root",
                  .value = "NAME",
-                 .help = "Parent cgroup of the cgroups of all containers."},
+                 .help = "Parent cgroup of the cgroups that isolators make."},
                 cgroups_root),
       bool_flag("cgroups-enable-cfs",
-                "Limit containers to the CPUs they asked for, even if others are idle.", cfs_quota),
+                "Limit containers to the CPUs they asked for, even if others are idle. Needs the "
+                "isolator cgroups/cpu, or Docker.",
+                cfs_quota),
       bool_flag("cgroups-limit-swap",
                 "Limit memory and swap of a container together. Needs the isolator cgroups/mem.",
                 swap_limited),
-      count_flag("cgroups-pids-max", "Largest number of processes and threads of a container.",
+      count_flag("cgroups-pids-max",
+                 "Largest number of processes and threads of a container. Needs the isolator "
+                 "cgroups/pids.",
                  processes_max, {1, 4'194'304}),
       parsed_flag({.name = "default-container-info",
                    .value = std::string(kJson),
@@ -191,8 +195,8 @@ OptionFlags container_flags() {
                    .standard = "none"},
                   read_default_container, show_nothing),
       bool_flag("enforce-container-disk-quota",
-                "Kill containers whose sandbox is larger than the disk they asked for. Needs "
-                "the isolator disk/du.",
+                "Kill tasks of the containerizer mesos whose sandbox is larger than the disk they "
+                "asked for. Needs the isolator disk/du.",
                 disk_enforced),
       duration_flag("container-disk-watch-interval", "Interval between disk usage checks.",
                     disk_interval, {milliseconds(1), days(1)}),
@@ -203,7 +207,8 @@ OptionFlags container_flags() {
                 seccomp_folder),
       text_flag({.name = "seccomp-profile-name",
                  .value = "NAME",
-                 .help = "Seccomp profile for tasks that name none.",
+                 .help = "Seccomp profile for tasks that name none. Needs "
+                         "--isolation=linux/seccomp, or Docker.",
                  .standard = "none"},
                 seccomp_profile),
   };

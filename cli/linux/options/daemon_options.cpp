@@ -63,10 +63,10 @@ OptionFlags daemon_options() {
                  .value = "DIR",
                  .help = "Folder for persistent state and sandboxes."},
                 work_folder),
-      bytes_flag(
-          "disk-reserve",
-          "Disk space that the daemon keeps for its own records, so that it works on a full disk.",
-          disk_reserve, {0, 1U << 30U}),
+      bytes_flag("disk-reserve",
+                 "Disk space that the daemon keeps for its own records, so that it works on a full "
+                 "disk. At most 1/16 of the disk.",
+                 disk_reserve, {0, 1U << 30U}),
       parsed_flag({.name = "domain",
                    .value = "REGION/ZONE",
                    .help = "Region and zone of the daemon, also as a DomainInfo of Mesos in JSON.",

@@ -145,8 +145,9 @@ OptionFlags agent_health_options() {
       duration_flag("agent-ping-timeout", "Interval between pings of an agent.", ping_interval,
                     {milliseconds(1), days(1)}),
       count_flag("max-agent-ping-timeouts",
-                 "Number of missed pings after which an agent is marked unreachable.", pings_max,
-                 {1, 1'000'000}),
+                 "Number of missed pings after which an agent is marked unreachable. With "
+                 "--standby or --store that can take longer.",
+                 pings_max, {1, 1'000'000}),
       duration_flag("agent-reregister-timeout",
                     "Time for agents to reregister after a lost connection or a master failover. "
                     "Then they are marked unreachable.",

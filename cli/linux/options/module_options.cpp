@@ -103,7 +103,8 @@ OptionFlags daemon_module_options() {
        parsed_flag(
            {.name = "http-authenticators",
             .value = "NAME,...",
-            .help = "Modules that authenticate clients, in this order, after --credentials.",
+            .help =
+                "Modules that authenticate clients, in this order, after the list of credentials.",
             .standard = "none"},
            read_authenticators, show_nothing)});
 }

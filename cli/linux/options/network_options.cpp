@@ -99,7 +99,7 @@ OptionFlags network_options() {
                       read_advertised_port, show_advertised_port),
           parsed_flag({.name = "hostname",
                        .value = "NAME",
-                       .help = "Name under which clients and other daemons reach this daemon.",
+                       .help = "Name that this daemon reports to clients and other daemons.",
                        .standard = "the address of a master, the hostname of an agent's machine"},
                       read_hostname, [](const Daemon::Options& o) { return o.hostname; }),
           parsed_flag({.name = "domain-socket-location",
@@ -110,8 +110,8 @@ OptionFlags network_options() {
                       read_socket_file, [](const Daemon::Options& o) { return o.socket_file; }),
           count_flag("max-connections",
                      "Number of connections to keep open, as far as the limit of open files "
-                     "allows. With more, the longest idle one is closed. A master with so many "
-                     "agents and frameworks refuses further ones, and still serves operators.",
+                     "allows. With more, an idle one is closed. A master with so many agents and "
+                     "frameworks refuses further ones, and still serves operators.",
                      connections_max, {1, 1'000'000}),
       });
 }

@@ -166,12 +166,13 @@ OptionFlags single_offer_options() {
   return {
       parsed_flag({.name = "min-allocatable-resources",
                    .value = "TEXT",
-                   .help = "Smallest offer to make, as alternatives. mem and disk are in MB."},
+                   .help = "Smallest offer to make, as alternatives, unless a framework sets its "
+                           "own. mem and disk are in MB."},
                   read_smallest_offers, show_smallest_offers),
       parsed_flag({.name = "max-offer",
                    .value = std::string(kEntries),
-                   .help = "Largest offer to make, such as 'cpus:8;mem:16384'. mem and disk are in "
-                           "MB.",
+                   .help = "Largest offer of resources that are neither reserved nor revocable, "
+                           "such as 'cpus:8;mem:16384'. mem and disk are in MB.",
                    .standard = "no limit"},
                   read_max_offer, show_nothing),
       duration_flag("offer-timeout", "Time after which an unanswered offer is rescinded.",

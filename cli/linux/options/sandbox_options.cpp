@@ -40,8 +40,8 @@ std::string show_headroom(const Daemon::Options& options) {
 // Shorter times are valid because Mesos and earlier releases accept them.
 OptionFlag delay_flag() {
   OptionFlag flag = duration_flag("gc-delay",
-                                  "Time after which the sandbox of an ended task is removed. It "
-                                  "gets shorter as the disk fills up, down to one minute.",
+                                  "Longest time to keep the sandbox of an ended task. It gets "
+                                  "shorter as the disk fills up, down to one minute.",
                                   sandbox_delay, {Duration{}, days(365)});
   flag.read = [read = std::move(flag.read)](const std::string& text,
                                             Daemon::Options& to) -> Result<void> {

@@ -45,7 +45,7 @@ OptionFlags secret_options() {
   return {parsed_flag({.name = "secrets-dir",
                        .value = "DIR",
                        .help = "Folder of the secrets that tasks name, each in the file ROLE/NAME. "
-                               "It must be closed to other users.",
+                               "Only its owner and group may have access.",
                        .standard = "none"},
                       read_secrets_folder, show_nothing),
           parsed_flag(

@@ -22,7 +22,7 @@ using List = std::vector<Flag>;
 constexpr const char* kAccess = "Authentication and authorization";
 
 List tls_flags() {
-  List flags{{.name = "ssl-enabled", .help = "Use TLS for all connections."},
+  List flags{{.name = "ssl-enabled", .help = "Use TLS on the ports of masters and agents."},
              {.name = "ssl-cert-file",
               .value = "FILE",
               .help = "Certificate to present, in PEM.",
@@ -182,10 +182,12 @@ Result<void> read_secrets(const Flags& flags, const std::string& name,
 }  // namespace
 
 CommandLine with_client_security(CommandLine line) {
-  line.flags.push_back({.name = "config",
-                        .value = "FILE",
-                        .help = "YAML file that sets --master, --credential and the TLS flags.",
-                        .standard = "none"});
+  line.flags.push_back(
+      {.name = "config",
+       .value = "FILE",
+       .help =
+           "YAML file that sets --master, --request-timeout, --credential and the --ssl-* flags.",
+       .standard = "none"});
   return with_store_flags(with(std::move(line), {{credential_flag()}, tls_flags()}));
 }
 
@@ -202,8 +204,8 @@ CommandLine with_container_access(CommandLine line) {
       {.name = "container-admins",
        .value = "NAMES",
        .help = "Principals that may run programs through the agent's operator API, as 'meseta "
-               "exec' does, separated by commas. '*' is every client. Only --acls keep them from "
-               "running programs as root.",
+               "exec' does, separated by commas. '*' is every client. By default they can run "
+               "programs as root.",
        .standard = "none, but '*' for 'meseta local' without authentication and authorization",
        .group = kAccess},
       {.name = "executor-containers",

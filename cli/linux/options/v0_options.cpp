@@ -109,12 +109,12 @@ OptionFlags master_v0_options() {
 }
 
 OptionFlag java_library_option() {
-  return parsed_flag(
-      {.name = "java-library",
-       .value = "FILE",
-       .help = "The libmesos.so that tasks find in MESOS_NATIVE_JAVA_LIBRARY, or none.",
-       .standard = "that of Meseta, if it is installed"},
-      read_java_library, [](const Daemon::Options& o) { return o.java_library; });
+  return parsed_flag({.name = "java-library",
+                      .value = "FILE",
+                      .help = "The libmesos.so that tasks without an image find in "
+                              "MESOS_NATIVE_JAVA_LIBRARY, or none.",
+                      .standard = "that of Meseta, if it is installed"},
+                     read_java_library, [](const Daemon::Options& o) { return o.java_library; });
 }
 
 std::string shipped_java_library() {

@@ -216,8 +216,8 @@ std::vector<Command> registry_commands() {
           {.command = "registry restore",
            .argument = "FILE PLACE",
            .summary = "Make a backup the registry of a place.",
-           .about = "Stop all masters first, which ends no task. Namespaces, drains and "
-                    "maintenance of the backup wait until you have seen what has changed since.",
+           .about = "Stop all masters first, which ends no task. Drains and maintenance of the "
+                    "backup wait for you. So do changed namespaces.",
            .flags = {replace,
                      {.name = "resume", .help = "Let them go on at once with what was stored."}}}),
       registry_command<copy_registry>(

@@ -156,8 +156,9 @@ std::vector<Command> scenario_commands() {
             .standard = kImportedFile},
            {.name = "force", .help = "Replace these files if they exist."},
            {.name = "anonymous",
-            .help = "Replace the names of agents, frameworks, roles, tasks and "
-                    "domains, and all attributes, labels and taints, by numbers."},
+            .help = "Replace the names of agents, frameworks, roles, tasks and domains, and "
+                    "attributes, labels and taints, by numbers. GPU models and some standard names "
+                    "stay."},
            {.name = "all-agents",
             .help = "Let drained, cordoned and deactivated agents take new tasks."},
            {.name = "most-allocated",

@@ -66,20 +66,22 @@ std::string previewed_lines(const ChangePreview& preview) {
 constexpr const char* kUsualSimulationTime = "30s";
 
 std::vector<Flag> dry_run_flags() {
-  return {{.name = "require",
-           .value = "NAME,...",
-           .help = "What a dry run must find for the exit status 0: fit, no-preemption, survival, "
-                   "full-view. The status is 1 if one does not hold, and 4 if that is unknown.",
-           .standard = "fit"},
-          {.name = "failure-domain",
-           .value = "NAME",
-           .help = "What fails together in a dry run: agent, domain, region, zone or an attribute.",
-           .standard = "domain if there are several, else agent"},
-          {.name = "simulation-timeout",
-           .value = std::string(kDuration),
-           .help = "Longest time for the simulation of a dry run.",
-           .range = "0s to 1h",
-           .standard = kUsualSimulationTime}};
+  return {
+      {.name = "require",
+       .value = "NAME,...",
+       .help =
+           "What a dry run must find for the exit status 0: fit (always required), no-preemption, "
+           "survival, full-view. The status is 1 if one does not hold, and 4 if that is unknown.",
+       .standard = "fit"},
+      {.name = "failure-domain",
+       .value = "NAME",
+       .help = "What fails together in a dry run: agent, domain, region, zone or an attribute.",
+       .standard = "domain if there are several, else agent"},
+      {.name = "simulation-timeout",
+       .value = std::string(kDuration),
+       .help = "Longest time for the simulation of a dry run.",
+       .range = "0s to 1h",
+       .standard = kUsualSimulationTime}};
 }
 
 using RequiredAnswer = DryRunReport::Answer DryRunReport::*;

@@ -34,9 +34,9 @@ const CommandLine kListingsLine{
     .argument = "FILE",
     .summary = "Write the listings of a file, and reload the proxy when they change.",
     .about =
-        "Run it where the proxy is. It runs until it is stopped. A healthy instance is killed only "
-        "after each such client has reloaded without it. While no master answers, the files stay "
-        "as they are. docs/reference/service_network.md has an example.",
+        "Run it where the proxy is. It runs until it is stopped. An update kills a healthy "
+        "instance only after each connected client has reloaded without it. While no master "
+        "answers, the files stay as they are. docs/reference/service_network.md has an example.",
     .flags = {{.name = "namespace",
                .value = "NAME",
                .help = "Namespace whose instances are listed.",

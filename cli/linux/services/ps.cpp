@@ -161,7 +161,8 @@ Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
 template <ServiceTable Table>
 Command table_command(CommandLine line) {
   line.flags.push_back(
-      {.name = "json", .help = "Print JSON, with all instances, volumes, versions and runs."});
+      {.name = "json",
+       .help = "Print JSON, with instances, volumes, and the latest versions and runs."});
   static const CommandLine kLine = with_scheduler_choice(std::move(line));
   return {Purpose::Services, &kLine, [](const Flags& flags) {
             const auto text = ps_text(flags, Table);
@@ -177,10 +178,10 @@ Command ps_command() {
        .argument = "SERVICE",
        .argument_optional = true,
        .summary = "List the services and jobs, or the instances, runs and use of one.",
-       .about =
-           "Without a namespace it lists the state folder. If the default folder has no services, "
-           "it takes the only namespace that you may see. A SERVICE that the default folder lacks "
-           "is sought in the namespaces. With --master it lists all namespaces that you may see.",
+       .about = "Without a namespace or a login it lists the state folder. If the default folder "
+                "has no services, it takes the only namespace that you may see. A SERVICE that the "
+                "default folder lacks is sought in the namespaces. With --master or a login it "
+                "lists all namespaces that you may see, unless you or the login name one.",
        .flags = {{.name = "advise",
                   .help = "List the requests of processors and memory that are far above or too "
                           "near what was used in the last day."}}});

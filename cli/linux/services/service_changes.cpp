@@ -239,7 +239,7 @@ std::vector<Command> service_change_commands() {
                             .argument = "SERVICE",
                             .summary = "Replace the instances of a service, or run a job now.",
                             .about = "Several are separated by commas. Instances are replaced as "
-                                     "in an update, and get the present image of their tag."})),
+                                     "in an update. --pull decides which image they get."})),
       change_command<ChangeKind::Promote>(
           {.command = "promote",
            .argument = "SERVICE",

@@ -37,8 +37,8 @@ const CommandLine kUpLine{
     .summary = "Run the services and jobs of a file, and keep them running.",
     .about =
         "With a namespace, the cluster keeps the services, and `up` follows the change until it is "
-        "complete. The exit status is 1 if that fails. Without one, the first `up` is the "
-        "scheduler, and runs until `meseta down` or Ctrl-C; with --detach in the "
+        "complete. The exit status is 1 if that fails. Without a namespace or a login, the first "
+        "`up` is the scheduler, and runs until `meseta down` or Ctrl-C; with --detach in the "
         "background. Services run on after Ctrl-C, and `meseta up` without a file continues to "
         "watch them. A file of Compose is converted first. docs/services/README.md has an example.",
     .flags = {
