@@ -85,9 +85,18 @@ void repeat_kill(State& m, Slot task, const Turn& turn) {
   turn.out.send(m.agents[record.agent].session, std::move(kill));
 }
 
+// The end of a listed executor may be on its way. It would free the resources of a new one.
+bool starts_executor(const RegisterAgent& message, FrameworkId framework, const TaskInfo& task) {
+  const auto is_its = [&](const RegisterAgent::Hosted& one) {
+    return one.framework == framework && one.executor->name == task.executor->name;
+  };
+  return task.executor && std::none_of(message.executors.begin(), message.executors.end(), is_its);
+}
+
 // Handles a task that the agent did not report. The agent itself sends the final update, as it
 // repeats updates until they are acknowledged.
-void handle_unreported(State& m, Slot task, MissedTasks& missed, const Turn& turn) {
+void handle_unreported(State& m, Slot task, const RegisterAgent& message, MissedTasks& missed,
+                       const Turn& turn) {
   TaskRecord& record = m.tasks[task];
   const FrameworkRecord& owner = m.frameworks[record.framework];
   if (is_launched_again(m, record)) {
@@ -97,7 +106,7 @@ void handle_unreported(State& m, Slot task, MissedTasks& missed, const Turn& tur
     turn.out.send(m.agents[record.agent].session,
                   RunTask{.framework = owner.id,
                           .task = record.info,
-                          .new_executor = static_cast<bool>(record.info->executor),
+                          .new_executor = starts_executor(message, owner.id, *record.info),
                           .checkpoint = owner.info->checkpoint,
                           .owner = custom || m.cluster.valid() ? owner.info : nullptr});
     if (record.kill_wanted) repeat_kill(m, task, turn);
@@ -160,7 +169,7 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
   }
   MissedTasks missed;
   for (const Slot task : known) {
-    if (!m.tasks[task].seen) handle_unreported(m, task, missed, turn);
+    if (!m.tasks[task].seen) handle_unreported(m, task, message, missed, turn);
   }
   if (!missed.tasks.empty()) turn.out.send(m.agents[agent].session, std::move(missed));
   for (const RegisterAgent::Hosted& hosted : message.executors) {

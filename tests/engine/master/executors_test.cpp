@@ -96,13 +96,25 @@ TEST_F(MasterExecutors, OneThatTheAgentNoLongerHasIsFreedThoughItsTaskIsReported
   EXPECT_EQ(m.master().allocator()->free(agent), resources("cpus:3.9;mem:4064"));
 }
 
+TEST_F(MasterExecutors, ARepeatedLaunchMayNotStartOneAgainThatTheAgentHasListed) {
+  const TaskInfo info = hosted("a", {.name = Text("e")});
+  ASSERT_EQ(refused(info), "");
+
+  m.close(kAgent);
+  m.say(kAgain,
+        RegisterAgent{
+            .agent = agent, .info = agent_info(), .executors = {{framework, info.executor}}});
+
+  EXPECT_FALSE(m.said<RunTask>(kAgain).at(0).new_executor);
+}
+
 TEST_F(MasterExecutors, OneWhoseLaunchIsRepeatedKeepsItsResources) {
   ASSERT_EQ(refused(hosted("a", {.name = Text("e"), .resources = resources("cpus:1")})), "");
 
   m.close(kAgent);
   m.say(kAgain, RegisterAgent{agent, agent_info()});
 
-  EXPECT_EQ(m.said<RunTask>(kAgain).size(), 1);
+  EXPECT_TRUE(m.said<RunTask>(kAgain).at(0).new_executor);
   EXPECT_TRUE(m.said<ExecutorFailure>(kFramework).empty());
   EXPECT_EQ(m.master().allocator()->free(agent), resources("cpus:2.9;mem:4064"));
 }
