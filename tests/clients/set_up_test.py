@@ -80,6 +80,8 @@ class SetUp(JoinedCase):
             self.assertIn("web", first.run("ps", "-n", "shop"))
             self.assertIn("may not use", blog.refusal("ps", "-n", "shop"))
             self.assertEqual(json.loads(first.run("acls", "--json")), shown)
+        first.run("acls", "set", first.file({"permissive": False}, "acls.json"))
+        self.assertIn("may not use", first.refusal("ps", "-n", "shop"))
 
     def test_a_failure_names_its_cause_and_leaves_nothing(self) -> None:
         first, other, late = self.host("first"), self.host("other"), self.host("late")
