@@ -74,7 +74,9 @@ std::vector<LinkedFlags> linked_flags(const CommandLine& line, std::span<const C
     linked.push_back({"flags of " + command_link("master"), master->flags});
     linked.push_back({"flags of " + command_link("agent"), agent->flags});
   } else if (line.command == "execute") {
-    linked.push_back({"flags under **Containers** of " + command_link("agent"), agent->flags});
+    linked.push_back(
+        {"flags under **Containers** of " + command_link("agent") + " for a cluster of its own",
+         agent->flags});
     std::erase_if(linked.back().flags, [](const Flag& flag) { return flag.group != "Containers"; });
   }
   return linked;

@@ -121,7 +121,8 @@ CommandLine line_of_buy() {
       .command = "plan buy",
       .summary = "Find the cheapest mix of classes that meets the goals or holds the tasks.",
       .about =
-          "A scenario with goals is simulated. Without goals, the tasks of one state, from one "
+          "A scenario with goals is simulated, with only its own faults. The flags from --keep to "
+          "--namespace then need --skip-goals. Without goals, the tasks of one state, from one "
           "seed, are packed. Only classes with a price can grow, up to their count_max. The exit "
           "status is 1 if no mix is enough.",
       .flags = flags_of_simulated_buy()};

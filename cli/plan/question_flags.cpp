@@ -42,15 +42,15 @@ std::string command_of_question(const CommandLine& line, const Flags& flags) {
 
 CommandLine with_question_flags(CommandLine line, const std::string& seeds) {
   line.argument = "SCENARIO";
+  std::string seeds_help = "Seeds to use, at most " + std::to_string(kQuestionSeedsMax) + ".";
+  if (line.command != "plan size" && line.command != "plan compact")
+    seeds_help += " For recorded Kubernetes states, Meseta chooses the default.";
   line.flags.insert(line.flags.end(),
                     {{.name = "set",
                       .value = "PATH=VALUE",
                       .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
                       .repeatable = true},
-                     {.name = "seeds",
-                      .value = "A..B",
-                      .help = "Seeds to use, at most " + std::to_string(kQuestionSeedsMax) + ".",
-                      .standard = seeds},
+                     {.name = "seeds", .value = "A..B", .help = seeds_help, .standard = seeds},
                      jobs_flag(),
                      {.name = "json", .help = "Print the answer as one JSON object."},
                      {.name = "out",

@@ -39,7 +39,8 @@ CommandLine line_of_shrink() {
        .standard = "0%"});
   line = with_question_flags(std::move(line), "1");
   std::ranges::find(line.flags, "seeds", &Flag::name)->help =
-      "The one seed of a simulated state, or the seeds of kube-scheduler.";
+      "The one seed of a simulated state, or the seeds of kube-scheduler. For recorded Kubernetes "
+      "states, Meseta chooses the default.";
   return line;
 }
 

@@ -108,7 +108,8 @@ Command usage_command() {
            .standard = "the end of the record"},
           {.name = "by",
            .value = "NAME,...",
-           .help = "What the tasks of a row have in common: role, principal or framework.",
+           .help =
+               "What the tasks of a row have in common: role, principal or framework (its name).",
            .standard = kUsageGroups},
           {.name = "json", .help = "Print the sums as one JSON object."},
           {.name = "csv", .help = "Print the sums as CSV."}}};

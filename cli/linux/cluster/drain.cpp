@@ -155,7 +155,8 @@ std::vector<Command> drain_commands() {
                       .help = "Longest time for a task to end by itself, and before that for an "
                               "instance of a namespace to move. 0s kills all at once.",
                       .range = "0s to 7d",
-                      .standard = "the grace period of each task"},
+                      .standard =
+                          "each task's grace period, and the master's --services-drain-timeout"},
                      {.name = "force", .help = "Also take services below their at_least."},
                      {.name = "move-data",
                       .help = "First move the data of services to other agents, as `meseta data "

@@ -40,9 +40,9 @@ const CommandLine kExecuteLine{
     .command = "execute",
     .summary = "Run one task and print its output.",
     .about =
-        "Without --master the task runs in a cluster of its own on this machine, which ends with "
-        "the task. Ctrl-C kills the task. Otherwise the exit status is the one of the task, or 128 "
-        "and the number of the signal that ended it, or 75 if it was preempted.",
+        "Without --master or a login the task runs in a cluster of its own on this machine, which "
+        "ends with the task. Ctrl-C kills the task. Otherwise the exit status is the one of the "
+        "task, or 128 and the number of the signal that ended it, or 75 if it was preempted.",
     .flags = {
         {.name = "command", .value = "LINE", .help = "Command to run in a shell."},
         {.name = "task",
@@ -120,7 +120,7 @@ const CommandLine kExecuteLine{
         {.name = "master",
          .value = "HOST:PORT",
          .help = kMasterFlagHelp,
-         .standard = "a cluster of its own"},
+         .standard = "the login's, or a cluster of its own"},
         MasterQuery::timeout_flag()}};
 
 sigset_t termination_signals() {

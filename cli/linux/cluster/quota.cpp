@@ -238,33 +238,35 @@ Flag role_priority_flag(const std::string& name, const std::string& help) {
 }  // namespace
 
 std::vector<Command> quota_commands() {
-  return {command_of<list_quotas>(
-              {.command = "quota",
-               .summary = "Show or change guarantees, limits and priorities of roles.",
-               .flags = {json_flag()}}),
-          command_of<set_quota>(
-              {.command = "quota set",
-               .argument = "ROLE",
-               .summary = "Set the guarantee, the limit or the priorities of a role.",
-               .about = "They include the roles below it. What no flag names stays as it is. Tasks "
-                        "are ended for a loan or a priority only by masters with --preemption.",
-               .flags = {quota_flag("guarantee", "Resources to keep free for the role"),
-                         quota_flag("limit", "Most resources that the role may consume"),
-                         {.name = "lend",
-                          .help = "Let other roles use the guarantee until the role asks for it. "
-                                  "--no-lend ends that."},
-                         role_priority_flag(
-                             "priority", "Priority of tasks for which the framework gives none."),
-                         role_priority_flag(
-                             "priority-max",
-                             "Highest priority in the role. A higher one counts as this."),
-                         {.name = "force",
-                          .help = "Allow a guarantee above the size of the cluster, and a limit "
-                                  "below what the role consumes."}}}),
-          command_of<remove_quota>(
-              {.command = "quota remove",
-               .argument = "ROLE",
-               .summary = "Remove the guarantee, the limit and the priorities of a role."})};
+  return {
+      command_of<list_quotas>(
+          {.command = "quota",
+           .summary = "Show or change guarantees, limits and priorities of roles.",
+           .flags = {json_flag()}}),
+      command_of<set_quota>(
+          {.command = "quota set",
+           .argument = "ROLE",
+           .summary = "Set the guarantee, the limit or the priorities of a role.",
+           .about =
+               "They include the roles below it. What no flag names stays, if you may read the "
+               "quota. Tasks are ended for a loan or a priority only by masters with --preemption.",
+           .flags = {quota_flag("guarantee", "Resources to keep free for the role"),
+                     quota_flag("limit", "Most resources that the role may consume"),
+                     {.name = "lend",
+                      .help = "Let other roles use the guarantee until the role asks for it. "
+                              "--no-lend ends that."},
+                     role_priority_flag("priority",
+                                        "Priority of tasks for which the framework gives none."),
+                     role_priority_flag(
+                         "priority-max",
+                         "Highest priority in the role. A higher one counts as this."),
+                     {.name = "force",
+                      .help = "Allow a guarantee above the size of the cluster, and a limit "
+                              "below what the role consumes."}}}),
+      command_of<remove_quota>(
+          {.command = "quota remove",
+           .argument = "ROLE",
+           .summary = "Remove the guarantee, the limit and the priorities of a role."})};
 }
 
 }  // namespace meseta::cli

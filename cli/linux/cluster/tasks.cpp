@@ -94,7 +94,7 @@ Command tasks_command() {
   static const CommandLine kLine = MasterQuery::line(
       {.command = "tasks",
        .summary = "List tasks, the newest first.",
-       .flags = {{.name = "all", .help = "Include tasks that have ended."},
+       .flags = {{.name = "all", .help = "Include ended tasks, as --json always does."},
                  {.name = "limit",
                   .value = "N",
                   .help = "List at most so many tasks, or 'all'.",

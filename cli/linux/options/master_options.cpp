@@ -185,7 +185,8 @@ OptionFlags preemption_options() {
           [](Options& to) -> Duration& { return to.policy.preemption.hold; },
           {milliseconds(100), kMost}),
       duration_flag("preemption-recovery",
-                    "Longest time that a new leader waits for missing agents before it preempts.",
+                    "Time that a new leader waits for missing agents before it preempts. With "
+                    "quotas it can wait longer.",
                     [](Options& to) -> Duration& { return to.policy.preemption.recovery; },
                     {Duration{}, kMost}),
       count_flag("preemption-agents-max",
@@ -223,7 +224,8 @@ OptionFlags namespace_options() {
        read_secrets_key,
        [](const Options& options) { return options.secrets_key; }},
       duration_flag("services-drain-timeout",
-                    "Longest time that a drain waits for instances of namespaces to move.",
+                    "Time that a drain waits for instances of namespaces to move. With `at_least` "
+                    "it can wait longer.",
                     [](Options& to) -> Duration& { return to.services_drain_timeout; },
                     {seconds(1), days(1)}),
       {{.name = "private-network-range",

@@ -97,11 +97,12 @@ OptionFlags network_options() {
                        .range = "1 to 65535",
                        .standard = "that of --port"},
                       read_advertised_port, show_advertised_port),
-          parsed_flag({.name = "hostname",
-                       .value = "NAME",
-                       .help = "Name that this daemon reports to clients and other daemons.",
-                       .standard = "the address of a master, the hostname of an agent's machine"},
-                      read_hostname, [](const Daemon::Options& o) { return o.hostname; }),
+          parsed_flag(
+              {.name = "hostname",
+               .value = "NAME",
+               .help = "Name that this daemon reports to clients and other daemons.",
+               .standard = "the machine's hostname; for a master its --ip, unless that is 0.0.0.0"},
+              read_hostname, [](const Daemon::Options& o) { return o.hostname; }),
           parsed_flag({.name = "domain-socket-location",
                        .value = "FILE",
                        .help = "Unix socket to listen on as well. Only the user that runs the "

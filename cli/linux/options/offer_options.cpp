@@ -133,8 +133,10 @@ std::uint32_t& regex_size(Options& o) { return o.regexes.program_size_max; }
 
 OptionFlags allocation_options() {
   return {
-      duration_flag("allocation-interval", "Interval between two rounds of offers.",
-                    allocation_interval, {milliseconds(1), hours(1)}),
+      duration_flag(
+          "allocation-interval",
+          "Interval between regular rounds of offers. Released resources are offered sooner.",
+          allocation_interval, {milliseconds(1), hours(1)}),
       parsed_flag({.name = "allocation-policy",
                    .value = "NAME",
                    .help = "Allocation policy: drf (dominant resource fairness), random, a "
@@ -167,7 +169,7 @@ OptionFlags single_offer_options() {
       parsed_flag({.name = "min-allocatable-resources",
                    .value = "TEXT",
                    .help = "Smallest offer to make, as alternatives, unless a framework sets its "
-                           "own. mem and disk are in MB."},
+                           "own or has a demand. mem and disk are in MB."},
                   read_smallest_offers, show_smallest_offers),
       parsed_flag({.name = "max-offer",
                    .value = std::string(kEntries),

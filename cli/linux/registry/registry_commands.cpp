@@ -219,7 +219,9 @@ std::vector<Command> registry_commands() {
            .about = "Stop all masters first, which ends no task. Drains and maintenance of the "
                     "backup wait for you. So do changed namespaces.",
            .flags = {replace,
-                     {.name = "resume", .help = "Let them go on at once with what was stored."}}}),
+                     {.name = "resume",
+                      .help =
+                          "Let drains, maintenance and namespaces go on at once, as stored."}}}),
       registry_command<copy_registry>(
           {.command = "registry copy",
            .argument = "FROM TO",

@@ -101,8 +101,8 @@ CommandLine with_image_flags(CommandLine line) {
        .standard = "as for the version before, at first always"});
   line.flags.push_back({.name = "docker-registry",
                         .value = "HOST",
-                        .help = "Registry that is asked for the tags of images without one, as in "
-                                "the flag of agents. MESETA_DOCKER_REGISTRY sets it, too.",
+                        .help = "Registry for images whose name has no registry, as in the flag of "
+                                "agents. MESETA_DOCKER_REGISTRY sets it, too.",
                         .standard = kDockerHub});
   return line;
 }
