@@ -51,7 +51,7 @@ constexpr MesosFlag kCommon[]{
     applied("authenticate_http_readwrite"),
     applied("domain"),
     ignored("external_log_file", "only the log in --log-dir is served over HTTP"),
-    not_taken("firewall_rules", "all endpoints would be open; get_endpoints in --acls can close some"),
+    not_taken("firewall_rules", "rules for endpoints are not supported, and all would be open; get_endpoints in --acls can close some"),
     applied("hooks", "modules must be built for Meseta"),
     applied("hostname"),
     ignored("hostname_lookup", "names are not looked up; use --hostname"),

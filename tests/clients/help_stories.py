@@ -87,12 +87,15 @@ def lost_data() -> None:
 
 def operating() -> None:
     start_cluster(3, "--credentials credentials.json --acl-admins admin")
+    shell("meseta quota set eng/web --limit cpus:1")
     run("execute", "connection", "quota set", "quota", "quota remove", "weights set", "weights", "reserve", "reservations", "unreserve",
         "volumes create", "volumes", "volumes resize")
     shell(example("volumes destroy", 0), typed="y\n")
     shell(example("volumes destroy", 1))
     assert "rows" not in shell("meseta volumes")
     run("acls", "acls set", "rate-limits set", "rate-limits", "whitelist set", "whitelist")
+    shell("meseta up shop.yaml --detach --framework other --state-dir other")
+    os.environ["ID"] = json.loads(shell("meseta frameworks --json"))["frameworks"][0]["id"]
     shell("meseta up shop.yaml --detach --framework spark")
     run("teardown", "maintenance schedule", "maintenance", "maintenance cancel", "maintenance schedule", "maintenance down",
         "maintenance up")
@@ -101,7 +104,8 @@ def operating() -> None:
 def moving() -> None:
     start_cluster(3)
     shell("meseta up shop.yaml --detach; meseta up shop.yaml --detach --framework wiki --state-dir wiki-state")
-    run("handover", "deactivate", "drain", "reactivate")
+    run("handover", "deactivate", "reactivate", "drain")
+    shell(example("reactivate", 0))
     shell("meseta up shop.yaml -n shop")
     for number in (0, 1):
         with running(example("events", number), "SUBSCRIBED"), running(example("listings", number), ""):
@@ -146,8 +150,10 @@ def accounts() -> None:
         run("login")
         shell(example("logout", number))
         shell("meseta login admin@10.0.0.1")
-    os.environ["ID"] = re.findall(r"(?m)^([0-9a-f]{8,}) .* ann ", shell("meseta account"))[0]
-    run("account revoke", "account remove")
+    for number, name in enumerate(("ann", "ci")):
+        os.environ["ID"] = re.findall(rf"(?m)^([0-9a-f]{{8,}}) .* {name} ", shell("meseta account"))[0]
+        shell(example("account revoke", number))
+    run("account remove")
     shell(example("leave", 1))
 
 
@@ -159,8 +165,9 @@ def joining() -> None:
     for number in (0, 1):
         shell(example("join", number))
         shell(example("leave", 0))
-    with running('meseta join "$TOKEN" --foreground --dir third --hostname node-3', "runs an agent"):
-        run("machine")
+    for name, port in (("node-2", 7050), ("node-3", 8050)):
+        with running(f'meseta join "$TOKEN" --foreground --dir {name} --hostname {name} --port {port}', "runs an agent"):
+            run("machine")
     run("machine remove")
 
 

@@ -13,10 +13,6 @@ from help_machine import UNSHARE, examples_in
 from help_stories import STORIES
 from two_computers import need
 
-# These have no second form.
-ONE_EXAMPLE = {"account revoke", "account remove", "machine remove", "quota remove", "deactivate", "reactivate", "teardown", "fault kinds",
-               "version"}
-
 
 @functools.cache
 def printed(line: str) -> str:
@@ -49,7 +45,7 @@ class Help(unittest.TestCase):
             self.assertEqual(printed(line), printed("help plan fit --all"))
 
     def test_all_is_a_flag_only_beside_help_or_where_a_command_has_it(self) -> None:
-        self.assertIn("Include tasks that have ended", printed("tasks --all --help"))
+        self.assertIn("Include ended tasks", printed("tasks --all --help"))
         self.assertNotIn("More flags", printed("tasks --help"))
         self.assertIn("unknown flag --all", meseta("version", "--all").stderr)
 
@@ -76,7 +72,7 @@ class Help(unittest.TestCase):
 class Examples(unittest.TestCase):
     def test_each_command_has_two_that_fit_a_terminal(self) -> None:
         for topic, lines in all_examples().items():
-            self.assertEqual(len(set(lines)), 1 if topic in ONE_EXAMPLE else 2, f"[{topic}] in cli/manual/examples.txt")
+            self.assertEqual(len(set(lines)), 2, f"[{topic}] in cli/manual/examples.txt")
             self.assertEqual([line for line in printed(f"help {topic}").splitlines() if len(line) > 80], [])
 
     def test_each_works_as_it_is_printed(self) -> None:
