@@ -63,7 +63,7 @@ bool permits(const Accounts& accounts, const AccessRequest& request) {
 }
 
 void leave_to_policy(Acls& acls) {
-  if (!acls.permissive) return;  // The operator wants all denied that no ACL of theirs allows.
+  if (!acls.permissive) return;  // These rules would undo a denial by default.
   const Entity any{.type = Entity::Type::Any};
   for (const Action action : {Action::ViewNamespaces, Action::ChangeNamespaces,
                               Action::TeardownFrameworks, Action::DestroyVolumes}) {

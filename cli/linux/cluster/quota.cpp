@@ -248,7 +248,7 @@ std::vector<Command> quota_commands() {
            .argument = "ROLE",
            .summary = "Set the guarantee, the limit or the priorities of a role.",
            .about =
-               "They include the roles below it. What no flag names stays, if you may read the "
+               "They include the roles below it. Other settings stay only if you may read the "
                "quota. Tasks are ended for a loan or a priority only by masters with --preemption.",
            .flags = {quota_flag("guarantee", "Resources to keep free for the role"),
                      quota_flag("limit", "Most resources that the role may consume"),

@@ -195,8 +195,8 @@ OptionFlags container_flags() {
                    .standard = "none"},
                   read_default_container, show_nothing),
       bool_flag("enforce-container-disk-quota",
-                "Kill tasks that overfill a persistent volume or, with the containerizer mesos, "
-                "the disk they asked for, if any. Needs the isolator disk/du.",
+                "Kill tasks that overfill a persistent volume. The containerizer mesos also limits "
+                "the sandbox of a task that asks for disk. Needs the isolator disk/du.",
                 disk_enforced),
       duration_flag("container-disk-watch-interval", "Interval between disk usage checks.",
                     disk_interval, {milliseconds(1), days(1)}),

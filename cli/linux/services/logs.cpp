@@ -38,8 +38,8 @@ const CommandLine kLogsLine{
         "time unless it has a zone.",
     .flags = {
         {.name = "follow",
-         .help = "Print new output until the task or the run of a job ends; of a service, until "
-                 "Ctrl-C.",
+         .help = "Print new output until the task or the run of a job ends. A service is followed "
+                 "until Ctrl-C.",
          .letter = "f"},
         {.name = "stderr", .help = "Print the standard error instead of the standard output."},
         {.name = "tail",
