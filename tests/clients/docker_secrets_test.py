@@ -42,7 +42,7 @@ class Docker(secret_case.InEachContainerizer):
     def test_the_engine_knows_variables_but_no_files(self) -> None:
         self.store("eng/marker", marker := new_marker())
         its = command(WAITING, A=named("password"))
-        its["environment"]["variables"].append({"name": "B", "value": (plain := new_marker())})  # As services send their secrets.
+        its["environment"]["variables"].append({"name": "B", "value": (plain := new_marker())})
         self.launch(its, mounted(named("marker")), kill_policy=grace(0))
         known = json.dumps(self.engine.inspect(self.framework.container(self.name)))
         self.assertEqual([text in known for text in ("A=sesame", plain, marker)], [True, True, False])

@@ -48,7 +48,9 @@ class OneMaster(HostedCase):
         self.assertEqual((self.work / "secrets.key").stat().st_mode & 0o777, 0o600)
         self.meseta("registry", "backup", str(self.work), str(self.backup))
         self.assertIn(b"services/shop/web", self.backup.read_bytes())
-        for file in (self.backup, self.folder / "log", *self.work.glob("registry*")):
+        checkpoints = list(pathlib.Path(self.agent.folder.name).glob("agents/0/checkpoint.db*"))
+        self.assertIn(b"TOKEN", b"".join(file.read_bytes() for file in checkpoints))
+        for file in (self.backup, self.folder / "log", *self.work.glob("registry*"), *checkpoints):
             self.assertFalse(SECRET.encode() in file.read_bytes(), file)
         for page in ("/services", "/state", "/tasks", "/flags"):
             self.assertNotIn(SECRET, json.dumps(self.cluster.page(page)))

@@ -276,18 +276,20 @@ class Checks(LogsCase):
         self.assertLessEqual(len(said.encode()), 203)
         self.assertEqual(self.logs("web", "--stderr"), ["web.1 | own"])
 
-    def test_secrets_of_the_agent_are_masked_after_its_restart(self) -> None:
+    def test_secrets_are_masked_after_a_restart_of_the_agent(self) -> None:
         (self.folder / "secrets").mkdir(mode=0o700)
         (self.folder / "secrets/eng").mkdir()
         (self.folder / "secrets/eng/key").write_text("sesame")
+        (self.folder / "token").write_text("of the services file")
         self.start_masters()
         agent = self.agent("--secrets-dir", str(self.folder / "secrets"))
-        self.up(service(role="eng", agent_secrets={"KEY": "key"},
-                        health={"command": "echo $KEY; test ! -e $MESOS_SANDBOX/ill", "interval": "100ms", "grace": "0s", "failures": 100}))
+        self.up(service(role="eng", agent_secrets={"KEY": "key"}, secrets={"TOKEN": "token"},
+                        health={"command": "echo $KEY $TOKEN; test ! -e $MESOS_SANDBOX/ill", "interval": "100ms", "grace": "0s",
+                                "failures": 100}))
         agent.stop()
         agent.start()
         (sandbox(agent, "web.1") / "ill").touch()
-        self.assertRegex(self.failure(), r"status 1: \*\*\*$")
+        self.assertRegex(self.failure(), r"status 1: \*\*\* \*\*\*$")
 
     def test_a_failed_http_check_has_the_beginning_of_the_body(self) -> None:
         self.local()

@@ -215,15 +215,16 @@ class InEachContainerizer(SecretCase):
         self.assertEqual(os.listdir(self.tmpfs), [])
 
     def test_values_appear_nowhere(self) -> None:
-        sent, stored, shown = new_marker(), new_marker(), new_marker()
+        sent, of_executor, stored, shown = (new_marker() for _ in range(4))
         self.store("eng/marker", stored)
         events = Subscription(self, MasterClient(self.master))
         events.next("SUBSCRIBED")
         both = {"A": inline(sent), "B": named("marker")}
         files = mounted(inline(sent)), mounted(named("marker"), "other")
         self.refused("a key needs a file", command("true", **both, C=named("marker", key="a")), *files)
-        executor = {"executor_id": {"value": "own"}, "resources": SMALL, "container": self.container(*files),
-                    "command": command(f"echo; {WAITING}", **both), "shutdown_grace_period": {"nanoseconds": 0}}
+        executor = {"executor_id": {"value": "own"}, "resources": SMALL, "container": self.container(mounted(inline(of_executor)), files[1]),
+                    "command": command(f"echo; {WAITING}", A=inline(of_executor), B=named("marker")),
+                    "shutdown_grace_period": {"nanoseconds": 0}}
         self.framework.start("staging", executor=executor)
         self.agent.first_line("own")
         self.launch(command(f"echo {shown}; {WAITING}", **both), *files, labels={"labels": [{"key": shown}]},
@@ -239,8 +240,8 @@ class InEachContainerizer(SecretCase):
         self.framework.kill(self.name, kill_policy={"grace_period": {"nanoseconds": 0}})
         self.framework.end(self.name)
         for found in (places, self.places()):
-            self.assertEqual(holders(stored, found), set())
-            kept = holders(sent, found)
+            self.assertEqual(holders(stored, found) | holders(sent, found), set())
+            kept = holders(of_executor, found)
             self.assertLessEqual(kept, {f"{self.work}/agents/0/checkpoint.db{suffix}" for suffix in ("", "-wal")})
             self.assertEqual({os.stat(path).st_mode & 0o777 for path in kept}, {0o600})
 

@@ -176,7 +176,7 @@ class References(SecretCase):
                 "node_stage_secrets": {"a": inline(marker)}}
         self.refused("volume", "true",
                      {**mounted({}), "source": {"type": "CSI_VOLUME", "csi_volume": {"plugin_name": "a", "static_provisioning": disk}}})
-        self.assertEqual([name for name in holders(marker, self.places()) if "checkpoint.db" not in name], [])
+        self.assertEqual(holders(marker, self.places()), set())
 
 
 class Flags(ModuleCase):

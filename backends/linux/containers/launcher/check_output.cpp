@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "api/refill.hpp"
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
@@ -62,7 +63,8 @@ std::vector<bool> secret_places(std::string_view output, const std::vector<std::
   return hidden;
 }
 
-// References were resolved at the launch, perhaps by an earlier process. The init has the values.
+// A reference has no value, nor has an inline secret after a restart of the agent. The init has
+// both.
 bool add_resolved_secrets(const InitFolder& init, std::set<std::string> names,
                           std::vector<std::string>& values) {
   if (names.empty()) return true;
@@ -131,13 +133,13 @@ std::string check_output_of(const TaskInfo& task, const std::string& folder,
   const auto command = output.empty() ? std::nullopt : api::command_of(task);
   if (!command) return "";
   std::vector<std::string> values;
-  std::set<std::string> references;
+  std::set<std::string> unknown;
   for (const auto& [name, secret] : command->secrets) {
-    if (secret.kind == api::Secret::Kind::Reference) references.insert(name);
+    if (secret.value.empty() && !name.starts_with(api::kFileVariable)) unknown.insert(name);
     values.push_back(secret.value);
   }
   const InitFolder init(folder);
-  if (!add_resolved_secrets(init, std::move(references), values) ||
+  if (!add_resolved_secrets(init, std::move(unknown), values) ||
       !add_secret_files(init.plan().secrets, values)) {
     return "";
   }

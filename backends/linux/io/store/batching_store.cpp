@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "api/stored_task.hpp"
+
 namespace meseta {
 
 BatchingStore::BatchingStore(Reactor& reactor) : reactor_(reactor) {
@@ -27,7 +29,8 @@ void BatchingStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> recor
   Node& node = found->second;
   if (node.tickets.empty()) waiting_.push_back(from);
   node.tickets.push_back(ticket);
-  node.records.push_back(RecordLog::encoded(*record, node.log->encoding()));
+  const Ref<Record> stored = api::without_task_secrets(std::move(record));
+  node.records.push_back(RecordLog::encoded(*stored, node.log->encoding()));
   reactor_.turn();
 }
 
