@@ -79,6 +79,7 @@ class ContainerKeys(JoinedCase):
             admin.file(text, name)
 
     def up(self, *services: dict[str, object]) -> None:
+        self.addCleanup(self.admin.run, "down", "-n", "keys", "--yes")  # Else health checks keep Docker busy during all later cases.
         self.admin.run("up", self.admin.file({"namespace": "keys", "services": services}), "--pull", "missing")
 
     def said(self, name: str) -> list[str]:

@@ -54,6 +54,8 @@ class Teams(unittest.TestCase):
 
     def up(self, person: Person, *services: dict[str, object]) -> None:
         person.run("up", person.file({"services": services}), "--pull", "missing")
+        # Else their health checks would keep Docker busy during all later cases.
+        self.addCleanup(person.run, "down", ",".join(str(one["name"]) for one in services))
 
     def test_root_in_an_image_has_its_data_and_secrets_and_no_more_than_in_docker(self) -> None:
         self.shop.file("sesame", "password")
