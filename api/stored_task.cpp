@@ -1,9 +1,11 @@
 #include "api/stored_task.hpp"
 
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
 
+#include "api/plain_secrets.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
@@ -12,6 +14,7 @@ namespace {
 
 // It adds no field, as the presence of most has a meaning.
 struct SecretEraser {
+  std::set<std::string> plain_secrets;
   bool has_erased = false;
 
   void erase(std::string& value) {
@@ -27,8 +30,9 @@ struct SecretEraser {
     if (!command.has_environment()) return;
     for (auto& variable : *command.mutable_environment()->mutable_variables()) {
       if (variable.has_secret()) erase(*variable.mutable_secret());
-      if (variable.type() == mesos::v1::Environment::Variable::SECRET && variable.has_value())
-        erase(*variable.mutable_value());
+      const bool is_secret = variable.type() == mesos::v1::Environment::Variable::SECRET ||
+                             plain_secrets.contains(variable.name());
+      if (is_secret && variable.has_value()) erase(*variable.mutable_value());
     }
   }
 
@@ -66,7 +70,7 @@ Ref<Record> without_task_secrets(Ref<Record> record) {
   if (accepted == nullptr) return record;
   mesos::v1::TaskInfo given;
   if (!given.ParsePartialFromString(accepted->task->payload.str())) return record;
-  SecretEraser eraser;
+  SecretEraser eraser{plain_secret_names(given)};
   eraser.erase(given);
   if (!eraser.has_erased) return record;
   TaskInfo task = *accepted->task;

@@ -291,6 +291,14 @@ class Checks(LogsCase):
         (sandbox(agent, "web.1") / "ill").touch()
         self.assertRegex(self.failure(), r"status 1: \*\*\* \*\*\*$")
 
+    def test_secrets_of_a_state_folder_are_masked(self) -> None:
+        self.local()
+        del self.variables["MESETA_NAMESPACE"]
+        self.scheduler()
+        (self.folder / "token").write_text("sesame")
+        self.checked({"command": f"echo $TOKEN; test ! -e {self.folder}/ill"}, secrets={"TOKEN": "token"})
+        self.assertRegex(self.failure(), r"status 1: \*\*\*$")
+
     def test_a_failed_http_check_has_the_beginning_of_the_body(self) -> None:
         self.local()
         (self.folder / "serve.py").write_text(f"""

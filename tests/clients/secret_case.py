@@ -222,7 +222,8 @@ class InEachContainerizer(SecretCase):
         both = {"A": inline(sent), "B": named("marker")}
         files = mounted(inline(sent)), mounted(named("marker"), "other")
         self.refused("a key needs a file", command("true", **both, C=named("marker", key="a")), *files)
-        executor = {"executor_id": {"value": "own"}, "resources": SMALL, "container": self.container(mounted(inline(of_executor)), files[1]),
+        executor = {"executor_id": {"value": "own"}, "resources": SMALL,
+                    "container": self.container(mounted(inline(of_executor)), files[1]),
                     "command": command(f"echo; {WAITING}", A=inline(of_executor), B=named("marker")),
                     "shutdown_grace_period": {"nanoseconds": 0}}
         self.framework.start("staging", executor=executor)

@@ -2,6 +2,7 @@
 """Services find each other by variables and templates, and follow agents and canaries."""
 
 import json
+import pathlib
 import shutil
 import sys
 import unittest
@@ -46,16 +47,19 @@ class InFolder(StackCase):
                 self.restart_scheduler()
         self.assertEqual({name: self.tasks(name) for name in kept}, kept)
 
-    def test_secrets_reach_the_instance_and_no_page(self) -> None:
+    def test_secrets_reach_the_instance_and_no_page_or_checkpoint(self) -> None:
         self.cluster(agents="")
         (self.folder / "secrets").mkdir(mode=0o700)
         (self.folder / "secrets/eng").mkdir()
         (self.folder / "secrets/eng/key").write_text("sesame-1")
         (self.folder / "token").write_text("sesame-2")
         self.add_agent("a", "--secrets-dir", str(self.folder / "secrets"))
-        self.up(service(command="echo $KEY $TOKEN; exec sleep 600", role="eng", agent_secrets={"KEY": "key"}, secrets={"TOKEN": "token"}))
+        self.up(service(command="echo $KEY $TOKEN; exec sleep 600", role="eng", agent_secrets={"KEY": "key"}, secrets={"TOKEN": "token"}),
+                service("group", secrets={"TOKEN": "token"}, before=[{"name": "step", "command": 'test -n "$TOKEN"'}]))
         self.says("web", "sesame-1 sesame-2")
         self.assertNotIn("sesame", json.dumps([self.master.page("/state"), self.agents["a"].page("/state"), self.ps()]))
+        stored = b"".join(file.read_bytes() for file in pathlib.Path(self.agents["a"].folder.name).glob("agents/0/checkpoint.db*"))
+        self.assertEqual([b"TOKEN" in stored, b"sesame" in stored], [True, False])
 
     def test_a_new_agent_gets_an_instance(self) -> None:
         self.cluster()

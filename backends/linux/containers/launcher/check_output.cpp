@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "api/plain_secrets.hpp"
 #include "api/refill.hpp"
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
@@ -133,7 +134,7 @@ std::string check_output_of(const TaskInfo& task, const std::string& folder,
   const auto command = output.empty() ? std::nullopt : api::command_of(task);
   if (!command) return "";
   std::vector<std::string> values;
-  std::set<std::string> unknown;
+  std::set<std::string> unknown = api::plain_secret_names(task.payload);
   for (const auto& [name, secret] : command->secrets) {
     if (secret.value.empty() && !name.starts_with(api::kFileVariable)) unknown.insert(name);
     values.push_back(secret.value);

@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "api/plain_secrets.hpp"
 #include "api/refill.hpp"
 #include "api/service_group.hpp"
 #include "api/service_task.hpp"
@@ -47,17 +48,6 @@ void fail_at_start(services::TaskSpec& task, std::string why) {
   task.templates.clear();
 }
 
-// The scheduler of a folder also serves Mesos, which has another form for secret variables than
-// agents of 0.1.0 understand. Neither shows plain variables of tasks on its pages.
-void make_secrets_plain(services::TaskSpec& task) {
-  const auto make_plain = [](std::vector<services::NamedText>& variables) {
-    for (services::NamedText& variable : variables) variable.secret = false;
-  };
-  make_plain(task.environment);
-  for (services::Companion& step : task.before) make_plain(step.environment);
-  for (services::Companion& sidecar : task.sidecars) make_plain(sidecar.environment);
-}
-
 }  // namespace
 
 bool RealHost::hear(const MessageToFramework& message, services::ServicesPolicy& policy) {
@@ -75,10 +65,15 @@ services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
   services::TaskSpec task = facts.task;
   if (const auto filled = fill_templates(facts, task); !filled)
     fail_at_start(task, filled.error().message);
-  if (!options_.owner.in_cluster) make_secrets_plain(task);
-  if (task.is_group())
-    return api::group_payloads(facts.service.name, task, facts.instance, facts.service.terms.job);
-  return {.task = payload(facts.service, task, facts.instance)};
+  services::Payloads all =
+      task.is_group()
+          ? api::group_payloads(facts.service.name, task, facts.instance, facts.service.terms.job)
+          : services::Payloads{.task = payload(facts.service, task, facts.instance)};
+  if (options_.owner.in_cluster) return all;
+  // The scheduler of a folder also serves Mesos.
+  all.task = api::with_plain_secrets(all.task);
+  for (Text& companion : all.companions) companion = api::with_plain_secrets(companion);
+  return all;
 }
 
 bool RealHost::refill(const services::InstanceFacts& facts, std::uint64_t ticket) {
