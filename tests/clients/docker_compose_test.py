@@ -77,9 +77,11 @@ class Applications(unittest.TestCase):
         for number in range(cls.machines):
             machine = Machine()
             with machine.entered():
-                engine = Engine(*NO_SECCOMP)  # It has a bridge, so it lets FORWARD drop packets.
+                # It has a bridge, so it lets FORWARD drop packets.
+                engine = Engine(*NO_SECCOMP, images_of=cls.engines[0] if cls.engines else None)
             cls.addClassCleanup(engine.close)
-            load(engine, ["blog", *NAMES])
+            if not cls.engines:
+                load(engine, ["blog", *NAMES])
             host = Host(cls.addClassCleanup, f"node-{number + 1}", network=machine)
             host.variables["DOCKER_HOST"] = f"unix://{engine.socket}"
             host.agent_settings(containerizers="docker,mesos", docker_socket=engine.socket, docker_registry=NO_REGISTRY)

@@ -24,6 +24,13 @@ NO_BRIDGE = ("--bridge=none", "--iptables=false")
 NO_SECCOMP = ("--seccomp-profile", str(pathlib.Path(__file__).resolve().with_name("seccomp_allow_all.json")))
 LIGHT = (*NO_BRIDGE, *NO_SECCOMP)
 THRIFTY_GO = {"GOMAXPROCS": "1", "GOGC": "400"}  # No threads that spin for work, and fewer collections.
+# containerd looks for garbage at a multiple of the time that a collection takes. On a tmpfs that is many times a second.
+# Without the threshold it is once a second. dockerd writes the settings anew for each start, and has no flag for this one.
+CALM_CONTAINERD = r"""#!/bin/sh
+if [ "$1" = --config ] && grep -qx 'version = 0' "$2"; then printf '[plugins.scheduler]\npause_threshold = 0.0\n' >> "$2"; fi
+PATH=${PATH#*:}
+exec containerd "$@"
+"""
 
 
 def need_engine(engine="dockerd"):
@@ -53,7 +60,8 @@ class Connection(http.client.HTTPConnection):
 class Engine:
     """It mounts and changes the network, so enter_own_network() comes first."""
 
-    def __init__(self, *flags):
+    def __init__(self, *flags: str, images_of: "Engine | None" = None) -> None:
+        """`images_of`: an engine without containers. Copying its images costs far less than loading them."""
         self.flags = flags
         self.folder = tempfile.mkdtemp(prefix="meseta-docker-")
         self.socket = os.path.join(self.folder, "socket")
@@ -61,6 +69,13 @@ class Engine:
         self.process = None
         # The end of each container syncs the whole file system below its overlay. On a disk it would wait for all other tests.
         subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=700", "none", self.folder], check=True)
+        os.mkdir(self.folder + "/bin")
+        wrapper = pathlib.Path(self.folder, "bin/containerd")
+        wrapper.write_text(CALM_CONTAINERD, encoding="utf-8")
+        wrapper.chmod(0o755)
+        if images_of:
+            driver, = os.listdir(images_of.folder + "/data/image")
+            subprocess.run(["cp", "-a", "--parents", "data/image", "data/" + driver, self.folder], cwd=images_of.folder, check=True)
         self.start()
 
     def start(self, live_restore=True):
@@ -70,7 +85,8 @@ class Engine:
         self.serve(["dockerd", "--host", "unix://" + self.socket, "--data-root", self.folder + "/data",
                     "--exec-root", self.folder + "/exec", "--pidfile", self.folder + "/pid",
                     "--exec-opt", "native.cgroupdriver=cgroupfs", "--cgroup-parent", "/" + self.cgroups,
-                    f"--live-restore={live_restore}", "--shutdown-timeout", "2", *self.flags])
+                    f"--live-restore={live_restore}", "--shutdown-timeout", "2", *self.flags],
+                   PATH=f"{self.folder}/bin:{os.environ['PATH']}")
 
     def serve(self, command, **variables):
         with open(os.path.join(self.folder, "log"), "ab") as log:
