@@ -5,10 +5,13 @@ import contextlib
 import glob
 import io
 import os
+import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tarfile
+import tempfile
 import threading
 import unittest
 import urllib.error
@@ -28,8 +31,9 @@ from service_case import Json, service
 # Each with the agent that reaches it: the source, or the one of the copy.
 STEPS = (("transfer: sealed", 0), ("transfer: incomplete", 1), ("send: part sent", 0), ("unpack: part received", 1),
          ("transfer: filled", 1), ("transfer: complete", 1), ("transfer: retired", 0), ("transfer: open", 1))
+USER = "nobody" if os.geteuid() == 0 else None  # PostgreSQL refuses root.
 POSTGRES = """set -e; PATH={programs}:$PATH
-if [ ! -d rows/pg ]; then initdb rows/pg --username shop --no-sync --wal-segsize 1 > /dev/null; fi
+if [ ! -d rows/pg ]; then cp -a {empty} rows/pg; fi
 exec postgres -D rows/pg -h 127.0.0.1 -p {port} -k ''"""
 
 
@@ -153,18 +157,31 @@ class Commands(DataCase):
 class Ledger(DataCase):
     """PostgreSQL keeps each row that it has acknowledged."""
 
-    def setUp(self) -> None:
-        super().setUp()
+    programs: str
+    empty: str  # The folder of a new database.
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        super().setUpClass()
         found = glob.glob("/usr/lib/postgresql/*/bin")
         if not found:
-            self.skipTest("needs the package postgresql")
-        self.programs, self.port = max(found), free_port()
+            raise unittest.SkipTest("needs the package postgresql")
+        cls.programs, cls.empty = max(found), cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-"))
+        if USER:
+            shutil.chown(cls.empty, USER)
+        subprocess.run([f"{cls.programs}/initdb", cls.empty, "--username", "shop", "--no-sync", "--wal-segsize", "1"], user=USER,
+                       cwd=cls.empty, env={}, stdout=subprocess.DEVNULL, check=True)
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.port = free_port()
         self.acknowledged: list[str] = []
         self.rows = 0
         self.start_cluster("a")
-        check = {"command": f"{self.programs}/pg_isready -h 127.0.0.1 -p {self.port}", "interval": "200ms", "grace": "1m"}
-        self.up(service("db", POSTGRES.format(programs=self.programs, port=self.port), data={"path": "rows", "size": "200MB"},
-                        resources="cpus:0.5;mem:256", health=check, **({"user": "nobody"} if os.geteuid() == 0 else {})))
+        check = {"command": f"{self.programs}/pg_isready -h 127.0.0.1 -p {self.port}", "interval": "1s", "grace": "1m"}
+        command = POSTGRES.format(programs=self.programs, empty=self.empty, port=self.port)
+        self.up(service("db", command, data={"path": "rows", "size": "200MB"},
+                        resources="cpus:0.5;mem:256", health=check, **({"user": USER} if USER else {})))
         self.sql("create table ledger(id int primary key)")
 
     def sql(self, query: str) -> str | None:
@@ -173,6 +190,9 @@ class Ledger(DataCase):
         return ran.stdout if ran.returncode == 0 else None
 
     def book(self) -> bool:
+        with socket.socket() as probe:  # Far cheaper than a psql that is refused.
+            if probe.connect_ex(("127.0.0.1", self.port)) != 0:
+                return False
         self.rows += 1
         if self.sql(f"insert into ledger values ({self.rows})") is None:
             return False

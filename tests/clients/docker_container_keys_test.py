@@ -28,7 +28,7 @@ KEYS = {"image": "box", "mounts": ["./conf/:/etc/app", "one:/etc/one"], "secret_
         "entrypoint": ["/etc/app/report", "from"], "command": ["entry"], "working_dir": "/srv/app", "image_user": "web:log",
         "read_only": True, "tmpfs": ["/scratch:2MB"], "shm_size": "3MB", "rlimits": {"nofile": "100:200"}, "memory_limit": "96MB",
         "environment": {"node.name": "n"}, "devices": ["/dev/zero:/dev/source"], "data": {"path": "/data", "size": "1MB"},
-        "health": {"command": "test -e /data/done", "interval": "200ms"}}
+        "health": {"command": "test -e /data/done", "interval": "2s"}}
 KINDS: dict[str, dict[str, object]] = {"docker": {"containerizer": "docker"}, "mesos": {"containerizer": "mesos"},
                                        "group": {"before": [{"name": "step", "command": "cat /etc/one > /dev/null"}]}}
 COMPOSE = """
@@ -42,14 +42,14 @@ services:
       && exec busybox httpd -f -p $$1:5432 -h /rows'
     volumes: ["rows:/rows"]
     secrets: [word]
-    healthcheck: {test: [CMD, busybox, wget, -qO-, "http://the_db:5432"], interval: 200ms}
+    healthcheck: {test: [CMD, busybox, wget, -qO-, "http://the_db:5432"], interval: 2s}
   web:
     <<: *small
     entrypoint: [/app/start]
     environment: {URL: "http://the_db:5432/"}
     volumes: ["./app:/app:ro"]
     ports: ["127.0.0.1:8080:80"]
-    healthcheck: {test: [CMD, busybox, test, -s, /open/index.html], interval: 200ms}
+    healthcheck: {test: [CMD, busybox, test, -s, /open/index.html], interval: 2s}
     depends_on: {the_db: {condition: service_healthy}}
 volumes: {rows: }
 secrets: {word: {file: password}}
@@ -94,7 +94,7 @@ class ContainerKeys(JoinedCase):
         self.assertIn("two", self.said("mesos"))
 
     def test_capabilities_and_devices_need_a_grant(self) -> None:
-        naming = {"image": "box", "capabilities": ["SYS_ADMIN"], "health": {"command": "busybox hostname other", "interval": "200ms"},
+        naming = {"image": "box", "capabilities": ["SYS_ADMIN"], "health": {"command": "busybox hostname other", "interval": "2s"},
                   "command": "busybox hostname own && echo named; exec sleep 600"}
         self.up(*(service(f"{name}-named", **naming, containerizer=name) for name in ("docker", "mesos")))
         self.assertEqual([self.said(f"{name}-named") for name in ("docker", "mesos")], [["named"]] * 2)
@@ -106,7 +106,7 @@ class ContainerKeys(JoinedCase):
     def test_services_and_jobs_share_folders_that_outlast_them(self) -> None:
         write = "echo $SERVICE_NAME >> /shared/log; touch /shared/inner/$SERVICE_NAME; "
         for kind, more in (KINDS | {"group": {"before": [{"name": "step", "command": "true"}]}}).items():
-            keys = {"image": "box", **more, "health": {"command": "test -e /shared/inner/$SERVICE_NAME", "interval": "200ms"}}
+            keys = {"image": "box", **more, "health": {"command": "test -e /shared/inner/$SERVICE_NAME", "interval": "2s"}}
             folders = ["inner:/shared/inner", "files:/shared"]
             owner = service(f"{kind}-app", **keys, image_user="web", command=write + "exec sleep 600", depends_on=[f"{kind}-job"],
                             data={"size": "1MB", "folders": [*folders, "own:/shipped"]})

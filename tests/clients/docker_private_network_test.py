@@ -12,11 +12,12 @@ from two_computers import need
 from waiting import wait_until
 
 MACHINE = "198.18.0.2"
+NEXT = "@next@"  # Between two answers.
 
 
 def server(name: str, **more: object) -> dict[str, object]:
     return service(name, **{"image": "box", "command": f"echo {name} $HOSTNAME > /index.html; exec busybox httpd -f -p 80 -h /",
-                            "ports": [80], "health": {"http": "/", "interval": "200ms"}, **more})
+                            "ports": [80], "health": {"http": "/", "interval": "2s"}, **more})
 
 
 def get(address: str) -> str:
@@ -49,8 +50,8 @@ class OneMachine(unittest.TestCase):
     def up(self, person: Person, *services: dict[str, object], **more: object) -> None:
         person.run("up", person.file({"private_network": True, "services": services, **more}), "--pull", "missing")
 
-    def ask(self, person: Person, inside: str, address: str) -> str:
-        ran = person.attempt("exec", inside, "--", "sh", "-c", get(address))
+    def ask(self, person: Person, inside: str, *addresses: str) -> str:
+        ran = person.attempt("exec", inside, "--", "sh", "-c", f"; echo {NEXT}; ".join(map(get, addresses)))
         return ran.stdout + ran.stderr
 
     def test_names_lead_to_instances_in_both_containerizers_and_only_where_that_is_allowed(self) -> None:
@@ -59,12 +60,11 @@ class OneMachine(unittest.TestCase):
                 server("group", depends_on=["db"], before=[{"name": "step", "command": get("db")}],
                        sidecars=[{"name": "side", "command": f"{get('db-1')}; exec sleep 600"}]),
                 jobs=[{"name": "job", "image": "box", "resources": "cpus:0.1;mem:32", "command": get("api"), "depends_on": ["api"]}])
+        expected = {"postgres": "db ", "db-0": "db db-0", "db-1.shop": "db db-1", "api": "api ", "group": "group ", MACHINE: "api ",
+                    **{f"{MACHINE}:{port}": "refused" for port in (self.admin.port, self.admin.port + 1)}}
         for inside in ("db", "api", "group"):
-            for name, expected in (("postgres", "db "), ("db-0", "db db-0"), ("db-1.shop", "db db-1"), ("api", "api "), ("group", "group "),
-                                   (MACHINE, "api ")):
-                self.assertIn(expected, self.ask(self.shop, inside, name), f"from {inside} to {name}")
-            for port in (self.admin.port, self.admin.port + 1):
-                self.assertIn("refused", self.ask(self.shop, inside, f"{MACHINE}:{port}"))
+            for name, answer in zip(expected, self.ask(self.shop, inside, *expected).split(NEXT), strict=True):
+                self.assertIn(expected[name], answer, f"from {inside} to {name}")
         self.assertIn("db db-1", self.shop.run("logs", "group"))
         wait_until(lambda: "| api " in self.shop.attempt("logs", "job").stdout)
 

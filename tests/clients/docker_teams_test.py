@@ -63,7 +63,7 @@ class Teams(unittest.TestCase):
         names = ("docker", "mesos")
         self.up(self.shop, *(service(name, image="box", containerizer=name, command=PROBE, data={"path": "/data", "size": "9MB"},
                                      secrets={"PASSWORD": "password"}, files=["note"], health={"command": "test -e $MESOS_SANDBOX/id",
-                                                                                              "interval": "200ms"}) for name in names))
+                                                                                              "interval": "2s"}) for name in names))
         for name in names:
             with self.subTest(name):
                 said = [line.split(" | ")[1].split()[-1] for line in self.shop.run("logs", name).splitlines()]
@@ -88,7 +88,7 @@ class Teams(unittest.TestCase):
         common = {"image": "box", "user": "nobody", "uris": [f"http://127.0.0.1:{server.server_port}/files.tar"],
                   "data": {"path": "/data", "size": "1MB"},
                   "command": "cd $MESOS_SANDBOX; cat fetched && echo > private && echo > /data/private && exec sleep 600",
-                  "health": {"command": "test -e /data/private", "interval": "200ms"}}
+                  "health": {"command": "test -e /data/private", "interval": "2s"}}
         self.up(self.shop, service("in-docker", containerizer="docker", **common), service("in-mesos", containerizer="mesos", **common),
                 service("in-group", sidecars=[{"name": "side", "command": "exec sleep 600"}], **common))
         files = {file.resolve() for file in self.admin.agent_work.glob("**/private")}
@@ -139,7 +139,7 @@ class Teams(unittest.TestCase):
         self.assertIn("www-data", self.blog.run("logs", "plain"))
         self.up(self.blog, service("mixed", command='echo > "$MESOS_SANDBOX/ok"; exec sleep 600',
                                    before=[{"name": "s", "image": "box", "command": "true"}],
-                                   health={"command": 'test -e "$MESOS_SANDBOX/ok"', "interval": "200ms"}))
+                                   health={"command": 'test -e "$MESOS_SANDBOX/ok"', "interval": "2s"}))
         self.assertIn("only an admin can choose the user", self.blog.refusal("exec", "plain", "--user", "root", "--", "id"))
         self.admin.run("up", self.admin.file({"services": [service("roots", user="root")]}), "-n", "blog")
         self.assertIn("only an admin can enter", self.blog.refusal("exec", "roots", "--", "id"))
@@ -148,7 +148,7 @@ class Teams(unittest.TestCase):
         self.up(self.shop, service("group", image="box", data={"path": "/data", "size": "1MB"}, command="cat /data/note; exec sleep 600",
                                    before=[{"name": "step", "command": "busybox grep NoNewPrivs /proc/self/status > /data/note"}],
                                    sidecars=[{"name": "side", "command": "exec sleep 600"}],
-                                   health={"command": "true", "interval": "200ms"}))
+                                   health={"command": "true", "interval": "2s"}))
         self.assertIn("NoNewPrivs:\t1", self.shop.run("logs", "group"))
 
     def test_the_tasks_of_a_framework_have_the_same_limits(self) -> None:
