@@ -26,6 +26,7 @@ OPTIONAL = "(optional)"
 NEW_NETWORK, NEW_USERS = 0x40000000, 0x10000000
 SIOCSIFFLAGS, IFF_UP = 0x8914, 1
 CAPABILITIES_VERSION_3 = 0x20080522
+M_TRIM_THRESHOLD, M_MMAP_THRESHOLD = -1, -3
 LIBC = ctypes.CDLL(None, use_errno=True)
 
 
@@ -63,6 +64,13 @@ def keep_bytecode() -> None:
     build = os.path.dirname(os.environ.get("MESETA", ""))
     if sys.dont_write_bytecode and os.access(os.path.join(build, "CMakeCache.txt"), os.W_OK):
         sys.pycache_prefix, sys.dont_write_bytecode = os.path.abspath(os.path.join(build, "bytecode")), False
+
+
+def reuse_memory() -> None:
+    """By default, each copy of a large request or answer gets new pages from the kernel."""
+    if hasattr(LIBC, "mallopt"):
+        LIBC.mallopt(M_MMAP_THRESHOLD, 32 << 20)
+        LIBC.mallopt(M_TRIM_THRESHOLD, 64 << 20)
 
 
 class Tally(unittest.TextTestResult):
@@ -139,6 +147,7 @@ def main(arguments: list[str]) -> int:
         print(__doc__, file=sys.stderr)
         return 2
     keep_bytecode()
+    reuse_memory()
     if wants_network and can_enter_network():
         enter_network()
     return run(arguments[0], arguments[1:])

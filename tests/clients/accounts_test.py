@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 from framework import Framework, Refused, basic
-from joined import Host, Person, service
+from joined import Host, Person, ask, service
 from rights import needs_containers
 from waiting import wait_until
 
@@ -78,8 +78,9 @@ class Roles(unittest.TestCase):
                                                           {"agent": self.admin.agent})[1])["authorization"]
                    for role in ("viewer", "team")}
         for heading, address, headers in (("Masters", self.admin.master, secrets), ("Agents", self.admin.agent, secrets | tickets)):
+            connections = {role: self.enterContext(self.admin.connect(address)) for role in headers}
             for path, allowed in routes_in(heading).items():
-                answers = {role: self.admin.ask(address, path.replace("*", "x"), authorization=header) for role, header in headers.items()}
+                answers = {role: ask(connections[role], path.replace("*", "x"), header) for role, header in headers.items()}
                 passed = {role for role, (status, text) in answers.items() if (status != 401 or path == "/api/v1/executor")
                           and GATE not in text}
                 self.assertEqual(passed, set(headers) if allowed == {"anyone"} else allowed & set(headers), f"{heading} {path}")

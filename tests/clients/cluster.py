@@ -26,7 +26,8 @@ RESOURCES = ("--resources", "cpus:4;mem:1024;disk:1024;ports:[31000-31009]")
 
 def free_port():
     """No other test in this network gets it while this process lives, also while nothing listens there."""
-    for port in random.sample(PORTS, 1000):
+    for _ in range(1000):
+        port = random.choice(PORTS)
         with socket.socket() as probe, socket.socket(socket.AF_UNIX) as lock, contextlib.suppress(OSError):
             lock.bind(f"\0meseta-test-port-{port}")
             probe.bind(("0.0.0.0", port))

@@ -18,6 +18,7 @@ from waiting import wait_until
 from worn_agent import ENDS, DaemonOfNobody, WornAgentCase
 
 FILL = "cat /dev/zero >> big 2>/dev/null"
+REFILL = "while printf %65536s 2>/dev/null >> big; do :; done"  # It starts no process.
 KEEP = "head -c 2000000 /dev/zero > kept; echo written"
 FILL_INODES = "while true 2>/dev/null > $((i)); do i=$((i + 1)); done"
 
@@ -56,7 +57,7 @@ class FullDisk(WornAgentCase):
     def test_an_agent_is_degraded_while_a_task_takes_all_that_becomes_free(self) -> None:
         self.start(agent_disk=self.disk.folder)
         self.launch("other", f"until [ -e {self.elsewhere}/end ]; do sleep 0.2; done; exit 7", "TASK_RUNNING")
-        self.launch("greedy", f"touch big; while :; do {FILL_INODES}; {FILL}; sleep 0.02; done", "TASK_RUNNING")
+        self.launch("greedy", f"touch big; while :; do {FILL_INODES}; {REFILL}; sleep 0.02; done", "TASK_RUNNING")
         wait_until(self.trouble)
         wait_until(lambda: "its disk has no space left" in self.agents())
         self.assertRegex(self.agents(), r"-S0 +degraded ")

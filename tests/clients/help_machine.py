@@ -2,10 +2,12 @@
 
 import contextlib
 import functools
+import json
 import os
 import re
 import signal
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -47,8 +49,9 @@ def examples_in(help_text: str) -> list[str]:
 
 
 @functools.cache
-def examples(topic: str) -> list[str]:
-    return examples_in(subprocess.check_output([PROGRAM, "help", *topic.split()], text=True))
+def examples() -> dict[str, list[str]]:
+    """By topic. The test has read them from help, and sends them as JSON."""
+    return dict(json.load(sys.stdin))
 
 
 def enter() -> None:
@@ -78,14 +81,14 @@ def await_output(line: str, pattern: str) -> None:
 
 def example(topic: str, number: int) -> str:
     """Also prints it, so that the test learns which examples were run."""
-    print(examples(topic)[number], flush=True)
-    return examples(topic)[number]
+    print(examples()[topic][number], flush=True)
+    return examples()[topic][number]
 
 
 def run(*topics: str) -> None:
     """All examples of each."""
     for topic in topics:
-        for number in range(len(examples(topic))):
+        for number in range(len(examples()[topic])):
             shell(example(topic, number))
 
 

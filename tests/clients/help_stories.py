@@ -1,13 +1,16 @@
 """Each story prepares the files and the cluster that some examples of help speak of, and runs them in an order that makes sense."""
 
+import contextlib
 import json
 import os
 import re
 import subprocess
 import sys
+import urllib.request
 from pathlib import Path
 
 from help_machine import await_output, enter, example, run, running, shell, start
+from waiting import wait_until
 
 SOURCE = Path.cwd()
 LISTENS = "http://"
@@ -33,10 +36,16 @@ FILES = {
 MASTER = "meseta master --work-dir masters --allocation-interval 50ms"
 
 
+def active_agents() -> list[str]:
+    with contextlib.suppress(OSError), urllib.request.urlopen("http://127.0.0.1:5050/slaves", timeout=60) as page:
+        return [agent["hostname"] for agent in json.load(page)["slaves"] if agent["active"]]
+    return []
+
+
 def start_agent(number: int) -> "subprocess.Popen[bytes]":
     agent = start(f"meseta agent --master node-1:5050 --hostname node-{number} --work-dir node-{number} --port {5050 + number} "
                   f"--container-admins '*' --resources 'cpus:4;mem:4096;disk:8192;ports:[31{number}00-31{number}99]'", "")
-    await_output("meseta agents", f"node-{number} .*active")
+    wait_until(lambda: f"node-{number}" in active_agents())
     return agent
 
 

@@ -1,6 +1,7 @@
 """What help shows first, what it leaves to --all, and that its examples work."""
 
 import functools
+import json
 import re
 import subprocess
 import sys
@@ -25,6 +26,7 @@ def flags(line: str) -> set[str]:
     return set(re.findall(r"(?m)^  (?:-\w, )?(--[\w-]+)", printed(line)))
 
 
+@functools.cache
 def all_examples() -> dict[str, list[str]]:
     return {topic: examples_in(printed(f"help {topic}")) for topic in (*manual(), "connection", "mesos-master")}
 
@@ -80,7 +82,7 @@ class Examples(unittest.TestCase):
 
         def tell(story: str) -> "subprocess.CompletedProcess[str]":
             return subprocess.run([*UNSHARE, sys.executable, "tests/clients/help_stories.py", story], capture_output=True, text=True,
-                                  timeout=450, check=False)
+                                  input=json.dumps(all_examples()), timeout=450, check=False)
 
         not_run = {line for lines in all_examples().values() for line in lines}
         with ThreadPoolExecutor(len(STORIES)) as pool:

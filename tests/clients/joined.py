@@ -39,6 +39,13 @@ def four_free_ports() -> int:
                 return int(first)
 
 
+def ask(connection: http.client.HTTPConnection, path: str, authorization: str, body: object = None) -> tuple[int, str]:
+    connection.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body),
+                       {"Content-Type": "application/json", **({"Authorization": authorization} if authorization else {})})
+    answer = connection.getresponse()
+    return answer.status, answer.read().decode(errors="replace")
+
+
 class Person:
     """A user with a home of their own."""
 
@@ -90,14 +97,14 @@ class Person:
     def tls(self) -> ssl.SSLContext:
         return ssl.create_default_context(cafile=self.login / "ca.pem")
 
+    def connect(self, address: str) -> "contextlib.closing[http.client.HTTPSConnection]":
+        return contextlib.closing(http.client.HTTPSConnection(address, timeout=30, context=self.tls()))
+
     def ask(self, address: str, path: str, body: object = None, authorization: str | None = None) -> tuple[int, str]:
         """Without `authorization` it sends the secret of the login."""
         header = basic(*self.credential()) if authorization is None else authorization
-        with contextlib.closing(http.client.HTTPSConnection(address, timeout=30, context=self.tls())) as connection:
-            connection.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body),
-                               {"Content-Type": "application/json", **({"Authorization": header} if header else {})})
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode(errors="replace")
+        with self.connect(address) as connection:
+            return ask(connection, path, header, body)
 
 
 class Host(Person):

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The manual as a whole: its links, its index and its size."""
 
+import functools
 import os
 import re
 import unittest
@@ -16,6 +17,7 @@ OF_OTHER_PROGRAMS = {"build-arg", "component", "delete-emptydir-data", "device",
 SOURCE_SUFFIXES = {".cpp", ".hpp", ".proto", ".py", ".sh", ".js", ".txt", ".cmake", ".yaml", ".yml", ".lua", ".service"}
 
 
+@functools.cache
 def text(file: Path) -> str:
     return file.read_text(encoding="utf-8", errors="replace")
 
@@ -24,6 +26,7 @@ def words(*pages: Path) -> int:
     return sum(len(text(page).split()) for page in pages)
 
 
+@functools.cache
 def anchors(page: Path) -> set[str]:
     """Of its headings, as GitHub makes them."""
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in re.findall(r"(?m)^#+ (.*)$", text(page))}
@@ -52,7 +55,7 @@ class Links(unittest.TestCase):
                           if not leads_somewhere(page.parent / path if path else page, anchor)], [])
 
     def test_those_in_messages_and_comments_lead_somewhere(self) -> None:
-        self.assertEqual([f"{file}: {path}#{anchor}" for file in sources()
+        self.assertEqual([f"{file}: {path}#{anchor}" for file in sources() if "docs/" in text(file)
                           for path, anchor in re.findall(r"\b(docs/[\w/]+\.md)(?:#([\w-]+))?", text(file))
                           if not leads_somewhere(Path(path), anchor)], [])
 

@@ -148,11 +148,11 @@ def with_task(test: unittest.TestCase, master: Daemon, **info: Json) -> Framewor
     return framework
 
 
-def stage_tasks(framework: Framework, numbers: range, name: str = "idle") -> None:
+def stage_tasks(framework: Framework, numbers: range, name: str = "idle", **of_executor: Json) -> None:
     """Launches tasks that need no processes, as their executor never subscribes."""
     offer = offer_to(framework)
     executor = {"executor_id": {"value": "idle"}, "resources": [scalar("cpus", 0.1), scalar("mem", 32)],
-                "command": {"value": "sleep 1000", "environment": {"variables": [{"name": "KEY", "value": "hidden"}]}}}
+                "command": {"value": "sleep 1000", "environment": {"variables": [{"name": "KEY", "value": "hidden"}]}}, **of_executor}
     tasks = [{"name": name, "task_id": {"value": f"t{number}"}, "agent_id": offer["agent_id"], "executor": executor,
               "resources": [scalar("mem", 0.001)]} for number in numbers]
     framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 0},

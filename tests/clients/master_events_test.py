@@ -66,7 +66,7 @@ class Events(unittest.TestCase):
         launches.start()
         streams = [Subscription(self, api) for _ in range(6)]
         launches.join()
-        wait_until(lambda: len(api.get("GET_TASKS")["tasks"]) == 4000)
+        wait_until(lambda: api.page("/metrics/snapshot")["master/tasks_staging"] == 4000)
         api.change("TEARDOWN", framework_id=framework.info["id"])
         for stream in streams:  # None has read anything yet.
             tasks = stream.next("SUBSCRIBED")["get_state"]["get_tasks"]["tasks"]
@@ -106,7 +106,7 @@ class Limits(unittest.TestCase):
         stream = Subscription(self, api)
         for _ in range(30):  # Each task has two events.
             framework = subscribed(self, cluster)
-            stage_tasks(framework, range(5000))
+            stage_tasks(framework, range(5000), command={"value": "sleep 1000"}, resources=[])  # Each task repeats its executor.
             api.change("TEARDOWN", framework_id=framework.info["id"])
         names = []
         with contextlib.suppress(http.client.IncompleteRead):  # On a slow computer it has stalled, too.

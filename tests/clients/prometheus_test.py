@@ -78,7 +78,8 @@ TROUBLE = {
 
 def promtool(*arguments: str, page: bytes = b"") -> None:
     need("promtool", root=False)
-    ran = subprocess.run(["promtool", *arguments], input=page, capture_output=True, timeout=120, check=False)
+    lean = {**os.environ, "GOMAXPROCS": "1", "GOGC": "800"}  # Tests of rules make much garbage.
+    ran = subprocess.run(["promtool", *arguments], input=page, env=lean, capture_output=True, timeout=120, check=False)
     assert ran.returncode == 0, (ran.stdout + ran.stderr).decode()
 
 
@@ -162,8 +163,8 @@ class Monitoring(unittest.TestCase):
                   "promql_expr_test": [{"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "60m",
                                         "exp_samples": [{"labels": f'{{alertname="Meseta{alert}"}}', "value": 1}]}]}
                  for alert, series in TROUBLE.items()]
-        with tempfile.NamedTemporaryFile("w") as file:
-            print(json.dumps({"rule_files": [str(rules)], "tests": tests}), file=file, flush=True)
+        with tempfile.NamedTemporaryFile("w") as file:  # Evaluations take most of the time. One must see the lost agent, in minute 57.
+            print(json.dumps({"rule_files": [str(rules)], "evaluation_interval": "3m", "tests": tests}), file=file, flush=True)
             promtool("test", "rules", file.name)
 
 

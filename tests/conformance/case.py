@@ -120,11 +120,11 @@ class Agent(Server):
 
 def end_containers(folder: str) -> None:
     """Those of frameworks with `checkpoint` outlive their agent. SIGQUIT makes an init kill all that it has started."""
-    for line in pathlib.Path("/proc").glob("[0-9]*/cmdline"):
-        with contextlib.suppress(OSError):
-            program, _, arguments = line.read_bytes().partition(b"\0")
+    for process in filter(str.isdigit, os.listdir("/proc")):  # pathlib would take several times as long.
+        with contextlib.suppress(OSError), open(f"/proc/{process}/cmdline", "rb", buffering=0) as line:
+            program, _, arguments = line.read().partition(b"\0")
             if b"meseta-" in program and folder.encode() in arguments:
-                os.kill(int(line.parent.name), signal.SIGQUIT)
+                os.kill(int(process), signal.SIGQUIT)
 
 
 def with_defaults(flags: tuple[str, ...], defaults: dict[str, str]) -> list[str]:
