@@ -13,14 +13,13 @@ import unittest
 from pathlib import Path
 
 from cluster import MESETA
-from java_flags import QUICK
+from java_flags import CACHE, QUICK
 
 LIBRARY = Path(os.environ.get("LIBMESOS") or Path(MESETA).parent / "libmesos/lib/libmesos.so").resolve()
 SPARK_HOME = Path(subprocess.check_output([Path(__file__).resolve().parents[2] / "tools/spark.sh", "--where"], text=True).strip())
 JAR = SPARK_HOME / "jars/mesos-1.4.3-shaded-protobuf.jar"
 JAVA = shutil.which("java") or "java"
 JAVAC = shutil.which("javac") or "javac"
-CACHE = Path("/var/cache" if os.geteuid() == 0 else os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "meseta-tests/jvm"
 
 
 def missing() -> str:

@@ -3,11 +3,8 @@
 import contextlib
 import json
 import os
-import shlex
-import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import unittest
 from collections.abc import Callable
@@ -16,6 +13,7 @@ from typing import Any
 
 import jvm
 from cluster import Daemon, free_port, meseta, started
+from quick_spark import JAVA_VARIABLES, class_settings, write_python
 from sizes import sized
 from store_case import leader_of
 from store_servers import ZooKeeper
@@ -26,13 +24,8 @@ SUMS = [[digit, sum(n * n for n in range(1000) if n * n % 10 == digit)] for digi
 PATIENCE = 400  # Seconds. Three JVMs start, perhaps on a crowded machine.
 SCRATCH = tempfile.TemporaryDirectory(prefix="meseta-")
 PYTHON = Path(SCRATCH.name, "python")
-# A JVM looks for each class in one jar after the other, and Spark has 250. Most classes are in these.
-FIRST_JARS = ":".join(str(jar) for name in ("spark-core_", "scala-library-", "log4j-core-", "netty-transport-4", "netty-common-")
-                      for jar in jvm.SPARK_HOME.glob(f"jars/{name}*.jar"))
-VARIABLES = {"SPARK_LOCAL_IP": "127.0.0.1", "PYSPARK_PYTHON": str(PYTHON),
-             "JAVA_HOME": str(Path(jvm.JAVA).resolve().parents[1]), "JAVA_TOOL_OPTIONS": " ".join(jvm.QUICK)}
+VARIABLES = {"SPARK_LOCAL_IP": "127.0.0.1", "PYSPARK_PYTHON": str(PYTHON), **JAVA_VARIABLES}
 SETTINGS = ("ui.enabled=false", "executor.memory=512m", "mesos.coarse.shutdownTimeout=120s",
-            f"driver.extraClassPath={FIRST_JARS}", f"executor.extraClassPath={FIRST_JARS}",
             *(f"{where}.{name}={value}" for where in ("executorEnv", "mesos.driverEnv") for name, value in VARIABLES.items()))
 full_size = unittest.skipUnless(os.environ.get("FULL_SIZE"), "needs FULL_SIZE=1 (optional)")
 
@@ -48,11 +41,7 @@ class Spark(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        """Python keeps no compiled code of an archive, so each of Spark's processes would compile PySpark again."""
-        for archive in jvm.SPARK_HOME.glob("python/lib/*.zip"):
-            shutil.unpack_archive(archive, SCRATCH.name)
-        PYTHON.write_text(f'#!/bin/sh\nPYTHONPATH={shlex.quote(SCRATCH.name)}:$PYTHONPATH exec {shlex.quote(sys.executable)} "$@"\n')
-        PYTHON.chmod(0o755)
+        write_python(PYTHON)
 
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
@@ -74,7 +63,7 @@ class Spark(unittest.TestCase):
         return process
 
     def submit(self, master: str, *settings: str) -> "subprocess.Popen[bytes]":
-        flags = [f"--conf=spark.{setting}" for setting in (*SETTINGS, *settings)]
+        flags = [f"--conf=spark.{setting}" for setting in (*SETTINGS, *class_settings(), *settings)]
         return self.start("spark-submit", "--master", f"mesos://{master}", *flags, JOB, self.folder)
 
     def logs(self) -> str:
@@ -171,7 +160,7 @@ class Spark(unittest.TestCase):
         (self.folder / "spark.yaml").write_text(json.dumps({
             "name": "spark", "duration": "5m", "cluster": [{"name": "rack", "count": 4, "resources": "cpus:1;mem:4096"}],
             "policy": {"masters": 3}, "external": {"real_addresses": True}, "goals": ["external.tasks.running == 2"]}))
-        settings = [f"--conf=spark.{one}" for one in (*SETTINGS, "cores.max=2", "mesos.driver.failoverTimeout=600")]
+        settings = [f"--conf=spark.{one}" for one in (*SETTINGS, *class_settings(), "cores.max=2", "mesos.driver.failoverTimeout=600")]
         ran = meseta("check", "spark.yaml", "--seeds", "1..3", "--repeat", "0", "--", jvm.SPARK_HOME / "bin/spark-submit", "--master",
                      "mesos://{master}", *settings, self.folder / "idle.py", cwd=self.folder,
                      **jvm.environment(SPARK_HOME=str(jvm.SPARK_HOME), **VARIABLES))

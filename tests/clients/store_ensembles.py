@@ -14,7 +14,7 @@ import urllib.request
 from own_network import shell
 from routed_machines import Machine
 from sizes import sized
-from store_servers import JAVA, LEAN_ETCD, LEAN_ZOOKEEPER, ZOOKEEPER_JARS, etcdctl, need_package
+from store_servers import LEAN_ETCD, LEAN_ZOOKEEPER, ZOOKEEPER_JARS, etcdctl, need_package, zookeeper_classes, zookeeper_command
 from waiting import wait_until
 
 
@@ -110,7 +110,7 @@ class ZooKeepers(Ensemble):
             "tickTime=200", "initLimit=25", "syncLimit=10", "maxSessionTimeout=600000", "cnxTimeout=1000", "preAllocSize=1",
             "fastleader.maxNotificationInterval=1000", f"dataDir={own}", f"clientPort={self.port}", "admin.enableServer=false",
             *LEAN_ZOOKEEPER, *(f"server.{i + 1}={machine.ip}:2888:3888" for i, machine in enumerate(self.machines))]))
-        return [*JAVA, "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{own}/zoo.cfg"]
+        return zookeeper_command(own, *zookeeper_classes())
 
     def leads(self, server: Program) -> bool:
         with socket.create_connection((server.machine.ip, self.port), timeout=1) as connection, connection.makefile("rb") as file:

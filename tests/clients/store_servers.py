@@ -16,7 +16,7 @@ import unittest
 import urllib.request
 
 from cluster import free_port
-from java_flags import QUICK
+from java_flags import QUICK, archived_classes
 from waiting import PATIENCE, wait_until
 
 sys.path.append("/usr/lib/python3/dist-packages")  # Debian's Python may not be the first in the PATH.
@@ -114,20 +114,35 @@ class ZooKeeper(StoreServer):
     scheme = "zk"
     tuning: tuple[str, ...] = LEAN_ZOOKEEPER
 
-    def __init__(self, *settings: str) -> None:
+    def __init__(self, *settings: str, java_flags: tuple[str, ...] = ()) -> None:
         need_package(os.path.exists(ZOOKEEPER_JARS[0]), "zookeeper")
+        self.java_flags = java_flags or zookeeper_classes()
         super().__init__(*settings)
 
     def command(self) -> list[str]:
         lines = ("tickTime=200", "maxSessionTimeout=600000", f"dataDir={self.folder}/data", "clientPortAddress=127.0.0.1",
                  f"clientPort={self.port}", "admin.enableServer=false", "preAllocSize=1024", *self.tuning, *self.settings)
         (self.folder / "zoo.cfg").write_text("\n".join(lines) + "\n")
-        return [*JAVA, "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{self.folder}/zoo.cfg"]
+        return zookeeper_command(self.folder, *self.java_flags)
 
     def serves(self) -> bool:
         with socket.create_connection(("127.0.0.1", self.port), timeout=1) as connection, connection.makefile("rb") as answer:
             connection.sendall(b"srvr")
             return b"Mode:" in answer.read()
+
+
+def zookeeper_command(folder: pathlib.Path, *java_flags: str) -> list[str]:
+    return [*JAVA, *java_flags, "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{folder}/zoo.cfg"]
+
+
+def zookeeper_classes() -> list[str]:
+    """Flags of Java that halve the cost of a server's start."""
+    def rehearse(flag: str) -> None:
+        with contextlib.closing(ZooKeeper(java_flags=(flag,))) as server:
+            server.process.terminate()
+            server.process.wait()
+
+    return archived_classes(":".join(ZOOKEEPER_JARS), rehearse)
 
 
 class Etcd(StoreServer):
