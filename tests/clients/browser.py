@@ -1,6 +1,7 @@
 """A test case with headless Chromium. A test fails if the console has an error, or if the page asks another host."""
 
 import importlib.util
+import json
 import os
 import shutil
 import sys
@@ -11,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from cluster import MESETA, Daemon
+from sizes import sized
 
 DEBIAN_PYTHON = "/usr/bin/python3"
 HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell"  # The script in the PATH would leave it running when the driver quits.
@@ -20,6 +22,8 @@ DESKTOP, PHONE = (1360, 900), (390, 844)
 LEAN_SHELL = ("single-process", "no-zygote", "disable-software-rasterizer")  # Else each new site starts a process.
 LEAN_BROWSER = ("headless=new", "disable-extensions", "disable-component-extensions-with-background-pages",
                 "disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup")  # These two take half of the time of its start.
+# Small pages do not repay an optimising compiler, and animations are drawn without a GPU. At full size, times are measured as for a user.
+LEAN_PAGES = sized(("js-flags=--no-turbofan --no-maglev --single-threaded-gc", "disable-smooth-scrolling"), ())
 # Makes the page's own requests visible, also the requests that a policy stops.
 WATCH = """
 window.fetched = [];
@@ -51,7 +55,7 @@ def start_chromium() -> Any:
     options = webdriver.ChromeOptions()
     options.binary_location = found["chromium"]
     for flag in (*(LEAN_SHELL if shell else LEAN_BROWSER), "no-sandbox", "disable-gpu", "disable-dev-shm-usage",
-                 "disable-background-networking", "no-proxy-server", "disable-component-update",
+                 "disable-background-networking", "no-proxy-server", "disable-component-update", *LEAN_PAGES,
                  f"host-resolver-rules=MAP {ALIAS} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
         options.add_argument(f"--{flag}")
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
@@ -101,7 +105,11 @@ class BrowserCase(unittest.TestCase):
             location.hash = hash""", f"#/{view}")
 
     def script(self, code: str, *arguments: Any) -> Any:
-        return self.driver.execute_script(code, *arguments)
+        """Arguments and result are JSON. execute_script() costs twice as much, as the browser parses the driver's helpers each time."""
+        call = f"JSON.stringify((function () {{{code}\n}})(...{json.dumps(arguments)}))"
+        answer = self.driver.execute_cdp_cmd("Runtime.evaluate", {"expression": call})
+        self.assertNotIn("exceptionDetails", answer, code)
+        return json.loads(answer["result"].get("value", "null"))
 
     def text(self, selector: str) -> str:
         return self.script("return [...document.querySelectorAll(arguments[0])].map(node => node.textContent).join('\\n')", selector)
@@ -121,7 +129,8 @@ class BrowserCase(unittest.TestCase):
     def click(self, label: str, within: str = "main") -> None:
         """Waits for a visible link or button."""
         path = f"//{within}//*[(self::a or self::button) and .='{label}' and not(ancestor-or-self::*[@hidden])]"
-        self.until(lambda: bool(self.driver.find_elements("xpath", path)), True)
+        exists = "return document.evaluate(arguments[0], document, null, XPathResult.BOOLEAN_TYPE).booleanValue"
+        self.until(lambda: self.script(exists, path), True)
         self.driver.find_element("xpath", path).click()
 
     def press(self, *keys: str) -> None:
