@@ -8,6 +8,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
@@ -58,6 +59,20 @@ class Execute(unittest.TestCase):
     def test_all_of_a_long_output_comes(self):
         ran = execute("--command", "seq 100000")
         self.assertEqual(ran.stdout.splitlines(), [str(i) for i in range(1, 100001)])
+
+    def test_the_output_of_a_quiet_task_is_read_seldom_and_comes_while_it_runs(self) -> None:
+        log = self.enterContext(tempfile.TemporaryFile("a+"))
+        cluster = Daemon("local", "--log-level=debug", log=log)
+        self.addCleanup(cluster.close)
+        began = time.monotonic()
+        with subprocess.Popen([MESETA, "execute", f"--master=127.0.0.1:{cluster.port}", "--command", "sleep 5; echo late; exec sleep 60"],
+                              stdout=subprocess.PIPE, text=True) as process:
+            self.assertEqual(process.stdout.readline(), "late\n")
+            process.send_signal(signal.SIGINT)
+        self.assertEqual(process.returncode, 128 + signal.SIGINT)
+        cluster.stop()
+        log.seek(0)
+        self.assertIn(log.read().count("/files/read"), range(2, 60 + 10 * round(time.monotonic() - began)))
 
     def test_it_can_use_a_cluster_that_is_there_and_an_interrupt_kills_the_task(self):
         cluster = Cluster()

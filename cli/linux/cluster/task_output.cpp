@@ -120,12 +120,20 @@ void TaskOutput::follow_executor(const std::string& agent_path, Duration patienc
   });
 }
 
+// Each request costs the agent a connection, so the files of a quiet task are read less often.
 void TaskOutput::follow_until(const std::function<bool()>& ended) {
-  for (bool last = false; !last;) {
-    last = ended();
-    static_cast<void>(print(File::Stdout, stdout));
-    static_cast<void>(print(File::Stderr, stderr));
-    if (!last) std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  constexpr std::chrono::milliseconds kTick(50);
+  constexpr std::uint64_t kQuietTicks = 8;
+  for (std::uint64_t since_output = 0;; ++since_output) {
+    const bool last = ended();
+    if (last || since_output < kQuietTicks || since_output % kQuietTicks == 0) {
+      const auto before = printed_;
+      static_cast<void>(print(File::Stdout, stdout));
+      static_cast<void>(print(File::Stderr, stderr));
+      if (printed_ != before) since_output = 0;
+    }
+    if (last) return;
+    std::this_thread::sleep_for(kTick);
   }
 }
 
