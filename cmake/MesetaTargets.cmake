@@ -22,8 +22,11 @@ if(MESETA_WERROR)
   list(APPEND meseta_warnings -Werror)
 endif()
 
-# Most units of these libraries include the master and the agent, so their precompiled header has both.
-set(meseta_libraries_with_nodes "^(backends_.*|cli.*|external|model_components|planning|planning_dry_run)$")
+# Most units of these libraries include the master, the agent and the scenario, so their precompiled header has them.
+set(meseta_libraries_with_nodes "^(backends_.*|cli.*|external|model_(components|convert|reader)|planning.*)$")
+if(MESETA_ALL_COLD)  # These need only a part of it. In other builds a change of the master should not compile them again.
+  string(APPEND meseta_libraries_with_nodes "|^(services|model_.*)$")
+endif()
 
 # With sanitizers these are cold as a whole. That saves half of the compiler's time, and the tests spend little time in them.
 set(meseta_libraries_cold_with_sanitizers "^(model_(components|results|scenario|traces)|modules_.*|services|text)$")
@@ -167,6 +170,9 @@ function(meseta_proto name)
   meseta_join_generated(${name} ${generated})
   # There is a lot of it, and it is read once a message.
   target_compile_options(${name} PRIVATE "$<IF:$<BOOL:${MESETA_ALL_COLD}>,-O0,-O1>" -fno-exceptions)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    meseta_optimiser_options(${name})
+  endif()
   add_library(meseta::${name} ALIAS ${name})
   target_include_directories(${name} SYSTEM PUBLIC "$<BUILD_INTERFACE:${out}>")
   target_link_libraries(${name} PUBLIC protobuf::libprotobuf)

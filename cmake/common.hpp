@@ -43,6 +43,42 @@ extern template class std::vector<std::string>;
 #include "engine/scheduler/driver.hpp"
 #endif
 
+// Many of the units that have the nodes include these too.
+#ifdef MESETA_COMMON_NODES
+#include <condition_variable>
+#include <mutex>
+
+#include "engine/event/history.hpp"
+#include "model/components/scenario_components.hpp"
+#include "model/results/summary.hpp"
+#include "model/results/usage.hpp"
+#include "modules/containers.hpp"
+#include "modules/hook.hpp"
+#include "placement/rule_index.hpp"
+#include "services/change.hpp"
+#include "services/state.hpp"
+#include "text/json_writer.hpp"
+#endif
+
+#ifdef MESETA_COMMON_LINUX
+#define SIMDJSON_THREADS_ENABLED 1  // As the target of simdjson does for the units.
+#include <boost/algorithm/string/join.hpp>
+#include <future>
+
+#include "text/page_values.hpp"
+
+// Only for cold units, so that a change of these headers does not optimise the simulator again.
+#ifndef __OPTIMIZE__
+#include "backends/linux/accounts/accounts.hpp"
+#include "backends/linux/containers/launcher/host_launcher.hpp"
+#include "backends/linux/daemon/pages/daemon_pages.hpp"
+#include "backends/linux/daemon/process/daemon_options.hpp"
+#include "backends/linux/io/net/http_client.hpp"
+#include "backends/linux/io/net/http_server.hpp"
+#include "services/status.hpp"
+#endif
+#endif
+
 #ifdef MESETA_COMMON_TESTS
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -17,7 +17,7 @@ struct AgentSummary {
   std::vector<FrameworkId> frameworks;
 };
 
-struct Summary {
+struct TaskSummaries {
   std::map<AgentId, AgentSummary> agents;
   std::map<FrameworkId, FrameworkSummary> frameworks;
 
@@ -68,7 +68,7 @@ void write_owner(const Page& page, const FrameworkRecord& framework,
 }  // namespace
 
 void write_summary(const Page& page) {
-  const auto summary = std::make_shared<Summary>();
+  const auto summary = std::make_shared<TaskSummaries>();
   const VisitTask add = [summary](const ShownTask& task) { summary->add(task); };
   walk_frameworks(page, [&page, add](const FrameworkRecord& framework) {
     walk_tasks(page, framework.id, add);
