@@ -76,11 +76,11 @@ class Applications(unittest.TestCase):
         cls.hosts, cls.engines, token = [], [], ""
         for number in range(cls.machines):
             machine = Machine()
+            source = next((one for one in cls.engines if one.can_copy_images()), None)
             with machine.entered():
-                # It has a bridge, so it lets FORWARD drop packets.
-                engine = Engine(*NO_SECCOMP, images_of=cls.engines[0] if cls.engines else None)
+                engine = Engine(*NO_SECCOMP, images_of=source)  # It has a bridge, so it lets FORWARD drop packets.
             cls.addClassCleanup(engine.close)
-            if not cls.engines:
+            if not source:
                 load(engine, ["blog", *NAMES])
             host = Host(cls.addClassCleanup, f"node-{number + 1}", network=machine)
             host.variables["DOCKER_HOST"] = f"unix://{engine.socket}"

@@ -26,6 +26,7 @@ LIGHT = (*NO_BRIDGE, *NO_SECCOMP)
 THRIFTY_GO = {"GOMAXPROCS": "1", "GOGC": "400"}  # No threads that spin for work, and fewer collections.
 # containerd looks for garbage at a multiple of the time that a collection takes. On a tmpfs that is many times a second.
 # Without the threshold it is once a second. dockerd writes the settings anew for each start, and has no flag for this one.
+# Settings of another version than that of Debian 12 stay as they are.
 CALM_CONTAINERD = r"""#!/bin/sh
 if [ "$1" = --config ] && grep -qx 'version = 0' "$2"; then printf '[plugins.scheduler]\npause_threshold = 0.0\n' >> "$2"; fi
 PATH=${PATH#*:}
@@ -77,6 +78,10 @@ class Engine:
             driver, = os.listdir(images_of.folder + "/data/image")
             subprocess.run(["cp", "-a", "--parents", "data/image", "data/" + driver, self.folder], cwd=images_of.folder, check=True)
         self.start()
+
+    def can_copy_images(self) -> bool:
+        """Not if containerd keeps them."""
+        return any(pathlib.Path(self.folder).glob("data/image/*/imagedb"))
 
     def start(self, live_restore=True):
         for file in ("pid", "exec/containerd/containerd.pid"):  # After a kill they name other processes.

@@ -51,6 +51,7 @@ def examples_in(help_text: str) -> list[str]:
 @functools.cache
 def examples() -> dict[str, list[str]]:
     """By topic. The test has read them from help, and sends them as JSON."""
+    assert not sys.stdin.isatty(), "expected the examples on stdin; run help_test.py"
     return dict(json.load(sys.stdin))
 
 

@@ -4,6 +4,8 @@ import fcntl
 import hashlib
 import os
 import shutil
+import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 
@@ -30,6 +32,11 @@ def archived_classes(classpath: str, rehearse: Callable[[str], None]) -> list[st
     with lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (folder / "done").exists():
-            rehearse(f"-XX:ArchiveClassesAtExit={archive}")
+            try:
+                rehearse(f"-XX:ArchiveClassesAtExit={archive}")
+                assert archive.exists(), "the JVM has written nothing"
+            except (AssertionError, subprocess.TimeoutExpired) as error:  # It only saves time.
+                print(f"{archive} was not made: {error}", file=sys.stderr)
+                return []
             (folder / "done").touch()
     return [f"-XX:SharedArchiveFile={archive}"]

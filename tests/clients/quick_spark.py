@@ -36,7 +36,7 @@ def rehearse(flag: str) -> None:
                                f"--driver-class-path={CLASSPATH}", f"--driver-java-options={flag}", "job.py"],
                               env={**os.environ, **JAVA_VARIABLES, "SPARK_HOME": str(jvm.SPARK_HOME), "SPARK_LOCAL_IP": "127.0.0.1",
                                    "SPARK_CONF_DIR": f"{folder}/none", "PYSPARK_PYTHON": f"{folder}/python"},
-                              cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+                              cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300, check=False)
         assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-5000:]
 
 

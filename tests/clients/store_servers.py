@@ -140,7 +140,7 @@ def zookeeper_classes() -> list[str]:
     def rehearse(flag: str) -> None:
         with contextlib.closing(ZooKeeper(java_flags=(flag,))) as server:
             server.process.terminate()
-            server.process.wait()
+            server.process.wait(timeout=120)
 
     return archived_classes(":".join(ZOOKEEPER_JARS), rehearse)
 

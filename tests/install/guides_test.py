@@ -20,7 +20,7 @@ from cluster import free_port
 from commands import make_packages, run
 from manual_page import NOBODY, check_page
 from mesos_go import QUICKLY, go_cache, go_flags, go_program
-from quick_spark import JAVA_VARIABLES, class_settings, write_python
+from quick_spark import JAVA_VARIABLES, class_settings
 from store_servers import ZooKeeper
 
 BUILD = Path(sys.argv[1]).resolve()
@@ -57,13 +57,10 @@ class Guides(unittest.TestCase):
     @jvm.needs_jvm
     def test_spark(self) -> None:
         settings = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
-        write_python(settings / "python", "python3")
         # Each executor is a JVM. tests/clients/spark_test.py has them on two agents.
-        lines = ["cores.max=1", "ui.enabled=false", f"pyspark.python={settings}/python", *class_settings(),
-                 f"executorEnv.JAVA_TOOL_OPTIONS={' '.join(jvm.QUICK)}"]
+        lines = ["cores.max=1", "ui.enabled=false", *class_settings(), f"executorEnv.JAVA_TOOL_OPTIONS={' '.join(jvm.QUICK)}"]
         (settings / "spark-defaults.conf").write_text("".join(f"spark.{line}\n" for line in lines), encoding="utf-8")
-        if os.geteuid() == 0:
-            run("chown", "-R", str(NOBODY), settings)
+        run("chmod", "-R", "go=rX", settings)
         self.follow("docs/mesos/spark.md", ["meseta", "meseta-libmesos"], 7, SPARK_HOME=str(jvm.SPARK_HOME), SPARK_CONF_DIR=str(settings),
                     **JAVA_VARIABLES)
 
