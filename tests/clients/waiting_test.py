@@ -44,7 +44,7 @@ class Waits(unittest.TestCase):
 class Ports(unittest.TestCase):
     def test_another_test_does_not_get_one_on_which_nothing_listens_yet(self) -> None:
         port = cluster.free_port()
-        other = f"import cluster; cluster.random.sample = lambda *_: [{port}]; cluster.free_port()"
+        other = f"import cluster; cluster.PORTS = [{port}]; cluster.free_port()"
         ran = subprocess.run([sys.executable, "-c", other], cwd=Path(__file__).parent, capture_output=True, text=True, check=False)
         self.assertIn("no port is free", ran.stderr)
 
