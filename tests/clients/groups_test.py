@@ -2,6 +2,7 @@
 """Tests the order, the limits and the networks of the tasks of a group, and what a failed health check says."""
 
 import glob
+import os
 import signal
 import socket
 import unittest
@@ -110,6 +111,17 @@ class Order(GroupCase):
         self.start("--isolation=cgroups/mem", "--cgroups-limit-swap")
         fill = "dd if=/dev/zero of=/dev/null bs=80M count=1"
         self.group(member("large", fill, resources=[scalar("cpus", 0.1), scalar("mem", 200)]), member("small", fill, {"after": "large"}))
+        self.update("small", "TASK_FAILED", reason="REASON_CONTAINER_LIMITATION_MEMORY")
+
+    def test_a_limit_with_swap_is_named_by_an_agent_that_missed_the_alarm(self) -> None:
+        self.start("--isolation=cgroups/mem", "--cgroups-limit-swap", checkpoint=True)
+        self.group(member("small", f"echo $$; {self.until_file('go')}; exec dd if=/dev/zero of=/dev/null bs=80M count=1"))
+        self.update("small", "TASK_RUNNING")
+        process = self.line("small")
+        self.agent.stop(signal.SIGKILL)
+        (self.folder / "go").touch()
+        wait_until(lambda: not os.path.exists(f"/proc/{process}"))
+        self.agent.start()
         self.update("small", "TASK_FAILED", reason="REASON_CONTAINER_LIMITATION_MEMORY")
 
 

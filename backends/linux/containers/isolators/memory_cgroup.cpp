@@ -38,9 +38,10 @@ constexpr const char* kSwap = "memory.swap.max";
 bool has_exceeded(const Cgroups::Controller& controller, const std::string& folder) {
   const char* const kills = files_of(controller).kills;
   if (Cgroups::read_number(folder + kills, "oom_kill").value_or(0) == 0) return false;
-  const auto hits = controller.version == 1 ? Cgroups::read_number(folder + "memory.failcnt")
-                                            : Cgroups::read_number(folder + kills, "oom");
-  return hits.value_or(0) > 0;
+  if (controller.version == 2) return Cgroups::read_number(folder + kills, "oom").value_or(0) > 0;
+  // A limit of memory and swap together is checked first, and has a count of its own.
+  return Cgroups::read_number(folder + "memory.failcnt").value_or(0) > 0 ||
+         Cgroups::read_number(folder + "memory.memsw.failcnt").value_or(0) > 0;
 }
 
 std::string megabytes(std::optional<std::uint64_t> bytes) {
