@@ -25,9 +25,9 @@ NO_SECCOMP = ("--seccomp-profile", str(pathlib.Path(__file__).resolve().with_nam
 LIGHT = (*NO_BRIDGE, *NO_SECCOMP)
 THRIFTY_GO = {"GOMAXPROCS": "1", "GOGC": "400"}  # No threads that spin for work, and fewer collections.
 # containerd looks for garbage at a multiple of the time that a collection takes. On a tmpfs that is many times a second.
-# Without the threshold it is once a second. dockerd writes the settings anew for each start, and has no flag for this one.
+# Without the threshold it is once a second. dockerd writes the settings at each start, and has no flag for this one.
 # Settings of another version than that of Debian 12 stay as they are.
-CALM_CONTAINERD = r"""#!/bin/sh
+CONTAINERD_WRAPPER = r"""#!/bin/sh
 if [ "$1" = --config ] && grep -qx 'version = 0' "$2"; then printf '[plugins.scheduler]\npause_threshold = 0.0\n' >> "$2"; fi
 PATH=${PATH#*:}
 exec containerd "$@"
@@ -72,7 +72,7 @@ class Engine:
         subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=700", "none", self.folder], check=True)
         os.mkdir(self.folder + "/bin")
         wrapper = pathlib.Path(self.folder, "bin/containerd")
-        wrapper.write_text(CALM_CONTAINERD, encoding="utf-8")
+        wrapper.write_text(CONTAINERD_WRAPPER, encoding="utf-8")
         wrapper.chmod(0o755)
         if images_of:
             driver, = os.listdir(images_of.folder + "/data/image")

@@ -15,10 +15,10 @@ QUICK = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
          "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote")
 
 
-def archived_classes(classpath: str, rehearse: Callable[[str], None]) -> list[str]:
+def archived_classes(classpath: str, write_archive: Callable[[str], None]) -> list[str]:
     """With these flags a JVM maps its classes from an archive, and does not parse them again. All tests share the archive.
 
-    `rehearse` makes it: it runs a JVM to its end, with the class path and the given flag. A JVM ignores an archive that does not fit.
+    `write_archive` runs a JVM to its end, with the class path and the given flag. A JVM ignores an archive that does not fit.
     """
     sources = [Path(shutil.which("java") or "java").resolve(), *(Path(jar).parent for jar in classpath.split(":"))]
     inputs = repr((QUICK, classpath, [source.stat().st_mtime_ns for source in sources]))
@@ -33,7 +33,7 @@ def archived_classes(classpath: str, rehearse: Callable[[str], None]) -> list[st
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (folder / "done").exists():
             try:
-                rehearse(f"-XX:ArchiveClassesAtExit={archive}")
+                write_archive(f"-XX:ArchiveClassesAtExit={archive}")
                 assert archive.exists(), "the JVM has written nothing"
             except (AssertionError, subprocess.TimeoutExpired) as error:  # It only saves time.
                 print(f"{archive} was not made: {error}", file=sys.stderr)

@@ -27,7 +27,7 @@ def write_python(script: Path, python: str = sys.executable) -> None:
     script.chmod(0o755)
 
 
-def rehearse(flag: str) -> None:
+def write_archive(flag: str) -> None:
     """In local mode one JVM loads the classes of a driver and of an executor."""
     with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
         Path(folder, "job.py").write_text("import pyspark\nwith pyspark.SparkContext() as spark:\n    spark.range(2).distinct().count()\n")
@@ -42,5 +42,5 @@ def rehearse(flag: str) -> None:
 
 def class_settings() -> list[str]:
     """As NAME=VALUE, without the prefix `spark.`."""
-    settings = [f"extraClassPath={CLASSPATH}", *(f"extraJavaOptions={flag}" for flag in archived_classes(CLASSPATH, rehearse))]
+    settings = [f"extraClassPath={CLASSPATH}", *(f"extraJavaOptions={flag}" for flag in archived_classes(CLASSPATH, write_archive))]
     return [f"{process}.{setting}" for process in ("driver", "executor") for setting in settings]

@@ -137,12 +137,12 @@ def zookeeper_command(folder: pathlib.Path, *java_flags: str) -> list[str]:
 
 def zookeeper_classes() -> list[str]:
     """Flags of Java that halve the cost of a server's start."""
-    def rehearse(flag: str) -> None:
+    def write_archive(flag: str) -> None:
         with contextlib.closing(ZooKeeper(java_flags=(flag,))) as server:
             server.process.terminate()
             server.process.wait(timeout=120)
 
-    return archived_classes(":".join(ZOOKEEPER_JARS), rehearse)
+    return archived_classes(":".join(ZOOKEEPER_JARS), write_archive)
 
 
 class Etcd(StoreServer):
