@@ -85,8 +85,8 @@ void decide(benchmark::State& state, const std::string& policy) {
 void register_all(const Selection& selection) {
   std::vector<LibraryRequest> libraries{{.file = BY_SHARE_MODULE, .modules = {{"by_share", {}}}}};
 #ifdef LUA_MODULE
-  libraries.push_back(
-      {.file = LUA_MODULE, .modules = {{"meseta_lua", {{"script", "modules/policies/drf.lua"}}}}});
+  libraries.push_back({.file = LUA_MODULE,
+                       .modules = {{"meseta_lua", {{"script", "libs/modules/policies/drf.lua"}}}}});
 #endif
   CHECK(process_modules().load(libraries).has_value());
   process_modules().on_policy_failure([](const std::string&, const std::string&) { CHECK(false); });

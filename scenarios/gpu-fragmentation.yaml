@@ -27,9 +27,9 @@ traces:
 policy:
   allocator: drf
   compare_with:
-    - ../modules/policies/best_fit.lua
-    - ../modules/policies/gpu_packing.lua
-    - ../modules/policies/fgd.lua
+    - ../libs/modules/policies/best_fit.lua
+    - ../libs/modules/policies/gpu_packing.lua
+    - ../libs/modules/policies/fgd.lua
 
 # On demand, because then the allocator chooses the agent of each pod.
 frameworks:

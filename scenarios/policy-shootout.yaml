@@ -15,10 +15,10 @@ policy:
   allocator: drf
   compare_with:
     - random
-    - ../modules/policies/drf.lua
-    - ../modules/policies/priority.lua
-    - ../modules/policies/best_fit.lua
-    - ../modules/policies/gpu_packing.lua
+    - ../libs/modules/policies/drf.lua
+    - ../libs/modules/policies/priority.lua
+    - ../libs/modules/policies/best_fit.lua
+    - ../libs/modules/policies/gpu_packing.lua
   weights: [{role: analytics, weight: 2}]
 
 # On demand, because then the allocator chooses the agent of each task.

@@ -51,7 +51,7 @@ endforeach()
 
 # The contracts of ports also hold for a session layer that only released programs have.
 if(TARGET backends_sim_test)
-  target_include_directories(backends_sim_test PRIVATE "${PROJECT_SOURCE_DIR}/cmake/compat")
+  target_include_directories(backends_sim_test PRIVATE "${PROJECT_SOURCE_DIR}/tools/cmake/compat")
 endif()
 
 meseta_test(bench/allocator DEPS bench_allocator_workloads tests_builders tests_oracles)

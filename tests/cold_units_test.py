@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The linker cannot give optimised code a function of a cold unit in place of its own copy (cmake/cold_unit.sh).
+"""The linker cannot give optimised code a function of a cold unit in place of its own copy (tools/cmake/cold_unit.sh).
 
     tests/cold_units_test.py NM LIBRARY...
 """

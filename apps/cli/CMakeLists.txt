@@ -7,7 +7,7 @@ endif()
 meseta_library(cli EXCEPT memory ${unused} INTERNAL command_reference empty_variables packing_flags wanted_files
   examples flag_choice foreign_words external_flags junit_file shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
   COLD * !replay/* EXCEPTIONS flags/flags)
-meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
+meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/libs/modules/templates")
 meseta_embed(cli help_files "examples=${CMAKE_CURRENT_SOURCE_DIR}/manual/examples.txt")
 
 # The program finds the scenarios by this link in the build, and by this relative path in an installation.
@@ -18,7 +18,7 @@ file(RELATIVE_PATH scenarios "${CMAKE_INSTALL_FULL_BINDIR}" "${CMAKE_INSTALL_FUL
 set(build_info "${CMAKE_CURRENT_BINARY_DIR}/build_info.cpp")
 add_custom_target(build_info BYPRODUCTS "${build_info}" COMMENT "Looking up the commit" VERBATIM
   COMMAND "${CMAKE_COMMAND}" "-Dsource=${PROJECT_SOURCE_DIR}" "-Dscenarios=${scenarios}" "-Doutput=${build_info}"
-          -P "${PROJECT_SOURCE_DIR}/cmake/MesetaBuildInfo.cmake")
+          -P "${PROJECT_SOURCE_DIR}/tools/cmake/MesetaBuildInfo.cmake")
 target_sources(cli PRIVATE "${build_info}")
 add_dependencies(generated build_info)
 

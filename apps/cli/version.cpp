@@ -8,7 +8,7 @@
 
 namespace meseta::cli {
 
-// cmake/MesetaBuildInfo.cmake defines it.
+// tools/cmake/MesetaBuildInfo.cmake defines it.
 const char* source_commit();
 
 namespace {

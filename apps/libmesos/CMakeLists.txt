@@ -11,19 +11,20 @@ meseta_borrow(borrowed backends/linux/io/os owner percent read_file)
 if(MESETA_WITH_ETCD)
   meseta_borrow(borrowed backends/linux/io/coordination/etcd etcd_answer etcd_connections etcd_coordinator etcd_gateway etcd_watch)
 endif()
-meseta_borrow(borrowed api error_texts json/json_type json/reader json/usual_json master_info record_io v0/old_parsers)
+meseta_borrow(borrowed libs/api error_texts json/json_type json/reader json/usual_json master_info record_io v0/old_parsers)
 meseta_borrow(borrowed engine base/check base/number_text resources/json_value resources/text_cursor)
-meseta_borrow(borrowed text base64 screen)
+meseta_borrow(borrowed libs/text base64 screen)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 file(GLOB_RECURSE headers CONFIGURE_DEPENDS *.hpp)
 
 add_library(mesos_jni SHARED ${borrowed} ${sources})
-target_sources(mesos_jni PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${headers})
+target_sources(mesos_jni PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}/apps" FILES ${headers})
+target_include_directories(mesos_jni PUBLIC ${meseta_include_roots})
 meseta_compile_options(mesos_jni UNSANITIZED EXCEPTIONS)
 meseta_join(mesos_jni COLD state/* jni/future_natives jni/java_variable jni/library_natives jni/refused_natives jni/state_natives
   drivers/executor_environment drivers/framework_terms drivers/master_access drivers/subscriber drivers/tls_variables
-  ../api/error_texts ../api/json/* ../api/master_info ../api/v0/* ../backends/linux/io/coordination/* ../backends/linux/io/net/address
-  ../backends/linux/io/net/*probe* ../backends/linux/io/net/socket_file ../backends/linux/io/net/tls ../backends/linux/io/os/* ../engine/* ../text/*)
+  ../../libs/api/error_texts ../../libs/api/json/* ../../libs/api/master_info ../../libs/api/v0/* ../../backends/linux/io/coordination/* ../../backends/linux/io/net/address
+  ../../backends/linux/io/net/*probe* ../../backends/linux/io/net/socket_file ../../backends/linux/io/net/tls ../../backends/linux/io/os/* ../../engine/* ../../libs/text/*)
 target_compile_options(mesos_jni PRIVATE -fno-semantic-interposition -ffunction-sections -fdata-sections)
 target_compile_definitions(mesos_jni PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"" MESETA_WITH_ZOOKEEPER
                                              $<$<BOOL:${MESETA_WITH_ETCD}>:MESETA_WITH_ETCD>)

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes a folder with libmesos.so, each library that it needs but those of glibc, and their copyright notices.
 #
-# usage: libmesos/bundle.sh LIBRARY FOLDER [STRIP]     STRIP: the program that removes the symbols of LIBRARY
+# usage: apps/libmesos/bundle.sh LIBRARY FOLDER [STRIP]     STRIP: the program that removes the symbols of LIBRARY
 #
 # The copies get names of their own, such as libmesos-stdc++.so.6. Under its usual name the loader would take the library
 # that the JVM has already loaded or that LD_LIBRARY_PATH offers, and fail if that one is older.
@@ -66,6 +66,6 @@ rm -rf "$new"
 install -D -m 644 "$library" "$new/libmesos.so"
 "$strip" "$new/libmesos.so" # First, as strip can damage what patchelf has written.
 adopt libmesos.so
-install -m 644 "$(dirname "$0")/../packaging/debian/copyright" "$new/libmesos.so.copyright"
+install -m 644 "$(dirname "$0")/../../tools/packaging/debian/copyright" "$new/libmesos.so.copyright"
 rm -rf "$folder"
 mv "$new" "$folder"

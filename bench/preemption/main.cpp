@@ -114,7 +114,7 @@ void register_all(const Selection& selection) {
 #ifdef LUA_MODULE
   const LibraryRequest lua{
       .file = LUA_MODULE,
-      .modules = {{"meseta_lua", {{"script", "modules/policies/spare_long_runs.lua"}}}}};
+      .modules = {{"meseta_lua", {{"script", "libs/modules/policies/spare_long_runs.lua"}}}}};
   CHECK(process_modules().load({&lua, 1}).has_value());
   process_modules().on_policy_failure([](const std::string&, const std::string&) { CHECK(false); });
   decisions.push_back({.name = "lua", .policy = "meseta_lua"});

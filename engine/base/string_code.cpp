@@ -1,5 +1,5 @@
-// The functions of strings, once for all units that are not optimised (cmake/common.hpp). Most of
-// the time of such a unit would go into its own copies.
+// The functions of strings, once for all units that are not optimised (tools/cmake/common.hpp).
+// Most of the time of such a unit would go into its own copies.
 #include <string>
 #include <vector>
 

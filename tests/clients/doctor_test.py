@@ -55,9 +55,9 @@ class Doctor(unittest.TestCase):
 
     def test_the_manual_has_each_kind_and_only_alerts_that_exist(self) -> None:
         manual = pathlib.Path("docs/reference/diagnosis.md").read_text(encoding="utf-8")
-        source = pathlib.Path("cli/linux/doctor/diagnosis.cpp").read_text(encoding="utf-8")
+        source = pathlib.Path("apps/cli/linux/doctor/diagnosis.cpp").read_text(encoding="utf-8")
         self.assertEqual([kind for kind in re.findall(r'add\("(\w+)"', source) if f"`{kind}`" not in manual], [])
-        alerts = pathlib.Path("packaging/monitoring/alerts.yml").read_text(encoding="utf-8")
+        alerts = pathlib.Path("tools/packaging/monitoring/alerts.yml").read_text(encoding="utf-8")
         self.assertEqual([name for name in re.findall(r"`(Meseta\w+)`", manual) if f"alert: {name}\n" not in alerts], [])
 
 

@@ -74,7 +74,7 @@ class Help(unittest.TestCase):
 class Examples(unittest.TestCase):
     def test_each_command_has_two_that_fit_a_terminal(self) -> None:
         for topic, lines in all_examples().items():
-            self.assertEqual(len(set(lines)), 2, f"[{topic}] in cli/manual/examples.txt")
+            self.assertEqual(len(set(lines)), 2, f"[{topic}] in apps/cli/manual/examples.txt")
             self.assertEqual([line for line in printed(f"help {topic}").splitlines() if len(line) > 80], [])
 
     def test_each_works_as_it_is_printed(self) -> None:

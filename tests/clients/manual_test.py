@@ -63,10 +63,10 @@ class Links(unittest.TestCase):
         self.assertEqual([f"{page}: {name}" for page in DOCS for name in re.findall(r"\[`?([a-z0-9_/]+\.md)`?\]\(", text(page))], [])
 
     def test_files_that_pages_name_exist(self) -> None:
-        folders = set(os.listdir())
+        folders = {*os.listdir(), *os.listdir("libs"), *os.listdir("apps")}
         self.assertEqual([f"{page}: {path}" for page in PAGES
                           for path in re.findall(r"(?<![\w./])(?:\w+/)+[\w-]+\.(?:[chp]pp|txt|py|sh|yaml|proto)\b", text(page))
-                          if path.split("/")[0] in folders and not os.path.exists(path)], [])
+                          if path.split("/")[0] in folders and not any(os.path.exists(root + path) for root in ("", "libs/", "apps/"))], [])
 
     def test_each_page_is_in_an_index(self) -> None:
         listed = {(index.parent / path).resolve() for index in (Path("docs/README.md"), Path("docs/reference/README.md"))
@@ -75,7 +75,9 @@ class Links(unittest.TestCase):
 
     def test_each_folder_with_sources_is_in_the_architecture(self) -> None:
         named = set(re.findall(r"`([^`]+)`", text(Path("ARCHITECTURE.md")).replace("```", "")))
-        for parent in ("engine", "model", "backends/linux", *Path("backends/linux").glob("*/"), "planning", "external", "cli"):
+        named |= {name.partition("/")[2] for name in named if name.startswith(("libs/", "apps/"))}
+        for parent in ("engine", "libs", "libs/model", "backends/linux", *Path("backends/linux").glob("*/"), "apps", "apps/planning", "apps/harness",
+                       "apps/cli"):
             folders = {path.relative_to(parent).parts[0] for path in Path(parent).glob("*/**/*.[ch]pp")}
             self.assertEqual(folders - named, set(), parent)
 
@@ -99,7 +101,7 @@ class Contents(unittest.TestCase):
     def test_flags_exist(self) -> None:
         """In the text, and in commands of the program. Pages also name some flags of other programs."""
         known = flags(text(Path("docs/reference/commands.md")) + text(Path("docs/reference/mesos_flags.md")))
-        known |= flags(text(Path("cli/linux/mesos/mesos_programs.cpp")))
+        known |= flags(text(Path("apps/cli/linux/mesos/mesos_programs.cpp")))
         self.assertIn("work-dir", known)
         unknown = {f"{page.stem}: {flag}" for page in DOCS if page.parent.name != "contributors"
                    for parts in re.findall(r"(?m)`(?:meseta [^`]*?)?(--[^`]+)`|^ {4}.*\bmeseta ([^|\n]*)", text(page))

@@ -104,7 +104,7 @@ class Simulations(WithFolder):
         self.assertEqual((ran.returncode, ran.stderr), (0, ""))
         runs = {os.path.basename(run["allocator"]): run["summary"] for run in json.loads(ran.stdout)["runs"]}
         others = {"spare_long_runs.lua", "fgd.lua"}  # One ranks only victims, and one expects the tasks of openb.
-        self.assertEqual(set(runs), {"drf", "random", *os.listdir("modules/policies")} - others)
+        self.assertEqual(set(runs), {"drf", "random", *os.listdir("libs/modules/policies")} - others)
         self.assertEqual(runs["drf.lua"]["digest"], runs["drf"]["digest"])
         self.assertEqual(len({run["digest"] for run in runs.values()}), len(runs) - 1)
         self.assertEqual(min(runs, key=lambda name: runs[name]["gpu_fragmentation"]), "gpu_packing.lua")

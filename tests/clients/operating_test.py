@@ -33,7 +33,7 @@ class Guides(unittest.TestCase):
         need("prometheus", root=False)
         cluster = started(self, Cluster())
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
-        installed = Path(shutil.copytree("packaging/monitoring", f"{folder}/share/monitoring"))
+        installed = Path(shutil.copytree("tools/packaging/monitoring", f"{folder}/share/monitoring"))
         changes = {":5050": f":{cluster.port}", ":5051": f":{free_port()}", ":9095": f":{free_port()}", ": 15s": ": 1s",
                    "/usr/share/meseta": "share"}
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prometheus accepts /metrics, and the files in packaging/monitoring/ work with what it scrapes."""
+"""Prometheus accepts /metrics, and the files in tools/packaging/monitoring/ work with what it scrapes."""
 
 import contextlib
 import json
@@ -24,7 +24,7 @@ from rights import can_make_containers
 from service_case import service
 from two_computers import need
 
-MONITORING = pathlib.Path("packaging/monitoring")
+MONITORING = pathlib.Path("tools/packaging/monitoring")
 QUOTA = ("--isolation", "cgroups/cpu", "--cgroups-enable-cfs", "--cgroups-root", "meseta-alerts")
 SECURITY_METRIC = re.compile(r"meseta_((?:certificate|reload)\w+)")
 START, END = "meseta_certificate_start_timestamp_seconds", "meseta_certificate_end_timestamp_seconds"
@@ -84,7 +84,7 @@ def promtool(*arguments: str, page: bytes = b"") -> None:
 
 
 class Prometheus:
-    """It runs with the files of packaging/monitoring/, but for the ports and the intervals."""
+    """It runs with the files of tools/packaging/monitoring/, but for the ports and the intervals."""
 
     def __init__(self, test: unittest.TestCase, masters: list[Daemon], agent: Daemon, patient: bool = True) -> None:
         folder = test.enterContext(tempfile.TemporaryDirectory())

@@ -66,7 +66,7 @@ def events(*sections: str) -> set[Told]:
 
 def calls() -> Iterator[re.Match[str]]:
     """All places in the sources that write an event with a fixed name."""
-    for path in (*Path("backends").rglob("*.[ch]pp"), *Path("cli").rglob("*.[ch]pp")):
+    for path in (*Path("backends").rglob("*.[ch]pp"), *Path("apps/cli").rglob("*.[ch]pp")):
         yield from CALL.finditer(re.sub(r"(?m)^\s*//.*", "", path.read_text(encoding="utf-8")))
 
 

@@ -22,7 +22,7 @@ from master_client import MasterClient, Subscription
 ROUTES = ("/ /acls /containers /files/debug /flags /frameworks /maintenance/status /metrics /metrics/snapshot /monitor/statistics "
           "/quota /roles /slaves /state /state-summary /tasks /why").split()
 READS = sorted({name for api in ("agent", "master")
-                for name in re.findall(r"GET_\w+", Path(f"api/mesos/v1/{api}/{api}.proto").read_text(encoding="utf-8"))})
+                for name in re.findall(r"GET_\w+", Path(f"libs/api/mesos/v1/{api}/{api}.proto").read_text(encoding="utf-8"))})
 FILE = "$MESOS_SANDBOX/key"
 WAITING = "exec sleep 600"
 

@@ -133,7 +133,7 @@ class Modules(ModuleCase):
 
         def with_module_of(folder: object) -> str:
             return digest("--set", "policy.allocator=meseta_lua",
-                          *self.loading(folder, meseta_lua={"script": str(ROOT / "modules/policies/best_fit.lua")}))
+                          *self.loading(folder, meseta_lua={"script": str(ROOT / "libs/modules/policies/best_fit.lua")}))
 
         released = with_module_of(release.folder)
         self.assertNotEqual(released, digest())

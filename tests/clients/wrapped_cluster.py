@@ -9,7 +9,7 @@ from cluster import Daemon
 
 def unit_capabilities() -> tuple[str, str]:
     """A command that runs another with the capabilities of the agent's unit."""
-    unit = Path("packaging/systemd/meseta-agent.service.in").read_text(encoding="utf-8")
+    unit = Path("tools/packaging/systemd/meseta-agent.service.in").read_text(encoding="utf-8")
     names = " ".join(re.findall(r"(?m)^CapabilityBoundingSet=(.*)", unit)).split()
     return "setpriv", "--bounding-set=-all" + "".join(f",+{name.removeprefix('CAP_').lower()}" for name in names)
 

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import wire
 from messages import Json
 
-SCHEMA = pathlib.Path(__file__).resolve().parents[2] / "api/mesos/v1/mesos.proto"
+SCHEMA = pathlib.Path(__file__).resolve().parents[2] / "libs/api/mesos/v1/mesos.proto"
 TOKENS = r"(message|enum|oneof)\s+(\w+)\s*\{|(\})|(repeated\s+)?([\w.]+\s+)?(\w+)\s*=\s*(\d+)\s*[\[;]"
 
 

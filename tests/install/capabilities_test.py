@@ -13,7 +13,7 @@ from pathlib import Path
 
 from commands import require, require_namespaces, require_program, run, succeeds
 
-UNIT = Path("packaging/systemd/meseta-agent.service.in").read_text(encoding="utf-8")
+UNIT = Path("tools/packaging/systemd/meseta-agent.service.in").read_text(encoding="utf-8")
 CAPABILITIES = " ".join(re.findall(r"(?m)^CapabilityBoundingSet=(.*)", UNIT)).split()
 BOUNDED = ["setpriv", "--bounding-set=-all" + "".join(f",+{name.removeprefix('CAP_').lower()}" for name in CAPABILITIES)]
 SKIPPED = 77  # The exit status of tests/runner.py.

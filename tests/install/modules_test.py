@@ -78,7 +78,7 @@ class Installed(unittest.TestCase):
 
     def test_a_new_module_of_each_kind_passes_its_test(self) -> None:
         kinds = re.findall(r"^\| \[?`(\w+)`", REFERENCE.split("| kind |")[1].split("\n\n")[0], re.MULTILINE)
-        self.assertEqual(sorted(kinds), sorted(set(os.listdir("modules/templates")) - {"common"}))
+        self.assertEqual(sorted(kinds), sorted(set(os.listdir("libs/modules/templates")) - {"common"}))
         # One build for all of them: to configure takes longer than to compile.
         (SCRATCH / "all").mkdir()
         (SCRATCH / "all/CMakeLists.txt").write_text(

@@ -131,7 +131,7 @@ class Case(unittest.TestCase):
         self.expect_names(set(configured.targets), TARGETS, reasons)
         program = configured.target("meseta")
         self.assertIn("install", json.loads(program))
-        self.assertEqual('"cli/simulator/main.cpp"' in program, "LINUX" in reasons)
+        self.assertEqual('"apps/cli/simulator/main.cpp"' in program, "LINUX" in reasons)
         self.assertEqual("libjemalloc" not in program, "JEMALLOC" in reasons)
         self.assertEqual("libzookeeper" not in program, "ZOOKEEPER" in reasons)
         if "LINUX" not in reasons:

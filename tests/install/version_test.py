@@ -14,7 +14,7 @@ from pathlib import Path
 from commands import require_program, run, succeeds
 
 BUILD, VERSION = Path(sys.argv[1]).resolve(), sys.argv[2]
-SCRIPT = "cmake/MesetaBuildInfo.cmake"
+SCRIPT = "tools/cmake/MesetaBuildInfo.cmake"
 
 
 class WithFolder(unittest.TestCase):

@@ -28,7 +28,7 @@ endfunction()
 get_property(libraries GLOBAL PROPERTY meseta_libraries)
 list(FILTER libraries INCLUDE REGEX "^engine_")
 meseta_install(engine ${libraries} module)
-install(FILES cmake/MesetaModule.cmake DESTINATION "${package_dir}" COMPONENT engine)
+install(FILES tools/cmake/MesetaModule.cmake DESTINATION "${package_dir}" COMPONENT engine)
 if(TARGET cli)
   meseta_install(cli api_scenario_proto backends_sim cli modules_loader placement planning services text
                  model_components model_reader model_results model_scenario model_traces model_workload)
@@ -38,7 +38,7 @@ if(TARGET cli)
 endif()
 include(MesetaOlderNames)
 
-configure_package_config_file(cmake/Config.cmake.in "${PROJECT_BINARY_DIR}/meseta-config.cmake"
+configure_package_config_file(tools/cmake/Config.cmake.in "${PROJECT_BINARY_DIR}/meseta-config.cmake"
   INSTALL_DESTINATION "${package_dir}" PATH_VARS CMAKE_INSTALL_BINDIR)
 # Each version keeps the headers and targets of the earlier ones (MesetaOlderNames.cmake).
 write_basic_package_version_file("${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
@@ -54,10 +54,14 @@ function(meseta_install_modules)
     install(TARGETS ${modules} LIBRARY DESTINATION lib/meseta/modules ${ARGN})
   endif()
   if(MESETA_WITH_LUA)
-    install(DIRECTORY modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
-    # Scenarios name the policies by their path in the source.
-    file(CREATE_LINK ../policies "${PROJECT_BINARY_DIR}/policies" SYMBOLIC)
-    install(FILES "${PROJECT_BINARY_DIR}/policies" DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta/modules" ${ARGN})
+    install(DIRECTORY libs/modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
+    # Scenarios name the policies by their path in the source. The scenarios of earlier releases say ../modules/policies.
+    foreach(folder libs/modules modules)
+      file(RELATIVE_PATH target "/${folder}" /policies)
+      file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/links/${folder}")
+      file(CREATE_LINK "${target}" "${PROJECT_BINARY_DIR}/links/${folder}/policies" SYMBOLIC)
+      install(FILES "${PROJECT_BINARY_DIR}/links/${folder}/policies" DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta/${folder}" ${ARGN})
+    endforeach()
   endif()
 endfunction()
 
@@ -71,9 +75,9 @@ function(meseta_install_programs)
   set(scripts Manual Docs)
   if(TARGET cli_linux)
     list(APPEND scripts System)
-    install(FILES packaging/systemd/users.conf DESTINATION lib/sysusers.d RENAME meseta.conf ${ARGN})
+    install(FILES tools/packaging/systemd/users.conf DESTINATION lib/sysusers.d RENAME meseta.conf ${ARGN})
     # The manual has them too, but small systems leave all documentation out.
-    install(DIRECTORY packaging/monitoring DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
+    install(DIRECTORY tools/packaging/monitoring DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
   endif()
   # These files depend on the prefix, which is known only when they are installed (cmake --install --prefix).
   # They are written in a folder for each destination, so that installations can run at the same time.
@@ -90,7 +94,7 @@ function(meseta_install_programs)
       set(scratch "@PROJECT_BINARY_DIR@/installing-${scratch}")
       file(REMOVE_RECURSE "${scratch}")
       foreach(script @scripts@)
-        include("${source}/cmake/MesetaInstall${script}.cmake")
+        include("${source}/tools/cmake/MesetaInstall${script}.cmake")
       endforeach()
       file(REMOVE_RECURSE "${scratch}")
       set(CMAKE_INSTALL_MANIFEST_FILES "${CMAKE_INSTALL_MANIFEST_FILES}" PARENT_SCOPE)
@@ -120,7 +124,7 @@ if(TARGET libmesos)
       if(CMAKE_INSTALL_DO_STRIP)
         set(strip "@CMAKE_STRIP@")
       endif()
-      execute_process(COMMAND "@PROJECT_SOURCE_DIR@/libmesos/bundle.sh" "$<TARGET_FILE:mesos_jni>" "${bundle}" ${strip}
+      execute_process(COMMAND "@PROJECT_SOURCE_DIR@/apps/libmesos/bundle.sh" "$<TARGET_FILE:mesos_jni>" "${bundle}" ${strip}
                       COMMAND_ERROR_IS_FATAL ANY)
       file(INSTALL DESTINATION "${CMAKE_INSTALL_PREFIX}/lib/meseta/libmesos" TYPE DIRECTORY FILES "${bundle}/")
       file(REMOVE_RECURSE "${bundle}")

@@ -1,8 +1,9 @@
 # Runs during the installation (MesetaInstall.cmake): installs the README and docs/, with the examples that they link to.
-# Each file has the same relative path as in the source, so the links work. A link to the rest of the source becomes plain text.
+# Each file has its path in the source without a leading libs/ or tools/, and the links follow it. A link to the rest of the source
+# becomes plain text.
 
 set(manual README.md ARCHITECTURE.md CONTRIBUTING.md STYLE.md bench/README.md bench/peers/README.md)
-foreach(folder docs modules/policies packaging/monitoring)
+foreach(folder docs libs/modules/policies tools/packaging/monitoring)
   file(GLOB_RECURSE files RELATIVE "${source}" "${source}/${folder}/*")
   list(FILTER files EXCLUDE REGEX "/([.][^/]*|__pycache__|build[^/.]*)(/|$)")
   list(APPEND manual ${files})
@@ -25,9 +26,11 @@ foreach(file IN LISTS manual)
         string(REGEX REPLACE "\\[([^][]*)\\]\\(${link}(#[^)]*)?\\)" "\\1" text "${text}")
       endif()
     endforeach()
+    string(REGEX REPLACE "\\]\\(([./]*)(libs|tools)/" "](\\1" text "${text}")
     set(copy "${scratch}/manual/${file}")
     file(WRITE "${copy}" "${text}")
   endif()
+  string(REGEX REPLACE "^(libs|tools)/(.*)" "\\2" folder "${folder}")
   cmake_path(APPEND doc ${folder} OUTPUT_VARIABLE destination)
   file(INSTALL DESTINATION "${destination}" TYPE FILE FILES "${copy}")
 endforeach()

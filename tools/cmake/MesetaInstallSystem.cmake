@@ -1,7 +1,7 @@
 # Runs during the installation (MesetaInstall.cmake): installs what makes the daemons services of a system.
 
 foreach(unit meseta-master.service meseta-agent.service meseta-etcd.service meseta-up.service meseta-listings@.service)
-  configure_file("${source}/packaging/systemd/${unit}.in" "${scratch}/${unit}" @ONLY)
+  configure_file("${source}/tools/packaging/systemd/${unit}.in" "${scratch}/${unit}" @ONLY)
   file(INSTALL DESTINATION "${prefix}/lib/systemd/system" TYPE FILE FILES "${scratch}/${unit}")
 endforeach()
 
@@ -17,12 +17,12 @@ set(etc "${prefix}/etc")
 if(prefix MATCHES "^/(usr|usr/local)?$")
   set(etc /etc)
 endif()
-file(GLOB_RECURSE settings RELATIVE "${source}/packaging/etc" "${source}/packaging/etc/*")
+file(GLOB_RECURSE settings RELATIVE "${source}/tools/packaging/etc" "${source}/tools/packaging/etc/*")
 foreach(file IN LISTS settings)
   if(EXISTS "$ENV{DESTDIR}${etc}/${file}" OR IS_SYMLINK "$ENV{DESTDIR}${etc}/${file}")
     message(STATUS "Keeping: $ENV{DESTDIR}${etc}/${file}")
   else()
     get_filename_component(folder "${etc}/${file}" DIRECTORY)
-    file(INSTALL DESTINATION "${folder}" TYPE FILE FILES "${source}/packaging/etc/${file}")
+    file(INSTALL DESTINATION "${folder}" TYPE FILE FILES "${source}/tools/packaging/etc/${file}")
   endif()
 endforeach()

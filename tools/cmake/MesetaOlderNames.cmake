@@ -12,7 +12,7 @@ endfunction()
 
 # Writes a header for each line of the table, which includes the headers that have its content.
 function(meseta_write_moved_headers folder)
-  set(table "${PROJECT_SOURCE_DIR}/cmake/moved_headers.txt")
+  set(table "${PROJECT_SOURCE_DIR}/tools/cmake/moved_headers.txt")
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${table}")
   file(STRINGS "${table}" lines REGEX "^[^#]")
   file(REMOVE_RECURSE "${folder}")
@@ -27,7 +27,7 @@ endfunction()
 
 # Appends the names of each line of the table to the installed header. The project's own code does not see them.
 function(meseta_install_older_names)
-  set(table "${PROJECT_SOURCE_DIR}/cmake/older_names.txt")
+  set(table "${PROJECT_SOURCE_DIR}/tools/cmake/older_names.txt")
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${table}")
   file(STRINGS "${table}" lines REGEX "^[^#]")
   set(script "")
@@ -51,7 +51,7 @@ function(meseta_install_older_names)
 endfunction()
 
 meseta_write_moved_headers("${PROJECT_BINARY_DIR}/moved_headers")
-set(older_headers "${PROJECT_BINARY_DIR}/moved_headers" "${PROJECT_SOURCE_DIR}/cmake/compat")
+set(older_headers "${PROJECT_BINARY_DIR}/moved_headers" "${PROJECT_SOURCE_DIR}/tools/cmake/compat")
 
 foreach(port clock launcher store transport)
   meseta_older_target(engine engine_${port} engine_ports)

@@ -15,14 +15,14 @@ function(meseta_optimiser_options target)
   if(target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$" AND NOT MESETA_SANITIZE)
     # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
     list(APPEND options -inline-threshold=700)
-  elseif(target MATCHES "^(backends_linux|cli.*|external|mesos_jni)$")
+  elseif(target MATCHES "^(backends_linux|cli.*|harness|mesos_jni)$")
     # Their time goes into the kernel and other libraries, so only short functions are inlined.
     list(APPEND options -inline-threshold=125 -inlinehint-threshold=175)
   endif()
   list(TRANSFORM options PREPEND "SHELL:-mllvm ")
   target_compile_options(${target} PRIVATE ${options})
   # The loops of these call functions and build texts. Unrolling or vectorising them would only cost the compiler time.
-  if(target MATCHES "^(api|backends_linux|cli.*|external|mesos_jni|model_reader)$")
+  if(target MATCHES "^(api|backends_linux|cli.*|harness|mesos_jni|model_reader)$")
     target_compile_options(${target} PRIVATE -fno-unroll-loops -fno-vectorize -fno-slp-vectorize)
   endif()
 endfunction()

@@ -15,7 +15,7 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION admin)
 
-set(debian "${PROJECT_SOURCE_DIR}/packaging/debian")
+set(debian "${PROJECT_SOURCE_DIR}/tools/packaging/debian")
 configure_file("${debian}/changelog.in" packaging/changelog @ONLY)
 execute_process(COMMAND gzip -9nkf "${PROJECT_BINARY_DIR}/packaging/changelog" COMMAND_ERROR_IS_FATAL ANY)
 
@@ -78,7 +78,7 @@ if(TARGET libmesos)
 endif()
 
 get_property(CPACK_MESETA_LEFT_OUT GLOBAL PROPERTY meseta_parts_left_out)
-set(CPACK_PROJECT_CONFIG_FILE "${PROJECT_SOURCE_DIR}/cmake/MesetaPackageCheck.cmake")
+set(CPACK_PROJECT_CONFIG_FILE "${PROJECT_SOURCE_DIR}/tools/cmake/MesetaPackageCheck.cmake")
 set(CPACK_MESETA_STRIP "${CMAKE_STRIP}")
-set(CPACK_PRE_BUILD_SCRIPTS "${PROJECT_SOURCE_DIR}/cmake/MesetaPackageProgram.cmake" "${PROJECT_SOURCE_DIR}/cmake/MesetaPackageModes.cmake")
+set(CPACK_PRE_BUILD_SCRIPTS "${PROJECT_SOURCE_DIR}/tools/cmake/MesetaPackageProgram.cmake" "${PROJECT_SOURCE_DIR}/tools/cmake/MesetaPackageModes.cmake")
 include(CPack)

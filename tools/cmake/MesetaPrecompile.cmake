@@ -19,9 +19,9 @@ endfunction()
 function(meseta_add_common_code precompiled flags)
   set(object "${PROJECT_BINARY_DIR}/common/code_cold_0.cpp.o")
   add_custom_command(OUTPUT "${object}" "${precompiled}.names"
-    COMMAND "${PROJECT_SOURCE_DIR}/cmake/cold_unit.sh" "${CMAKE_NM}" "${CMAKE_OBJCOPY}" "${CMAKE_CXX_COMPILER}" ${flags}
+    COMMAND "${PROJECT_SOURCE_DIR}/tools/cmake/cold_unit.sh" "${CMAKE_NM}" "${CMAKE_OBJCOPY}" "${CMAKE_CXX_COMPILER}" ${flags}
             -Wno-unused-command-line-argument -o "${object}" -c "${precompiled}"
-    DEPENDS "${precompiled}" "${PROJECT_SOURCE_DIR}/cmake/cold_unit.sh" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}"
+    DEPENDS "${precompiled}" "${PROJECT_SOURCE_DIR}/tools/cmake/cold_unit.sh" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}"
     COMMENT "Compiling the tests' common code" VERBATIM)
   add_library(meseta_common_code STATIC "${object}")
   set_target_properties(meseta_common_code PROPERTIES LINKER_LANGUAGE CXX)
@@ -41,14 +41,19 @@ function(meseta_add_precompiled name target header with_code)
     list(APPEND compiler -DMESETA_COMMON_LINUX)
   endif()
   # Relative, as the compiler cache makes it: failed CHECKs name their file.
-  file(RELATIVE_PATH root "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
+  set(relative_roots)
+  foreach(root IN LISTS meseta_include_roots)
+    file(RELATIVE_PATH root "${PROJECT_BINARY_DIR}" "${root}")
+    list(APPEND relative_roots "-I${root}")
+  endforeach()
+  list(TRANSFORM meseta_include_roots PREPEND -I OUTPUT_VARIABLE absolute_roots)
   file(RELATIVE_PATH relative "${PROJECT_BINARY_DIR}" "${header}")
-  set(compile ${compiler} "-I${root}" "${relative}")
+  set(compile ${compiler} ${relative_roots} "${relative}")
   add_custom_command(OUTPUT "${precompiled}" "${precompiled}.sum"
     COMMAND ${compile} -Xclang -fno-pch-timestamp -fpch-instantiate-templates ${with_code} -o "${precompiled}"
     COMMAND ${compile} -E -P -o "${precompiled}.txt"
     COMMAND "${CMAKE_COMMAND}" -E sha256sum "common/${name}.pch.txt" > "${precompiled}.sum"
-    COMMAND ${compiler} "-I${PROJECT_SOURCE_DIR}" "${header}" -M -MQ "${precompiled}" -MF "${precompiled}.d"
+    COMMAND ${compiler} ${absolute_roots} "${header}" -M -MQ "${precompiled}" -MF "${precompiled}.d"
     DEPENDS "${header}" DEPFILE "${precompiled}.d" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}"
     COMMENT "Precompiling common headers (${name})" VERBATIM)
   add_custom_target(meseta_common_${name} DEPENDS "${precompiled}")
@@ -64,7 +69,7 @@ function(meseta_precompile target kind)
     return()
   endif()
   string(TOUPPER "-DMESETA_COMMON_${kind}" define)
-  set(header "${PROJECT_SOURCE_DIR}/cmake/common.hpp")
+  set(header "${PROJECT_SOURCE_DIR}/tools/cmake/common.hpp")
   set(name ${kind})
   set(more)
   set(with_code)
@@ -72,7 +77,7 @@ function(meseta_precompile target kind)
     set(more -DGTEST_HAS_PTHREAD=1)  # As GoogleTest's targets want it.
     # With clang 19, units call a constructor of <compare> that neither they nor the header's code have.
     if(meseta_has_cold_units AND NOT MESETA_ALL_COLD AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15)
-      set(header "${PROJECT_SOURCE_DIR}/cmake/common_code.hpp")
+      set(header "${PROJECT_SOURCE_DIR}/tools/cmake/common_code.hpp")
       set(with_code -fpch-codegen)
     endif()
   elseif(arg_COLD)

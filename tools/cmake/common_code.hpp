@@ -18,13 +18,13 @@
 #include <variant>
 #include <vector>
 
-#include "cmake/common.hpp"
 #include "engine/agent/agent.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/bodies.hpp"
 #include "engine/event/outbox.hpp"
 #include "engine/master/master.hpp"
 #include "model/scenario/scenario.hpp"
+#include "tools/cmake/common.hpp"
 
 namespace meseta::common_code {
 

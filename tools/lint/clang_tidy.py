@@ -19,7 +19,7 @@ import sys
 import time
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-OWN = "/(engine|text|modules|placement|services|api|model|backends|libmesos|planning|external|cli|bench|tests)/.*\\.[hc]pp$"
+OWN = "/(engine|libs|backends|apps|bench|tests)/.*\\.[hc]pp$"
 # Units include sources intentionally.
 CHECKS = "-bugprone-suspicious-include"
 # Tests are read more often than they run.

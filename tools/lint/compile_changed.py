@@ -27,12 +27,10 @@ HOT_HEADER = re.compile(r"(-include-pch common/(?:events|nodes))[.]pch")
 
 @functools.cache
 def includes(path: str) -> list[str]:
-    """The files of the project that a file includes. Their paths begin at the root."""
-    try:
-        with open(os.path.join(ROOT, path), encoding="utf-8") as file:
-            return re.findall(r'^#include "(.*?)"', file.read(), re.MULTILINE)
-    except FileNotFoundError:  # It is generated, or an older path.
-        return []
+    """The files of the project that a file includes. Generated headers and older paths are left out."""
+    with open(os.path.join(ROOT, path), encoding="utf-8") as file:
+        names = re.findall(r'^#include "(.*?)"', file.read(), re.MULTILINE)
+    return [root + name for name in names for root in ("", "libs/", "apps/") if os.path.exists(os.path.join(ROOT, root + name))]
 
 
 def is_affected(unit: str, changed: set[str]) -> bool:

@@ -1,8 +1,11 @@
 """What tidy enforces, as data. tidy.py holds the code that reads it.
 
+Folders and files are named by their include paths, which leave out the INCLUDE_ROOTS.
 A folder that is not named here has no rule about what it includes, and nobody includes it: to add a
 folder, say in LAYERS what it may see.
 """
+
+INCLUDE_ROOTS = ("libs/", "apps/")
 
 _POLICIES = [
     "engine/allocator",
@@ -31,7 +34,7 @@ _LINUX = _IO + _CONTAINERS + ["accounts"] + _DAEMON + ["services/common", "servi
 _LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "check", "sweep", "import", "manifests", "questions", "moves", "search", "answers",
              "dry_run", "calibrate"]
-_EXTERNAL = ["processes", "observer", "tasks", "world", "faults", "front", "judge", "trials", "check"]
+_HARNESS = ["processes", "observer", "tasks", "world", "faults", "front", "judge", "trials", "check"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
     "linux/options", "linux/cluster", "linux/accounts", "linux/registry", "linux/machine", "linux/doctor", "linux/convert",
@@ -74,11 +77,11 @@ LAYERS: dict[str, list[str]] = {
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
     **_floors("libmesos", _LIBMESOS, _ENGINE + ["text", "api"] + [f"backends/linux/{room}" for room in _IO[:-1]]),
     **_floors("planning", _PLANNING, _BELOW_PLANNING),
-    **_floors("external", _EXTERNAL, _BELOW_PLANNING + ["planning"]),
-    "cli": _BELOW_PLANNING + ["planning", "external", "cli"],  # main() and the list of subcommands.
-    **_floors("cli", _CLI, _BELOW_PLANNING + ["planning", "external"]),
+    **_floors("harness", _HARNESS, _BELOW_PLANNING + ["planning"]),
+    "cli": _BELOW_PLANNING + ["planning", "harness", "cli"],  # main() and the list of subcommands.
+    **_floors("cli", _CLI, _BELOW_PLANNING + ["planning", "harness"]),
     "bench": _BELOW_PLANNING + ["planning"],
-    "tests": _BELOW_PLANNING + ["planning", "external", "cli", "bench"],
+    "tests": _BELOW_PLANNING + ["planning", "harness", "cli", "bench"],
 }
 
 # These include the paths that an installation has for released programs.

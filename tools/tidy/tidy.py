@@ -28,6 +28,10 @@ NOT_CODE = re.compile(
 )
 
 
+def include_path(file: str) -> str:
+    return file.partition("/")[2] if file.startswith(rules.INCLUDE_ROOTS) else file
+
+
 def under(path: str, folders: Iterable[str]) -> bool:
     for folder in folders:
         if path.startswith(folder) and path[len(folder):][:1] in ("", "/"):
@@ -55,18 +59,20 @@ def code_lines(text: str) -> list[str]:
 class Tidy:
     def __init__(self, root: str) -> None:
         self.root = root
+        self.files = {include_path(file): file for file in sorted(list_files(root))}
         self.findings: list[tuple[str, int, str]] = []
         self.probes: dict[str, str] = {}  # Name: the place where it stands.
 
     def report(self, path: str, line: int, rule: str, message: str, instead: str) -> None:
+        path = self.files[path]
         self.findings.append((path, line, f"{path}:{line}: {rule}: {message}; use {instead} instead"))
 
     def read(self, path: str) -> str:
-        with open(os.path.join(self.root, path), encoding="utf-8") as file:
+        with open(os.path.join(self.root, self.files[path]), encoding="utf-8") as file:
             return file.read()
 
     def run(self) -> list[str]:
-        for path in sorted(list_files(self.root)):
+        for path in self.files:
             suffix = os.path.splitext(path)[1]
             if suffix not in rules.TEXT_SUFFIXES and path not in rules.TEXT_NAMES:
                 continue
@@ -110,7 +116,7 @@ class Tidy:
             return
         if target is None:
             self.report(path, number, "include", f"{included} is in no layer",
-                        "the path from the root of the repository")
+                        "the path from libs, apps or the root of the repository")
         elif target != layer and not under(target, rules.LAYERS[layer]):
             allowed = ", ".join(rules.LAYERS[layer]) or "nothing but itself"
             self.report(path, number, "layer", f"{layer} may not include {target}",
@@ -156,7 +162,7 @@ class Tidy:
             elif name in self.probes:
                 self.report(path, number, "probe", f"'{name}' stands at {self.probes[name]} already",
                             "a name of its own")
-            self.probes[name] = f"{path}:{number}"
+            self.probes[name] = f"{self.files[path]}:{number}"
 
     def check_functions(self, path: str, text: str) -> None:
         for name, start, length in functions(text):

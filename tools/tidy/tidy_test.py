@@ -49,11 +49,11 @@ class TidyTest(unittest.TestCase):
                 '#include "engine/allocator/allocator.hpp"\n#include "engine/event/event.hpp"\n'
                 '#include "engine/master/master.hpp"\n',
             "engine/loop/loop.cpp": '#include "engine/ports/clock.hpp"\n',
-            "api/codec.cpp": '#include "api/mesos/v1/mesos.pb.h"\n#include "engine/base/id.hpp"\n',
-            "model/reader/reader.cpp": '#include "api/meseta/scenario.pb.h"\n#include <random_x>\n',
+            "libs/api/codec.cpp": '#include "api/mesos/v1/mesos.pb.h"\n#include "engine/base/id.hpp"\n',
+            "libs/model/reader/reader.cpp": '#include "api/meseta/scenario.pb.h"\n#include <random_x>\n',
             "backends/sim/world.cpp": '#include "model/scenario/scenario.hpp"\n#include <functional>\n',
             "backends/linux/clock.cpp": "#include <chrono>\n#include <thread>\n",
-            "cli/main.cpp": '#include "backends/sim/world.hpp"\n#include <iostream>\n',
+            "apps/cli/main.cpp": '#include "backends/sim/world.hpp"\n#include <iostream>\n',
             "tests/cli/run/run_test.cpp": '#include "cli/run/run.hpp"\n',
             "README.md": "Logs go to ./work/ and https://example.org/home/.\n",
         })
@@ -70,19 +70,19 @@ class TidyTest(unittest.TestCase):
             ("engine/agent/a.cpp", "engine/ports/transport.hpp"),
             ("engine/loop/a.cpp", "engine/master/master.hpp"),
             ("engine/scheduler/a.cpp", "api/codec.hpp"),
-            ("model/workload/a.cpp", "model/results/summary.hpp"),
-            ("model/results/a.cpp", "backends/sim/world.hpp"),
-            ("model/reader/a.cpp", "backends/sim/world.hpp"),
+            ("libs/model/workload/a.cpp", "model/results/summary.hpp"),
+            ("libs/model/results/a.cpp", "backends/sim/world.hpp"),
+            ("libs/model/reader/a.cpp", "backends/sim/world.hpp"),
             ("backends/sim/a.cpp", "backends/linux/io/reactor/reactor.hpp"),
             ("backends/sim/a.cpp", "api/codec.hpp"),
             ("backends/linux/a.cpp", "backends/linux/io/os/owner.hpp"),
             ("backends/linux/io/os/a.cpp", "backends/linux/io/reactor/reactor.hpp"),
             ("backends/linux/containers/launcher/a.cpp", "backends/linux/daemon/transport/peer_codec.hpp"),
             ("backends/linux/daemon/process/a.cpp", "cli/flags/flags.hpp"),
-            ("cli/a.cpp", "tests/agent.hpp"),
-            ("planning/run/a.cpp", "cli/run/run.hpp"),
-            ("cli/run/a.cpp", "cli/linux/daemons/serve.hpp"),
-            ("cli/run/a.cpp", "cli/commands.hpp"),
+            ("apps/cli/a.cpp", "tests/agent.hpp"),
+            ("apps/planning/run/a.cpp", "cli/run/run.hpp"),
+            ("apps/cli/run/a.cpp", "cli/linux/daemons/serve.hpp"),
+            ("apps/cli/run/a.cpp", "cli/commands.hpp"),
         ]:
             with self.subTest(f"{path} {included}"):
                 self.assert_finds(path, f'#include "{included}"\n', ":1: layer:",
@@ -92,7 +92,7 @@ class TidyTest(unittest.TestCase):
         self.assert_finds("engine/base/a.cpp", '#include "time.hpp"\n', "include:", "root")
 
     def test_protobuf_stays_in_its_folders(self):
-        for path in ["engine/base/a.cpp", "backends/sim/a.cpp", "cli/a.cpp", "tests/cli/a.cpp"]:
+        for path in ["engine/base/a.cpp", "backends/sim/a.cpp", "apps/cli/a.cpp", "tests/cli/a.cpp"]:
             with self.subTest(path):
                 self.assert_finds(path, '#include "api/meseta/scenario.pb.h"\n', "protobuf:")
 
@@ -119,7 +119,7 @@ class TidyTest(unittest.TestCase):
                 self.assert_finds("engine/master/a.cpp", f"#include <{header}>\n", "header:", instead)
 
     def test_what_must_repeat_includes_nothing_that_does_not(self):
-        for path in ["model/workload/a.cpp", "model/results/a.cpp", "model/reader/a.cpp", "backends/sim/a.cpp"]:
+        for path in ["libs/model/workload/a.cpp", "model/results/a.cpp", "model/reader/a.cpp", "backends/sim/a.cpp"]:
             for header in ["random", "chrono", "cmath", "unordered_set"]:
                 with self.subTest(f"{path} {header}"):
                     self.assert_finds(path, f"#include <{header}>\n", "header:")
@@ -164,8 +164,8 @@ class TidyTest(unittest.TestCase):
 
     def test_a_long_function_is_too_long(self):
         around = "namespace meseta {{\nint early();\nstruct S {{\n" + "  int x;\n" * 80 + "}};\n{}}}  // ns\n"
-        self.assert_clean({"cli/a.cpp": around.format(function("f", 70) + function("g", 70))})
-        self.assert_finds("cli/a.cpp", around.format(function("f", 71) + function("g", 70)),
+        self.assert_clean({"apps/cli/a.cpp": around.format(function("f", 70) + function("g", 70))})
+        self.assert_finds("apps/cli/a.cpp", around.format(function("f", 71) + function("g", 70)),
                           ":85: size:", "function f", "71", "70")
 
     def test_a_long_test_is_too_long(self):
@@ -185,10 +185,10 @@ class TidyTest(unittest.TestCase):
                 self.assert_finds("README.md", f"fine\n{word}\n", ":2: word:")
 
     def test_a_header_opens_with_a_comment(self):
-        self.assert_finds("model/results/a.hpp", "#pragma once\n", "comment:")
+        self.assert_finds("libs/model/results/a.hpp", "#pragma once\n", "comment:")
 
     def test_a_header_is_guarded(self):
-        self.assert_finds("model/results/a.hpp", "// A thing.\n", "pragma:")
+        self.assert_finds("libs/model/results/a.hpp", "// A thing.\n", "pragma:")
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@
 
 namespace meseta::cli {
 
-// Relative to the folder of the program. cmake/MesetaBuildInfo.cmake defines it.
+// Relative to the folder of the program. tools/cmake/MesetaBuildInfo.cmake defines it.
 const char* installed_scenarios();
 
 namespace {

@@ -1,4 +1,4 @@
-#include "external/check/external_plan.hpp"
+#include "harness/check/external_plan.hpp"
 
 #include "model/scenario/external_kinds.hpp"
 #include "model/scenario/fault_kinds.hpp"
@@ -6,7 +6,7 @@
 #include "text/screen.hpp"
 #include "text/shell_word.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -62,7 +62,7 @@ std::string ExternalPlan::again_without_faults(std::uint64_t seed) const {
   planning::CheckPlan plain{.overrides = check.overrides, .faults = "none"};
   if (!scenario().faults.empty()) plain.overrides.emplace_back("faults=[]");
   if (!scenario().external.faults.empty()) plain.overrides.emplace_back("external.faults=[]");
-  if (external::has_faults(scenario()) && !scenario().goals.empty())
+  if (harness::has_faults(scenario()) && !scenario().goals.empty())
     plain.overrides.emplace_back("goals=[]");
   return planning::check_command_for(check.scenario_path,
                                      planning::scenario_flags(plain, one_line_word),
@@ -70,4 +70,4 @@ std::string ExternalPlan::again_without_faults(std::uint64_t seed) const {
          single_trial_of(*this);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -5,12 +5,12 @@
 #include <set>
 #include <string>
 
-#include "external/faults/draw_external.hpp"
-#include "external/trials/framework_trial.hpp"
+#include "harness/faults/draw_external.hpp"
+#include "harness/trials/framework_trial.hpp"
 #include "planning/check/check_plan.hpp"
 #include "text/yaml.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct ExternalPlan {
   planning::CheckPlan check;
@@ -34,4 +34,4 @@ struct ExternalPlan {
   [[nodiscard]] std::string again_without_faults(std::uint64_t seed) const;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,10 +1,10 @@
-#include "external/check/fault_shrinker.hpp"
+#include "harness/check/fault_shrinker.hpp"
 
 #include <algorithm>
 #include <numeric>
 #include <utility>
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -111,4 +111,4 @@ std::vector<FaultShrinker::Faults> FaultShrinker::untried() const {
   return parts;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -15,7 +15,7 @@
 #include <optional>
 #include <vector>
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class FaultShrinker {
  public:
@@ -58,4 +58,4 @@ class FaultShrinker {
   std::uint32_t rounds_ = 0;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

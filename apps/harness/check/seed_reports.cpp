@@ -1,4 +1,4 @@
-#include "external/check/seed_reports.hpp"
+#include "harness/check/seed_reports.hpp"
 
 #include <algorithm>
 #include <boost/algorithm/string/join.hpp>
@@ -12,7 +12,7 @@
 #include "text/screen.hpp"
 #include "text/wrapping.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -286,4 +286,4 @@ planning::JUnitSuite seeds_junit(const SeedResults& results) {
   return suite;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "external/check/seed_results.hpp"
+#include "harness/check/seed_results.hpp"
 #include "planning/check/junit.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // It tells one story for each rule.
 [[nodiscard]] std::string seeds_text(const SeedResults& results);
@@ -20,4 +20,4 @@ namespace meseta::external {
 // Why seeds have no verdict, for stderr. Empty: all have one.
 [[nodiscard]] std::string unjudged_text(const SeedResults& results);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

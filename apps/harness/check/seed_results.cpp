@@ -1,4 +1,4 @@
-#include "external/check/seed_results.hpp"
+#include "harness/check/seed_results.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -9,7 +9,7 @@
 #include "text/numbers.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -249,4 +249,4 @@ const Finding* find_mistake(const std::vector<Finding>& findings, const std::str
   return found == findings.end() ? nullptr : &*found;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

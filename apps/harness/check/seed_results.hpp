@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "external/check/external_plan.hpp"
-#include "external/check/fault_shrinker.hpp"
+#include "harness/check/external_plan.hpp"
+#include "harness/check/fault_shrinker.hpp"
 #include "planning/check/explain.hpp"
 #include "planning/check/verdict.hpp"
 #include "planning/run/progress.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // The items of a scenario's `faults` and of its `external.faults`.
 struct TrialFaults {
@@ -80,4 +80,4 @@ struct SeedResults {
 [[nodiscard]] const Finding* find_mistake(const std::vector<Finding>& findings,
                                           const std::string& rule);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

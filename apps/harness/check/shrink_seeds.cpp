@@ -1,4 +1,4 @@
-#include "external/check/shrink_seeds.hpp"
+#include "harness/check/shrink_seeds.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
-#include "external/check/seed_reports.hpp"
+#include "harness/check/seed_reports.hpp"
 #include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
 #include "planning/check/reproduction.hpp"
@@ -18,7 +18,7 @@
 #include "text/screen.hpp"
 #include "text/yaml_text.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -209,4 +209,4 @@ Result<void> shrink_seeds(const ExternalPlan& plan, SeedResults& results,
   return SeedShrinking(plan, results).run(progress);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

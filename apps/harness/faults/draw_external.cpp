@@ -1,4 +1,4 @@
-#include "external/faults/draw_external.hpp"
+#include "harness/faults/draw_external.hpp"
 
 #include <algorithm>
 #include <initializer_list>
@@ -10,7 +10,7 @@
 #include "model/scenario/external_kinds.hpp"
 #include "model/scenario/fault_kinds.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -250,4 +250,4 @@ std::vector<ExternalFault> draw_external_faults(const Scenario& scenario,
   return EpisodeDrawer(scenario, allowed, seed).draw();
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -10,7 +10,7 @@
 
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct AllowedFaults {
   std::vector<ExternalFault::Kind> external;  // Without OfCluster.
@@ -26,4 +26,4 @@ struct AllowedFaults {
                                                               const AllowedFaults& allowed,
                                                               std::uint64_t seed);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

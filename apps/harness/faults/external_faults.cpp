@@ -1,14 +1,14 @@
-#include "external/faults/external_faults.hpp"
+#include "harness/faults/external_faults.hpp"
 
 #include <string>
 #include <utility>
 
-#include "external/faults/fault_book.hpp"
-#include "external/faults/faulty_connections.hpp"
-#include "external/world/live_world.hpp"
+#include "harness/faults/fault_book.hpp"
+#include "harness/faults/faulty_connections.hpp"
+#include "harness/world/live_world.hpp"
 #include "model/scenario/fault_kinds.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class ExternalFaults::Parts {
  public:
@@ -200,4 +200,4 @@ std::vector<ExternalFaults::Listed> ExternalFaults::list() const {
   return all;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -19,7 +19,7 @@ namespace meseta {
 class SchedulerTap;
 }
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class LiveWorld;
 class FrameworkObserver;
@@ -76,4 +76,4 @@ class ExternalFaults {
   std::unique_ptr<Parts> parts_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

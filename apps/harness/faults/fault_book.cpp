@@ -1,11 +1,11 @@
-#include "external/faults/fault_book.hpp"
+#include "harness/faults/fault_book.hpp"
 
 #include <algorithm>
 
-#include "external/world/live_world.hpp"
+#include "harness/world/live_world.hpp"
 #include "model/scenario/external_kinds.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 void FaultBook::add(const ExternalFault& fault) {
   entries_[added_] = {.number = added_, .fault = fault, .agent = {}};
@@ -85,4 +85,4 @@ bool FaultBook::is_active(ExternalFault::Kind kind) const {
   });
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -8,9 +8,9 @@
 #include <string>
 #include <utility>
 
-#include "external/faults/external_faults.hpp"
+#include "harness/faults/external_faults.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class FaultBook {
  public:
@@ -54,4 +54,4 @@ class FaultBook {
   std::uint64_t added_ = 0;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,14 +1,14 @@
-#include "external/faults/fault_route.hpp"
+#include "harness/faults/fault_route.hpp"
 
 #include <string>
 
 #include "backends/linux/io/net/media_types.hpp"
 #include "engine/resources/compact_json.hpp"
-#include "external/faults/external_faults.hpp"
+#include "harness/faults/external_faults.hpp"
 #include "model/reader/external_section.hpp"
 #include "model/scenario/external_kinds.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -49,4 +49,4 @@ HttpResponse answer_fault_request(const HttpRequest& request, ExternalFaults& fa
   return json_response(json_object({{"faults", json_array(faults.list(), listed_fault_json)}}));
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -11,7 +11,7 @@ namespace meseta {
 struct Scenario;
 }
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class ExternalFaults;
 
@@ -20,4 +20,4 @@ inline constexpr std::string_view kFaultsPath = "/simulation/faults";
 [[nodiscard]] HttpResponse answer_fault_request(const HttpRequest& request, ExternalFaults& faults,
                                                 const Scenario& scenario);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

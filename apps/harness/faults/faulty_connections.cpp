@@ -1,4 +1,4 @@
-#include "external/faults/faulty_connections.hpp"
+#include "harness/faults/faulty_connections.hpp"
 
 #include <algorithm>
 #include <type_traits>
@@ -6,10 +6,10 @@
 #include <variant>
 #include <vector>
 
-#include "external/world/live_world.hpp"
+#include "harness/world/live_world.hpp"
 #include "model/scenario/external_kinds.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -269,4 +269,4 @@ std::uint32_t FaultyConnections::unnoticed() const {
   return count;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

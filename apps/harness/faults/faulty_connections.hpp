@@ -16,10 +16,10 @@
 #include <string_view>
 
 #include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
-#include "external/faults/fault_book.hpp"
-#include "external/observer/framework_observer.hpp"
+#include "harness/faults/fault_book.hpp"
+#include "harness/observer/framework_observer.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class FaultyConnections final : public SchedulerTap {
  public:
@@ -80,4 +80,4 @@ class FaultyConnections final : public SchedulerTap {
   std::string latest_agent_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

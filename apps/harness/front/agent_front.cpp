@@ -1,4 +1,4 @@
-#include "external/front/agent_front.hpp"
+#include "harness/front/agent_front.hpp"
 
 #include <utility>
 
@@ -9,9 +9,9 @@
 #include "backends/linux/daemon/pages/page.hpp"
 #include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/sim/world.hpp"
-#include "external/tasks/addresses.hpp"
+#include "harness/tasks/addresses.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 AgentFront::AgentFront(const Options& options) : options_(options) {
   options_.world.observe(metrics_);
@@ -98,4 +98,4 @@ HttpResponse AgentFront::state(std::uint32_t agent) const {
   return response;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -9,11 +9,11 @@
 #include "backends/linux/daemon/pages/daemon_info.hpp"
 #include "backends/linux/daemon/process/task_changes.hpp"
 #include "engine/authorizer/authorizer.hpp"
-#include "external/front/agent_port.hpp"
-#include "external/front/real_executors.hpp"
-#include "external/world/live_world.hpp"
+#include "harness/front/agent_port.hpp"
+#include "harness/front/real_executors.hpp"
+#include "harness/world/live_world.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class AgentFront final : private Observer {
  public:
@@ -46,4 +46,4 @@ class AgentFront final : private Observer {
   TaskChanges changes_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/front/agent_port.hpp"
+#include "harness/front/agent_port.hpp"
 
 #include <utility>
 
@@ -6,7 +6,7 @@
 #include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/linux/io/os/machine.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // The masters can have half of the files of the process.
 AgentPort::AgentPort(std::function<void()> wake)
@@ -85,4 +85,4 @@ void AgentPort::close(Exchange exchange) {
   });
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -18,7 +18,7 @@
 #include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/io/net/known_sites.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class AgentPort {
  public:
@@ -65,4 +65,4 @@ class AgentPort {
   std::thread thread_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

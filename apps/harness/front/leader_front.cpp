@@ -1,4 +1,4 @@
-#include "external/front/leader_front.hpp"
+#include "harness/front/leader_front.hpp"
 
 #include <utility>
 
@@ -12,10 +12,10 @@
 #include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/sim/world.hpp"
-#include "external/faults/fault_route.hpp"
-#include "external/front/unserved.hpp"
+#include "harness/faults/fault_route.hpp"
+#include "harness/front/unserved.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -253,4 +253,4 @@ HttpResponse LeaderFront::page_of_masters() const {
   return masters_page(std::move(all), leads() ? address_of(port_) : "", {});
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -17,12 +17,12 @@
 #include "backends/linux/daemon/log/engine_observer.hpp"
 #include "backends/linux/daemon/process/master_endpoints.hpp"
 #include "backends/linux/daemon/transport/pending_updates.hpp"
-#include "external/faults/external_faults.hpp"
-#include "external/front/master_ports.hpp"
-#include "external/front/standby_front.hpp"
-#include "external/world/live_world.hpp"
+#include "harness/faults/external_faults.hpp"
+#include "harness/front/master_ports.hpp"
+#include "harness/front/standby_front.hpp"
+#include "harness/world/live_world.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class LeaderFront final : private Observer {
  public:
@@ -91,4 +91,4 @@ class LeaderFront final : private Observer {
   std::deque<std::function<void()>> held_;  // Each has a request and its connection.
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

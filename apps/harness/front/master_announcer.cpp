@@ -1,4 +1,4 @@
-#include "external/front/master_announcer.hpp"
+#include "harness/front/master_announcer.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -7,7 +7,7 @@
 #include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 Result<std::unique_ptr<MasterAnnouncer>> MasterAnnouncer::start(const StoreUrl& url,
                                                                 const Infos& masters) {
@@ -94,4 +94,4 @@ Result<void> MasterAnnouncer::bring_about(const Infos& masters) {
   return {};
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -15,7 +15,7 @@
 
 #include "backends/linux/io/coordination/coordinator.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class MasterAnnouncer {
  public:
@@ -54,4 +54,4 @@ class MasterAnnouncer {
   std::thread thread_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/front/master_ports.hpp"
+#include "harness/front/master_ports.hpp"
 
 #include <arpa/inet.h>
 #include <sys/socket.h>
@@ -9,7 +9,7 @@
 
 #include "engine/base/try.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 Result<std::uint16_t> hold_port(const Descriptor& holder, const std::string& ip,
                                 std::uint16_t port) {
@@ -51,4 +51,4 @@ void MasterPorts::give(std::size_t index, HttpServer* server) {
   if (!server->listen(ip_, port.number)) give(index, nullptr);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -10,7 +10,7 @@
 #include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // Binds the socket, and returns its port. A server can listen there, as this socket does not. The
 // kernel does not choose this port for another socket.
@@ -45,4 +45,4 @@ class MasterPorts {
   std::vector<Port> ports_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/front/real_executors.hpp"
+#include "harness/front/real_executors.hpp"
 
 #include <sys/wait.h>
 
@@ -20,9 +20,9 @@
 #include "engine/agent/options.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/kind.hpp"
-#include "external/tasks/addresses.hpp"
+#include "harness/tasks/addresses.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -272,4 +272,4 @@ void RealExecutors::look_for_exits() {
   for (const auto& [node, relay] : running_) relay->look_for_exit();
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

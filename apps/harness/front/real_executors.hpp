@@ -15,12 +15,12 @@
 #include <string>
 #include <string_view>
 
-#include "external/front/agent_port.hpp"
-#include "external/processes/program_starter.hpp"
-#include "external/tasks/executors.hpp"
-#include "external/world/live_world.hpp"
+#include "harness/front/agent_port.hpp"
+#include "harness/processes/program_starter.hpp"
+#include "harness/tasks/executors.hpp"
+#include "harness/world/live_world.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class RealExecutors final : public Executors {
  public:
@@ -57,4 +57,4 @@ class RealExecutors final : public Executors {
   std::map<NodeId, std::unique_ptr<Relay>> running_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/front/served_cluster.hpp"
+#include "harness/front/served_cluster.hpp"
 
 #include <algorithm>
 #include <array>
@@ -12,13 +12,13 @@
 #include "backends/linux/daemon/process/daemon_address.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
-#include "external/front/agent_front.hpp"
-#include "external/front/leader_front.hpp"
-#include "external/front/master_announcer.hpp"
-#include "external/tasks/addresses.hpp"
-#include "external/tasks/played_tasks.hpp"
+#include "harness/front/agent_front.hpp"
+#include "harness/front/leader_front.hpp"
+#include "harness/front/master_announcer.hpp"
+#include "harness/tasks/addresses.hpp"
+#include "harness/tasks/played_tasks.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -330,4 +330,4 @@ Result<std::unique_ptr<ServedCluster>> ServedCluster::start(const Scenario& scen
   return cluster;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -25,7 +25,7 @@ namespace meseta {
 struct Goal;
 }
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class ExternalFaults;
 class LiveWorld;
@@ -79,4 +79,4 @@ class ServedCluster {
   virtual void end_streams() = 0;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -9,7 +9,7 @@
 #include "backends/linux/daemon/pages/daemon_pages.hpp"
 #include "backends/linux/io/net/http_server.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class StandbyFront final : private Observer {
  public:
@@ -40,4 +40,4 @@ class StandbyFront final : private Observer {
   HttpServer http_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

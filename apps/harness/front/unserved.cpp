@@ -1,11 +1,11 @@
-#include "external/front/unserved.hpp"
+#include "harness/front/unserved.hpp"
 
 #include <string>
 
 #include "api/agent_call.hpp"
 #include "backends/linux/io/net/media_types.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -42,4 +42,4 @@ std::optional<HttpResponse> unserved(std::string_view path, const HttpRequest& r
   return std::nullopt;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -6,10 +6,10 @@
 
 #include "backends/linux/io/net/http_message.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // `path`: the route of the request. None if a simulated cluster can serve it.
 [[nodiscard]] std::optional<HttpResponse> unserved(std::string_view path,
                                                    const HttpRequest& request);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

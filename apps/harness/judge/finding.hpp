@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct Finding {
   std::string rule;  // Such as `does-not-reconcile`.
@@ -18,4 +18,4 @@ struct Finding {
   std::string repair;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

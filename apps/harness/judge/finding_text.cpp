@@ -1,14 +1,14 @@
-#include "external/judge/finding_text.hpp"
+#include "harness/judge/finding_text.hpp"
 
 #include <algorithm>
 #include <string>
 #include <utility>
 
-#include "external/judge/story.hpp"
+#include "harness/judge/story.hpp"
 #include "text/numbers.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::external::finding_text {
+namespace meseta::harness::finding_text {
 
 namespace {
 
@@ -326,4 +326,4 @@ Finding reused(const Observations& observations, const Example& example, Time no
   return finding;
 }
 
-}  // namespace meseta::external::finding_text
+}  // namespace meseta::harness::finding_text

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "external/judge/observations.hpp"
+#include "harness/judge/observations.hpp"
 
-namespace meseta::external::finding_text {
+namespace meseta::harness::finding_text {
 
 // A task or an operation that shows a mistake.
 struct Example {
@@ -31,4 +31,4 @@ Finding hasty(const Observations& observations, std::string_view calls, const Ca
               Time now);
 Finding reused(const Observations& observations, const Example& example, Time now);
 
-}  // namespace meseta::external::finding_text
+}  // namespace meseta::harness::finding_text

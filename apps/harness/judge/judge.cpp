@@ -1,18 +1,18 @@
-#include "external/judge/judge.hpp"
+#include "harness/judge/judge.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
-#include "external/judge/recorder.hpp"
-#include "external/judge/rule_check.hpp"
-#include "external/judge/story.hpp"
+#include "harness/judge/recorder.hpp"
+#include "harness/judge/rule_check.hpp"
+#include "harness/judge/story.hpp"
 #include "planning/run/run_plan.hpp"
 #include "planning/trials/trial.hpp"
 #include "text/readable.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -211,4 +211,4 @@ void Judge::happened(std::string_view what, std::string_view hostname) {
   Recorder(*observations_, now()).note_fault(what, hostname);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -16,13 +16,13 @@
 #include <vector>
 
 #include "engine/base/result.hpp"
-#include "external/judge/finding.hpp"
-#include "external/observer/framework_observer.hpp"
+#include "harness/judge/finding.hpp"
+#include "harness/observer/framework_observer.hpp"
 #include "model/results/external_figures.hpp"
 #include "model/scenario/scenario.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct Observations;
 
@@ -95,4 +95,4 @@ class Judge final : public FrameworkObserver {
   std::unique_ptr<Observations> observations_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -11,11 +11,11 @@
 #include <string>
 
 #include "engine/base/recent.hpp"
-#include "external/judge/finding.hpp"
-#include "external/judge/task_record.hpp"
+#include "harness/judge/finding.hpp"
+#include "harness/judge/task_record.hpp"
 #include "model/results/external_figures.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct StoryLine {
   Time at;
@@ -130,4 +130,4 @@ struct Observations {
   [[nodiscard]] Duration patience() const { return std::max(settle / 2, seconds(1)); }
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

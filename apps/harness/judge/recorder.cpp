@@ -1,4 +1,4 @@
-#include "external/judge/recorder.hpp"
+#include "harness/judge/recorder.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -8,10 +8,10 @@
 #include "engine/event/messages.hpp"
 #include "engine/event/operation_messages.hpp"
 #include "engine/event/scheduler_events.hpp"
-#include "external/judge/finding_text.hpp"
-#include "external/judge/story.hpp"
+#include "harness/judge/finding_text.hpp"
+#include "harness/judge/story.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -366,4 +366,4 @@ void Recorder::note_truth(const FrameworkObserver::Task& which, TaskState state)
   note_view(task, before);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

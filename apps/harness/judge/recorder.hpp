@@ -6,10 +6,10 @@
 #include <string_view>
 
 #include "engine/event/calls.hpp"
-#include "external/judge/observations.hpp"
-#include "external/observer/framework_observer.hpp"
+#include "harness/judge/observations.hpp"
+#include "harness/observer/framework_observer.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class Recorder {
  public:
@@ -47,4 +47,4 @@ class Recorder {
   Time now_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

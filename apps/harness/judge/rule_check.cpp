@@ -27,14 +27,14 @@
 // - If it names the task at 16 s too, the next question is due at 36 s, later than `settle` allows.
 //   It has done its part. There is no finding, and a missed goal is only a warning.
 
-#include "external/judge/rule_check.hpp"
+#include "harness/judge/rule_check.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "external/judge/finding_text.hpp"
+#include "harness/judge/finding_text.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -322,4 +322,4 @@ std::optional<std::vector<Finding>> check_rules(const Observations& observations
   return RuleCheck(observations, now).run();
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

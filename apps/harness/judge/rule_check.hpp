@@ -5,12 +5,12 @@
 #include <optional>
 #include <vector>
 
-#include "external/judge/observations.hpp"
+#include "harness/judge/observations.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // The root cause first, warnings last. No value: a suspicion does not count yet; ask again later.
 [[nodiscard]] std::optional<std::vector<Finding>> check_rules(const Observations& observations,
                                                               Time now);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,11 +1,11 @@
-#include "external/judge/story.hpp"
+#include "harness/judge/story.hpp"
 
 #include <algorithm>
 
 #include "text/numbers.hpp"
 #include "text/screen.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -121,4 +121,4 @@ std::vector<std::string> story_until(const Observations& observations, Time mome
   return in_order_of_time(observations, std::move(lines));
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "external/judge/observations.hpp"
+#include "harness/judge/observations.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // Text of a framework as a part of one line: short, and without control characters.
 [[nodiscard]] std::string story_word(std::string_view text);
@@ -22,4 +22,4 @@ namespace meseta::external {
 // That of the command, with the last faults before `moment`.
 [[nodiscard]] std::vector<std::string> story_until(const Observations& observations, Time moment);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

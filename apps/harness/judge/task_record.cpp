@@ -1,6 +1,6 @@
-#include "external/judge/task_record.hpp"
+#include "harness/judge/task_record.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -58,4 +58,4 @@ void TaskRecord::note(TaskNote next) {
   notes.push_back(next);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

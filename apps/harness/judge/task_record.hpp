@@ -9,7 +9,7 @@
 
 #include "engine/event/info.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // The latest update of a task or an operation that needs an acknowledgement.
 struct Receipt {
@@ -73,4 +73,4 @@ struct TaskRecord {
   void note(TaskNote next);
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -10,7 +10,7 @@
 #include "engine/event/body.hpp"
 #include "engine/event/task_state.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class FrameworkObserver {
  public:
@@ -49,4 +49,4 @@ class FrameworkObserver {
   virtual void happened(std::string_view /*what*/, std::string_view /*hostname*/) {}
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/processes/descendants.hpp"
+#include "harness/processes/descendants.hpp"
 
 #include <poll.h>
 #include <sys/prctl.h>
@@ -14,7 +14,7 @@
 #include "backends/linux/io/os/read_file.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -102,4 +102,4 @@ std::string exit_in_words(int status) {
          strsignal(WTERMSIG(status)) + ")";
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -11,7 +11,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // Makes this process a subreaper that gets SIGTERM when `parent` ends. It must have blocked that
 // signal, and its session must hold no processes of others.
@@ -29,4 +29,4 @@ bool end_descendants(Duration grace);
 // `exited with status 3` or `was ended by signal 11 (Segmentation fault)`, for a status of wait(2).
 [[nodiscard]] std::string exit_in_words(int status);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

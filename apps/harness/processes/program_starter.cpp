@@ -1,4 +1,4 @@
-#include "external/processes/program_starter.hpp"
+#include "harness/processes/program_starter.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -18,9 +18,9 @@
 
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/pointers.hpp"
-#include "external/processes/descendants.hpp"
+#include "harness/processes/descendants.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -197,4 +197,4 @@ Result<StartedProgram> ProgramStarter::start(const Command& command) const {
   return StartedProgram(std::move(own));
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

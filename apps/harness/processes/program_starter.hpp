@@ -17,7 +17,7 @@
 #include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // The program is killed when this is destroyed.
 class StartedProgram {
@@ -62,4 +62,4 @@ class ProgramStarter {
   int pid_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

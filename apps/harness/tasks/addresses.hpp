@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-namespace meseta::external {
+namespace meseta::harness {
 
 inline constexpr std::uint32_t kFirstAgentAddress = 0x7f'01'00'01;
 inline constexpr std::uint32_t kFirstContainerAddress = 0x7f'80'00'00;
@@ -24,4 +24,4 @@ inline constexpr std::uint32_t kContainerAddresses = 1U << 23U;
   return address_text(kFirstAgentAddress + index);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

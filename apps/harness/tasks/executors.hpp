@@ -13,7 +13,7 @@ namespace meseta {
 struct ContainerEnd;
 }
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class Executors {
  public:
@@ -41,4 +41,4 @@ class Executors {
   virtual void lose_agent(NodeId /*node*/) {}
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

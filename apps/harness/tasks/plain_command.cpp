@@ -1,11 +1,11 @@
-#include "external/tasks/plain_command.hpp"
+#include "harness/tasks/plain_command.hpp"
 
 #include <algorithm>
 #include <array>
 
 #include "engine/resources/quantity.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::optional<PlainCommand> read_plain_command(std::string_view line) {
   return plain;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

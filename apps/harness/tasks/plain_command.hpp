@@ -7,7 +7,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct PlainCommand {
   static constexpr Duration kRunsMax = days(3'650);
@@ -19,4 +19,4 @@ struct PlainCommand {
 // Returns nothing for any other line, and for one that runs longer than kRunsMax.
 [[nodiscard]] std::optional<PlainCommand> read_plain_command(std::string_view line);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

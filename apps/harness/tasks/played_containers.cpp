@@ -1,12 +1,12 @@
-#include "external/tasks/played_containers.hpp"
+#include "harness/tasks/played_containers.hpp"
 
 #include <array>
 #include <cinttypes>
 #include <cstdio>
 
-#include "external/tasks/addresses.hpp"
+#include "harness/tasks/addresses.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -78,4 +78,4 @@ void PlayedContainers::end(const PlacedTask& key, const TaskInfo& task) {
   ended_.pop_front();
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

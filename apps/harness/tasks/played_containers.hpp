@@ -15,7 +15,7 @@
 #include "engine/base/choices.hpp"
 #include "engine/base/lookup.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // A task can run on several machines under one id.
 struct PlacedTask {
@@ -72,4 +72,4 @@ class PlayedContainers {
   std::uint32_t addresses_ = 0;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "backends/linux/containers/launcher/task_report.hpp"
-#include "external/tasks/played_launcher.hpp"
+#include "harness/tasks/played_launcher.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 void PlayedLauncher::due(std::uint64_t what, std::uint32_t mark, Time) {
   const auto number = static_cast<std::uint32_t>(what);
@@ -185,4 +185,4 @@ void PlayedLauncher::testify(const Process& process, TaskState truth) {
                                truth);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

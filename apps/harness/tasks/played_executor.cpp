@@ -1,4 +1,4 @@
-#include "external/tasks/played_executor.hpp"
+#include "harness/tasks/played_executor.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -7,7 +7,7 @@
 #include "engine/agent/custom_executor.hpp"
 #include "engine/event/kind.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 NodeId PlayedExecutors::begin(const RunTask& run, std::uint32_t /*agent*/, Machines& /*host*/) {
   if (unused_.empty()) {
@@ -188,4 +188,4 @@ void PlayedExecutor::forget_all(Outbox& out) {
   unused_.push_back(node_);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

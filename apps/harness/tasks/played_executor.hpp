@@ -18,10 +18,10 @@
 #include "engine/base/lookup.hpp"
 #include "engine/event/executor_messages.hpp"
 #include "engine/loop/loop.hpp"
-#include "external/tasks/executors.hpp"
-#include "external/tasks/task_rules.hpp"
+#include "harness/tasks/executors.hpp"
+#include "harness/tasks/task_rules.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class PlayedExecutor final : public Component {
  public:
@@ -98,4 +98,4 @@ class PlayedExecutors final : public Executors {
   Lookup<NodeId, std::unique_ptr<PlayedExecutor>> all_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

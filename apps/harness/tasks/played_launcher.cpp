@@ -1,4 +1,4 @@
-#include "external/tasks/played_launcher.hpp"
+#include "harness/tasks/played_launcher.hpp"
 
 #include <utility>
 
@@ -8,7 +8,7 @@
 #include "engine/base/try.hpp"
 #include "model/workload/task_script.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -195,4 +195,4 @@ bool PlayedLauncher::reap(NodeId from, FrameworkId framework, const Text& task) 
   return slot != kNoSlot;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

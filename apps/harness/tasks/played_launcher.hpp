@@ -20,17 +20,17 @@
 #include "backends/linux/containers/launcher/task_order.hpp"
 #include "backends/sim/guest_launcher.hpp"
 #include "backends/sim/world.hpp"
-#include "external/observer/framework_observer.hpp"
-#include "external/tasks/played_containers.hpp"
-#include "external/tasks/played_executor.hpp"
-#include "external/tasks/played_tasks.hpp"
-#include "external/tasks/task_rules.hpp"
+#include "harness/observer/framework_observer.hpp"
+#include "harness/tasks/played_containers.hpp"
+#include "harness/tasks/played_executor.hpp"
+#include "harness/tasks/played_tasks.hpp"
+#include "harness/tasks/task_rules.hpp"
 
 namespace meseta {
 struct ContainerEnd;
 }
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class PlayedLauncher final : public GuestLauncher,
                              private Agenda::Doer,
@@ -157,4 +157,4 @@ class PlayedLauncher final : public GuestLauncher,
   std::uint32_t marks_ = 0;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

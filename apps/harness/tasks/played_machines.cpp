@@ -2,9 +2,9 @@
 #include <csignal>
 
 #include "backends/linux/containers/launcher/task_report.hpp"
-#include "external/tasks/played_launcher.hpp"
+#include "harness/tasks/played_launcher.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -82,4 +82,4 @@ void PlayedLauncher::crash_neighbour(Slot killed) {
   if (neighbour != kNoSlot) crash(neighbour);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,12 +1,12 @@
-#include "external/tasks/played_tasks.hpp"
+#include "harness/tasks/played_tasks.hpp"
 
 #include <utility>
 
 #include "engine/base/try.hpp"
-#include "external/tasks/played_launcher.hpp"
-#include "external/tasks/played_transport.hpp"
+#include "harness/tasks/played_launcher.hpp"
+#include "harness/tasks/played_transport.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -32,4 +32,4 @@ Result<std::unique_ptr<PlayedTasks>> PlayedTasks::create(const Ground& ground, s
   return std::make_unique<PlayedParts>(ground, *std::move(rules), choices, framework_observer);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -22,7 +22,7 @@ class Transport;
 class World;
 }  // namespace meseta
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class Executors;
 class FrameworkObserver;
@@ -51,4 +51,4 @@ class PlayedTasks {
   virtual ~PlayedTasks() = default;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

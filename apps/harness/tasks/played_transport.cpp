@@ -1,10 +1,10 @@
-#include "external/tasks/played_transport.hpp"
+#include "harness/tasks/played_transport.hpp"
 
 #include <utility>
 
 #include "engine/event/registration_messages.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -59,4 +59,4 @@ void PlayedTransport::complete_registration(Place place, Body& message) {
   message = loop_.dispatcher().bodies().make(std::move(agent));
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

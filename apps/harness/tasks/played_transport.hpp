@@ -4,11 +4,11 @@
 #pragma once
 
 #include "backends/sim/world.hpp"
-#include "external/tasks/executors.hpp"
-#include "external/tasks/played_containers.hpp"
-#include "external/tasks/played_tasks.hpp"
+#include "harness/tasks/executors.hpp"
+#include "harness/tasks/played_containers.hpp"
+#include "harness/tasks/played_tasks.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class PlayedTransport final : public Transport {
  public:
@@ -42,4 +42,4 @@ class PlayedTransport final : public Transport {
   Transport& next_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/tasks/task_rules.hpp"
+#include "harness/tasks/task_rules.hpp"
 
 #include <algorithm>
 #include <string>
@@ -6,10 +6,10 @@
 
 #include "api/check.hpp"
 #include "engine/base/try.hpp"
-#include "external/tasks/plain_command.hpp"
+#include "harness/tasks/plain_command.hpp"
 #include "model/reader/external_section.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::optional<std::int32_t> played_check(const TaskInfo& task, CheckPurpose purp
   return plain->exit_code;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

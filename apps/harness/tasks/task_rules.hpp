@@ -13,7 +13,7 @@
 #include "engine/constraints/text_matchers.hpp"
 #include "model/scenario/external.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct TaskPlay {
   // Of a task that must end, if nothing says when.
@@ -60,4 +60,4 @@ class TaskRules {
 [[nodiscard]] std::optional<std::int32_t> played_check(const TaskInfo& task, CheckPurpose purpose,
                                                        bool healthy);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

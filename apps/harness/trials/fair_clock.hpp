@@ -10,7 +10,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class FairClock {
  public:
@@ -37,4 +37,4 @@ class FairClock {
   Duration excused_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/trials/framework_trial.hpp"
+#include "harness/trials/framework_trial.hpp"
 
 #include <sys/wait.h>
 
@@ -11,12 +11,12 @@
 #include "engine/base/check.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
-#include "external/processes/descendants.hpp"
-#include "external/trials/machine_room.hpp"
-#include "external/trials/trial_keeper.hpp"
+#include "harness/processes/descendants.hpp"
+#include "harness/trials/machine_room.hpp"
+#include "harness/trials/trial_keeper.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -156,4 +156,4 @@ Result<void> run_trials(const TrialTerms& terms, const TrialQueue& queue) {
   return KeeperPool(terms, queue).run();
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

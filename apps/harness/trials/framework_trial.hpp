@@ -14,10 +14,10 @@
 
 #include "backends/linux/io/coordination/store_url.hpp"
 #include "engine/base/result.hpp"
-#include "external/judge/finding.hpp"
+#include "harness/judge/finding.hpp"
 #include "model/scenario/scenario.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // Durations are in real time.
 struct TrialTerms {
@@ -73,4 +73,4 @@ struct TrialQueue {
 // other threads, as it forks.
 [[nodiscard]] Result<void> run_trials(const TrialTerms& terms, const TrialQueue& queue);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

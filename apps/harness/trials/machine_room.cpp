@@ -1,4 +1,4 @@
-#include "external/trials/machine_room.hpp"
+#include "harness/trials/machine_room.hpp"
 
 #include <sched.h>
 
@@ -9,7 +9,7 @@
 
 #include "backends/linux/io/os/read_file.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -90,4 +90,4 @@ bool has_room(const MachineRoom& room, std::span<const TrialLoad> running,
          ran_milli * 100 < kUsedPercentMax * room.cpus_milli && overdue_milli <= 0;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

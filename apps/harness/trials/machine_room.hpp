@@ -8,7 +8,7 @@
 #include <span>
 #include <string>
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct MachineRoom {
   std::int64_t cpus_milli = 1'000;
@@ -29,4 +29,4 @@ struct TrialLoad {
 [[nodiscard]] bool has_room(const MachineRoom& room, std::span<const TrialLoad> running,
                             std::int64_t trial_bytes);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

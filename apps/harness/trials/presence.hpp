@@ -8,9 +8,9 @@
 
 #include "engine/event/calls.hpp"
 #include "engine/event/scheduler_events.hpp"
-#include "external/observer/framework_observer.hpp"
+#include "harness/observer/framework_observer.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class Presence final : public FrameworkObserver {
  public:
@@ -61,4 +61,4 @@ class Presence final : public FrameworkObserver {
   std::string refusal_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

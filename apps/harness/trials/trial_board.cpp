@@ -1,4 +1,4 @@
-#include "external/trials/trial_board.hpp"
+#include "harness/trials/trial_board.hpp"
 
 #include <sys/mman.h>
 
@@ -10,7 +10,7 @@
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -62,4 +62,4 @@ std::optional<TrialOutcome> TrialBoard::reported() const {
   return outcome;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -7,9 +7,9 @@
 #include <memory>
 #include <optional>
 
-#include "external/trials/framework_trial.hpp"
+#include "harness/trials/framework_trial.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class TrialBoard {
  public:
@@ -31,4 +31,4 @@ class TrialBoard {
   std::array<char, 4 << 20> bytes_;  // Only the pages that are written take memory.
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/trials/trial_command.hpp"
+#include "harness/trials/trial_command.hpp"
 
 #include <fcntl.h>
 #include <sys/prctl.h>
@@ -16,9 +16,9 @@
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/pointers.hpp"
 #include "engine/resources/text_cursor.hpp"
-#include "external/processes/descendants.hpp"
+#include "harness/processes/descendants.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -147,4 +147,4 @@ std::optional<int> TrialCommand::take_exit(bool may_detach) {
   }
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "external/trials/trial_setting.hpp"
+#include "harness/trials/trial_setting.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // Whether a word of the command has this mark, such as `{port}`.
 [[nodiscard]] bool has_mark(const TrialTerms& terms, std::string_view mark);
@@ -35,4 +35,4 @@ class TrialCommand {
   bool detached_ = false;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

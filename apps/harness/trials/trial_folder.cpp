@@ -1,4 +1,4 @@
-#include "external/trials/trial_folder.hpp"
+#include "harness/trials/trial_folder.hpp"
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -12,7 +12,7 @@
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "engine/base/try.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -65,4 +65,4 @@ Result<TrialFolder> TrialFolder::make(const std::vector<std::string>& command) {
   return made;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -15,7 +15,7 @@
 #include "backends/linux/io/os/temporary_folder.hpp"
 #include "engine/base/result.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct TrialFolder {
   // Of a folder with very many entries, only those are linked that the command mentions.
@@ -27,4 +27,4 @@ struct TrialFolder {
   std::string work;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

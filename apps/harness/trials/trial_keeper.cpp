@@ -1,4 +1,4 @@
-#include "external/trials/trial_keeper.hpp"
+#include "harness/trials/trial_keeper.hpp"
 
 #include <fcntl.h>
 #include <netinet/in.h>
@@ -20,13 +20,13 @@
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "engine/base/try.hpp"
-#include "external/front/master_ports.hpp"
-#include "external/processes/descendants.hpp"
-#include "external/trials/trial_command.hpp"
-#include "external/trials/trial_phases.hpp"
+#include "harness/front/master_ports.hpp"
+#include "harness/processes/descendants.hpp"
+#include "harness/trials/trial_command.hpp"
+#include "harness/trials/trial_phases.hpp"
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -201,4 +201,4 @@ Result<int> start_keeper(const TrialTerms& terms, const FrameworkTrial& trial, T
   _exit(0);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -7,13 +7,13 @@
 // 3. It holds the port until nothing is left, so a command never reaches the cluster of another.
 #pragma once
 
-#include "external/trials/trial_board.hpp"
+#include "harness/trials/trial_board.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // Returns its id. It reports on the board and exits with 0. SIGTERM, which the caller must have
 // blocked, ends the trial early.
 [[nodiscard]] Result<int> start_keeper(const TrialTerms& terms, const FrameworkTrial& trial,
                                        TrialBoard& board);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

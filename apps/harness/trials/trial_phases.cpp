@@ -1,4 +1,4 @@
-#include "external/trials/trial_phases.hpp"
+#include "harness/trials/trial_phases.hpp"
 
 #include <sys/wait.h>
 
@@ -9,19 +9,19 @@
 
 #include "engine/base/number_text.hpp"
 #include "engine/loop/loop.hpp"
-#include "external/faults/external_faults.hpp"
-#include "external/front/served_cluster.hpp"
-#include "external/judge/judge.hpp"
-#include "external/processes/descendants.hpp"
-#include "external/trials/fair_clock.hpp"
-#include "external/trials/presence.hpp"
-#include "external/trials/trial_command.hpp"
-#include "external/trials/use_meter.hpp"
-#include "external/world/live_world.hpp"
+#include "harness/faults/external_faults.hpp"
+#include "harness/front/served_cluster.hpp"
+#include "harness/judge/judge.hpp"
+#include "harness/processes/descendants.hpp"
+#include "harness/trials/fair_clock.hpp"
+#include "harness/trials/presence.hpp"
+#include "harness/trials/trial_command.hpp"
+#include "harness/trials/use_meter.hpp"
+#include "harness/world/live_world.hpp"
 #include "model/scenario/fault_kinds.hpp"
 #include "planning/run/run_outcome.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -372,4 +372,4 @@ void play_trial(const TrialSetting& setting) {
   end_descendants(kCommandGrace);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -12,11 +12,11 @@
 // stream skips Return. All limits are on the FairClock.
 #pragma once
 
-#include "external/trials/trial_setting.hpp"
+#include "harness/trials/trial_setting.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 // Reports on the board, and ends the command. It stops early if is_asked_to_end().
 void play_trial(const TrialSetting& setting);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

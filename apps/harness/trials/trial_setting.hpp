@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <optional>
 
-#include "external/processes/program_starter.hpp"
-#include "external/trials/trial_board.hpp"
-#include "external/trials/trial_folder.hpp"
+#include "harness/processes/program_starter.hpp"
+#include "harness/trials/trial_board.hpp"
+#include "harness/trials/trial_folder.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct TrialSetting {
   const TrialTerms& terms;
@@ -22,4 +22,4 @@ struct TrialSetting {
   const ProgramStarter* starter = nullptr;  // For real executors.
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/trials/use_meter.hpp"
+#include "harness/trials/use_meter.hpp"
 
 #include <unistd.h>
 
@@ -8,9 +8,9 @@
 
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/read_file.hpp"
-#include "external/processes/descendants.hpp"
+#include "harness/processes/descendants.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -47,4 +47,4 @@ TrialUse UseMeter::measure(int starter) {
   return use;
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -8,7 +8,7 @@
 
 #include "planning/run/stopwatch.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 struct TrialUse {
   Duration span;  // Since the measurement before.
@@ -33,4 +33,4 @@ class UseMeter {
   std::map<std::string, Times> threads_;  // By their folders in /proc.
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,11 +1,11 @@
-#include "external/world/border.hpp"
+#include "harness/world/border.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "backends/sim/sim_network.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 Transport& Border::carrier(SessionId session) {
   // The simulated operator calls without a session.
@@ -41,4 +41,4 @@ Duration Border::stretch(Duration span) const {
   return pace_.to_simulated(std::min(span, Pace::kSpanMax) + std::min(span, Pace::kBehindMax));
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -8,13 +8,13 @@
 
 #include "backends/linux/daemon/transport/session_router.hpp"
 #include "engine/base/external_frameworks.hpp"
-#include "external/world/pace.hpp"
+#include "harness/world/pace.hpp"
 
 namespace meseta {
 class SimNetwork;
 }
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class Border final : public Transport, public ExternalFrameworks {
  public:
@@ -42,4 +42,4 @@ class Border final : public Transport, public ExternalFrameworks {
   std::set<FrameworkId> simulated_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/world/live_faults.hpp"
+#include "harness/world/live_faults.hpp"
 
 #include <string>
 
@@ -6,7 +6,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/scenario/fault_size.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -86,4 +86,4 @@ void tell_of_fault(FrameworkObserver& framework_observer, const ScenarioComponen
   }
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -4,10 +4,10 @@
 #include "backends/sim/faults/group.hpp"
 #include "backends/sim/topology.hpp"
 #include "engine/base/result.hpp"
-#include "external/observer/framework_observer.hpp"
+#include "harness/observer/framework_observer.hpp"
 #include "model/components/scenario_components.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 [[nodiscard]] Result<void> check_injection(const FaultSpec& fault, const Scenario& scenario,
                                            const Topology& topology);
@@ -15,4 +15,4 @@ namespace meseta::external {
 void tell_of_fault(FrameworkObserver& framework_observer, const ScenarioComponents& cast,
                    const Fault& fault, bool begins);
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,4 +1,4 @@
-#include "external/world/live_world.hpp"
+#include "harness/world/live_world.hpp"
 
 #include <algorithm>
 #include <map>
@@ -7,13 +7,13 @@
 #include "api/command.hpp"
 #include "backends/sim/world_host.hpp"
 #include "engine/base/try.hpp"
-#include "external/tasks/addresses.hpp"
-#include "external/world/border.hpp"
-#include "external/world/live_faults.hpp"
+#include "harness/tasks/addresses.hpp"
+#include "harness/world/border.hpp"
+#include "harness/world/live_faults.hpp"
 #include "model/scenario/leadership.hpp"
 #include "planning/run/simulation.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -394,4 +394,4 @@ const Scenario& LiveWorld::scenario() const { return parts_->scenario_; }
 const World& LiveWorld::world() const { return parts_->world(); }
 SimLauncher& LiveWorld::launcher() { return parts_->launcher(); }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

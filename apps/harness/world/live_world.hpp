@@ -19,7 +19,7 @@
 
 #include "backends/linux/daemon/transport/session_router.hpp"
 #include "engine/base/result.hpp"
-#include "external/observer/framework_observer.hpp"
+#include "harness/observer/framework_observer.hpp"
 #include "model/scenario/scenario.hpp"
 
 namespace meseta {
@@ -33,7 +33,7 @@ struct RunOutcome;
 }
 }  // namespace meseta
 
-namespace meseta::external {
+namespace meseta::harness {
 
 inline constexpr std::int64_t kSpeedMilliMin = 1'000;
 inline constexpr std::int64_t kSpeedMilliMax = 1'000'000;
@@ -144,4 +144,4 @@ class LiveWorld {
   std::unique_ptr<Parts> parts_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,11 +1,11 @@
-#include "external/world/pace.hpp"
+#include "harness/world/pace.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "engine/base/int128.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -55,4 +55,4 @@ std::optional<std::int64_t> Pace::take_lag(Time real) {
   return static_cast<std::int64_t>(Int128{speed_milli_} * (window - lost).ns / window.ns);
 }
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

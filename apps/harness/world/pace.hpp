@@ -9,7 +9,7 @@
 
 #include "engine/base/time.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 class Pace {
  public:
@@ -43,4 +43,4 @@ class Pace {
   Time quiet_until_;
 };
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

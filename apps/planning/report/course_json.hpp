@@ -1,4 +1,4 @@
-// The course of a run as page JSON, for the charts of web/report/run. Times are in seconds.
+// The course of a run as page JSON, for the charts of apps/web/report/run. Times are in seconds.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// A document is one HTML file with the scripts and styles of web/report and the data that they
+// A document is one HTML file with the scripts and styles of apps/web/report and the data that they
 // show. Its policy lets only these run, and forbids every request.
 #pragma once
 
@@ -9,14 +9,14 @@
 
 namespace meseta {
 
-// What cmake/MesetaBundle.cmake writes, and the icon.
+// What tools/cmake/MesetaBundle.cmake writes, and the icon.
 const std::map<std::string_view, std::string_view>& report_files();
 
 namespace planning {
 
 enum class TimeCharts : std::uint8_t { No, Yes };  // They need dygraphs.
 
-// `data` is page JSON, for web/report/main.js.
+// `data` is page JSON, for apps/web/report/main.js.
 std::string html_document(std::string_view data, TimeCharts time_charts);
 
 }  // namespace planning

@@ -1,4 +1,4 @@
-// A page column is a long list of numbers in few bytes, for web/report/run/column.js.
+// A page column is a long list of numbers in few bytes, for apps/web/report/run/column.js.
 //
 // Each number is multiplied by `scale` and rounded. Its difference d to the one before becomes 2d
 // if it is positive and -2d - 1 if it is negative. A 0 is followed by the number of further zeros.

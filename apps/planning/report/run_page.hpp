@@ -1,4 +1,4 @@
-// The run page is report.html: the summary and the course of one run. web/report/run shows it.
+// The run page is report.html: the summary and the course of one run. apps/web/report/run shows it.
 #pragma once
 
 #include <string>

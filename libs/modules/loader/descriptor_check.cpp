@@ -37,7 +37,7 @@ constexpr std::array<KnownKind, 10> kKnownKinds{{
 
 // All that a module sees has the same layout in these versions and in those between them.
 constexpr ProgramVersion kSameLayoutFrom{0, 1, 0};
-constexpr ProgramVersion kSameLayoutTo{0, 3, 0};
+constexpr ProgramVersion kSameLayoutTo{0, 4, 0};
 
 std::optional<ProgramVersion> parse_version(std::string_view text) {
   ProgramVersion version{};

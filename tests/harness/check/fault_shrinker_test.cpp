@@ -1,4 +1,4 @@
-#include "external/check/fault_shrinker.hpp"
+#include "harness/check/fault_shrinker.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -7,7 +7,7 @@
 #include <functional>
 #include <set>
 
-namespace meseta::external {
+namespace meseta::harness {
 namespace {
 
 using FaultSet = FaultShrinker::Faults;
@@ -97,4 +97,4 @@ TEST(FaultShrinker, SaysThatItsRoundsDidNotSuffice) {
 }
 
 }  // namespace
-}  // namespace meseta::external
+}  // namespace meseta::harness

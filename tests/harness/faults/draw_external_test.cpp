@@ -1,4 +1,4 @@
-#include "external/faults/draw_external.hpp"
+#include "harness/faults/draw_external.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include "model/scenario/fault_kinds.hpp"
 #include "text/json_text.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 
 namespace {
 
@@ -63,4 +63,4 @@ TEST(DrawExternal, FiftySeedsHaveEachKindSeveralTimesButKillNoFramework) {
 
 }  // namespace
 
-}  // namespace meseta::external
+}  // namespace meseta::harness

@@ -1,7 +1,7 @@
 // A framework must subscribe again, acknowledge updates, and end in order.
-#include "tests/external/judge/judge_bench.hpp"
+#include "tests/harness/judge/judge_bench.hpp"
 
-namespace meseta::external::judging {
+namespace meseta::harness::judging {
 namespace {
 
 TEST(Judge, NoSubscriptionHidesItsConsequences) {
@@ -300,4 +300,4 @@ TEST(Judge, WithoutAFailoverTimeoutNoTaskIsLeft) {
 }
 
 }  // namespace
-}  // namespace meseta::external::judging
+}  // namespace meseta::harness::judging

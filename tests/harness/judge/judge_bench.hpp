@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "engine/event/bodies.hpp"
-#include "external/judge/judge.hpp"
+#include "harness/judge/judge.hpp"
 
-namespace meseta::external::judging {
+namespace meseta::harness::judging {
 
 inline constexpr auto kLost = FrameworkObserver::Fate::Lost;
 inline constexpr auto kArrives = FrameworkObserver::Fate::Arrives;
@@ -138,4 +138,4 @@ class JudgeBench {
   Time deadline_;
 };
 
-}  // namespace meseta::external::judging
+}  // namespace meseta::harness::judging

@@ -1,9 +1,9 @@
 // Goals, warnings, limits, and runs without a verdict.
 #include "engine/resources/text_form.hpp"
 #include "planning/run/run_plan.hpp"
-#include "tests/external/judge/judge_bench.hpp"
+#include "tests/harness/judge/judge_bench.hpp"
 
-namespace meseta::external::judging {
+namespace meseta::harness::judging {
 namespace {
 
 TEST(Judge, ARefusedLaunchIsATest) {
@@ -178,4 +178,4 @@ TEST(JudgedGoals, AreRefusedWhereTheyCannotBeKnown) {
 }
 
 }  // namespace
-}  // namespace meseta::external::judging
+}  // namespace meseta::harness::judging

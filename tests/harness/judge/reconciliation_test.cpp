@@ -1,7 +1,7 @@
 // What a framework must learn about its tasks, and their stories.
-#include "tests/external/judge/judge_bench.hpp"
+#include "tests/harness/judge/judge_bench.hpp"
 
-namespace meseta::external::judging {
+namespace meseta::harness::judging {
 namespace {
 
 TEST(Judge, AStoryHasTheLaunchTheFaultsOfItsAgentAndTheTruth) {
@@ -193,4 +193,4 @@ TEST(Judge, ANewProcessNeedNotRememberTasks) {
 }
 
 }  // namespace
-}  // namespace meseta::external::judging
+}  // namespace meseta::harness::judging

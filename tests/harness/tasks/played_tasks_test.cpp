@@ -1,4 +1,4 @@
-#include "external/tasks/played_tasks.hpp"
+#include "harness/tasks/played_tasks.hpp"
 
 #include <gtest/gtest.h>
 
@@ -13,12 +13,12 @@
 #include "backends/sim/world.hpp"
 #include "engine/agent/agent.hpp"
 #include "engine/resources/text_form.hpp"
-#include "external/world/live_world.hpp"
+#include "harness/world/live_world.hpp"
 #include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
 #include "text/file.hpp"
 
-namespace meseta::external {
+namespace meseta::harness {
 namespace {
 
 constexpr std::uint32_t kPlayedAgents = 3;
@@ -228,4 +228,4 @@ TEST(PlayedTasks, AnIdleExecutorExitsAfterARealMinute) {
 }
 
 }  // namespace
-}  // namespace meseta::external
+}  // namespace meseta::harness

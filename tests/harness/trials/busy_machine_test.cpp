@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "backends/linux/io/os/temporary_folder.hpp"
-#include "external/trials/fair_clock.hpp"
-#include "external/trials/machine_room.hpp"
+#include "harness/trials/fair_clock.hpp"
+#include "harness/trials/machine_room.hpp"
 
-namespace meseta::external::busy_machine_test {
+namespace meseta::harness::busy_machine_test {
 namespace {
 
 constexpr std::int64_t kMegabyte = 1 << 20;
@@ -88,4 +88,4 @@ TEST(MachineRoom, TheTightestCgroupOfEitherVersionCounts) {
 }
 
 }  // namespace
-}  // namespace meseta::external::busy_machine_test
+}  // namespace meseta::harness::busy_machine_test

@@ -13,9 +13,9 @@ list(REMOVE_ITEM sources ${joined})
 
 # Each older path is there, and compiles.
 set(root "${CMAKE_CURRENT_SOURCE_DIR}/../../..")
-file(STRINGS "${root}/cmake/moved_headers.txt" headers REGEX "^[^#]")
+file(STRINGS "${root}/tools/cmake/moved_headers.txt" headers REGEX "^[^#]")
 list(TRANSFORM headers REPLACE " .*" "")
-file(GLOB_RECURSE with_names RELATIVE "${root}/cmake/compat" "${root}/cmake/compat/*")
+file(GLOB_RECURSE with_names RELATIVE "${root}/tools/cmake/compat" "${root}/tools/cmake/compat/*")
 list(APPEND headers ${with_names})
 # So is each header that a release has installed. The examples of the releases compile too, each with only its own includes.
 set(written "${CMAKE_CURRENT_BINARY_DIR}/of_releases")

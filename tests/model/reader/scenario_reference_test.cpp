@@ -38,7 +38,7 @@ class Comments {
     const std::string path =
         ::testing::TempDir() + "scenario_reference_" + std::to_string(getpid()) + ".desc";
     const std::string command =
-        "protoc --proto_path=. --include_imports --include_source_info --descriptor_set_out=" +
+        "protoc --proto_path=libs --include_imports --include_source_info --descriptor_set_out=" +
         path + " api/meseta/scenario.proto";
     EXPECT_EQ(std::system(command.c_str()), 0) << command;
     google::protobuf::FileDescriptorSet files;

@@ -18,11 +18,11 @@ namespace meseta {
 
 class LuaPolicy {
  public:
-  // `script` is the text of one, or the name of a file in modules/policies.
+  // `script` is the text of one, or the name of a file in libs/modules/policies.
   explicit LuaPolicy(const std::string& script, ModuleParameters parameters = {}) {
     if (!is_policy_script(script)) std::ofstream(file_) << script;
     parameters.push_back(
-        {"script", is_policy_script(script) ? "modules/policies/" + script : file_});
+        {"script", is_policy_script(script) ? "libs/modules/policies/" + script : file_});
     const LibraryRequest library{.file = LUA_MODULE, .modules = {{kName, parameters}}};
     EXPECT_EQ(refusal(modules_.load({&library, 1})), "");
     modules_.on_policy_failure(

@@ -11,7 +11,7 @@ namespace meseta::cli {
 
 namespace {
 
-// The alerts in packaging/monitoring have the same limits.
+// The alerts in tools/packaging/monitoring have the same limits.
 constexpr double kClockOffsetSecondsMax = 30;
 constexpr double kBackupAgeSecondsMax = 3 * 3'600;
 constexpr double kCertificateNoticeSecondsMax = 14 * 86'400;

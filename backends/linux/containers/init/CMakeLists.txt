@@ -9,7 +9,7 @@ meseta_compile_options(meseta_init)
 meseta_join(meseta_init)
 target_compile_options(meseta_init PRIVATE -fno-sanitize=all)
 target_compile_features(meseta_init PRIVATE cxx_std_20)
-target_include_directories(meseta_init PRIVATE "${PROJECT_SOURCE_DIR}")
+target_include_directories(meseta_init PRIVATE ${meseta_include_roots})
 target_link_options(meseta_init PRIVATE -static -fno-sanitize=all)
 set_target_properties(meseta_init PROPERTIES OUTPUT_NAME meseta-init
                       RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")

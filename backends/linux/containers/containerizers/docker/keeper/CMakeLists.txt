@@ -7,17 +7,17 @@ meseta_borrow(sources backends/linux/containers/common image_reference registry_
 meseta_borrow(sources backends/linux/containers/devices device_plan)
 meseta_borrow(sources backends/linux/containers/init agent_watch duty ending error_pipe fetcher folder_copy grace output output_writer privileges program)
 meseta_borrow(sources engine/resources json_value text_cursor)
-meseta_borrow(sources text base64)
+meseta_borrow(sources libs/text base64)
 meseta_borrow(sources engine/base check)
 add_executable(meseta_docker ${sources} ${volume_sources})
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_docker)
 meseta_join(meseta_docker COLD ALL)  # It waits for the Docker engine.
 # In a cold unit its weak functions would be renamed, and other units would miss them.
-target_sources(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}/text/boost_errors.cpp")
+target_sources(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}/libs/text/boost_errors.cpp")
 target_compile_options(meseta_docker PRIVATE -fno-sanitize=all)
 target_compile_features(meseta_docker PRIVATE cxx_std_20)
-target_include_directories(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}")
+target_include_directories(meseta_docker PRIVATE ${meseta_include_roots})
 target_link_options(meseta_docker PRIVATE -static -fno-sanitize=all)
 set_target_properties(meseta_docker PROPERTIES OUTPUT_NAME meseta-docker
                       RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
