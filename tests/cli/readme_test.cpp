@@ -130,9 +130,11 @@ std::string comparable(const std::string& line) {
 TEST(Readme, DevRunPrintsWhatItShows) {
   if (!runs_tasks()) GTEST_SKIP() << "needs the Linux backend";
   const std::string script = between(text_of("dev"), "\ncmd_run() {", "\n}\n");
-  const Lines printed =
-      split(meseta("run scenarios/" + between(script, " run scenarios/", "\n")).out +
-            meseta("execute " + between(script, "meseta execute ", "\n")).out);
+  const Ran run = meseta("run scenarios/" + between(script, " run scenarios/", "\n"));
+  const Ran execute = meseta("execute " + between(script, "meseta execute ", "\n"));
+  EXPECT_EQ(run.status, 0) << run.err;
+  EXPECT_EQ(execute.status, 0) << execute.err;
+  const Lines printed = split(run.out + execute.out);
   const Lines shown = split(between(text_of("README.md"), "`./dev run` prints\n\n", "\n\n"));
   ASSERT_GE(shown.size(), 4);
   auto next = printed.begin();

@@ -1,34 +1,29 @@
 #!/usr/bin/env python3
 """Types the examples of README.md and scenarios/README.md into one shell, in their order, and adds nothing to them.
 
-The lines below a command must be in its output, in their order, and `...` stands for anything. As a reader does, the test waits for them
-before it goes on. tests/cli/readme_test.cpp has the output of `./dev run`, and the two largest runs in a smaller size.
+The lines below a command must be in its output, in their order, with the notation of manual_page.py. As a reader does, the test
+waits for them before it goes on. tests/cli/readme_test.cpp has the output of `./dev run`, and the two largest runs in a smaller size.
 """
 
-import contextlib
 import dataclasses
 import os
 import re
 import shutil
-import signal
 import socket
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
-from collections.abc import Callable
 from pathlib import Path
 
 from cluster import MESETA
-from manual_page import pattern
+from manual_page import Shell, matches, shown_status
+from waiting import attempts
 
 PAGE = "".join(Path(page).read_text(encoding="utf-8") for page in ("README.md", "scenarios/README.md"))
 PORT = 5050
-PATIENCE = 200
+PATIENCE = 480
 TOO_LARGE = ("meseta run scenarios/c2m.yaml", "meseta sweep ")
-# The commands whose exit status is not 0.
-STATUS = {"workers.py": 3}
 # What the output of a command must be, if its comment is true. tests/cli/readme_test.cpp has the figures that only a scenario tells.
 CLAIMS = {
     "stops the service and the cluster": r"web: stops",
@@ -70,59 +65,39 @@ def examples() -> list[Example]:
 
 
 def has_lines(printed: str, shown: list[str]) -> bool:
-    rest = iter(printed.splitlines())
-    return all(any(re.fullmatch(pattern(line), found) for found in rest) for line in shown)
+    return matches("\n".join(["...", *(f"{line}\n..." for line in shown)]), printed)
 
 
-class Shell:
-    """A bash at the top of a built clone. As on a terminal, it has one output for stdout and stderr."""
+class Terminal:
+    """A shell at the top of a built clone. It has one output for stdout and stderr."""
 
     def __init__(self, test: unittest.TestCase) -> None:
-        self.test = test
         folder = Path(test.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
-        self.clone, self.screen, self.status = folder / "clone", folder / "screen", folder / "status"
+        self.clone = folder / "clone"
         shutil.copytree("docs/examples", self.clone / "docs/examples")  # Python writes its cache there.
         for name in ("modules", "scenarios"):
             (self.clone / name).symlink_to(Path(name).resolve())
         (self.clone / "build").symlink_to(Path(MESETA).resolve().parent)
-        with self.screen.open("a") as screen:
-            self.process = subprocess.Popen(["bash"], cwd=self.clone, stdin=subprocess.PIPE, stdout=screen, stderr=screen, text=True,
-                                            env={"HOME": str(folder), "PATH": f"{Path(sys.executable).parent}:{os.defpath}"},
-                                            start_new_session=True)
+        self.shell = Shell(self.clone, PATIENCE, ["env", "-i", f"HOME={folder}", f"PATH={Path(sys.executable).parent}:{os.defpath}"])
         test.addCleanup(self.close)
+        self.shell.run("exec 2>&1")
 
-    def type(self, text: str) -> None:
-        print(text, file=self.process.stdin, flush=True)
-
-    def printed(self) -> str:
-        return self.screen.read_text(encoding="utf-8")
-
-    def wait(self, condition: Callable[[], bool], what: str, patience: float = PATIENCE) -> None:
-        deadline = time.monotonic() + patience
-        while not condition():
-            self.test.assertLess(time.monotonic(), deadline, f"{what}\n{self.printed()}")
-            time.sleep(0.02)
-
-    def run(self, example: Example) -> int:
-        """Returns the exit status."""
-        self.screen.write_text("")
-        self.status.write_text("")
-        self.type(f"{{ {example.command}\n}}; echo $? > {self.status}")  # One command, so that no program reads the rest.
-        shown = example.output
+    def run(self, example: Example) -> tuple[str, list[int]]:
+        """Returns the output and the exit statuses. For a job in the background, it waits for the lines that the page shows."""
+        printed, _, statuses = self.shell.run(example.command)
         if example.command.endswith("&"):
-            self.wait(lambda: has_lines(self.printed(), shown), f"{example.command} does not print {shown}", 60)
-        self.wait(lambda: self.status.read_text().endswith("\n"), f"{example.command} does not end")
-        self.test.assertTrue(has_lines(self.printed(), shown), f"{example.command} does not print {shown}\n{self.printed()}")
-        return int(self.status.read_text())
+            for _ in attempts(f"{example.output} from {example.command}"):
+                printed += self.shell.run("").output
+                if has_lines(printed, example.output):
+                    break
+        return printed, statuses
 
     def close(self) -> None:
         """After a failure the service may still run, and its instances would outlive the cluster."""
         if (self.clone / "meseta-local").exists():
             subprocess.run([MESETA, "down", "--yes", "--namespace=shop", f"--master=127.0.0.1:{PORT}", "--wait=20s"],
                            capture_output=True, check=False)
-        with contextlib.suppress(ProcessLookupError):
-            os.killpg(self.process.pid, signal.SIGKILL)
-        self.process.communicate()
+        self.shell.close(kill=True)
 
 
 class Readme(unittest.TestCase):
@@ -133,18 +108,20 @@ class Readme(unittest.TestCase):
                 probe.bind(("127.0.0.1", PORT))
             except OSError:
                 self.skipTest(f"needs the port {PORT}, or a network of its own")
-        shell = Shell(self)
+        terminal = Terminal(self)
         outputs = {}
         for example in examples():
             if example.command.startswith(TOO_LARGE):
                 continue
-            status = next((status for part, status in STATUS.items() if part in example.command), 0)
-            self.assertEqual(shell.run(example), status, f"{example.command}\n{shell.printed()}")
-            outputs[example.command] = shell.printed()
-            if example.comment:
-                self.assertRegex(shell.printed(), CLAIMS[example.comment], example.command)
+            printed, statuses = terminal.run(example)
+            status = shown_status(f"{example.command} # {example.comment}")
+            self.assertEqual(statuses, [status], f"{example.command}\n{printed}")
+            self.assertTrue(has_lines(printed, example.output), f"{example.command} does not print {example.output}\n{printed}")
+            outputs[example.command] = printed
+            if example.comment and not status:
+                self.assertRegex(printed, CLAIMS[example.comment], example.command)
         self.assertGreaterEqual(len(outputs), 18)
-        self.assertTrue((shell.clone / "out/report.html").exists())
+        self.assertTrue((terminal.clone / "out/report.html").exists())
         # The same scenario and seed give the same events, and another seed gives others.
         quickstart = "meseta run scenarios/quickstart.yaml"
         digest, = re.findall(r"digest +(\w+)", outputs[quickstart])

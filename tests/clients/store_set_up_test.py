@@ -9,7 +9,7 @@ import threading
 import unittest
 from pathlib import Path
 
-from manual_page import pattern
+from manual_page import matches
 from images import Image, layer, shell
 from joined import TOKEN, Host, JoinedCase, Person, service
 from routed_machines import Machine, become_router
@@ -78,7 +78,7 @@ class OwnEtcd(JoinedCase):
             tokens += re.findall(TOKEN, printed)
             wanted = re.sub(r"10\.0\.0\.\d(:505[01])?|/var/lib/meseta/machine|with Docker| {2,}", "...",
                             re.sub("(?m)^    ", "", expected).strip())
-            self.assertRegex(printed.strip(), re.compile(f"^{pattern(wanted)}$", re.DOTALL), command)
+            self.assertTrue(matches(wanted, printed), f"$ meseta {command}\n{printed}\nThe page has:\n{wanted}")
         return hosts
 
     def test_the_guide_and_then_a_dead_leader_is_replaced_under_load(self) -> None:

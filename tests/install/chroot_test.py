@@ -4,41 +4,36 @@
     tests/install/chroot_test.py BUILD [TEST...]      as root, from the root of the repository
 """
 
-import re
 import shlex
 import shutil
 import signal
 import sys
 import tempfile
 import unittest
+from collections.abc import Sequence
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "clients"))
+
 from commands import make_packages, run
-from debian_system import DebianSystem
+from debian_system import PATIENCE, DebianSystem
+from manual_page import Step, check_steps, steps
 from previous_package import make_previous, previous_releases
 
 BUILD = Path(sys.argv[1]).resolve()
 CLONE = "/srv/meseta"
 PACKAGES = f"{CLONE}/build/packages"
 UNITS = "meseta-master meseta-agent meseta-up"
-MARK = "-- next --"
 # The task prints its pid. The client is apart from the packages, as that of the release cannot checkpoint.
 SLEEPER = "exec /srv/client execute --master 127.0.0.1:5050 --name sleeper --user nobody --checkpoint " \
           "--command 'echo $$; exec sleep 3600' 2> /srv/sleeper.log"
-WITH_UNITS = [("sudo systemctl enable --now meseta-master meseta-agent", "..."),
-              ("until meseta agents 2> /dev/null | grep -w active; do sleep 1; done", "...active..."),
-              ("meseta execute --master 127.0.0.1:5050 --name clock --command 'while date; do sleep 1; done' &> /dev/null &", ""),
-              ("until meseta tasks | grep TASK_RUNNING; do sleep 1; done", "clock  TASK_RUNNING ..."),
-              ("timeout 3 meseta logs -f clock || true", "...:...:..."),
-              ("meseta drain $(hostname)", "Drained the agent ..."),
-              ("meseta reactivate $(hostname)", "Reactivated the agent ...")]
-
-
-def steps_of(path: str) -> list[tuple[str, str]]:
-    """The commands of a page, each with its output. `...` stands for anything."""
-    page = Path(path).read_text(encoding="utf-8")
-    return [(command, re.sub(r"(?m)^    ", "", output).strip())
-            for command, output in re.findall(r"(?m)^    \$ (.*)\n((?:    (?!\$ ).*\n)*)", page)]
+WITH_UNITS = [Step("sudo systemctl enable --now meseta-master meseta-agent", "..."),
+              Step("until meseta agents 2> /dev/null | grep -w active; do sleep 1; done", "...active..."),
+              Step("meseta execute --master 127.0.0.1:5050 --name clock --command 'while date; do sleep 1; done' &> /dev/null &", ""),
+              Step("until meseta tasks | grep TASK_RUNNING; do sleep 1; done", "clock  TASK_RUNNING ..."),
+              Step("timeout 3 meseta logs -f clock  # exits with 124", "...:...:...\n..."),
+              Step("meseta drain $(hostname)", "Drained the agent ..."),
+              Step("meseta reactivate $(hostname)", "Reactivated the agent ...")]
 
 
 def needs_of(*packages: Path) -> list[str]:
@@ -109,15 +104,15 @@ class CleanDebian(unittest.TestCase):
     def status_of(self, name: str, field: str) -> str:
         return self.system.shell(f"grep ^{field}: /proc/{self.main_pid(name)}/status").split()[1]
 
+    def follow(self, page: str, commands: int, more: Sequence[Step] = ()) -> None:
+        """Runs at least so many commands of the page as an ordinary user, and then some more."""
+        told = steps(Path(page).read_text(encoding="utf-8"))
+        self.assertGreaterEqual(len(told), commands)
+        as_user = [*self.system.command(f'cd {CLONE}; exec runuser -u newcomer -- "$@"'), "bash"]
+        check_steps(self, [*told, *more], ".", PATIENCE, as_user)
+
     def test_a_new_user_follows_the_page(self) -> None:
-        steps = steps_of("docs/start/installing.md")
-        self.assertGreaterEqual(len(steps), 2)
-        steps += WITH_UNITS
-        script = f"cd {CLONE}\n" + "".join(f"{command}\necho '{MARK}'\n" for command, _ in steps)
-        printed = self.system.shell(f"runuser -u newcomer -- bash -ec {shlex.quote(script)}").split(MARK)
-        self.assertEqual(len(printed), len(steps) + 1)
-        for (command, expected), output in zip(steps, printed):
-            self.assertRegex(output.strip(), "(?s)^" + re.escape(expected).replace(re.escape("..."), ".*") + "$", command)
+        self.follow("docs/start/installing.md", 2, WITH_UNITS)
 
     def test_meseta_local_runs_a_task_and_the_packages_start_no_service(self) -> None:
         self.system.shell(f"apt-get install {PACKAGES}/*.deb")
@@ -158,11 +153,7 @@ class CleanDebian(unittest.TestCase):
             self.assertNotIn("path=/after", self.system.shell(f"test -s {log}.1; cat {log}.1"))
 
     def the_guide_changes_a_flag(self) -> None:
-        steps = steps_of("docs/operators/systemd.md")
-        self.assertGreaterEqual(len(steps), 5)
-        for command, expected in steps:
-            output = self.system.shell(command.replace("sudo ", ""))  # The shell is root's.
-            self.assertRegex(output, "(?s)^" + re.escape(expected).replace(re.escape("..."), ".*") + "$", command)
+        self.follow("docs/operators/systemd.md", 5)
         self.system.wait_for(r"exec 3<>/dev/tcp/127.0.0.1/5051; printf 'GET /flags HTTP/1.0\r\n\r\n' >&3; grep 'gc_delay.: *.2d' <&3")
 
     def test_a_checkpointed_task_runs_on_during_an_upgrade_and_a_restart(self) -> None:

@@ -13,18 +13,22 @@ import sys
 import unittest
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "clients"))
+
+from manual_page import check_page
+
 BUILD, SCRATCH = (Path(argument).resolve() for argument in sys.argv[1:3])
 PREFIX = SCRATCH / "prefix"
 PAGE = Path("docs/modules/README.md").read_text(encoding="utf-8")
 CPP_GUIDE = Path("docs/modules/cpp.md").read_text(encoding="utf-8")
 REFERENCE = Path("docs/reference/modules.md").read_text(encoding="utf-8")
 LUA_JSON, JWT_JSON, HOOK_JSON = re.findall(r"```json\n(.*?)```", REFERENCE, re.DOTALL)
+# Not optimised: packages_test.py builds a module with its own flags.
+VARIABLES = {"PATH": f"{PREFIX}/bin:{os.environ['PATH']}", "CMAKE_PREFIX_PATH": str(PREFIX), "CMAKE_BUILD_TYPE": "None"}
 
 
 def shell(commands: str) -> str:
-    # Not optimised: packages_test.py builds a module with its own flags.
-    variables = {**os.environ, "PATH": f"{PREFIX}/bin:{os.environ['PATH']}", "CMAKE_PREFIX_PATH": str(PREFIX), "CMAKE_BUILD_TYPE": "None"}
-    done = subprocess.run(["bash", "-ec", commands], cwd=SCRATCH, env=variables, text=True, check=False,
+    done = subprocess.run(["bash", "-ec", commands], cwd=SCRATCH, env={**os.environ, **VARIABLES}, text=True, check=False,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     assert done.returncode == 0, f"{commands}\n{done.stdout}"
     return done.stdout
@@ -47,12 +51,9 @@ def setUpModule() -> None:
 
 class Installed(unittest.TestCase):
     def test_the_commands_of_the_page_work(self) -> None:
-        # Each on a line of its own, as the shell would go on after a failure before `&&`.
-        printed = shell("\n".join(re.findall(r"^    \$ (.*)$", CPP_GUIDE, re.MULTILINE)).replace(" && ", "\n"))
+        check_page(self, "docs/modules/cpp.md", SCRATCH, 4, str, patience=500, prefix=["env", *map("=".join, VARIABLES.items())])
         for line in CPP_GUIDE.split("```cpp\n")[1].split("```")[0].splitlines():
             self.assertIn(line, (SCRATCH / "open_files/open_files.cpp").read_text(encoding="utf-8"))
-        self.assertIn("100% tests passed, 0 tests failed out of 1", printed)
-        self.assertTrue(printed.endswith("\nup to 200 files\n"), printed)
 
     def test_the_script_of_the_page_keeps_agents_for_db(self) -> None:
         runs = json.loads(shell("meseta run ssd.yaml --json"))["runs"]

@@ -12,6 +12,11 @@ import re
 import shutil
 import subprocess
 import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "clients"))
+
+from manual_page import shown_status
 
 PAGE = "docs/frameworks/policies.md"
 EXAMPLE = ["docs/examples/workers/main.cpp", "scenarios/examples/workers.yaml",
@@ -32,9 +37,8 @@ def blocks(page):
 
 
 def run(command, folder):
-    expected = re.search(r"# exit status (\d+)", command)
     status = subprocess.run(command, shell=True, cwd=folder, check=False).returncode
-    return status == (int(expected.group(1)) if expected else 0)
+    return status == shown_status(command)
 
 
 def main(build, scratch):
