@@ -107,7 +107,8 @@ add_test(NAME rules_test COMMAND "${python}" tools/rules/rules_test.py
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 add_test(NAME mutants_test COMMAND "${python}" tools/mutants/mutants_test.py
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-set_tests_properties(rules rules_test mutants_test PROPERTIES LABELS tidy)
+add_test(NAME due_test COMMAND "${python}" tools/checks/due_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+set_tests_properties(rules rules_test mutants_test due_test PROPERTIES LABELS tidy)
 
 if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
   set(archives)

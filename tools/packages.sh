@@ -14,7 +14,7 @@ basic=(
   libexpected-dev zlib1g-dev libjemalloc-dev libssl-dev openssl libarchive-dev libcurl4-openssl-dev
   ca-certificates libspdlog-dev libnl-route-3-dev libnl-idiag-3-dev libkainjow-mustache-dev
   liblua5.4-dev libjs-dygraphs libgtest-dev libgmock-dev libbenchmark-dev librapidcheck-dev
-  libcap-dev libacl1-dev libzookeeper-mt-dev tzdata
+  libcap-dev libacl1-dev libzookeeper-mt-dev tzdata iproute2 procps
 )
 new_boost='1\.(8[1-9]|9[0-9]|[1-9][0-9][0-9])'
 

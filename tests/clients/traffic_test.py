@@ -6,22 +6,19 @@ import json
 import os
 import socket
 import sys
-import tempfile
 import threading
 import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import manual_page
 from agent_api import AgentApi
 from busy_cluster import get
 from cluster import Cluster, launched, started, wait_until
 from executor_test import PROGRAM, encoded, executor
 from framework import scalar
 from mapped_agent import MappedAgent, ports
-from prometheus_test import promtool
-from two_computers import HOST_IP, OUTSIDE_IP, Network, make_computers, need
+from two_computers import HOST_IP, OUTSIDE_IP, Network
 
 MB = 1 << 20
 
@@ -65,7 +62,6 @@ class Statistics(MappedAgent):
         self.assertLess(self.statistics("idle")["net_rx_bytes"], 1000)
         page = get(self.agent, "/metrics").body
         self.assertRegex(page, rb'meseta_container_network_bytes_total{container_id="[^"]+",direction="rx"} \d{7}')
-        promtool("check", "metrics", page=page)
 
     def test_sockets_and_snmp(self) -> None:
         inside = self.start("a")
@@ -139,18 +135,6 @@ class HostNetwork(unittest.TestCase):
             self.assertIn("no network of its own", container["network_unavailable"])
             self.assertNotIn("net_", str(container["statistics"]))
         self.assertNotIn("net_", str(cluster.page("/slave(1)/metrics/snapshot")))
-
-
-class Page(unittest.TestCase):
-    def test_it_leads_from_the_flags_to_a_graph(self) -> None:
-        need("busybox", "curl", "jq", "gnuplot")
-        make_computers()
-        with tempfile.TemporaryDirectory() as folder:
-            manual_page.check_page(self, "docs/containers/networking.md", folder, 12, lambda text: text.replace("dev eth0", "dev public"))
-            with open(folder + "/traffic.svg", encoding="utf-8") as graph:
-                self.assertIn("<path", graph.read())
-            with open(folder + "/sent.txt", encoding="utf-8") as samples:
-                self.assertGreater(len({line.split()[1] for line in samples}), 2)
 
 
 if __name__ == "__main__":

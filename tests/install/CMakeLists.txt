@@ -87,9 +87,9 @@ meseta_install_script(tune tune_test.py)
 # The tests of a part are left out with it. So a developer's tests must not pass if a package is missing.
 get_property(missing GLOBAL PROPERTY meseta_parts_missing)
 if(DEVELOPER AND missing)
-  add_test(NAME install.no_package_is_missing
+  add_test(NAME setup.no_package_is_missing
     COMMAND sh -c "printf '%s\\n' \"$@\"; exit 1" sh ${missing} "Run ./dev setup, or turn the option of the part off.")
-  set_tests_properties(install.no_package_is_missing PROPERTIES LABELS install)
+  set_tests_properties(setup.no_package_is_missing PROPERTIES LABELS install)
 endif()
 
 get_property(left_out GLOBAL PROPERTY meseta_parts_left_out)

@@ -150,7 +150,7 @@ class Case(unittest.TestCase):
             self.assertEqual("option_flags_test.cpp" not in configured.target("cli_test"), "LINUX" in reasons)
             discovery = (configured.build / "tests/cli_test[1]_include.cmake").read_text(encoding="utf-8")
             self.assertEqual("Readme.ItsLargestRunsWorkInASmallerSize" in discovery, "LUA" in reasons)
-            self.assertEqual("install.no_package_is_missing" in tests, bool(configured.warnings))
+            self.assertEqual("setup.no_package_is_missing" in tests, bool(configured.warnings))
 
     def expect_names(self, found: set[str], names: dict[str, set[str]], left_out: Iterable[str]) -> None:
         for part, own in names.items():

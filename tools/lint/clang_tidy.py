@@ -1,15 +1,16 @@
 #!/usr/bin/env python3
 """clang_tidy: runs clang-tidy on the compiled units of a build.
 
-    tools/lint/clang_tidy.py [--build DIR] [--jobs N] [--seconds N] [FILE...]
+    tools/lint/clang_tidy.py [--build DIR] [--jobs N] [--seconds N] [--passed LIST] [FILE...]
 
 A unit joins many sources, so their common headers, which take most of the time, are checked once. With FILEs, each is checked
-alone, which also shows that it includes what it needs; if many are in one unit, that unit is checked instead. For a header
-its source is checked, or else the header alone. Exit status 1 if there are findings.
+alone, which also shows that it includes what it needs; if they are many or all of one unit, that unit is checked instead. For a header
+its source is checked, or else a source that includes it. Exit status 1 if there are findings.
 """
 
 import argparse
 import concurrent.futures
+import functools
 import json
 import os
 import re
@@ -32,6 +33,26 @@ PRECOMPILED = re.compile(r" -include-pch \S+")
 ALONE_MAX = 5
 
 
+@functools.cache
+def includes(path: str) -> list[str]:
+    """The files of the project that a file includes. Headers that are generated, or only installed, are left out."""
+    with open(os.path.join(ROOT, path), encoding="utf-8") as file:
+        names = re.findall(r'^#include ["<](.*?)[">]', file.read(), re.MULTILINE)
+    paths = [os.path.join(ROOT, root + name) for name in names for root in ("", "libs/", "apps/")]
+    return [os.path.relpath(path, ROOT) for path in paths if os.path.isfile(path)]
+
+
+def files_read_by(unit: str) -> set[str]:
+    """Returns the unit and all files of the project that it includes, also through other headers."""
+    seen = {os.path.relpath(unit, ROOT)}
+    unread = list(seen)
+    while unread:
+        new = set(includes(unread.pop())) - seen
+        seen |= new
+        unread += new
+    return seen
+
+
 def units_of(build: str) -> dict[str, list[str]]:
     """The sources of each unit, by the unit's path. Generated code is omitted."""
     units: dict[str, list[str]] = {}
@@ -39,13 +60,9 @@ def units_of(build: str) -> dict[str, list[str]]:
     with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
         for entry in json.load(file):
             path = entry["file"]
-            if path.endswith(".pb.cc"):
+            if path.endswith((".pb.cc", "/build_info.cpp")) or "/embedded/" in path:
                 continue
-            sources = [path]
-            if path.startswith(build):
-                with open(path, encoding="utf-8") as unit:
-                    sources = re.findall(r'^#include ["<](.*?)[">]', unit.read(), re.MULTILINE)
-            units[path] = [os.path.relpath(os.path.join(ROOT, source), ROOT) for source in sources]
+            units[path] = includes(path) if path.startswith(build) else [os.path.relpath(path, ROOT)]
             command = PRECOMPILED.sub("", entry["command"])
             for file_name in dict.fromkeys([path, *(os.path.join(ROOT, source) for source in units[path])]):
                 commands.setdefault(file_name, {**entry, "file": file_name, "command": command.replace(path, file_name)})
@@ -55,18 +72,37 @@ def units_of(build: str) -> dict[str, list[str]]:
     return units
 
 
-def chosen(units: dict[str, list[str]], files: list[str]) -> list[str]:
-    """The sources of the files or their units, or all units that are compiled for the program and its tests."""
-    joined = {unit: {stem(source) for source in sources} for unit, sources in units.items() if HEADER_ALONE not in unit}
+def chosen(units: dict[str, list[str]], files: list[str]) -> dict[str, list[str]]:
+    """Returns the units and single sources to check, each with the files for which it stands. Without files it returns all units."""
+    joined = {unit: sources for unit, sources in units.items() if HEADER_ALONE not in unit}
     if not files:
-        return list(joined)
-    stems = {stem(file) for file in files}
-    found: list[str] = []
-    for unit in joined:
-        sources = [os.path.join(ROOT, source) for source in units[unit] if stem(source) in stems]
-        found += [unit] if len(sources) > ALONE_MAX else [source for source in sources if source not in found]
-    left = stems.difference(*joined.values())
-    return found + [unit for unit, sources in units.items() if unit not in joined and stem(sources[0]) in left]
+        return {unit: [] for unit in joined}
+    left = set(files)
+    runs: dict[str, list[str]] = {}
+
+    def add(run: str, covered: set[str]) -> None:
+        if covered:
+            runs.setdefault(run, []).extend(sorted(covered))
+            left.difference_update(covered)
+
+    for unit, sources in joined.items():
+        wanted = {source: left & {source, stem(source) + ".hpp"} for source in sources}
+        is_whole = sum(map(bool, wanted.values())) > ALONE_MAX or all(wanted.values())
+        for source, covered in wanted.items():
+            add(unit if is_whole else os.path.join(ROOT, source), covered)
+    # A header without a source is checked in a run that includes it. Tests come last, as they have fewer checks.
+    alone = [unit for unit in units if unit not in joined and units[unit][0] in left]
+    sources = [os.path.join(ROOT, source) for sources in joined.values() for source in sources]
+    for run in sorted([*runs, *alone, *sources], key=is_test):
+        if left:
+            add(run, {file for file in left & files_read_by(run) if file.endswith(".hpp")})
+    if left:
+        print(f"clang-tidy: the build does not compile {' '.join(sorted(left))}", file=sys.stderr)
+    return runs
+
+
+def is_test(run: str) -> bool:
+    return re.match(r"(build[^/]*/)?tests/", os.path.relpath(run, ROOT)) is not None
 
 
 def stem(path: str) -> str:
@@ -89,28 +125,33 @@ def findings(unit: str, build: str, flags: list[str], end: float) -> str | None:
     """The output of clang-tidy for a unit, or None if the time was over."""
     if time.monotonic() > end:
         return None
-    checks = CHECKS + (TEST_CHECKS if unit.startswith((f"{build}/tests/", f"{ROOT}/tests/")) else "")
+    checks = CHECKS + (TEST_CHECKS if is_test(unit) else "")
     command = ["clang-tidy", "--quiet", *flags, "-p", os.path.join(build, "lint"), f"--header-filter={OWN}", f"--checks={checks}", unit]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    return done.stdout + (done.stderr if done.returncode != 0 and not done.stdout else "")
+    if done.stdout or done.returncode == 0:
+        return done.stdout
+    return done.stderr or f"{unit}: exit status {done.returncode}\n"
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n", maxsplit=1)[0])
+    parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n", maxsplit=1)[0], fromfile_prefix_chars="@")
     parser.add_argument("--build", default="build", help="a configured build (build)")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="units at once (one per processor)")
     parser.add_argument("--seconds", type=float, default=float("inf"), help="time after which no unit is started (no limit)")
-    parser.add_argument("files", nargs="*", metavar="FILE")
+    parser.add_argument("--passed", default=os.devnull, metavar="LIST", help="append each FILE without findings to this file")
+    parser.add_argument("files", nargs="*", metavar="FILE", help="a source or a header; @LIST stands for the lines of a file")
     options = parser.parse_args()
     build = os.path.abspath(options.build)
     units = chosen(units_of(build), options.files)
     end = time.monotonic() + options.seconds
     flags = plugin_flags(build)
     found = missed = 0
-    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        for text in pool.map(lambda unit: findings(unit, build, flags, end), units):
+    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool, open(options.passed, "a", encoding="utf-8") as passed:
+        for files, text in zip(units.values(), pool.map(lambda unit: findings(unit, build, flags, end), units)):
             if text:
                 print(text, end="", flush=True)
+            elif text is not None:
+                print(*files, sep="\n", file=passed, flush=True)
             found += bool(text)
             missed += text is None
     late = f", {missed} not checked because of --seconds" if missed else ""

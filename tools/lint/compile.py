@@ -1,46 +1,25 @@
 #!/usr/bin/env python3
-"""compile_changed: runs the compiler on the units of a build that a change can affect.
+"""compile: runs the compiler on all units of a build.
 
-    tools/lint/compile_changed.py [--build DIR] [--jobs N] [FILE...]
+    tools/lint/compile.py [--build DIR] [--jobs N]
 
-A unit is affected if it is one of the FILEs or includes one, also through other headers. Without FILEs all units are. No code is
-generated, which saves two thirds of the time: what another compiler or library refuses, it refuses before that step. The build
+No code is generated, which saves two thirds of the time: what another compiler or library refuses, it refuses before that step. The build
 must have its generated sources and precompiled headers. Exit status 1 if a unit has errors.
 """
 
 import argparse
 import concurrent.futures
-import functools
 import json
 import os
 import re
 import subprocess
 import sys
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 # Generated code, and CMake's units that check whether a header compiles alone. Of each benchmark the tiny copy is enough.
 LEFT_OUT = re.compile(r"[.]pb[.]cc$|/embedded/|/build_info[.]cpp$|_verify_interface_header_sets/|CMakeFiles/bench_(?!allocator_workloads)")
 OUTPUT = re.compile(r" -o \S+ -c ")
 # As no code is generated, the precompiled headers of cold units serve the hot ones too.
 HOT_HEADER = re.compile(r"(-include-pch common/(?:events|nodes))[.]pch")
-
-
-@functools.cache
-def includes(path: str) -> list[str]:
-    """The files of the project that a file includes. Generated headers and older paths are left out."""
-    with open(os.path.join(ROOT, path), encoding="utf-8") as file:
-        names = re.findall(r'^#include "(.*?)"', file.read(), re.MULTILINE)
-    return [root + name for name in names for root in ("", "libs/", "apps/") if os.path.exists(os.path.join(ROOT, root + name))]
-
-
-def is_affected(unit: str, changed: set[str]) -> bool:
-    seen = {os.path.relpath(unit, ROOT)}
-    unread = list(seen)
-    while unread:
-        new = set(includes(unread.pop())) - seen
-        seen |= new
-        unread += new
-    return not seen.isdisjoint(changed)
 
 
 def errors(entry: dict[str, str]) -> str:
@@ -54,18 +33,16 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n", maxsplit=1)[0])
     parser.add_argument("--build", default="build", help="a configured build (build)")
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="units at once (one per processor)")
-    parser.add_argument("files", nargs="*", metavar="FILE")
     options = parser.parse_args()
     with open(os.path.join(options.build, "compile_commands.json"), encoding="utf-8") as file:
         entries: list[dict[str, str]] = json.load(file)
-    changed = set(options.files)
-    units = [entry for entry in entries if not LEFT_OUT.search(entry["command"]) and (not changed or is_affected(entry["file"], changed))]
+    units = [entry for entry in entries if not LEFT_OUT.search(entry["command"])]
     failed = 0
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         for text in pool.map(errors, units):
             print(text, end="", flush=True)
             failed += bool(text)
-    print(f"compile_changed: {len(units)} units, {failed} with errors", file=sys.stderr)
+    print(f"compile: {len(units)} units, {failed} with errors", file=sys.stderr)
     return 1 if failed else 0
 
 
