@@ -96,7 +96,8 @@ class Tally(unittest.TextTestResult):
         Tally.ran += 1
 
     def addExpectedFailure(self, test: unittest.TestCase, err: Any) -> None:
-        super().addExpectedFailure(test, err)
+        """Any error satisfies `expectedFailure`, so it counts as a failure. A case must assert what the product does instead."""
+        self.addFailure(test, err)
         Tally.ran += 1
 
     def addSubTest(self, test: unittest.TestCase, subtest: unittest.TestCase, err: Any) -> None:

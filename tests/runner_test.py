@@ -55,6 +55,11 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.run_cases("@classmethod\ndef setUpClass(cls): 1 / 0\n" + PASSES).returncode, 1)
         self.assertEqual(self.run_cases(PASSES, end="1 / 0").returncode, 1)
 
+    def test_an_expected_failure_is_a_failure(self) -> None:
+        done = self.run_cases("@unittest.expectedFailure\ndef test_fails(self): misspelt()")
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertIn("NameError", done.stderr)
+
     def test_without_a_case_that_ran_it_is_a_skip(self) -> None:
         for body in (SKIPS, "@classmethod\ndef setUpClass(cls): raise unittest.SkipTest('needs a moon')\n" + PASSES):
             done = self.run_cases(body)

@@ -133,7 +133,7 @@ class Containers(SharedCase):
     def test_flags_are_shown_only_to_those_who_may_see_them(self) -> None:
         self.assertEqual([self.worker.request("/flags", login=login(name)).status for name in ("ann", "ops")], [403, 200])
         self.assertTrue(self.worker.page("/state")["flags"])
-        self.assertNotIn("flags", self.worker.request("/state", login=login("ann")).json)
+        self.assert_differs(FLAGS_IN_STATE, self.worker.request("/state", login=login("ann")).json.get("flags"), mesos=None, meseta={})
 
     @mesos("SlaveEndpointTest.AuthorizedRequest", "SlaveEndpointTest.UnauthorizedRequest")
     def test_a_page_is_allowed_by_its_path(self) -> None:
@@ -166,9 +166,10 @@ class OwnAgents(Case):
         states = {name: agent.request("/state", login=login(name)).json for name in ("ops", "ann")}
         for key in ("reserved_resources", "reserved_resources_allocated", "reserved_resources_full"):
             self.assertEqual([list(state.get(key, ())) for state in states.values()], [["one"], ["two"]], key)
-        for name, tasks in (("ops", [1]), ("ann", [])):
-            shown = [[len(one["tasks"]) for one in framework["executors"]] for framework in states[name]["frameworks"]]
-            self.assertEqual(shown, [tasks] * 2)
+        shown = {name: [[len(one["tasks"]) for one in framework["executors"]] for framework in state["frameworks"]]
+                 for name, state in states.items()}
+        self.assertEqual(shown["ops"], [[1], [1]])
+        self.assert_differs(HIDDEN_FRAMEWORK, shown["ann"], mesos=[[], []], meseta=[])
 
     @mesos("SlaveAuthorizerTest.AuthorizeRunTaskOnAgent")
     @differs(AGENT_ACL)
@@ -222,7 +223,7 @@ class Tokens(Case):
         status = {"task_id": value("first"), "state": "TASK_RUNNING", "source": "SOURCE_EXECUTOR", "uuid": encoded(uuid.uuid4().bytes)}
         sent = first.envelope("UPDATE", update={"status": status}), first.envelope("MESSAGE", message={"data": encoded(b"text")})
         self.assertEqual([request(*one, Authorization=second.token).status for one in sent], [403, 403])
-        self.assertEqual(statuses, [403] * len(calls))
+        self.assert_differs(UNKNOWN_NESTED, statuses, mesos=[403] * len(calls), meseta=[403, 403, 404, 404, 200, 404])
 
 
 if __name__ == "__main__":

@@ -93,7 +93,8 @@ class State(ApiCase):
         until(lambda: agent.process.poll() is not None)
         agent.start()
         agent.registered()
-        self.assert_completed(agent)
+        self.assert_differs(FORGOTTEN_TASKS, counts(agent.call("GET_STATE")),
+                            mesos={"completed_frameworks": 1, "completed_executors": 1, "completed_tasks": 1}, meseta={})
 
     @mesos("AgentAPITest.GetOperations")
     @differs(ONLY_THE_ID)
@@ -109,8 +110,8 @@ class State(ApiCase):
         self.assert_has(shown, framework_id=scheduler.id, agent_id=agent.registered())
         self.assertEqual(shown["uuid"], master.call("GET_OPERATIONS")["operations"][0]["uuid"])
         self.assertEqual(counts(agent.call("GET_OPERATIONS", BOB)), {})
-        self.assertEqual(shown["info"].keys(), operation.keys())
-        self.assertEqual(refined(shown["info"]), operation)
+        self.assert_differs(ONLY_THE_ID, refined(shown["info"]) if "reserve" in shown["info"] else shown["info"],
+                            mesos=operation, meseta={"id": operation["id"]})
 
 
 class Containers(ApiCase):

@@ -117,8 +117,9 @@ class State(JsonCase):
         [shown] = executor["tasks"]
         self.assert_has(shown, id="t", name="t", executor_id="e", state="TASK_RUNNING", role="*",
                         resources={"cpus": 1, "gpus": 0, "mem": 64, "disk": 0})
-        self.assertEqual({"MULTI_ROLE", "HIERARCHICAL_ROLE", "RESERVATION_REFINEMENT", "RESOURCE_PROVIDER", "RESIZE_VOLUME",
-                          "AGENT_OPERATION_FEEDBACK", "AGENT_DRAINING", "TASK_RESOURCE_LIMITS"} - set(state["capabilities"]), set())
+        common = {"MULTI_ROLE", "HIERARCHICAL_ROLE", "RESERVATION_REFINEMENT", "RESIZE_VOLUME", "AGENT_OPERATION_FEEDBACK",
+                  "AGENT_DRAINING", "TASK_RESOURCE_LIMITS"}
+        self.assert_differs(CAPABILITIES, set(state["capabilities"]), mesos=common | {"RESOURCE_PROVIDER"}, meseta=common)
 
     @mesos("SlaveTest.GetStateTaskGroupPending")
     def test_it_is_served_while_a_group_waits_for_its_launch(self) -> None:

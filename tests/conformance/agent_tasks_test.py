@@ -59,20 +59,20 @@ class Commands(AgentCase):
 
     @mesos("SlaveTest.ROOT_RunTaskWithCommandInfoWithInvalidUser")
     @differs(EARLY_STARTING, UNKNOWN_USER)
-    def test_a_command_of_an_unknown_user_is_dropped(self) -> None:
+    def test_a_command_of_an_unknown_user_fails(self) -> None:
         _, _, scheduler = self.cluster(capabilities=AWARE)
         scheduler.launch(command_info={**value("true"), "user": "no-such-user"})
         self.assert_has(scheduler.update("t"), state="TASK_STARTING")
         status = scheduler.update("t")
-        self.assert_has(status, state="TASK_DROPPED", source="SOURCE_AGENT")
+        self.assert_differs(UNKNOWN_USER, status["state"], mesos="TASK_DROPPED", meseta="TASK_FAILED")
+        self.assert_has(status, source="SOURCE_AGENT")
         self.assertIn("no-such-user", status["message"])
 
     @mesos("SlaveTest.ExecutorEnvironmentVariables")
     @differs(VARIABLES)
-    def test_a_flag_sets_variables_of_all_tasks(self) -> None:
-        master = self.master()
-        self.agent(master, "--executor-environment-variables", '{"PATH": "/bin:/usr/bin"}')
-        self.assert_finishes(self.scheduler(master), value("test $PATH = /bin:/usr/bin"))
+    def test_the_flag_for_variables_of_all_tasks_is_refused(self) -> None:
+        self.assert_refuses_flag(VARIABLES, "agent", "--executor-environment-variables", '{"PATH": "/bin:/usr/bin"}',
+                                 why="tasks would lack these variables")
 
     @mesos("SlaveTest.CommandTaskWithKillPolicy")
     def test_a_command_that_ends_at_once_does_not_use_its_grace_period(self) -> None:

@@ -5,13 +5,15 @@ import functools
 import json
 import os
 import pathlib
+import select
 import signal
+import subprocess
 import tempfile
-import unittest
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from cluster import Daemon
+from cluster import MESETA, Daemon, free_port
+from marks import Difference, MarkedCase
 from messages import Json
 from peers import Executor, Scheduler
 from streams import Answer, Login, Patience, Stream, request
@@ -139,7 +141,7 @@ def in_v0(method: Callable[..., None]) -> Callable[..., None]:
     return case
 
 
-class Case(unittest.TestCase):
+class Case(MarkedCase):
     maxDiff = None
     is_v0 = False
 
@@ -195,6 +197,19 @@ class Case(unittest.TestCase):
         executor.update(name, "TASK_RUNNING")
         scheduler.until(name, "TASK_RUNNING")
         return executor
+
+    def assert_refuses_flag(self, difference: Difference, kind: str, flag: str, *more: str, why: str) -> None:
+        """A "master" or an "agent" of Mesos starts with `flag` and the arguments after it. One of Meseta exits, and says `why`."""
+        leader = ["--master", f"127.0.0.1:{self.master().port}"] if kind == "agent" else []
+        command = [MESETA, kind, "--work-dir", str(self.folder / "work"), "--port", str(free_port()), *leader, flag, *more]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as daemon:
+            try:
+                # A daemon prints a line when it has started, and closes its output when it exits.
+                self.assertTrue(select.select([daemon.stdout], [], [], Patience.seconds)[0], "it neither starts nor exits")
+                found = "it starts" if daemon.stdout.readline() else (daemon.wait(Patience.seconds), daemon.stderr.read().split(";")[0])
+            finally:
+                daemon.kill()
+        self.assert_differs(difference, found, mesos="it starts", meseta=(2, f"meseta: {flag.partition('=')[0]}: {why}"))
 
     def assert_has(self, found: Json, **expected: Any) -> None:
         """None: the key is absent."""

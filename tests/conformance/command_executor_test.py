@@ -72,9 +72,9 @@ class Commands(TaskCase):
 
     @mesos("CommandExecutorTest.ExecutorDomainSockets")
     @differs(NO_SOCKET)
-    def test_a_task_gets_a_socket_of_its_agent(self) -> None:
-        self.begin("--domain-socket-location", str(self.folder / "socket"), "--http_executor_domain_sockets=true")
-        self.finishes('test -S "$MESOS_DOMAIN_SOCKET"')
+    def test_the_flag_that_gives_tasks_a_socket_of_their_agent_is_refused(self) -> None:
+        self.assert_refuses_flag(NO_SOCKET, "agent", "--http_executor_domain_sockets=true", "--domain-socket-location",
+                                 str(self.folder / "socket"), why="executors get no socket in their sandbox")
 
     @mesos("HTTPCommandExecutorTest.TerminateWithACK")
     def test_the_executor_of_a_finished_task_ends(self) -> None:

@@ -103,15 +103,14 @@ class Launches(Group):
     @needs_containers
     @mesos("DefaultExecutorTest.ROOT_MultiTaskgroupSharePidNamespace")
     @differs(NO_SHARED_PIDS)
-    def test_groups_of_one_executor_can_share_its_processes(self) -> None:
+    def test_a_task_of_a_group_cannot_share_the_processes_of_its_executor(self) -> None:
         self.begin("--isolation", "filesystem/linux,namespaces/pid")
-        for name in "ab":
-            self.start(f"readlink /proc/1/ns/pid > new; mv new seen; {SLEEP}", True, name,
-                       container={"type": "MESOS", "linux_info": {"share_pid_namespace": True}})
-        first, second = (self.sandbox() / f"tasks/{name}/seen" for name in "ab")
-        until(lambda: first.exists() and second.exists())
-        self.assertRegex(first.read_text(), "^pid:")
-        self.assertEqual(first.read_text(), second.read_text())
+        offer = self.framework.offer()
+        self.framework.accept(offer, self.group(task(offer, container={"type": "MESOS", "linux_info": {"share_pid_namespace": True}})))
+        self.goes("t", "STARTING")
+        status = self.framework.update("t")
+        self.assert_differs(NO_SHARED_PIDS, status["state"], mesos="TASK_RUNNING", meseta="TASK_FAILED")
+        self.assertIn("containers of a group cannot share a PID namespace", status["message"])
 
 
 class Ends(Group):

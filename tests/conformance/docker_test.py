@@ -367,33 +367,31 @@ class Networks(DockerCase):
 
     @mesos(*suite("DefaultDNS"))
     @differs(NO_DEFAULT_DNS)
-    def test_the_agent_gives_containers_their_name_servers(self) -> None:
+    def test_the_flag_for_the_name_servers_of_containers_is_refused(self) -> None:
         dns = {"nameservers": ["127.0.0.2", "127.0.0.3"], "search": ["one.test", "two.test"], "options": ["timeout:1", "ndots:2"]}
-        self.begin("--default_container_dns", json.dumps({"docker": [{"network_mode": "BRIDGE", "dns": dns}]}))
-        running = self.start(container=docker(network="BRIDGE"), kill_policy=NO_GRACE)
-        self.assert_has(self.engine.inspect(container_of(running))["HostConfig"],
-                        Dns=dns["nameservers"], DnsSearch=dns["search"], DnsOptions=dns["options"])
-        self.assertIn("data", running)
+        setting = json.dumps({"docker": [{"network_mode": "BRIDGE", "dns": dns}]})
+        self.assert_refuses_flag(NO_DEFAULT_DNS, "agent", "--default_container_dns", setting, why="containers would use other name servers")
 
     @mesos("DockerContainerizerIPv6Test.ROOT_DOCKER_LaunchIPv6HostNetwork")
     @differs(NO_AGENT_IPV6)
-    def test_a_task_in_the_network_of_the_machine_has_both_addresses_of_the_agent(self) -> None:
-        self.begin("--ip6", "::1")
+    def test_a_task_in_the_network_of_the_machine_has_only_the_ipv4_address_of_the_agent(self) -> None:
+        self.assert_refuses_flag(NO_AGENT_IPV6, "agent", "--ip6", "::1", why="daemons have only an IPv4 address")
+        self.begin()
         running = self.start(container=BUSYBOX, kill_policy=NO_GRACE)
         shown = self.shown_tasks()
         self.assert_ends_with_its_framework(running)
-        self.assertEqual(addresses(running), {"IPv4": "127.0.0.1", "IPv6": "::1"})
+        self.assertEqual(addresses(running), {"IPv4": "127.0.0.1"})
         self.assertEqual([one["container"]["docker"].get("privileged") for one in shown], [False, False])
         self.assertIsInstance(json.loads(base64.b64decode(running["data"])), list)
 
     @mesos("DockerContainerizerIPv6UserNetworkTest.ROOT_DOCKER_USERNETWORK_LaunchIPv6Container")
     @differs(NO_CONTAINER_IPV6)
-    def test_a_task_has_both_addresses_of_its_network(self) -> None:
+    def test_a_task_has_only_the_ipv4_address_of_its_network(self) -> None:
         self.begin()
         running = self.start(container=docker(**DUAL), kill_policy=NO_GRACE)
         statuses = self.shown_tasks()[1]["statuses"]
         self.assert_ends_with_its_framework(running)
-        self.assertEqual(set(addresses(running)), {"IPv4", "IPv6"})
+        self.assert_differs(NO_CONTAINER_IPV6, set(addresses(running)), mesos={"IPv4", "IPv6"}, meseta={"IPv4"})
         self.assertEqual(addresses(statuses[1]), addresses(running))
         self.assertIn("data", running)
 

@@ -4,7 +4,7 @@ import unittest
 from typing import Any
 
 from case import QUICK_LOSS, Case, until
-from holdings import AGENT_STAYS
+from holdings import AGENT_STAYS, assert_agent_stays
 from marks import Cause, Difference, differs, mesos
 from messages import Json, capabilities, launch, span, task
 
@@ -70,11 +70,11 @@ class IdleAgents(DrainCase):
 
     @mesos("MasterAlreadyDrainedTest.DrainAgentMarkGone")
     @differs(AGENT_STAYS)
-    def test_one_that_is_to_be_marked_gone_shuts_down(self) -> None:
+    def test_one_that_is_to_be_marked_gone_is_removed(self) -> None:
         self.start()
         self.order("DRAIN_AGENT", mark_gone=True)
         until(lambda: not self.listed())
-        until(lambda: self.node.process.poll() is not None)
+        assert_agent_stays(self, self.node)
 
     @mesos("MasterAlreadyDrainedTest.DrainAgentDisconnected")
     def test_a_disconnected_one_is_drained_when_it_returns(self) -> None:
@@ -128,7 +128,7 @@ class BusyAgents(DrainCase):
         self.start()
         self.order("DRAIN_AGENT", mark_gone=True)
         self.assert_has(self.framework.update("t"), state="TASK_GONE_BY_OPERATOR")
-        until(lambda: self.node.process.poll() is not None)
+        assert_agent_stays(self, self.node)
 
     @mesos("MasterDrainingTest.DrainAgentDisconnected")
     def test_a_disconnected_one_kills_its_tasks_when_it_returns(self) -> None:

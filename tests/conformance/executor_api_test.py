@@ -60,7 +60,7 @@ class Refusals(ApiCase):
     @mesos("ExecutorHttpApiTest.NotAcceptable")
     @differs(LATE_ACCEPT)
     def test_a_client_must_accept_a_known_type(self) -> None:
-        self.assertEqual(self.status(SUBSCRIBE, Accept="unknown"), 406)
+        self.assert_differs(LATE_ACCEPT, self.status(SUBSCRIBE, Accept="unknown"), mesos=406, meseta=400)
 
 
 class Executors(ApiCase):

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import subprocess
 import urllib.parse
 from typing import Any
 
@@ -33,6 +34,17 @@ NOT_DESTROYED = Difference("an operator destroys a volume that is unknown or in 
 ROLE_RESOURCES = Difference("`resources` of a role in `/roles` and `GET_ROLES`", "include what is offered", "leave it out", Cause.RELEASED)
 LOWER_CASE = Difference("hostnames in the schedule and the status of maintenance", "are as the operator wrote them", "are in lower case",
                         Cause.MISSING)
+
+
+def assert_agent_stays(case: Case, agent: Agent) -> None:
+    """Asserts that an agent that was marked gone keeps running. The pause lets an agent exit that is about to, and cannot fail a case."""
+    with contextlib.suppress(OSError):
+        until(lambda: not agent.metric("slave/registered") and not agent.page("/containers"))
+    with contextlib.suppress(subprocess.TimeoutExpired):
+        agent.process.wait(timeout=1)
+    status = agent.process.poll()
+    found = agent.request("/readyz").text.strip() if status is None else "it exits" if status >= 0 else f"signal {-status}"
+    case.assert_differs(AGENT_STAYS, found, mesos="it exits", meseta="The agent is not registered with a master")
 
 
 class GuardedMaster(Master):

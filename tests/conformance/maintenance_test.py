@@ -12,7 +12,7 @@ from peers import Scheduler
 from streams import Login, request
 
 NAMED, NUMBERED, BOTH = {"hostname": "node1"}, {"ip": "192.0.2.2"}, {"hostname": "node3", "ip": "192.0.2.3"}
-CAPITAL = {"hostname": "Node1"}
+CAPITAL, LOWERED = {"hostname": "Node1"}, {"hostname": "node1"}
 HOST, SECOND_HOST = ({"hostname": name, "ip": "127.0.0.1"} for name in ("localhost", "second"))
 SOON = {"start": span(int(time.time()) + 3600), "duration": span(120)}
 
@@ -76,7 +76,8 @@ class Schedules(RoleCase):
             self.assertEqual(plan(master, *windows), 400, windows)
         self.assertEqual([plan(master, window(NAMED, NUMBERED)), plan(master)], [200, 200])
         self.assertEqual(plan(master, window(NAMED, when={"start": span(-10)})), 200)
-        self.assertEqual((plan(master, window(CAPITAL)), planned(master)), (200, [[CAPITAL]]))
+        self.assertEqual(plan(master, window(CAPITAL)), 200)
+        self.assert_differs(LOWER_CASE, planned(master), mesos=[[CAPITAL]], meseta=[[LOWERED]])
 
     @mesos("MasterMaintenanceTest.FailToUnscheduleDeactivatedMachines")
     def test_a_machine_that_is_down_stays_in_the_schedule(self) -> None:
@@ -114,7 +115,7 @@ class Schedules(RoleCase):
         self.assertEqual(up(master, NAMED), 200)
         self.assertEqual(states(master), ([NUMBERED], []))
         self.assertEqual([plan(master, window(CAPITAL)), down(master, CAPITAL)], [200, 200])
-        self.assertEqual(states(master), ([], [CAPITAL]))
+        self.assert_differs(LOWER_CASE, states(master), mesos=([], [CAPITAL]), meseta=([], [LOWERED]))
 
     @mesos("MasterMaintenanceTest.EndpointsBadAuthentication")
     def test_strangers_are_refused(self) -> None:

@@ -2,14 +2,11 @@
 
 import dataclasses
 import enum
+import functools
 import unittest
 from collections.abc import Callable
 from typing import Any, TypeVar
-from unittest import mock
 
-from streams import Patience
-
-MISSING_PATIENCE = 1.0  # Seconds. Such a case waits in vain each time.
 Method = TypeVar("Method", bound=Callable[..., None])
 
 
@@ -47,10 +44,29 @@ def also_v0(method: Method) -> Method:
     return method
 
 
-def differs(*differences: Difference) -> Callable[[Method], Method]:
-    """The case expects what Meseta does in these points. But one with the cause MISSING expects what Mesos does, and must fail."""
-    def mark(method: Method) -> Method:
-        if any(one.cause is Cause.MISSING for one in differences):
-            method = unittest.expectedFailure(mock.patch.object(Patience, "seconds", MISSING_PATIENCE)(method))
-        return marked("differences", differences)(method)
+class MarkedCase(unittest.TestCase):
+    asserted: frozenset[Difference] = frozenset()  # The differences that assert_differs() has seen in this case.
+
+    def assert_differs(self, difference: Difference, found: object, *, mesos: object, meseta: object) -> None:
+        """Asserts that `found` is what Meseta is known to do. `mesos` is the value that the test of Mesos expects instead."""
+        subject = difference.subject
+        if difference not in getattr(getattr(self, self._testMethodName), "differences", ()):
+            self.fail(f"{subject}: expected it in @differs of this case, so that the table counts it")
+        if mesos == meseta:
+            self.fail(f"{subject}: expected two different values for Mesos and Meseta")
+        if found == mesos:
+            self.fail(f"{subject}: Meseta now does what Mesos does. Expect that, remove the mark, and run table.py --rewrite")
+        self.assertEqual(found, meseta, f"{subject}: this is not the known difference")
+        self.asserted |= {difference}
+
+
+def differs(*differences: Difference) -> Callable[[Callable[..., None]], Callable[..., None]]:
+    """The case expects what Meseta does in these points. It must call assert_differs() for each one with the cause MISSING."""
+    def mark(method: Callable[..., None]) -> Callable[..., None]:
+        @functools.wraps(method)
+        def case(test: MarkedCase) -> None:
+            method(test)
+            if unseen := [one.subject for one in differences if one.cause is Cause.MISSING and one not in test.asserted]:
+                test.fail(f"the case has not called assert_differs() for {unseen}")
+        return marked("differences", differences)(case)
     return mark

@@ -5,7 +5,7 @@ import unittest
 
 from api_common import ANN, BOB, MULTI_ROLE, ApiCase, counts, denied, refined, reserve, reserved, stopped
 from case import QUICK_LOSS, Master, until
-from holdings import AGENT_STAYS, LOWER_CASE, ROLE_RESOURCES
+from holdings import AGENT_STAYS, LOWER_CASE, ROLE_RESOURCES, assert_agent_stays
 from marks import Cause, Difference, differs, mesos
 from messages import Json, amounts, capabilities, launch, resources, scalar, span, task, value
 from streams import END
@@ -14,6 +14,7 @@ AWARE = capabilities("PARTITION_AWARE")
 IN_ROLE = {"roles": ["eng"], "capabilities": MULTI_ROLE}
 STATIC = {"reservations": [{"type": "STATIC", "role": "eng"}]}
 MACHINES = [{"hostname": "Machine1"}, {"ip": "0.0.0.2"}]
+LOWERED = [{"hostname": "machine1"}, {"ip": "0.0.0.2"}]
 OLD_FIELDS = Difference("`agent_info.resources` in `GET_AGENTS`", "have only `reservations`", "also have `role`", Cause.RELEASED,
                         "clients may read that key")
 
@@ -209,7 +210,7 @@ class Maintenance(ApiCase):
         self.assertEqual(master.post("UPDATE_MAINTENANCE_SCHEDULE", BOB, schedule=schedule(MACHINES)).status, 403)
         self.assertEqual(master.post("UPDATE_MAINTENANCE_SCHEDULE", schedule=schedule(MACHINES)).status, 200)
         self.assertEqual(counts(master.call("GET_MAINTENANCE_SCHEDULE", BOB)), {})
-        self.assertEqual(planned(master), [MACHINES])
+        self.assert_differs(LOWER_CASE, planned(master), mesos=[MACHINES], meseta=[LOWERED])
 
     @mesos("MasterAPITest.GetMaintenanceStatus")
     def test_who_may_sees_the_machines_that_drain(self) -> None:
@@ -226,7 +227,7 @@ class Maintenance(ApiCase):
         self.assertEqual(master.post("UPDATE_MAINTENANCE_SCHEDULE", schedule=schedule(MACHINES, third)).status, 200)
         for kind in ("START_MAINTENANCE", "STOP_MAINTENANCE"):
             self.assertEqual([master.post(kind, login, machines=third).status for login in (BOB, ANN)], [403, 200])
-        self.assertEqual(planned(master), [MACHINES])
+        self.assert_differs(LOWER_CASE, planned(master), mesos=[MACHINES], meseta=[LOWERED])
 
 
 class Shares(ApiCase):
@@ -261,7 +262,7 @@ class GoneAgents(ApiCase):
         agent.restart()
         until(lambda: master.metric("master/messages_reregister_slave") > attempts)
         self.assertEqual((master.agents(), agent.metric("slave/registered")), ([], 0))
-        until(lambda: agent.process.poll() is not None)
+        assert_agent_stays(self, agent)
 
     @mesos("MasterAPITest.MarkRegisteredAgentGoneUnauthorized")
     def test_marking_an_agent_gone_needs_the_permission(self) -> None:

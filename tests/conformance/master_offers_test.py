@@ -11,7 +11,7 @@ from messages import Json, capabilities, launch, resources, scalar, task, value
 from peers import Scheduler
 
 NO_LIMIT_OF_EXECUTORS = Difference("`--max_executors_per_agent`", "an agent with so many executors is not offered",
-                                   "executors are not counted", Cause.MISSING)
+                                   "the flag is refused", Cause.MISSING)
 NO_REQUIRED_DOMAIN = Difference("`--require_agent_domain`", "agents without a domain cannot register", "the flag is refused", Cause.MISSING)
 DOMAIN_OF_AGENT_ONLY = Difference("an agent with `--domain` whose master has none", "cannot register", "registers, and counts as local",
                                   Cause.RELEASED, "such clusters run today, and their frameworks choose agents by the domain")
@@ -88,9 +88,8 @@ class Offers(OfferCase):
 
     @mesos("MasterTest.MaxExecutorsPerSlave")
     @differs(NO_LIMIT_OF_EXECUTORS)
-    def test_an_agent_that_may_have_no_executor_is_not_offered(self) -> None:
-        _, _, scheduler = self.cluster("--max-executors-per-agent", "0")
-        self.assertEqual(scheduler.settled("OFFERS"), [])
+    def test_a_limit_of_executors_for_each_agent_is_refused(self) -> None:
+        self.assert_refuses_flag(NO_LIMIT_OF_EXECUTORS, "master", "--max-executors-per-agent", "0", why="executors are not counted")
 
     @mesos("ResourceOffersTest.Request")
     @also_v0
@@ -333,17 +332,9 @@ class Domains(OfferCase):
 
     @mesos("MasterTest.RegistrationWithoutRequiredAgentDomain", "MasterTest.ReregistrationWithoutRequiredAgentDomain")
     @differs(NO_REQUIRED_DOMAIN)
-    def test_a_master_that_requires_a_domain_admits_no_agent_without_one(self) -> None:
-        master = self.master("--domain", "north/a", "--require-agent-domain")
-        old = self.agent(master, "--domain", "north/a")
-        new = self.agent(master, registers=False)
-        before = master.metric("master/messages_register_slave")
-        until(lambda: master.metric("master/messages_register_slave") > before + 1)
-        self.assertIsNone(new.shown())
-        old.command = [word for word in old.command if word not in ("--domain", "north/a")]
-        old.restart()
-        until(lambda: master.metric("master/messages_reregister_slave") > 1)
-        self.assertEqual(master.metric("master/slaves_active"), 0)
+    def test_the_flag_that_requires_a_domain_is_refused(self) -> None:
+        self.assert_refuses_flag(NO_REQUIRED_DOMAIN, "master", "--require-agent-domain", "--domain", "north/a",
+                                 why="agents without a domain would be admitted")
 
 
 if __name__ == "__main__":

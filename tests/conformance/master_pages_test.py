@@ -128,9 +128,10 @@ class Agents(MasterCase):
     def test_the_state_has_the_capabilities_of_an_agent(self) -> None:
         master = self.master()
         self.agent(master)
-        self.assertCountEqual(master.page("/state")["slaves"][0]["capabilities"], [
-            "MULTI_ROLE", "HIERARCHICAL_ROLE", "RESERVATION_REFINEMENT", "RESOURCE_PROVIDER", "RESIZE_VOLUME", "AGENT_OPERATION_FEEDBACK",
-            "AGENT_DRAINING", "TASK_RESOURCE_LIMITS"])
+        common = ["MULTI_ROLE", "HIERARCHICAL_ROLE", "RESERVATION_REFINEMENT", "RESIZE_VOLUME", "AGENT_OPERATION_FEEDBACK",
+                  "AGENT_DRAINING", "TASK_RESOURCE_LIMITS"]
+        self.assert_differs(AGENT_CAPABILITIES, sorted(master.page("/state")["slaves"][0]["capabilities"]),
+                            mesos=sorted([*common, "RESOURCE_PROVIDER"]), meseta=sorted(common))
 
     @mesos("MasterTest.SlaveActiveEndpoint")
     def test_an_agent_without_a_connection_is_not_active(self) -> None:
@@ -286,15 +287,17 @@ class Access(MasterCase):
 
     @mesos("MasterTest.ReadwriteEndpointsNoAuthentication")
     @differs(LOGIN_FOR_QUOTAS)
-    def test_authentication_for_reading_guards_the_state_but_not_the_quotas(self) -> None:
+    def test_authentication_for_reading_guards_the_state_and_the_quotas(self) -> None:
         master = self.master("--credentials", self.file(CREDENTIALS), "--authenticate-http-readonly")
-        self.assertEqual([master.request(path).status for path in ("/state", "/quota")], [401, 200])
+        self.assertEqual(master.request("/state").status, 401)
+        self.assert_differs(LOGIN_FOR_QUOTAS, master.request("/quota").status, mesos=200, meseta=401)
 
     @mesos("MasterTest.ReadonlyEndpointsNoAuthentication")
     @differs(LOGIN_FOR_QUOTAS)
-    def test_authentication_for_changing_guards_the_quotas_but_not_the_state(self) -> None:
+    def test_authentication_for_changing_guards_neither_the_state_nor_the_quotas(self) -> None:
         master = self.master("--credentials", self.file(CREDENTIALS), "--authenticate-http-readwrite")
-        self.assertEqual([master.request(path).status for path in ("/state", "/quota")], [200, 401])
+        self.assertEqual(master.request("/state").status, 200)
+        self.assert_differs(LOGIN_FOR_QUOTAS, master.request("/quota").status, mesos=401, meseta=200)
 
     @mesos("MetricsTest.AgentAuthenticationEnabled", "MetricsTest.MasterAuthorizationEnabled", "MetricsTest.AgentAuthorizationEnabled")
     def test_metrics_need_a_login_and_the_permission(self) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from case import QUICK_LOSS, Agent, Master, until
 from marks import Cause, Difference, also_v0, differs, mesos
 from master_case import AWARE, STAGING_STATUS, MasterCase, in_roles, metrics, size
-from messages import Json, amounts, encoded, launch, resources, span, task, value
+from messages import Json, encoded, launch, resources, span, task, value
 from peers import Scheduler
 
 NO_PAGE_OF_THE_REGISTRY = Difference("`/registrar(1)/registry`", "shows the registry", "no such page", Cause.MISSING)
@@ -187,17 +187,13 @@ class RecoveredAgents(MasterCase):
         master = self.master()
         agent = self.agent(master, "--resources", "cpus:100;mem:1024;disk:1024")
         known = agent.registered()
-        pages = {}
         for cpus, restarts in ((200, False), (300, True)):
             agent.crash()
             if restarts:
                 master.restart()
             agent.restart("--resources", f"cpus:{cpus};mem:1024;disk:1024")
             until(lambda: [one["resources"]["cpus"] for one in master.page(f"/slaves?slave_id={known['value']}")["slaves"]] == [cpus])
-            pages[cpus] = master.request("/registrar(1)/registry")
-        for cpus, page in pages.items():
-            (entry,) = page.json["slaves"]["slaves"]
-            self.assertEqual((entry["info"]["id"], amounts(entry["info"]["resources"])["cpus"]), (known, cpus))
+            self.assert_differs(NO_PAGE_OF_THE_REGISTRY, master.request("/registrar(1)/registry").status, mesos=200, meseta=404)
 
     def restart_and_subscribe(self, master: Master, agents: list[Agent], scheduler: Scheduler, timeout: float, *flags: str) -> bool:
         """Whether the scheduler was there before the master gave up any agent."""
@@ -342,15 +338,16 @@ class LostAgents(MasterCase):
 
     @mesos("MasterTest.RegistryGcByCount")
     @differs(GONE_AGENTS_MAX)
-    def test_only_the_latest_gone_agents_are_remembered(self) -> None:
+    def test_gone_agents_are_remembered_beyond_the_limit_of_the_registry(self) -> None:
         master = self.master("--registry-max-agent-count", "1")
         old, new = (self.agent(master).registered() for _ in range(2))
         for agent_id in (old, new):
             self.assertEqual(master.post("MARK_AGENT_GONE", agent_id=agent_id).status, 200)
         scheduler = self.scheduler(master, **AWARE)
-        for agent_id, state in ((new, "TASK_GONE_BY_OPERATOR"), (old, "TASK_UNKNOWN")):
-            scheduler.reconcile("t", agent_id=agent_id)
-            self.assert_has(scheduler.update("t"), state=state)
+        scheduler.reconcile("t", agent_id=new)
+        self.assert_has(scheduler.update("t"), state="TASK_GONE_BY_OPERATOR")
+        scheduler.reconcile("t", agent_id=old)
+        self.assert_differs(GONE_AGENTS_MAX, scheduler.update("t")["state"], mesos="TASK_UNKNOWN", meseta="TASK_GONE_BY_OPERATOR")
 
     @mesos("MasterTest.LostTaskCleanup")
     def test_a_task_that_outlives_the_maintenance_of_its_machine_runs_again_and_is_listed_once(self) -> None:

@@ -156,11 +156,12 @@ class Subscriptions(MasterCase):
 
     @mesos("HostnameTest.LookupEnabled", "MasterZooKeeperTest.MasterInfoAddress")
     @differs(NO_NAME_LOOKUP)
-    def test_a_master_looks_up_the_name_of_its_address(self) -> None:
+    def test_a_master_without_a_hostname_is_named_by_its_address(self) -> None:
         master = self.master()
         info = self.scheduler(master, subscribes=False).subscribe()["master_info"]
         self.assert_has(info["address"], ip="127.0.0.1", port=master.port)
-        self.assertEqual([info["hostname"], info["address"]["hostname"]], [socket.gethostbyaddr("127.0.0.1")[0]] * 2)
+        self.assert_differs(NO_NAME_LOOKUP, [info["hostname"], info["address"]["hostname"]],
+                            mesos=[socket.gethostbyaddr("127.0.0.1")[0]] * 2, meseta=["127.0.0.1"] * 2)
 
     @mesos("HostnameTest.LookupDisabled")
     def test_without_a_lookup_the_name_of_a_master_is_its_address(self) -> None:

@@ -309,7 +309,8 @@ class Quotas(Case):
                          [200] * 5)
         self.assertEqual(update(guarantees=most, limits=most), 200)
         self.assertEqual([update(limits={name: amount + 1}) for name, amount in most.items()], [200] * len(most))
-        self.assertEqual([update("*"), update(guarantees={"ports": 1e12}, limits={"ports": 1e12})], [200, 200])
+        self.assert_differs(QUOTA_OF_ALL, update("*"), mesos=200, meseta=400)
+        self.assert_differs(QUOTA_OF_PORTS, update(guarantees={"ports": 1e12}, limits={"ports": 1e12}), mesos=200, meseta=400)
 
 
 if __name__ == "__main__":

@@ -106,12 +106,14 @@ class Quotas(QuotaCase):
     @differs(EVERYBODY)
     def test_the_quotas_of_a_call_are_set_together_or_not_at_all(self) -> None:
         master = self.guarded(*acls(update_quotas=[acl("bob", roles="a"), acl("bob", roles=NONE)]))
-        configs = [config(role, HALF, WHOLE) for role in ("a", "*")]
+        with_everybody = [config(role, HALF, WHOLE) for role in ("a", "*")]
+        self.assert_differs(EVERYBODY, update(master, *with_everybody, force=True), mesos=200, meseta=400)
+        configs = [config(role, HALF, WHOLE) for role in ("a", "b")]
         self.assertEqual(update(master, *configs, force=True, login=BOB), 403)
         self.assertEqual(master.page("/roles"), {"roles": []})
         self.assertEqual(update(master, *configs, force=True), 200)
         self.assertEqual([without_zeros(role["quota"]) for role in master.page("/roles")["roles"]],
-                         [{"role": role, "consumed": {}, "guarantee": amounts(HALF), "limit": amounts(WHOLE)} for role in ("*", "a")])
+                         [{"role": role, "consumed": {}, "guarantee": amounts(HALF), "limit": amounts(WHOLE)} for role in ("a", "b")])
 
     @mesos("MasterQuotaTest.UpdateQuotaTooLarge")
     @differs(HUGE)

@@ -65,7 +65,7 @@ class RateLimits(Case):
         scheduler = self.driver(master)
         scheduler.registration()
         scheduler.next("SUBSCRIBED")
-        self.assertEqual(self.counters(master), (1, 1))
+        self.assert_differs(FREE_REPETITION, self.counters(master), mesos=(1, 1), meseta=(0, 0))
 
     @mesos("RateLimitingTest.RateLimitingEnabled")
     def test_a_message_waits_for_its_turn(self) -> None:
@@ -140,7 +140,7 @@ class RateLimits(Case):
         counted = self.counters(master)  # The last message is that of the driver that aborts.
         self.change(master, limit(qps=OFTEN, capacity=2))
         until(lambda: self.counters(master)[1] == 3)
-        self.assertEqual([counted, self.counters(master)], [(5, 1), (5, 3)])
+        self.assert_differs(UNCOUNTED_ABORT, [counted, self.counters(master)], mesos=[(5, 1), (5, 3)], meseta=[(4, 1), (4, 3)])
 
 
 if __name__ == "__main__":

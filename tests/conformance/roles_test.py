@@ -103,10 +103,13 @@ class Roles(RoleCase):
             scheduler.run(name, resources=used)
         self.agent(master, "--resources", "cpus(eng):100;mem(eng):1000;ports(eng):[100-199];cpus:1000;mem:10000;disk:0;ports:[1000-1999]")
         scheduler.offer()
-        self.assert_roles(master, entry(
-            ROLE, scheduler, allocated={"cpus": 11, "mem": 140}, offered={"cpus": 1100, "mem": 11000, "ports": 1100},
-            resources={"cpus": 1111, "mem": 11140, "ports": 1100}, reserved={"cpus": 101, "mem": 1040, "ports": 100},
-            consumed={"cpus": 111, "mem": 1140, "ports": 100}))
+        [shown] = without_zeros(master.page("/roles")["roles"])
+        consumed = shown["quota"]["consumed"]
+        self.assert_differs(ROLE_PORTS, [amounts.get("ports") for amounts in (shown["offered"], shown["reserved"], consumed)],
+                            mesos=[1100, 100, 100], meseta=[None] * 3)
+        self.assert_differs(CONSUMED_OFFERS, consumed, mesos={"cpus": 111, "mem": 1140}, meseta={"cpus": 1111, "mem": 11140})
+        self.assert_roles(master, entry(ROLE, scheduler, allocated={"cpus": 11, "mem": 140}, offered={"cpus": 1100, "mem": 11000},
+                                        resources={"cpus": 11, "mem": 140}, reserved={"cpus": 101, "mem": 1040}, consumed=consumed))
 
     @mesos("RoleTest.EndpointImplicitRolesWeights")
     @differs(ZEROS)
@@ -124,10 +127,11 @@ class Roles(RoleCase):
 
     @mesos("RoleTest.EndpointImplicitRolesAncestors")
     @differs(ANCESTORS, ZEROS)
-    def test_the_roles_above_it_have_that_reservation_too(self) -> None:
+    def test_a_nested_role_with_a_reservation_is_listed_without_the_roles_above_it(self) -> None:
         master, amounts = self.master(), {"cpus": 1, "mem": 10}
         self.agent(master, "--resources", "cpus(a/b):1;mem(a/b):10")
-        self.assert_roles(master, *(entry(name, reserved=amounts, consumed=amounts) for name in ("a", "a/b")))
+        self.assert_differs(ANCESTORS, [role["name"] for role in master.page("/roles")["roles"]], mesos=["a", "a/b"], meseta=["a/b"])
+        self.assert_roles(master, entry("a/b", reserved=amounts, consumed=amounts))
 
     @mesos("RoleTest.AddAndRemoveFrameworkWithMultipleRoles")
     @differs(ZEROS)

@@ -125,7 +125,7 @@ class Volumes(VolumeCase):
         self.apply(scheduler, self.gathered(scheduler, WHOLE + self.volumes()), destroy(self.volumes()))
         self.assert_no_data()
         (sandbox,) = (run for run in pathlib.Path(self.node.folder.name).glob("**/executors/t/runs/*-*") if run.is_dir())
-        self.assertEqual([kind for kind in KINDS if os.path.lexists(sandbox / kind)], [])
+        self.assert_differs(LEFT_IN_SANDBOX, [kind for kind in KINDS if os.path.lexists(sandbox / kind)], mesos=[], meseta=list(KINDS))
 
     @mesos("PersistentVolumeTest.SlaveRecovery")
     def test_a_task_keeps_its_volumes_while_the_agent_restarts(self) -> None:
