@@ -14,9 +14,9 @@ from python_frameworks import QUICK, QUICKER, FrameworkCase
 VARYING = {
     r"worker-[0-9a-f]{8}": "worker-...",
     r"launched \d+ tasks": "launched ... tasks",
-    r"(?s)(?<=does-not-reconcile: )\d+ of 50 .*?(?=  rule: )": "...",
-    r"had no answer\.": "had no answer....",  # A short --settle adds a hint.
-    r"(?s)(?<=shrunk to ).*? \d+(?= of 50 seeds failed)": "... repeat with: meseta check failures/...",
+    r"(?s)(?<=does-not-reconcile: )\d+ of 50 .*?(?=  rule: )": "...\n    ...\n    ",
+    r"had no answer\.": "had no answer...\n    ...",  # A short --settle adds a hint.
+    r"(?s)(?<=shrunk to ).*? \d+(?= of 50 seeds failed)": "...\n    ...\n      repeat with: meseta check failures/...\n    ...\n    ...",
     r"\{kind: new_leader.*": "{kind: lose_call, after: ACCEPT...}",
 }
 # A failover can miss its moment, but a lost launch fails each time. external_mistakes_test.py and external_correct_test.py

@@ -101,7 +101,7 @@ class Guide(unittest.TestCase):
         def with_cluster(text: str) -> str:
             start, = re.findall(r"Start `(meseta local.*)`", text)
             return (f"    $ {start} --port {port} --work-dir work > local.log 2>&1 & cluster=$!\n"
-                    f"    $ meseta agents --master 127.0.0.1:{port}\n    ... active ...\n\n"
+                    f"    $ meseta agents --master 127.0.0.1:{port}\n    HOSTNAME ...\n    ... active ...\n\n"
                     f"{text.replace(':5050', f':{port}')}\n    $ kill $cluster; wait\n")
 
         check_page(self, "docs/operators/priorities.md", folder, 16, with_cluster, patience=120, prefix=without_root(folder))
