@@ -12,16 +12,20 @@ class Check:
     name: str
     command: str  # A line for bash, which runs in the root of the repository.
     seconds: int  # How long it takes on two slow cores after `./dev test`, with nothing else in the compiler cache.
-    own: list[str]  # The files that it is about.
+    own: list[str]  # The files of the part that it checks, and its tests. A change of these gives it an early turn.
     others: list[str]  # The other files on which it depends.
-    texts: list[str] = dataclasses.field(default_factory=list)  # The files that it reads as text. They count as its own.
+    texts: list[str] = dataclasses.field(default_factory=list)  # The pages that it reads. They are treated like `own`.
     needs_programs: bool = False  # True if PREPARATION must have run.
+    selection: str = ""  # The names that choose its tests, if the command does not have them.
+
+    def files(self) -> list[str]:
+        return [file for file in self.own + self.others if not file.endswith(".md")] + self.texts
 
     def fingerprints(self, tree: Tree) -> tuple[str, str]:
         """Returns a digest of its own files, and one of its command and all files on which it depends."""
         own, others = ({file for file in files if not file.endswith(".md")} for files in (self.own, self.others))
         own_digest = digest(*sorted(map(tree.code_digest, own)), *sorted(map(tree.text_digest, set(self.texts))))
-        return own_digest, digest(self.command, own_digest, *sorted(map(tree.digest_with_includes, own | others)))
+        return own_digest, digest(self.command, self.selection, own_digest, *sorted(map(tree.digest_with_includes, own | others)))
 
 
 PREPARATION = "./dev setup --all"
@@ -41,9 +45,9 @@ TEST_SUPPORT = ("tests/builders", "tests/fakes", "tests/oracles", "tests/sample_
 SIMULATOR_TESTS = (*TEST_SUPPORT, "bench/allocator", *(f"tests/{folder}" for folder in (
     "engine", "text", "modules", "placement", "services", "model", "backends/sim", "bench", "properties", "contracts", "transcripts")))
 SCRIPT_SUPPORT = ("tests/runner.py", "tests/clients/CMakeLists.txt", "tests/conformance/CMakeLists.txt", "docs/examples")
-# This step is about memory, not about rules. So each property has fewer cases than usual, and packing is tested only with a sample.
-SANITIZERS = ("MESETA_PARTS='engine;sim' RC_PARAMS='seed=1 max_success=30' GTEST_FILTER='-Packing.FrameworksThatShareAgentsFillTheTrace*' "
-              "./dev test asan --all --label-exclude '^(tidy|install)$'")
+# The sanitizers look for faults of memory, which few cases show. So each property has fewer cases, and the whole trace is not packed.
+SANITIZERS = ("CI=true MESETA_PARTS='engine;sim' RC_PARAMS='seed=1 max_success=30' "
+              "GTEST_FILTER='-Packing.FrameworksThatShareAgentsFillTheTrace*' ./dev test asan --all --label-exclude '^(tidy|install)$'")
 DOCKER = "backends/linux/containers/containerizers/docker"
 
 # The seconds of each slow group of tests, and what it is about besides its scripts.
@@ -53,7 +57,7 @@ GROUPS: dict[str, tuple[int, tuple[str, ...]]] = {
     "jvm-go": (240, ("apps/libmesos", "libs/api/v0", "backends/linux/daemon/libprocess", "tests/jvm", "tools/spark.sh")),
     "upgrades": (300, ("libs/api/codec", "backends/linux/io/store", "tools/build_releases.py")),
     "stores": (240, ("backends/linux/io/coordination", "backends/linux/daemon/election", "tests/stores")),
-    "docker": (420, (DOCKER, "backends/linux/containers/pull", "libs/model/convert", "tools/debian_servers.sh")),
+    "docker": (420, (DOCKER, "backends/linux/containers/pull", "libs/model/convert", "tools/debian_servers.sh", "tools/debian_tree.sh")),
     "labs": (180, ("backends/linux/containers/private_network", "backends/linux/containers/netlink", "apps/cli/linux/machine",
                    "backends/linux/containers/isolators/network")),
     "programs": (120, ("backends/linux/containers/archive", "backends/linux/containers/fetch", "backends/linux/containers/volumes",
@@ -92,8 +96,8 @@ def group_check(tree: Tree, group: groups.Group) -> Check:
     benches = [f"bench/{test.removeprefix('bench.')}.py" for test in group.tests.split() if test.startswith("bench.")]
     own = tree.below(*subject)
     others = tree.below(*BUILD, *PROGRAM, *GROUP_OTHERS.get(group.name, ()), *(("bench/CMakeLists.txt", "bench/daemon") if benches else ()))
-    texts = [file for file in tree.below(*GROUP_TEXTS.get(group.name, ())) if file.endswith(".md")]
-    check = Check(group.name, f"REQUIRE_LINUX=containers ./dev test --group {group.name}", seconds, own, others, texts)
+    check = Check(group.name, f"REQUIRE_LINUX=containers ./dev test --group {group.name}", seconds, own, others,
+                  texts=tree.below(*GROUP_TEXTS.get(group.name, ())), selection=group.tests)
     scripts = [*groups.members(tree.root, group).values(), *benches, *(file for file in own if file.endswith(".py"))]
     return with_scripts(tree, check, scripts)
 
@@ -109,8 +113,7 @@ def all_checks(tree: Tree) -> list[Check]:
                "apps/planning/import", "apps/planning/manifests", "backends/linux/accounts", "backends/linux/daemon/libprocess",
                "backends/linux/io/net")
     return [
-        step("mutants", "./dev mutants --by-hand", 240, ("engine", "libs/services", "tools/mutants"),
-             (*SIMULATOR, *SIMULATOR_TESTS, "apps/planning/check", "apps/cli/check")),
+        step("mutants", "./dev mutants --by-hand", 240, ("engine", "libs/services", "tools/mutants"), (*PROGRAM, *SIMULATOR_TESTS)),
         step("sanitizers", SANITIZERS, 420, (*SIMULATOR, *SIMULATOR_TESTS)),
         step("second-compiler", "CI=true ./dev build second rerun && ./dev determinism", 240,
              (*SIMULATOR, "tests/determinism", "tools/determinism.sh")),
@@ -119,8 +122,8 @@ def all_checks(tree: Tree) -> list[Check]:
         with_scripts(tree, step("cgroups-v2", "./dev test --cgroup2", 300,
                                 ("backends/linux/containers", "tools/cgroup2.sh", "tools/cgroup2_registers.cpp"), linux),
                      [f"tests/clients/{test}_test.py" for test in ("delegation", "gpus", "docker_gpus")]),
-        with_scripts(tree, step("linux-sanitizers", "tools/sanitize_linux.sh", 1200, ("backends/linux", "tools/sanitize_linux.sh"), linux),
-                     sanitized_scripts),
+        with_scripts(tree, step("linux-sanitizers", "CI=true tools/sanitize_linux.sh", 1200, ("backends/linux", "tools/sanitize_linux.sh"),
+                                linux), sanitized_scripts),
         Check("debian-13", "CI=true tools/debian13.sh ./dev compile", 720,
               tree.below(*BUILD, "tools/debian13.sh", "tools/debian_tree.sh", "tools/lint/compile.py"),
               [file for file in tree.files if file.endswith((".cpp", ".hpp", ".proto", "CMakeLists.txt"))]),
@@ -129,7 +132,8 @@ def all_checks(tree: Tree) -> list[Check]:
 
 
 def clang_tidy_files(tree: Tree) -> dict[str, str]:
-    """Returns a digest of each file for clang-tidy, with its settings. Of comments it reads only NOLINT and names of arguments."""
-    settings = tree.code(".clang-tidy")
+    """Returns a digest of each file for clang-tidy, with the settings and with the two kinds of comments that clang-tidy reads."""
+    tool = tree.below("tools/lint/clang_tidy.py", "tools/lint/own_code.cpp")
+    settings = digest(*(tree.code_digest(file) for file in tree.files if file in tool or file.endswith(".clang-tidy")))
     return {file: digest(settings, tree.digest_with_includes(file), *re.findall(r"NOLINT\S*|/\*\w+=\*/", tree.text(file)))
             for file in tree.below(*CLANG_TIDY_FILES) if file.endswith((".cpp", ".hpp"))}

@@ -1,8 +1,8 @@
-"""content: says what a check can see of a file, so that a change which it cannot see makes nothing due.
+"""content: computes digests of files that stay equal when only comments change, or when a source is moved.
 
-A check sees the code of a file, but not its comments. The build finds C++ files, schemas and CMake files in whole folders, so a check
-does not see their paths, and it sees an include as the code that is included. All other files are opened by name, so their paths count.
-A check that reads a file as text, as the test of a guide does, sees its path and each byte.
+The digest of a file's code leaves out its comments. It also leaves out the paths of C++ files, schemas and CMake files, because the build
+takes whole folders, and it replaces an include by the code of the header. All other files are opened by name, so their paths count.
+The digest of a file's text covers its path and each byte. It is for a check that reads the file as text, as the test of a guide does.
 """
 
 import ast
@@ -11,6 +11,7 @@ import hashlib
 import io
 import os
 import re
+import stat
 import subprocess
 import tokenize
 from bisect import bisect_left
@@ -20,12 +21,17 @@ CPP = (".cpp", ".hpp")
 FOUND_BY_THE_BUILD = (*CPP, ".proto", ".cmake", "CMakeLists.txt")
 INCLUDE_ROOTS = ("", "libs/", "apps/")
 OWN_INCLUDE = re.compile(r'^#include "(.*?)".*\n', re.MULTILINE)
-# The first group is empty for a comment. A number comes before a character, as a quote in a number only separates digits.
-CPP_TOKEN = re.compile(r'''//[^\n]*|/\*.*?\*/|(R"(?P<end>[^(\s]*)\(.*?\)(?P=end)"|"(?:\\.|[^"\\\n])*"|\d[\w']*|\w+'''
-                       r"""|'(?:\\.|[^'\\\n])+'|[-+*%&|^<>=!:.]+|\S)""", re.DOTALL)
+# This matches a comment, or a token as the first group. It takes a number such as 1'000 whole, so that its quote begins no character.
+CPP_TOKEN = re.compile(r'''//[^\n]*|/\*.*?\*/|((?:u8|[uUL])?R"(?P<end>[^(\s]*)\(.*?\)(?P=end)"|"(?:\\.|[^"\\\n])*"'''
+                       r"""|\d[\w']*|\w+|'(?:\\.|[^'\\\n])+'|[-+*%&|^<>=!:.]+|\S)""", re.DOTALL)
 DIRECTIVE = re.compile(r"^[ \t]*#(?:.*\\\n)*.*", re.MULTILINE)
 COMMENT_MARKS = {"#": (".sh", ".cmake", "CMakeLists.txt", ".yaml", ".yml", "dev", ".clang-tidy"),
                  "//": (".proto", ".js", ".go", ".java"), "--": (".lua",)}
+
+# A block of YAML and a here-document can have data that look like comments.
+HAS_BLOCKS = re.compile(r"""[:-] [|>][-+\d]*$|(?<!<)<<-? ?['"]?[A-Za-z]""", re.MULTILINE)
+# This matches the start of a line up to a place that is outside of quotes.
+UNQUOTED = r"""^((?:[^'"`\\\n]|\\.|"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|`[^`\n]*`)*?)"""
 
 
 def digest(*parts: str) -> str:
@@ -49,9 +55,9 @@ def python_code(text: str) -> str:
                 lines[row - 1] = line[:column].rstrip() or None
         for node in ast.walk(ast.parse(text)):
             if isinstance(node, (ast.Module, ast.ClassDef, ast.FunctionDef)) and ast.get_docstring(node) is not None:
-                docstring = node.body[0]
-                for row in range(docstring.lineno, (docstring.end_lineno or 0) + 1):
-                    lines[row - 1] = None
+                first, last = node.body[0].lineno, node.body[0].end_lineno or 0
+                if (lines[first - 1] or "").lstrip().startswith('"""') and (lines[last - 1] or "").endswith('"""'):
+                    lines[first - 1:last] = [None] * (last - first + 1)
     except (SyntaxError, tokenize.TokenError):
         return text
     return "\n".join(line for line in lines if line is not None)
@@ -64,9 +70,9 @@ def code(path: str, text: str) -> str:
     if path.endswith(".py"):
         return python_code(text)
     for mark, suffixes in COMMENT_MARKS.items():
-        # In a block of YAML, a line that looks like a comment is data.
-        if path.endswith(suffixes) and not re.search(r"(?m): [|>][-+]?$", text):
-            return re.sub(rf"(?m)^[ \t]*{mark}(?: .*)?\n|  +{mark} .*$", "", text)
+        if path.endswith(suffixes) and not HAS_BLOCKS.search(text):
+            text = re.sub(rf"(?m)^[ \t]*{mark}(?: .*)?\n", "", text)
+            return re.sub(rf"{UNQUOTED} +{mark}+ .*", r"\1", text, flags=re.MULTILINE)
     return text
 
 
@@ -84,7 +90,7 @@ class Tree:
     def refresh(self) -> None:
         """Forgets what it has read of the files that have changed."""
         listed = subprocess.run(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], cwd=self.root,
-                                stdout=subprocess.PIPE, text=True, check=True).stdout
+                                stdout=subprocess.PIPE, errors="surrogateescape", check=True).stdout
         stamps = {}
         for file in sorted(set(listed.split("\0"))):
             if os.path.isfile(path := os.path.join(self.root, file)):
@@ -94,6 +100,10 @@ class Tree:
                     self._texts.pop(file, None)
                     self._codes.pop(file, None)
         self._stamps, self.files = stamps, list(stamps)
+
+    def stamps(self, files: list[str]) -> list[tuple[int, int, int] | None]:
+        """Returns values that change whenever one of the files is written, even if it gets its earlier text back."""
+        return [self._stamps.get(file) for file in sorted(set(files))]
 
     def has(self, file: str) -> bool:
         return file in self._stamps
@@ -135,5 +145,7 @@ class Tree:
             text, included = self.text(file), []
             if file.endswith(CPP):
                 text, included = OWN_INCLUDE.sub("", text), OWN_INCLUDE.findall(text)
-            self._codes[file] = (digest("" if file.endswith(FOUND_BY_THE_BUILD) else file, code(file, text)), included)
+            name = "" if file.endswith(FOUND_BY_THE_BUILD) else file
+            mode = "executable" if os.stat(self.root / file).st_mode & stat.S_IXUSR else ""
+            self._codes[file] = (digest(name, mode, code(file, text)), included)
         return self._codes[file]

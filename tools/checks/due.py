@@ -29,7 +29,11 @@ from record import Pass, Record  # noqa: E402
 # These variables would make a check do less than its record then claims.
 NARROWING = ("GTEST_FILTER", "MESETA_PARTS", "RC_PARAMS")
 OVERRUN_SECONDS = 180  # A check that still runs so long after the time limit is stopped.
+HANG_FACTOR = 3  # A stopped check has failed if it has taken so many times as long as expected.
 POLL_SECONDS = 10
+# This line begins each command. It ends the command's process group when the standard input closes, as it does if this program is killed.
+WATCHDOG = "exec 3<&0 </dev/null; { read -r <&3; kill -TERM 0; } & disown; exec 3<&-"
+FAILED = "failed"  # In the record, it takes the place of both digests.
 
 
 @dataclasses.dataclass(frozen=True)
@@ -54,6 +58,8 @@ def due_for(check: Check, fingerprints: tuple[str, str], last: Pass | None) -> D
         return None
     # The last run may have been short because of the compiler cache, or long because the check has grown.
     seconds = max(check.seconds, last.seconds)
+    if last.whole == FAILED:
+        return Due(check.name, True, last.time, seconds, "its last run has failed")
     reason = "its own files have" if last.own != own else "files that it depends on have"
     return Due(check.name, last.own != own, last.time, seconds, f"{reason} changed since {last.time}")
 
@@ -64,6 +70,8 @@ def end_group(process: subprocess.Popen[bytes]) -> None:
         with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
             os.killpg(process.pid, number)
             process.wait(POLL_SECONDS)
+    if process.stdin:
+        process.stdin.close()
 
 
 class Turns:
@@ -76,6 +84,10 @@ class Turns:
     def checks(self) -> dict[str, Check]:
         self.tree.refresh()
         return {check.name: check for check in self.table(self.tree)}
+
+    def stamps(self, name: str) -> list[tuple[int, int, int] | None]:
+        files = self.checks()[name].files()
+        return self.tree.stamps(files)
 
     def unlinted(self) -> dict[str, str]:
         linted = self.record.linted()
@@ -92,12 +104,12 @@ class Turns:
     def has_time(self, seconds: int) -> bool:
         return time.monotonic() + seconds <= self.end
 
-    def execute(self, name: str, command: str, poll: Callable[[], None] = lambda: None) -> int | None:
+    def execute(self, name: str, command: str, expected_seconds: float, poll: Callable[[], None] = lambda: None) -> int | None:
         """Returns the seconds of a command that has succeeded. It calls `poll` now and then, and at the end."""
         print(f"\n== {name}", flush=True)
         start = time.monotonic()
         environment = {key: value for key, value in os.environ.items() if key not in NARROWING}
-        process = subprocess.Popen(["bash", "-c", command], cwd=self.tree.root, env=environment, stdin=subprocess.DEVNULL,
+        process = subprocess.Popen(["bash", "-c", f"{WATCHDOG}\n{command}"], cwd=self.tree.root, env=environment, stdin=subprocess.PIPE,
                                    start_new_session=True)
         try:
             while process.poll() is None and (left := self.end + OVERRUN_SECONDS - time.monotonic()) > 0:
@@ -111,7 +123,7 @@ class Turns:
         seconds = round(time.monotonic() - start)
         outcome = "was stopped at the time limit" if status is None else "FAILED" if status else "ended"
         print(f"== {name} {outcome} after {seconds} s", flush=True)
-        if status:
+        if status or status is None and seconds >= HANG_FACTOR * expected_seconds:
             self.failed.append(name)
         return seconds if status == 0 else None
 
@@ -120,19 +132,21 @@ class Turns:
 
     def prepare(self) -> bool:
         """Installs the programs that the slow groups need. Returns true if they are there."""
-        if not self.is_prepared and self.has_time(checks.PREPARATION_SECONDS):
-            self.is_prepared = checks.PREPARATION not in self.failed and self.execute(checks.PREPARATION, checks.PREPARATION) is not None
+        if not self.is_prepared and checks.PREPARATION not in self.failed and self.has_time(checks.PREPARATION_SECONDS):
+            self.is_prepared = self.execute(checks.PREPARATION, checks.PREPARATION, checks.PREPARATION_SECONDS) is not None
         return self.is_prepared
 
     def run_check(self, due: Due) -> None:
+        if self.checks()[due.name].needs_programs and not (self.prepare() and self.has_time(due.seconds)):
+            return
         check = self.checks()[due.name]
-        if check.needs_programs and not (self.prepare() and self.has_time(due.seconds)):
-            return
-        before = check.fingerprints(self.tree)
-        if (seconds := self.execute(check.name, check.command)) is None:
-            return
-        if self.checks()[check.name].fingerprints(self.tree) == before:
-            self.note_pass(check.name, seconds, *before)
+        fingerprints, stamps = check.fingerprints(self.tree), self.tree.stamps(check.files())
+        seconds = self.execute(check.name, check.command, max(check.seconds, due.seconds))
+        if seconds is None:
+            if check.name in self.failed and (last := self.record.passes().get(check.name)):
+                self.record.add_pass(check.name, dataclasses.replace(last, own=FAILED, whole=FAILED))
+        elif self.stamps(check.name) == stamps:
+            self.note_pass(check.name, seconds, *fingerprints)
         else:
             print(f"{check.name} stays due, as its files changed while it ran", flush=True)
 
@@ -149,7 +163,7 @@ class Turns:
 
             seconds_left = self.end - checks.CLANG_TIDY_UNIT_SECONDS - time.monotonic()
             flags = shlex.join(["--seconds", f"{seconds_left:.0f}", "--passed", passed.name, f"@{names.name}"])
-            seconds = self.execute(CLANG_TIDY, f"{checks.CLANG_TIDY_COMMAND} {flags}", note_files)
+            seconds = self.execute(CLANG_TIDY, f"{checks.CLANG_TIDY_COMMAND} {flags}", math.inf, note_files)
         if seconds is not None and not self.unlinted():
             self.note_pass(CLANG_TIDY, seconds, "-", "-")
 
@@ -180,7 +194,10 @@ def main(arguments: list[str]) -> int:
     options = parser.parse_intermixed_args(arguments)
     if options.seconds is not None and not options.action:
         parser.error("--seconds needs run")
-    turns = Turns(Path(__file__).resolve().parents[2], math.inf if options.seconds is None else options.seconds)
+    root = Path(__file__).resolve().parents[2]
+    if not (root / ".git").exists():
+        parser.error(f"{root} is not a clone of Git, which is needed to tell sources from other files")
+    turns = Turns(root, math.inf if options.seconds is None else options.seconds)
     known = [CLANG_TIDY, *turns.checks()]
     if unknown := [name for name in options.names if name not in known]:
         parser.error(f"'{unknown[0]}': no such check; expected one of {', '.join(known)}")

@@ -36,6 +36,11 @@ EDITS = [
      "def f():\n    return 2\n"),
     ("a.py", 'a = """\n# x\n\n"""\n', '# Why.\na = """\n# x\n\n"""\n', 'a = """\n# y\n\n"""\n'),
     ("a.sh", '#!/bin/sh\necho "$#"\n', '#!/bin/sh\n# Why.\necho "$#"  # Why.\n', '#!/bin/bash\necho "$#"\n'),
+    ("a.sh", 'echo "a  # b"; exit 1\n', 'echo "a  # b"; exit 1 # It\'s.\n', 'echo "a  # b"; exit 0\n'),
+    ("a.sh", "cat <<END\n# x\nEND\n", "cat <<END\n# x\nEND\n", "cat <<END\n# y\nEND\n"),
+    ("a.cpp", 'f(u8R"(\n// x\n)");\n', 'f(u8R"(\n// x\n)");  // Why.\n', 'f(u8R"(\n// y\n)");\n'),
+    ("a.py", 'def f(): "d"; return 1\n', 'def f(): "d"; return 1  # Why.\n', 'def f(): "d"; return 2\n'),
+    ("a.yaml", "- |\n  # x\n", "- |\n  # x\n", "- |\n  # y\n"),
     ("a.js", "get('//a');\n", "// Why.\nget('//a');  // Why.\n", "get('//b');\n"),
     ("a.yaml", "a: 1\n", "# Why.\na: 1  # Why.\n", "a: 2\n"),
     ("a.yaml", "a: |\n  # x\n", "a: |\n  # x\n", "a: |\n  # y\n"),
@@ -136,6 +141,15 @@ class Changes(Repository):
         self.write("c/more.cpp", "")
         self.assertEqual(self.ran(), ["c", "b", "a"])
 
+    def test_the_right_to_execute_counts(self) -> None:
+        (self.root / "a/main.cpp").chmod(0o755)
+        self.assertEqual(self.due(), ["a"])
+
+    def test_a_failure_takes_an_earlier_pass_back(self) -> None:
+        self.write("scripts/b", "exit 1")
+        self.ran(1000, "b")
+        self.assertEqual(self.due(), ["b"])
+
     def test_a_check_that_is_named_runs_although_it_is_not_due(self) -> None:
         self.assertEqual(self.ran(1000, "b"), ["b"])
 
@@ -160,7 +174,20 @@ class Runs(Repository):
         with mock.patch("due.OVERRUN_SECONDS", -999.5):
             self.ran(1000, "a")
         self.assertIn("a was stopped at the time limit", self.output.getvalue())
-        self.assertIn("a", self.due())
+        self.assertEqual((self.turns.failed, "a" in self.due()), ([], True))
+
+    def test_a_stopped_check_that_has_long_been_overdue_has_failed(self) -> None:
+        self.write("scripts/a", "sleep 1000")
+        self.seconds["a"] = 0
+        with mock.patch("due.OVERRUN_SECONDS", -999.5):
+            self.ran(1000, "a")
+        self.assertEqual(self.turns.failed, ["a"])
+
+    def test_a_check_ends_when_this_program_is_killed(self) -> None:
+        """The check inherits the output of the program, so that output ends only with the check."""
+        program = f"import due, pathlib; due.Turns(pathlib.Path({str(self.root)!r})).execute('a', 'kill -9 $PPID; sleep 1000', 0)"
+        ran = subprocess.run([sys.executable, "-Bc", program], cwd=Path(__file__).parent, stdout=subprocess.PIPE, timeout=100, check=False)
+        self.assertEqual(ran.returncode, -signal.SIGKILL)
 
     def test_an_interrupted_run_is_continued(self) -> None:
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
@@ -170,7 +197,7 @@ class Runs(Repository):
         self.assertEqual(self.ran(), ["b", "c"])
 
     def test_a_pass_does_not_count_if_the_files_changed_meanwhile(self) -> None:
-        self.write("scripts/b", "echo 'int more;' >> b/main.cpp")
+        self.write("scripts/b", "mv b/main.cpp away; mv away b/main.cpp")
         self.ran()
         self.assertEqual(self.due(), ["b"])
         self.assertNotIn("b", Record(self.root).passes())
@@ -195,13 +222,16 @@ class Runs(Repository):
         self.assertEqual(self.due(), [])
 
 
+@unittest.skipUnless((groups.ROOT / ".git").exists(), "needs a clone of Git")
 class ThisProject(unittest.TestCase):
-    tree = Tree(groups.ROOT)
-    table = checks.all_checks(tree)
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.tree = Tree(groups.ROOT)
+        cls.table = checks.all_checks(cls.tree)
 
     def reading(self, file: str) -> set[str]:
         self.assertTrue(self.tree.has(file), file)
-        return {check.name for check in self.table if file in (check.texts if file.endswith(".md") else check.own + check.others)}
+        return {check.name for check in self.table if file in check.files()}
 
     def test_each_path_of_the_table_exists(self) -> None:
         source = self.tree.code("tools/checks/checks.py")

@@ -27,7 +27,7 @@ class Record:
         self._folder = root / ".ci"
 
     def passes(self) -> dict[str, Pass]:
-        """A line that cannot be read, such as the mark of a conflict in a merge, stands for no pass."""
+        """Returns the last pass of each check. Lines in another form, such as the marks of a merge conflict, are ignored."""
         rows = (line.split() for line in self._lines("passed"))
         return {row[0]: Pass(row[1], int(row[2]), row[3], row[4]) for row in rows if len(row) == 5 and row[2].isdecimal()}
 

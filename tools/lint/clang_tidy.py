@@ -73,7 +73,7 @@ def units_of(build: str) -> dict[str, list[str]]:
 
 
 def chosen(units: dict[str, list[str]], files: list[str]) -> dict[str, list[str]]:
-    """Returns the units and single sources to check, each with the files for which it stands. Without files it returns all units."""
+    """Returns the units and single sources to check, each with the given files that it covers. Without files it returns all units."""
     joined = {unit: sources for unit, sources in units.items() if HEADER_ALONE not in unit}
     if not files:
         return {unit: [] for unit in joined}
