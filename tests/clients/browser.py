@@ -30,6 +30,24 @@ window.fetched = [];
 const fetchBefore = window.fetch;
 window.fetch = (address, options) => (fetched.push(`${address} ${options && options.body || ''}`), fetchBefore(address, options));
 """
+# Acts on the first element that a user could click, and returns "done" or the reason why there is none. No drawing can come between
+# the search and the action, because a script runs to its end first.
+ACT = """
+const [query, action] = arguments;
+const path = query.startsWith('/') && document.evaluate(query, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE);
+const nodes = path ? Array.from({length: path.snapshotLength}, (_, at) => path.snapshotItem(at)) : [...document.querySelectorAll(query)];
+const usable = nodes.find(node => {
+  node.scrollIntoView({block: 'nearest', inline: 'nearest', behavior: 'instant'});
+  const isOnTop = () => [...node.getClientRects()].some(
+    box => node.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)));
+  if (!isOnTop()) node.scrollIntoView({block: 'center', behavior: 'instant'});
+  return !node.disabled && isOnTop();
+});
+if (!usable) return `${query}: ${nodes.length ? 'it is hidden, covered or disabled' : 'there is no such element'}`;
+usable.focus();
+if (action === 'click') usable.click();
+return 'done';
+"""
 
 
 def find_selenium() -> None:
@@ -41,6 +59,10 @@ def find_selenium() -> None:
 def main() -> None:
     find_selenium()
     unittest.main()
+
+
+def refuse_element(_id: str) -> None:
+    raise AssertionError("the page can replace an element at any time, so a test must not hold one; use click(), type_into() or script()")
 
 
 def start_chromium() -> Any:
@@ -60,6 +82,7 @@ def start_chromium() -> Any:
         options.add_argument(f"--{flag}")
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
     driver = webdriver.Chrome(service=Service(found["chromium-driver"]), options=options)
+    driver.create_web_element = refuse_element
     driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": WATCH})
     return driver
 
@@ -128,10 +151,16 @@ class BrowserCase(unittest.TestCase):
 
     def click(self, label: str, within: str = "main") -> None:
         """Waits for a visible link or button."""
-        path = f"//{within}//*[(self::a or self::button) and .='{label}' and not(ancestor-or-self::*[@hidden])]"
-        exists = "return document.evaluate(arguments[0], document, null, XPathResult.BOOLEAN_TYPE).booleanValue"
-        self.until(lambda: self.script(exists, path), True)
-        self.driver.find_element("xpath", path).click()
+        self.click_on(f"//{within}//*[(self::a or self::button) and .='{label}']")
+
+    def click_on(self, query: str) -> None:
+        """Waits for an element that a user could click, and clicks it. `query` is a CSS selector, or an XPath that begins with a slash."""
+        self.until(lambda: self.script(ACT, query, "click"), "done")
+
+    def type_into(self, query: str, text: str) -> None:
+        """Waits for a field, gives it the focus and types the text."""
+        self.until(lambda: self.script(ACT, query, "focus"), "done")
+        self.press(text)
 
     def press(self, *keys: str) -> None:
         """To whatever has the focus at that moment, as the page can replace an element at any time."""

@@ -41,7 +41,7 @@ class Site(BrowserCase):
         return set(found)
 
     def test_the_search_finds_a_guide(self) -> None:
-        self.driver.find_element("name", "query").send_keys("sacctmgr")
+        self.type_into("[name=query]", "sacctmgr")
         wait_until(lambda: "planning/slurm.html" in self.links(".md-search-result a"))
 
     def test_each_page_is_in_the_menu_and_has_no_markdown_left(self) -> None:

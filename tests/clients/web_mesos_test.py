@@ -66,7 +66,7 @@ class Copy(BrowserCase):
         self.screenshot(f"mesos-{name}")
 
     def follow(self, label: str) -> None:
-        self.driver.find_element("link text", label).click()
+        self.click_on(f"//a[normalize-space()='{label}']")
 
     def test_the_views_of_the_master(self) -> None:
         self.go("frameworks")
@@ -101,7 +101,7 @@ class Copy(BrowserCase):
             (self.logs / f"meseta-{kind}.log").write_text(f"line of the {kind}\n")
             self.go(view)
             self.sees(kind, title)
-            self.driver.find_element("css selector", "[ng-click^=streamLogs]").click()
+            self.click_on("[ng-click^=streamLogs]")
             self.until(lambda: len(self.driver.window_handles), 2)
             self.driver.switch_to.window(next(window for window in self.driver.window_handles if window != first))
             try:
@@ -112,9 +112,9 @@ class Copy(BrowserCase):
 
     def test_the_sandbox_and_a_growing_log(self) -> None:
         self.expected_errors = ["/favicon.ico"]  # The window of the log names no icon.
-        self.driver.find_element("css selector", "a[href$='/tasks/web/browse']").click()
+        self.click_on("a[href$='/tasks/web/browse']")
         self.sees("sandbox", "stdout Download", "stderr Download")
-        link = urlsplit(self.driver.find_element("css selector", "a[href*=download][href$=stdout]").get_attribute("href"))
+        link = urlsplit(self.script("return document.querySelector('a[href*=download][href$=stdout]').href"))
         self.assertEqual(get(self.cluster.agent, f"{link.path}?{link.query}").body, b"42\n")
         first = self.driver.current_window_handle
         self.follow("stdout")

@@ -95,10 +95,12 @@ class Page(BrowserCase):
         took = self.appearance() - begun
         print(f"The task appeared {took:.2f} s after the start of `meseta execute`.")
         self.assertLess(took, 10)
-        asked = [one.split("/")[3] for one in self.script("return fetched")]
-        self.assertEqual({one.split("?")[0] for one in asked}, {"summary", "tasks", "services", "timeline"} |
-                         {"why" for one in asked if one.startswith("why")})
-        self.assertEqual([one for one in asked if one.startswith("tasks") and "limit=101" not in one], [])
+
+        def asked() -> list[str]:
+            return [one.split("/")[3] for one in self.script("return fetched")]
+
+        self.until(lambda: {one.split("?")[0] for one in asked()} - {"why"}, {"summary", "tasks", "services", "timeline"})
+        self.assertEqual([one for one in asked() if one.startswith("tasks") and "limit=101" not in one], [])
 
         self.until(lambda: self.rows("Latest tasks", "State"), [["running"]])
         self.click("hello")
@@ -119,7 +121,7 @@ class Page(BrowserCase):
         self.click("Cancel", "dialog")
         self.assertNotIn("drain_info", master.page("/slaves")["slaves"][0])
         self.click("Drain")
-        self.driver.find_element("css selector", "dialog input").send_keys("5")
+        self.type_into("dialog input", "5")
         self.click("Drain", "dialog")
         self.until(lambda: self.text("dd .badge"), "drained")
         self.until(lambda: self.rows("Ended tasks", "Task", "State"), [["hello", "killed"]])
@@ -134,7 +136,7 @@ class Page(BrowserCase):
         agent, = api.page("/slaves")["slaves"]
         api.change("UPDATE_MAINTENANCE_SCHEDULE", schedule=schedule({"hostname": "spare"}))
         self.open(cluster.standby)
-        self.assertEqual(self.script("return location.port"), str(cluster.master.port))
+        self.until(lambda: self.script("return location.port"), str(cluster.master.port))
         metrics, used = api.page("/metrics/snapshot"), agent["used_resources"]
         self.until(lambda: [self.figure(title) for title in ("Agents", "Frameworks", "Running tasks", "Waiting tasks", "CPUs", "Memory")],
                    [*(f"{metrics[f'master/{key}']:g}" for key in ("slaves_active", "frameworks_active", "tasks_running", "tasks_staging",
@@ -144,8 +146,8 @@ class Page(BrowserCase):
                    [[agent["hostname"], "active", "2", f"{used['cpus']:g} / 4", f"{used['mem']:g} MB / 1 GB", "eu/a rack:a1"]])
         self.go("frameworks")
         self.until(lambda: self.rows("Subscribed frameworks", "Framework", "Roles", "CPUs"), [[ODD, "eng", f"{used['cpus']:g}"]])
-        self.assertEqual(self.rows("Completed frameworks", "Framework"),
-                         [[one["name"]] for one in api.page("/frameworks")["completed_frameworks"]])
+        self.until(lambda: self.rows("Completed frameworks", "Framework"),
+                   [[one["name"]] for one in api.page("/frameworks")["completed_frameworks"]])
         self.go("roles")
         role = next(one for one in api.page("/roles")["roles"] if one["name"] == "eng")
         self.until(lambda: [row for row in self.rows("Consumption and limits", "Role", "Frameworks", "CPUs") if row[0] == "eng"],
@@ -175,7 +177,8 @@ class Page(BrowserCase):
             self.emulate(size, scheme)
             for view, (address, ready) in views.items():
                 self.go(address)
-                self.until(lambda: bool(self.driver.find_elements("css selector", ready)) and "…" not in self.text("main"), True)
+                self.until(lambda: self.script("return !!document.querySelector(arguments[0])", ready) and "…" not in self.text("main"),
+                           True)
                 self.screenshot(f"{view}-{name}")
                 self.assertLessEqual(self.script("return document.documentElement.scrollWidth"), size[0], view)
             backgrounds.add(self.script("return getComputedStyle(document.body).backgroundColor"))
@@ -249,6 +252,17 @@ class Page(BrowserCase):
         self.click("Drain")
         self.click("Drain", "dialog")
         self.shows("dialog", "uthorized")
+
+    def test_a_click_reaches_a_button_that_is_drawn_again_all_the_time(self) -> None:
+        self.open(started(self, Daemon("master")))
+        self.script("""window.clicks = 0;
+            const place = document.querySelector('header').appendChild(document.createElement('div'));
+            setInterval(() => place.innerHTML = '<button>Restless</button>');
+            place.addEventListener('click', event => window.clicks += event.target.matches('button'))""")
+        for _ in range(5):
+            self.click("Restless", "header")
+        self.assertEqual(self.script("return clicks"), 5)
+        self.assertRaisesRegex(AssertionError, "must not hold one", self.driver.find_element, "css selector", "h1")
 
     def test_a_hidden_tab_asks_for_nothing(self) -> None:
         master = self.pair()

@@ -224,7 +224,7 @@ class Reports(BrowserCase):
             self.assertEqual(name, compared["allocator"])
             self.assert_reads(wait, compared["summary"]["waiting_ms"]["mean"] / 1000)
             self.assert_near(used[name], compared["summary"]["utilization"]["cpus"])
-        self.driver.find_element("link text", "random").click()
+        self.click_on("//a[.='random']")
         self.shows("#command", "policy.allocator=random")
 
     def test_a_run_with_real_tasks_has_a_report(self):

@@ -54,7 +54,7 @@ class Services(BrowserCase, ServiceCase):
     def settles(self, *versions: int) -> None:
         self.until(lambda: self.rows("Instances", "State", "Version"), [["healthy", str(version)] for version in versions])
         self.until(lambda: self.ps()["settled"], True)
-        self.assertEqual(self.rows("Instances", "Task"), [[task] for task in self.tasks()])
+        self.until(lambda: self.rows("Instances", "Task"), [[task] for task in self.tasks()])
 
     def fits(self, name: str) -> None:
         for size, scheme in ((PHONE, "dark"), (DESKTOP, "light")):
@@ -69,12 +69,12 @@ class Services(BrowserCase, ServiceCase):
         self.open(master, "services")
         self.until(lambda: self.rows("Services and jobs", "State"), [["starting"], ["failing"], ["failed"], ["starting"], ["ready"]])
         self.until(lambda: self.rows("Services and jobs", "Service", "State", "Version", "Healthy", "Waiting", "Detail"), self.listed)
-        self.assertEqual((self.text("td .bad"), self.rows(OTHERS, "Service")), ("failing\nfailed", []))
+        self.until(lambda: (self.text("td .bad"), self.rows(OTHERS, "Service")), ("failing\nfailed", []))
         self.fits("services")
         self.click("crash")
         self.until(lambda: self.text("[role=log]"), MARKUP + "\n")
-        self.assertEqual(self.rows("Ended tasks", "Why"), [[self.ps("crash")["detail"]]])
-        self.assertEqual(self.rows("Ends", "Task", "Cause"), [[one["task"], one["cause"]] for one in self.ps("crash")["ends"]])
+        self.until(lambda: self.rows("Ended tasks", "Why"), lambda: [[self.ps("crash")["detail"]]])
+        self.until(lambda: self.rows("Ends", "Task", "Cause"), [[one["task"], one["cause"]] for one in self.ps("crash")["ends"]])
         self.go("services/shop/once")
         self.until(lambda: self.rows("Runs", "Outcome", "Finished", "Failure"), [["failed", "1/2", self.ps("once")["runs"][0]["failure"]]])
         self.confirm("Run")
@@ -97,10 +97,9 @@ class Services(BrowserCase, ServiceCase):
         self.until(lambda: self.rows("Ended tasks", "State"), [["failed"]])
         self.script(MANY_ENDED)
         self.shows("main", "These are the 1,000 that were launched last")
-        words = self.driver.find_element("css selector", "[aria-label='Filter: Ended tasks']")
-        words.send_keys("n1199x")
+        self.type_into("[aria-label='Filter: Ended tasks']", "n1199x")
         self.shows("main", "No tasks.")
-        words.send_keys("\b")
+        self.press("\b")
         self.until(lambda: self.rows("Ended tasks", "Task"), [["crash.n1199"]])
 
     def test_a_service_is_scaled_restarted_promoted_and_rolled_back(self) -> None:
@@ -123,7 +122,7 @@ class Services(BrowserCase, ServiceCase):
         self.settles(2, 2)
         self.confirm("Roll back", "1")
         self.settles(1, 1)
-        self.assertEqual(self.rows("Versions", "Version", "Outcome"), [["2", "good"], ["1", "good"]])
+        self.until(lambda: self.rows("Versions", "Version", "Outcome"), [["2", "good"], ["1", "good"]])
         self.go("services/shop/db")
         self.until(lambda: self.rows("Volumes", "Volume", "State", "Size"), [[self.ps("db")["volumes"][0]["id"], "used", "8 MB"]])
         self.script("""const list = document.querySelector('[aria-label=File]');
@@ -140,9 +139,9 @@ class Services(BrowserCase, ServiceCase):
         self.until(lambda: [bool(re.match(r"[\d.]+ / 0.1\D.* [KM]B / 32 MB", "".join(row)))
                             for row in self.rows("Instances", "CPUs / request", "Memory / request")], [True])
         status = self.ps("db")
-        self.assertEqual(self.rows("Instances", "Throttled", "Last end"), [["-", status["instances"][0]["last_end"]]])
-        self.assertEqual(self.rows("Ends", "Task", "Cause"), [["db.1", status["ends"][0]["cause"]]])
-        self.assertEqual(self.rows("Events", "Kind"), [[one["kind"]] for one in reversed(status["events"])])
+        self.until(lambda: self.rows("Instances", "Throttled", "Last end"), [["-", status["instances"][0]["last_end"]]])
+        self.until(lambda: self.rows("Ends", "Task", "Cause"), [["db.1", status["ends"][0]["cause"]]])
+        self.until(lambda: self.rows("Events", "Kind"), lambda: [[one["kind"]] for one in reversed(self.ps("db")["events"])])
         self.shows(".legend", "Requested 32 MB")
         self.shows("main", "after a failover")
         self.until(lambda: 0 < self.script("return document.querySelector('[role=log]')?.offsetHeight ?? 0") < 60, True)
@@ -163,7 +162,7 @@ class Services(BrowserCase, ServiceCase):
         self.click("Cancel", "dialog")
         self.confirm("Sign in", "ops", "secret")
         self.settles(1)
-        self.assertEqual(self.text("h1 ~ button:not([hidden])"), "Sign out ops")
+        self.until(lambda: self.text("h1 ~ button:not([hidden])"), "Sign out ops")
         self.click("Sign out ops")
         self.shows("main", "No namespace that you may see")
         self.confirm("Sign in", "alice", "secret")
