@@ -28,27 +28,22 @@ class Listings(ApiCase):
     def loaded(self, name: str) -> list[str]:
         return (self.folder / f"{name}.loaded").read_text().split()
 
-    def assert_while_leased(self, holds: bool, renewed: float) -> None:
-        """All clients have renewed their leases after this time. A stall can have ended one since."""
-        if not holds and time.monotonic() - renewed >= LEASE:
-            self.skipTest("needs clients that do not stall for a whole lease (optional)")
-        self.assertTrue(holds, self.log())
-
     def states(self) -> dict[str, str]:
         return {one["task"]: one["state"] for one in self.ps()["instances"]}
 
     def test_an_instance_stays_until_all_live_clients_have_dropped_it(self) -> None:
         self.start("listings", self.client_file("a"))  # Before its namespace exists.
         second = self.start("listings", self.client_file("b"))
-        renewed = time.monotonic()
         self.up(service())
         self.until(lambda: self.loaded("a") == self.loaded("b") == ["web.1"])
         (self.folder / "b.broken").touch()
         self.meseta("restart", "web", "--wait", "0s")
         self.until(lambda: self.loaded("a") == ["web.2"] and "reload exited with status 1" in self.meseta("ps"))
         self.until(lambda: self.states().get("web.1") != "healthy")
-        time.sleep(1)
-        self.assert_while_leased(self.states() == {"web.1": "draining", "web.2": "healthy"}, renewed)
+        # The scheduler runs a whole job meanwhile, so it has had its turn to kill the old instance.
+        self.up(jobs=[{"name": "later", "command": "true"}], wait="0s")
+        self.until(lambda: self.ps("later")["state"] == "finished")
+        self.assertEqual(self.states(), {"web.1": "draining", "web.2": "healthy"}, self.log())
 
         second.send_signal(signal.SIGSTOP)  # The next leader has to wait without having heard of it.
         self.cluster.stop(signal.SIGKILL)
@@ -56,17 +51,15 @@ class Listings(ApiCase):
         began = time.monotonic()
         self.cluster.start()
         self.until(lambda: self.tasks() == ["web.2"])
-        if began - renewed < LEASE:
-            self.assertGreaterEqual(time.monotonic() - began, LEASE)
+        self.assertGreaterEqual(time.monotonic() - began, LEASE)
 
         (self.folder / "b.broken").unlink()
         second.send_signal(signal.SIGCONT)
         self.until(lambda: self.loaded("b") == ["web.2"])
-        renewed = time.monotonic() - 2  # A request that waits for addresses is up to a second old.
         self.meseta("scale", "web=2")
         self.until(lambda: len(self.loaded("a")) == len(self.loaded("b")) == 2)
         self.meseta("down", "web")
-        self.assert_while_leased(not self.loaded("a") + self.loaded("b"), renewed)
+        self.assertEqual((self.loaded("a"), self.loaded("b")), ([], []), self.log())
 
     def test_a_client_that_has_ended_holds_nothing_up_for_ever(self) -> None:
         self.up(service())

@@ -2,6 +2,7 @@
 
 import http.client
 import http.server
+import itertools
 import json
 import re
 import shutil
@@ -17,6 +18,35 @@ from namespace_case import NamespaceCase, credentials
 from service_case import service
 from side_by_side import side_by_side
 from sizes import sized
+
+
+def proxy_to(test: unittest.TestCase, port: int, passes: Callable[[str, bytes], bool]) -> str:
+    """Returns the address of a proxy. It calls `passes` with the path and the body of each request that the master has answered.
+
+    The client gets the answer when `passes` returns true. Otherwise the proxy drops the connection.
+    """
+    class Proxy(http.server.BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            master = http.client.HTTPConnection("127.0.0.1", port)
+            master.request(self.command, self.path, body, {"Content-Type": "application/json"})
+            answer = master.getresponse()
+            text = answer.read()
+            master.close()
+            if not passes(self.path, body):
+                return
+            self.send_response_only(answer.status)
+            self.send_header("Content-Length", str(len(text)))
+            self.end_headers()
+            self.wfile.write(text)
+
+        def do_POST(self) -> None:
+            self.do_GET()
+
+    server = test.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Proxy))
+    threading.Thread(target=server.serve_forever).start()
+    test.addCleanup(server.shutdown)
+    return f"127.0.0.1:{server.server_port}"
 
 
 class InAFolder(NamespaceCase):
@@ -103,14 +133,28 @@ class InAFolder(NamespaceCase):
         self.assertEqual(self.meseta("exec", "web.ship", "--", "printenv", "WHO"), "ship\n")
 
     def test_followed_logs_have_the_last_line(self) -> None:
-        self.up(service(command="trap 'sleep 1; printf bye; exit' TERM; echo hello; sleep 600 & wait"))
-        self.start("logs", "-f", "web")
+        """The master reports the end of the task at the teardown. The task writes its last line two such reports later."""
+        command = f"trap 'until test -e {self.folder}/go; do sleep 0.1; done; printf bye; exit' TERM; echo hello; sleep 600 & wait"
+        self.up(service(command=command, stop_grace="5m"))
+        is_held, has_written = threading.Event(), threading.Event()
+        listings = itertools.count(1)
+
+        def passes(path: str, _body: bytes) -> bool:
+            # The master may have answered the first of these four requests before the teardown.
+            if path.startswith("/tasks") and self.cluster.page("/frameworks")["completed_frameworks"] and next(listings) == 4:
+                is_held.set()
+                has_written.wait()
+            return True
+
+        self.start("logs", "-f", "web", "--master", proxy_to(self, self.cluster.port, passes), "--request-timeout", "5m")
+        self.addCleanup(has_written.set)
+        self.addCleanup((self.folder / "go").touch)
         self.until(lambda: "web.1 | hello" in self.log())
-        began = time.monotonic()
         self.meseta("teardown", self.variables.get("MESETA_NAMESPACE", "services"))
-        self.until(lambda: "bye" in (self.cluster.output("web.1") or "") or time.monotonic() - began >= 5)
-        if time.monotonic() - began >= 5:
-            self.skipTest("needs a task that ends within the 5 seconds for which logs are awaited (optional)")
+        self.until(is_held.is_set)
+        (self.folder / "go").touch()
+        self.until(lambda: "bye" in self.cluster.output("web.1"))
+        has_written.set()
         self.until(lambda: "web.1 | bye" in self.log())
 
 
@@ -274,31 +318,15 @@ class Choice(NamespaceCase):
 class Connection(NamespaceCase):
     def lose_first_answer(self, meanwhile: Callable[[], object]) -> str:
         """The address of a proxy, which drops the connection when the master has made the first change."""
-        port, pending = self.cluster.port, [meanwhile]
+        pending = [meanwhile]
 
-        class Proxy(http.server.BaseHTTPRequestHandler):
-            def do_GET(self) -> None:
-                body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-                master = http.client.HTTPConnection("127.0.0.1", port)
-                master.request(self.command, self.path, body, {"Content-Type": "application/json"})
-                answer = master.getresponse()
-                text = answer.read()
-                master.close()
-                if b"request_id" in body and pending:
-                    pending.pop()()
-                    return
-                self.send_response_only(answer.status)
-                self.send_header("Content-Length", str(len(text)))
-                self.end_headers()
-                self.wfile.write(text)
+        def passes(_path: str, body: bytes) -> bool:
+            if b"request_id" in body and pending:
+                pending.pop()()
+                return False
+            return True
 
-            def do_POST(self) -> None:
-                self.do_GET()
-
-        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Proxy))
-        threading.Thread(target=server.serve_forever).start()
-        self.addCleanup(server.shutdown)
-        return f"127.0.0.1:{server.server_port}"
+        return proxy_to(self, self.cluster.port, passes)
 
     def test_a_change_whose_answer_is_lost_is_made_once(self) -> None:
         self.local()
