@@ -36,7 +36,7 @@ class DrainCase(Case):
 
     def disconnect(self) -> None:
         self.node.crash()
-        until(lambda: not self.listed()["active"])
+        until(lambda: self.leader.metric("master/slaves_disconnected") == 1)  # A drained agent is inactive also while it is connected.
 
     def assert_drain_is_shown(self, seconds: int) -> None:
         shown, info = self.drained(), {"state": "DRAINED", "config": {"mark_gone": False, "max_grace_period": span(seconds)}}

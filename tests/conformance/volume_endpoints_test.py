@@ -136,6 +136,7 @@ class Volumes(OperatorCase):
         scheduler.accept(scheduler.offer(), operation("RESERVE", reserved(resources(3, 0))))
         other = self.offered(scheduler, reserved(resources(3, 0)))
         until(lambda: leaving.page("/state")["reserved_resources"])
+        self.assert_finished(2)  # The master learns the outcome later than the agent shows it.
         self.leader.call("MARK_AGENT_GONE", agent_id=other["agent_id"])
         self.assertEqual(scheduler.next("FAILURE"), {"agent_id": other["agent_id"]})
         self.assert_rescinded(scheduler, other)
