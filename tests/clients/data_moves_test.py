@@ -24,7 +24,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 from cluster import MESETA, Daemon, free_port, started
 from disk import Disk, alone
 from manual_page import check_page
-from fault_points import arm
+from fault_points import arm, needs_symbols
 from namespace_case import NamespaceCase
 from service_case import Json, service
 
@@ -220,6 +220,7 @@ class Ledger(DataCase):
         self.until(self.book)
         self.assertLessEqual(set(self.acknowledged), set((self.sql("select id from ledger") or "").split()))
 
+    @needs_symbols
     def test_a_move_goes_on_after_a_kill_of_each_party_at_each_step(self) -> None:
         self.add_agent("b")
         hosts = ["a", "b"]

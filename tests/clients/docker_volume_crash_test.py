@@ -14,7 +14,7 @@ import docker_case
 from cluster import wait_until
 from docker_engine import LIGHT
 from docker_tasks import docker
-from fault_points import arm
+from fault_points import arm, needs_symbols
 from volume_tasks import VolumeCase, bind
 
 TREE = Path(os.environ.get("DEBIAN_TREE", "/var/cache/meseta-tests/debian-servers")).absolute()
@@ -92,6 +92,7 @@ class Mesos(VolumeCase):
                 seen.add(view)
         return False
 
+    @needs_symbols
     def test_a_task_keeps_its_rows(self) -> None:
         rows = []
         for point in (point for point in POINTS if point.startswith(("launch", "start", "end"))):
@@ -115,6 +116,7 @@ class Mesos(VolumeCase):
             wait_until(lambda: not self.is_mounted_anywhere())
         self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), [*rows, "last"])
 
+    @needs_symbols
     def test_rows_stay_while_volumes_are_created_and_destroyed(self) -> None:
         """volume_life_test.py kills the agent at each step of these operations."""
         def crash_in(point: str, volume: dict) -> None:
@@ -140,6 +142,7 @@ class Mesos(VolumeCase):
         self.assertEqual(self.framework.end(neighbour)[0], "TASK_KILLED")
         self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), ["first", "last"])
 
+    @needs_symbols
     def test_an_executor_keeps_its_rows_and_loses_the_mount(self) -> None:
         executor = self.executor()
         executor["command"]["user"] = "root"

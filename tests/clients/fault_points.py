@@ -10,13 +10,15 @@ from pathlib import Path
 
 from cluster import MESETA, Daemon
 
+SECTIONS = subprocess.run(["readelf", "--sections", MESETA], capture_output=True, text=True, check=True).stdout
+needs_symbols = unittest.skipUnless(".symtab" in SECTIONS, "needs a program with symbols (optional)")
+
 
 @functools.cache
 def address_of_switch() -> int:
     symbols = subprocess.run(["nm", MESETA], capture_output=True, text=True, check=True).stdout
     found = [line.split()[0] for line in symbols.splitlines() if "armed_point" in line]
-    if not found:
-        raise unittest.SkipTest("needs a program with symbols (optional)")
+    assert found, "the program has no symbol armed_point; a test that calls arm() needs @needs_symbols"
     return int(found[0], 16)
 
 

@@ -228,12 +228,14 @@ class KindsOfTasks(WornAgentCase):
 
     def test_a_file_outside_keeps_its_attributes(self) -> None:
         need("chattr")
-        self.start(agent_disk=self.disk.folder)
         theirs = Path(self.disk.folder, "theirs")
         theirs.touch()
-        self.launch("task", f"ln {theirs} link; {KEEP}")
         if subprocess.run(["chattr", "+i", theirs], capture_output=True, check=False).returncode != 0:
             self.skipTest("needs a tmpfs with attributes (optional)")
+        subprocess.run(["chattr", "-i", theirs], check=True)  # An immutable file cannot get a link.
+        self.start(agent_disk=self.disk.folder)
+        self.launch("task", f"ln {theirs} link; {KEEP}")
+        subprocess.run(["chattr", "+i", theirs], check=True)
         self.addCleanup(subprocess.run, ["chattr", "-i", theirs], check=True)
         self.check_kept(theirs)
         self.assertRaises(PermissionError, theirs.write_text, "changed")

@@ -11,8 +11,9 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, RESOURCES, Cluster, Daemon, meseta, run_task, started, wait_until
+from cluster import MESETA, RESOURCES, Cluster, Daemon, run_task, started, wait_until
 from framework import scalar
+from jemalloc import needs_jemalloc
 
 PRINTING = {"MALLOC_CONF": "stats_print:true,stats_print_opts:mdablxeh"}  # jemalloc prints its options at the exit.
 TASKS = 30_000
@@ -26,7 +27,7 @@ def megabytes(daemon: Daemon, name: str) -> int:
     return int(re.findall(rf"{name}:\s*(\d+)", Path(f"/proc/{daemon.process.pid}/status").read_text(encoding="ascii"))[0]) >> 10
 
 
-@unittest.skipUnless(options_in(meseta("version", **PRINTING).stderr), "the program has no jemalloc (optional)")
+@needs_jemalloc
 class IdleMemory(unittest.TestCase):
     def test_each_kind_of_command_has_its_own_options(self) -> None:
         link = Path(self.enterContext(tempfile.TemporaryDirectory()), "mesos-master")

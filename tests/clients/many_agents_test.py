@@ -20,6 +20,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, Daemon, closed_port, leads, meseta, started
 from framework import scalar
+from jemalloc import needs_jemalloc
 from mock_agents import NO_PINGS, MockAgents, read_head
 from waiting import PATIENCE, wait_until
 
@@ -179,6 +180,7 @@ class Tls(unittest.TestCase):
                         "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", self.key, "-out", self.cert], check=True, capture_output=True)
         self.flags = ("--ssl-enabled", "--ssl-key-file", self.key, "--ssl-cert-file", self.cert, "--ssl-ca-file", self.cert)
 
+    @needs_jemalloc
     def test_an_idle_connection_has_no_buffers(self) -> None:
         master = started(self, Daemon("master", *self.flags))
         context = ssl.create_default_context(cafile=self.cert)
@@ -192,8 +194,6 @@ class Tls(unittest.TestCase):
             return int(Path(f"/proc/{master.process.pid}/status").read_text().split("RssAnon:")[1].split()[0]) * 1024
 
         before = bytes_after(20)
-        if "jemalloc" not in Path(f"/proc/{master.process.pid}/maps").read_text():
-            self.skipTest("the figure is that of jemalloc")
         self.assertLess((bytes_after(200) - before) / 200, 45_000)
 
     def test_an_agent_asks_a_slow_master_again_and_registers_with_one_handshake(self) -> None:

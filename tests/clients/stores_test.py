@@ -3,6 +3,7 @@
 import os
 import pathlib
 import signal
+import subprocess
 import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
@@ -16,6 +17,13 @@ from two_computers import LIBC, checked
 from waiting import wait_until
 
 PTRACE_SEIZE, PTRACE_INTERRUPT = 0x4206, 0x4207
+
+
+def can_trace_a_child() -> bool:
+    with subprocess.Popen(["sleep", "600"]) as child:
+        is_traced = LIBC.ptrace(PTRACE_SEIZE, child.pid, None, None) == 0
+        child.kill()
+    return is_traced
 
 
 def refusal(folder: str, *flags: str) -> str:
@@ -77,10 +85,11 @@ class EachStore(StoreCase):
         leader_of(first)
 
     def test_a_leader_whose_main_thread_hangs_leaves_although_its_client_runs(self) -> None:
+        if not can_trace_a_child():
+            self.skipTest("needs ptrace (optional)")
         first = leader_of(self.master(timeout="3s"))
         second = self.master()
-        if LIBC.ptrace(PTRACE_SEIZE, first.process.pid, None, None) != 0:
-            self.skipTest("needs ptrace (optional)")
+        checked(LIBC.ptrace(PTRACE_SEIZE, first.process.pid, None, None))
         self.addCleanup(first.stop, signal.SIGKILL)
         checked(LIBC.ptrace(PTRACE_INTERRUPT, first.process.pid, None, None))
         os.waitpid(first.process.pid, 0)

@@ -85,7 +85,7 @@ class Scenarios(unittest.TestCase):
                 self.assertRegex(ran.stderr, re.escape(f"{self.folder}/{name}.yaml") + ".*(has no traces|this program has no policy)")
 
     def test_they_find_the_installed_policies(self) -> None:
-        if not (PREFIX / "lib/meseta/modules/libmeseta_lua.so").exists():
+        if not (BUILD / "modules/libmeseta_lua.so").exists():
             self.skipTest("needs the Lua module (optional)")
         ran = subprocess.run([PREFIX / "bin/meseta", "run", "policy-shootout", "--set", "duration=1s"], cwd=PREFIX, capture_output=True,
                              text=True, check=False)
