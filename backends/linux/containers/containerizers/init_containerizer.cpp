@@ -56,6 +56,13 @@ void ask_to_end(int pid, Duration grace) {
 
 }  // namespace
 
+// The task can already run, and its executor can report that, while the thread that has started the
+// init still waits for a processor. The init writes its pid before it starts the task. The pid in a
+// recovered folder is not used here, because that process may have ended long ago.
+int InitContainerizer::Container::visible_pid() const {
+  return init.valid() && !recovered ? folder.pid().value_or(0) : pid;
+}
+
 Preparation InitContainerizer::prepare(const ContainerConfig& container) const {
   using Answer = Preparation::Answer;
   auto plan = isolation_->prepare(container);
@@ -85,6 +92,7 @@ void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
                       .callbacks = std::move(callbacks),
                       .steps = std::make_shared<ContainerSteps>()};
   // The agent may tell the master about the task before the init is found.
+  container.recovered = true;
   container.ip = its.address();
   container.cni = joined_networks(its.plan());
   begin(folder.container(), std::move(container),
@@ -337,9 +345,9 @@ void InitContainerizer::measure(const Ids& ids, bool cheap,
   std::vector<std::optional<MeasuredContainer>> running(ids.size());
   for (std::size_t i = 0; i < ids.size(); ++i) {
     const auto found = containers_.find(ids[i]);
-    if (found == containers_.end() || found->second.pid == 0) continue;
-    running[i] = {found->second.folder, found->second.pid, cheap ? "" : found->second.network,
-                  !cheap};
+    const int pid = found == containers_.end() ? 0 : found->second.visible_pid();
+    if (pid == 0) continue;
+    running[i] = {found->second.folder, pid, cheap ? "" : found->second.network, !cheap};
   }
   measure_containers(reactor_, isolation_, std::move(running), std::move(done));
 }
@@ -355,9 +363,10 @@ std::optional<ContainerStatus> InitContainerizer::known_status(const std::string
   const auto found = containers_.find(id);
   if (found == containers_.end()) return std::nullopt;
   const Container& its = found->second;
-  if (its.pid == 0 && its.ip.empty() && its.cni.empty()) return std::nullopt;
-  if (its.pid == 0) return ContainerStatus{.ip = its.ip, .cni = its.cni};
-  return ContainerStatus{its.pid, its.ip, its.network, its.cni};
+  const int pid = its.visible_pid();
+  if (pid == 0 && its.ip.empty() && its.cni.empty()) return std::nullopt;
+  if (pid == 0) return ContainerStatus{.ip = its.ip, .cni = its.cni};
+  return ContainerStatus{pid, its.ip, its.network, its.cni};
 }
 
 void InitContainerizer::check(const std::string& id, const api::Check& check, Duration timeout,

@@ -81,6 +81,10 @@ class InitContainerizer : public Containerizer {
     std::vector<Callback<const ContainerEnd&>> waiting;
     std::string private_address;
     bool connected = false;  // By connect_docker().
+    bool recovered = false;  // True if an earlier process has launched the container.
+
+    // Returns the pid of the init, or 0 if there is no init yet or it has ended.
+    [[nodiscard]] int visible_pid() const;
   };
 
   // Finds or starts the init in the background.

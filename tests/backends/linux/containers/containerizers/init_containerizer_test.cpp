@@ -3,9 +3,11 @@
 
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <thread>
 
 #include "tests/backends/linux/container_props.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
@@ -60,6 +62,21 @@ class InitContainerizerTest : public testing::Test {
   int starts_ = 0;
   std::optional<ContainerEnd> end_;
 };
+
+// The reactor does not run here, so it has not heard from the thread that has started the init.
+TEST_F(InitContainerizerTest, AContainerIsDescribedAsSoonAsItsProgramRuns) {
+  launch();
+  for (int i = 0; i < 6'000 && !InitFolder(folder_.path()).pid(); ++i) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+  const auto status = containerizer_.known_status("c1");
+  ASSERT_TRUE(status.has_value());
+  EXPECT_EQ(status->pid, InitFolder(folder_.path()).pid());
+  std::optional<bool> is_measured;
+  containerizer_.usage({"c1"}, [&](const auto& usages) { is_measured = usages[0].has_value(); });
+  run_until([&] { return is_measured.has_value(); });
+  EXPECT_EQ(is_measured, true);
+}
 
 TEST_F(InitContainerizerTest, AContainerCanBeDestroyedWhileItIsLaunched) {
   launch();
