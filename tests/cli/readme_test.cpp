@@ -117,8 +117,6 @@ TEST(Readme, ItsLargestRunsWorkInASmallerSize) {
   EXPECT_EQ(figures_of(shootout), Figures{figure_after(sweep.out, "seeds 1 to ")});
 }
 
-bool runs_tasks() { return meseta("help execute").status == 0; }
-
 // With single blanks, and without the time that a simulation took.
 std::string comparable(const std::string& line) {
   std::string words;
@@ -128,7 +126,6 @@ std::string comparable(const std::string& line) {
 
 // The page shows some of the lines, in their order. `...` stands for the end of a line.
 TEST(Readme, DevRunPrintsWhatItShows) {
-  if (!runs_tasks()) GTEST_SKIP() << "needs the Linux backend";
   const std::string script = between(text_of("dev"), "\ncmd_run() {", "\n}\n");
   const Ran run = meseta("run scenarios/" + between(script, " run scenarios/", "\n"));
   const Ran execute = meseta("execute " + between(script, "meseta execute ", "\n"));

@@ -179,9 +179,11 @@ TEST(Packing, FrameworksThatShareAgentsFillTheSampleNearlyAsWellAsOneThatSeesAll
 }
 
 TEST(Packing, FrameworksThatShareAgentsFillTheTraceAsWellAsOneThatSeesAll) {
+  const std::string folder = "../shared/traces";
+  if (file(folder + "/openb_node_list_all_node.csv").empty()) GTEST_SKIP() << "needs " << folder;
   for (const char* list : {"default", "gpuspec33"}) {
-    const auto trace = read_openb("../shared/traces", list);
-    if (!trace) GTEST_SKIP() << "needs ../shared/traces";
+    const auto trace = read_openb(folder, list);
+    ASSERT_TRUE(trace.has_value()) << list;
     const std::uint64_t seen_all = unplaced_by_best_fit(trace->nodes, trace->jobs);
     EXPECT_LE(worst_unplaced(*trace), seen_all + seen_all / 20) << list;
   }

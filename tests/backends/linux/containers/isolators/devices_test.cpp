@@ -60,8 +60,12 @@ TEST(Devices, AreKeptFromCgroupsOfVersionTwoByAProgram) {
   for (std::string line; std::getline(mounts, line);) {
     if (line.find(" - cgroup2 ") != std::string::npos) second += line + "\n";
   }
+  // The first options in a line are those of the mount, and begin with `rw` or `ro`.
+  if (second.find(" rw") >= second.find(" - cgroup2 ")) {
+    GTEST_SKIP() << "needs a writable mount of cgroups of version 2";
+  }
   const auto controller = Cgroups(second, "meseta").enable("devices");
-  if (!controller) GTEST_SKIP() << controller.error().message;
+  ASSERT_TRUE(controller.has_value()) << controller.error().message;
   ContainerPlan plan;
   const ContainerConfig container{.id = "test-" + std::to_string(getpid())};
   ASSERT_TRUE(DevicesCgroup(*controller).prepare(container, plan).has_value());

@@ -225,7 +225,11 @@ TEST(Containers, EndWhenTheyNeedMoreMemoryThanTheyMayHave) {
 
 TEST(Containers, CannotUseSwapInsteadIfItIsLimited) {
   NEEDS_ROOT();
-  if (!Isolation::make("cgroups/mem", {.swap_limited = true})) GTEST_SKIP() << "needs swap counts";
+  // With cgroups of version 2, each kernel that can swap also counts swap.
+  const bool is_version_2 = access("/sys/fs/cgroup/cgroup.controllers", F_OK) == 0;
+  const char* const counts =
+      is_version_2 ? "/proc/swaps" : "/sys/fs/cgroup/memory/memory.memsw.limit_in_bytes";
+  if (access(counts, F_OK) != 0) GTEST_SKIP() << "needs a kernel that counts swap";
   ContainerHost host("cgroups/mem", {.swap_limited = true});
   const auto ran = host.run("tail /dev/zero");
   EXPECT_EQ(ran.end.reason, StatusReason::ContainerLimitationMemory) << ran.end.message.view();

@@ -59,12 +59,18 @@ TEST_F(SandboxFilesTest, ReadsAFileFromAnyOffset) {
 
 // The answer has the actual offset if it differs from the requested one.
 TEST_F(SandboxFilesTest, OffsetsStayValidWhenTheBeginningIsRemoved) {
+  folder_.write("probe", std::string(20'000, 'a'));
+  const int probe = open(folder_.path("probe").c_str(), O_RDWR);
+  const bool can_shorten = fallocate(probe, FALLOC_FL_COLLAPSE_RANGE, 0, 4'096) == 0 &&
+                           fsetxattr(probe, "user.probe", "1", 1, 0) == 0;
+  close(probe);
+  if (!can_shorten) GTEST_SKIP() << "this file system cannot shorten files at their beginning";
   folder_.write(task_ + "runs/r1/stdout", std::string(20'000, 'a') + "end");
   const int file = open((directory() + "/stdout").c_str(), O_RDWR);
   shorten(file, 10'000);
   const std::int64_t start = output_start(file).offset;
   close(file);
-  if (start == 0) GTEST_SKIP() << "this file system cannot shorten files at their beginning";
+  ASSERT_GT(start, 0);
   EXPECT_EQ(read("stdout", "&offset=20000"), R"({"data":"end","offset":20000})");
   EXPECT_EQ(read("stdout", "&offset=-1"), R"({"data":"","offset":20003})");
   EXPECT_EQ(read("stdout", "&offset=5&length=1"),
