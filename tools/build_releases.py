@@ -22,7 +22,7 @@ from releases import FOLDER, RELEASES, ROOT, Release
 # Nothing is optimised, and the warnings of a newer compiler are no errors. With MESETA_ALL_COLD, names in 0.2.0 would clash.
 SETTINGS = ("CMAKE_CXX_FLAGS_RELEASE=-O0 -DNDEBUG", "BUILD_TESTING=OFF", "BUILD_BENCHMARKS=OFF", "DEVELOPER=OFF",
             "MESETA_WERROR=OFF", "MESETA_LIBMESOS=OFF")
-# Each is made in the releases that have its text.
+# Each edit is made in the releases that have its text. The paths are those of the releases' own trees, which differ from this tree.
 EDITS = (
     ("cmake/MesetaTargets.cmake", "PRIVATE -O1)", "PRIVATE -O0)"),
     ("cmake/MesetaTargets.cmake", ",-O0,-O1>", ",-O0,-O0>"),

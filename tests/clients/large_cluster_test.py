@@ -12,7 +12,7 @@ import urllib.error
 from cluster import MESETA, RESOURCES, Daemon, launched, meseta, started, wait_until
 from command_case import CommandTest, Running
 from master_client import subscribed
-from releases import RELEASES
+from releases import Has, Release, for_each_release
 from served import Served
 from served_tasks import with_running_tasks
 from sizes import sized
@@ -97,25 +97,27 @@ class Why(unittest.TestCase):
 
 
 class Released(unittest.TestCase):
-    def compare(self, master: Daemon) -> None:
-        """The released commands read the whole state."""
+    def compare(self, master: Daemon, release: Release) -> None:
+        """The commands of 0.2.0 read the whole state, and later ones read only what they print."""
         launched(self, master, "web", "sleep 600")
         wait_until(lambda: [one["state"] for one in master.page("/tasks")["tasks"]] == ["TASK_RUNNING"])
         agent, = master.page("/slaves")["slaves"]
         meseta("deactivate", agent["hostname"], "--master", f"127.0.0.1:{master.port}").check_returncode()
         for command in (["state"], ["agents"], ["frameworks", "--all"], ["tasks"], ["top", "--once"], ["why", "web"]):
             outputs = [subprocess.check_output([program, *command, "--master", f"127.0.0.1:{master.port}"], text=True)
-                       for program in (MESETA, RELEASES[-1].program)]
+                       for program in (MESETA, release.program)]
             self.assertEqual(*[re.sub(r"\b\d+m?s\b|\b\d+m\b", "", text).split() for text in outputs])
         Running(self, "events", "--master", f"127.0.0.1:{master.port}").until(" SUBSCRIBED agents=1 frameworks=1 tasks=1\n")
 
-    def test_tables_are_those_of_the_released_commands(self) -> None:
-        self.compare(started(self, Daemon("local", "--resources", "cpus:2;mem:1024;cpus(eng):1")))
+    @for_each_release(having=Has.PRIORITIES)
+    def test_tables_are_those_of_the_released_commands(self, release: Release) -> None:
+        self.compare(started(self, Daemon("local", "--resources", "cpus:2;mem:1024;cpus(eng):1")), release)
 
-    def test_commands_work_with_a_released_master(self) -> None:
-        with unittest.mock.patch("cluster.MESETA", RELEASES[-1].program):
+    @for_each_release(having=Has.PRIORITIES)
+    def test_commands_work_with_a_released_master(self, release: Release) -> None:
+        with unittest.mock.patch("cluster.MESETA", release.program):
             master = started(self, Daemon("local", *RESOURCES))
-        self.compare(master)
+        self.compare(master, release)
 
 
 if __name__ == "__main__":

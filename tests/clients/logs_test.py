@@ -134,8 +134,12 @@ class Times(LogsCase):
                 agent.command[0] = program
                 agent.start()
             self.until(lambda: self.meseta("logs", "web", "--tail", "1", status=None) == "web.1 | 30000\n")
-            self.assertIn("the output of 'web.1' has no times", self.meseta("logs", "web", "--since", "1h", status=2))
-            self.assertRegex(self.meseta("logs", "web.1", "-t", "--tail", "1"), "^30000\n.*has no times")
+            if release.has(Has.OUTPUT_TIMES):
+                self.assertEqual(self.logs("web", "--since", "1h", "--tail", "1"), ["web.1 | 30000"])
+                self.assertRegex(self.meseta("logs", "web.1", "-t", "--tail", "1"), f"^{STAMP} 30000\n$")
+            else:
+                self.assertIn("the output of 'web.1' has no times", self.meseta("logs", "web", "--since", "1h", status=2))
+                self.assertRegex(self.meseta("logs", "web.1", "-t", "--tail", "1"), "^30000\n.*has no times")
 
     def test_an_index_stays_as_long_as_its_sandbox(self) -> None:
         self.local("--gc-delay", "1mins", "--disk-watch-interval", "100ms")

@@ -70,7 +70,11 @@ class OlderHistories(unittest.TestCase):
         for name in ("swarm-tiny", "preemption-swarm"):
             self.assert_replays(release, str(ROOT / f"scenarios/{name}.yaml"), "--set", "goals=[]")
 
-    @for_each_release(having=Has.NAMESPACES | Has.PRIORITIES)
+    @for_each_release(having=Has.SUSPECT_AGENTS)
+    def test_services_under_faults(self, release: Release) -> None:
+        self.assert_replays(release, str(ROOT / "scenarios/shop.yaml"))
+
+    @for_each_release(having=Has.NAMESPACES | Has.PRIORITIES, lacking=Has.SUSPECT_AGENTS)
     def test_a_failed_instance_is_now_placed_elsewhere_and_its_history_still_prints(self, release: Release) -> None:
         self.last_line(release.program, "run", str(ROOT / "scenarios/shop.yaml"), "--history", "history")
         printed = subprocess.run([release.program, "replay", "history", "--print"], cwd=self.folder, capture_output=True, text=True,

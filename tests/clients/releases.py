@@ -49,6 +49,12 @@ class Has(enum.Flag):
     STORES = enum.auto()  # ZooKeeper and etcd.
     VOLUME_DATA = enum.auto()
 
+    COMPOSE = enum.auto()  # `meseta up` runs a Compose file, with shared volumes and the private network.
+    DATA_MOVES = enum.auto()  # It has `meseta data move`, `export` and `import`.
+    MACHINES = enum.auto()  # It has `meseta init` and `join`, with accounts and logins.
+    OUTPUT_TIMES = enum.auto()  # Its agent records when a task has written its output.
+    SUSPECT_AGENTS = enum.auto()  # A service avoids the agents on which its instances have failed.
+
 
 @dataclasses.dataclass(frozen=True)
 class Release:
@@ -97,10 +103,12 @@ SINCE_LATE_0_1 = (Has.HEADER_LIST | Has.MODULES | Has.NEWER_AGENTS | Has.OPERATO
                   Has.TRACE_MODELS)
 SINCE_0_2 = (Has.BACKUPS | Has.DETAILS | Has.IMAGE_USERS | Has.JOB_INDEXES | Has.NAMESPACES | Has.PRESENT_REGISTRY | Has.PRIORITIES |
              Has.SECRETS | Has.SIDECARS | Has.STORES | Has.VOLUME_DATA)
+SINCE_0_3 = Has.COMPOSE | Has.DATA_MOVES | Has.MACHINES | Has.OUTPUT_TIMES | Has.SUSPECT_AGENTS
 RELEASES = (
     Release("early 0.1.0", "c181436", "meseta 0.1.0, histories of version 7", Has.NOTHING),
     Release("late 0.1.0", "aa9b17a6", "meseta 0.1.0, history format 10", SINCE_LATE_0_1),
     Release("release 0.2.0", "b4710ca9", "meseta 0.2.0, history format 12", SINCE_LATE_0_1 | SINCE_0_2),
+    Release("release 0.3.0", "08fc370e", "meseta 0.3.0, history format 12", SINCE_LATE_0_1 | SINCE_0_2 | SINCE_0_3),
 )
 
 
