@@ -23,7 +23,8 @@ set(cli_tests_left_out)  # LIBRARY_tests_left_out applies to the tests of that l
 if(NOT MESETA_WITH_LINUX)
   file(GLOB_RECURSE files_left_out RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" cli/linux/* planning/calibrate/* planning/dry_run/*)
   list(APPEND files_left_out cli/help_test.cpp)
-  list(APPEND cli_tests_left_out MesetaRun.UnsupportedPartsAreRefusedAtTheirPlace MesetaRun.AnUnknownBackendIsRefusedWithTheKnownOnes)
+  list(APPEND cli_tests_left_out MesetaRun.UnsupportedPartsAreRefusedAtTheirPlace MesetaRun.AnUnknownBackendIsRefusedWithTheKnownOnes
+       Readme.DevRunPrintsWhatItShows)
 endif()
 if(NOT MESETA_WITH_LUA)
   list(APPEND cli_tests_left_out Readme.ItsLargestRunsWorkInASmallerSize)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from cluster import MESETA, meseta, wait_until
 from disk import Disk, Ext4Disk, alone, mount
-from fault_points import arm
+from fault_points import arm, needs_symbols
 from master_client import Json, MasterClient
 from releases import Has, Release, for_each_release
 from volume_life import ROLE, VolumeLife, operation, space, volume_on
@@ -111,6 +111,7 @@ class OnEachDisk(VolumeLife):
         framework.call("TEARDOWN")
         self.assertEqual(status["state"], "OPERATION_FINISHED", f"{point}: {status}")
 
+    @needs_symbols
     def test_an_agent_that_is_killed_at_any_step_finishes_the_operation(self) -> None:
         steps = (("asked for", "asked for"), ("entry removed", "folder made"),
                  ("data removed", "note written"), ("note removed", "asked for"))
