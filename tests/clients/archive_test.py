@@ -333,6 +333,10 @@ class Refusals(Case):
         self.unpack(self.quietly(ARCHIVE, "pack", "--folders", self.copy), "--folders")
         self.assertEqual(sorted(os.listdir(self.copy / "a")), ["copy", "data"])
 
+    def test_the_lock_file_of_a_folder_is_skipped(self) -> None:
+        self.unpack(tar_of(entry("a/lock"), entry("a/data/lock")), "--folders")
+        self.assertEqual(set(described(self.copy)), {b".", b"a", b"a/data", b"a/data/lock"})
+
     def test_a_stream_that_is_cut_anywhere_is_refused(self) -> None:
         (self.source / "a").write_bytes(random.Random(1).randbytes(1024))
         (self.source / "b").write_bytes(bytes(2048))

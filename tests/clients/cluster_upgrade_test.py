@@ -296,8 +296,7 @@ class Upgrade(unittest.TestCase):
         # docs/reference/service_data.md says that a user returns to an old copy by packing its folder and importing that.
         _, (_, _, old_copy) = services["db"]["volumes"]
         with tarfile.open(self.team.home / "old_copy.tar", "w") as archive:
-            archive.add(self.admin.agent_work / "volumes/roles/shop" / old_copy, ".",
-                        filter=lambda entry: None if entry.name == "./rows/lock" else entry)  # An import refuses the agent's lock file.
+            archive.add(self.admin.agent_work / "volumes/roles/shop" / old_copy, ".")
         self.assert_import_gives("old_copy.tar", ["exported", "moved"])
         self.assert_import_gives("archive.tar", ["exported"])
         self.team.run("data", "delete", "db", "--old", "--yes")

@@ -23,6 +23,13 @@ bool has_form_of_folders(const TreeEntry& entry) {
   return names.size() < 2 || names[1] == "data" || names[1] == "draft" || names[1] == "copy";
 }
 
+// Containers without Docker lock a folder by the file NAME/lock (init/named_volumes.cpp). The file
+// holds no data, but it is in the archive when a user packs an old copy with tar.
+bool is_lock_of_folder(const TreeEntry& entry) {
+  const std::vector<std::string> names = names_of_path(entry.path);
+  return names.size() == 2 && names[1] == "lock" && S_ISREG(entry.mode);
+}
+
 // Others, such as `com.apple.quarantine`, cannot be stored and mean nothing here.
 bool is_of_linux(std::string_view attribute) {
   const std::string_view space = attribute.substr(0, attribute.find('.'));
@@ -44,6 +51,7 @@ Result<bool> EntryRules::check(TreeEntry& entry) const {
   if (is_device(entry)) return refuse_at(entry.path, "a device is not allowed");
   if (entry.path.empty() && !entry.is_folder()) return refuse_at(entry.path, "expected a folder");
   if (is_move) return true;
+  if (has_folders && is_lock_of_folder(entry)) return false;
   if (has_folders && !has_form_of_folders(entry)) {
     return refuse_at(entry.path,
                      "the volume has folders; expected only NAME/data/..., where NAME and data are "
