@@ -8,7 +8,7 @@ set(busy bounded_memory calibrate database_image debian_image detail docker dock
 # Seconds on an idle computer, for those that take more than 10.
 set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_services 75 web_manual 20
           accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 private_network 50 docker_private_network 20
-          docker_container_keys 20 docker_compose 90 data_moves 110
+          docker_container_keys 20 docker_compose 90 data_moves 110 cluster_upgrade 60
           bounded_memory 15 cni 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 45
           docker_fault_steps 50 docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 35
           dry_run 15 external_check 20 external_commands 25 external_correct 40 external_go 85 external_guide 55 external_java 40
@@ -25,13 +25,13 @@ if(TARGET meseta)
   if(NOT MESETA_WITH_LINUX)
     set(tests check_test.py modules_test.py report_files_test.py shipped_scenarios_test.py sweep_test.py trace_test.py)
   elseif(NOT MESETA_WITH_DOCKER)
-    list(FILTER tests EXCLUDE REGEX "^(database_image|debian_image|docker.*|image_cases|podman|up_images|up_proxy)_test.py$")
+    list(FILTER tests EXCLUDE REGEX "^(cluster_upgrade|database_image|debian_image|docker.*|image_cases|podman|up_images|up_proxy)_test.py$")
   endif()
   if(NOT MESETA_WITH_DOCKER OR NOT MESETA_WITH_WEB)
     list(REMOVE_ITEM tests command_reference_test.py)  # It is that of the whole program.
   endif()
   if(NOT MESETA_WITH_ZOOKEEPER OR NOT MESETA_WITH_ETCD)
-    list(FILTER tests EXCLUDE REGEX "^store")
+    list(FILTER tests EXCLUDE REGEX "^(store|cluster_upgrade)")
   endif()
   if(NOT MESETA_WITH_LUA)
     list(REMOVE_ITEM tests readme_test.py)

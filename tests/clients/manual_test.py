@@ -95,7 +95,7 @@ class Contents(unittest.TestCase):
         self.assertEqual([page for page in GUIDES if f'"{page}"' not in tests], [])
 
     def test_only_the_page_on_upgrades_names_releases(self) -> None:
-        history = re.compile(r"(?<![\w.])0\.[12]\.0\b(?!\.\d)")
+        history = re.compile(r"(?<![\w.])0\.[123]\.0\b(?!\.\d)")
         self.assertEqual([page.stem for page in DOCS if history.search(text(page)) and page.parent.name != "contributors"], ["upgrading"])
 
     def test_flags_exist(self) -> None:

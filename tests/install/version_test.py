@@ -27,7 +27,7 @@ class Commit(WithFolder):
         super().setUp()
         require_program("git", "git")
         self.clone, self.output = self.folder / "clone", self.folder / "build_info.cpp"
-        (self.clone / "cmake").mkdir(parents=True)
+        (self.clone / "tools/cmake").mkdir(parents=True)
         shutil.copy(".gitattributes", self.clone)
         # The present source may be from an archive.
         text = re.sub(r'set\(commit "\w+"\)', 'set(commit "$Format:%H$")', Path(SCRIPT).read_text(encoding="utf-8"))
@@ -60,7 +60,7 @@ class Commit(WithFolder):
         self.assertEqual(self.commit_of(self.folder / "unpacked"), self.head)
 
     def test_a_plain_copy_has_none_even_inside_a_repository(self) -> None:
-        shutil.copytree(self.clone / "cmake", self.clone / "copy/cmake")
+        shutil.copytree(self.clone / "tools/cmake", self.clone / "copy/tools/cmake")
         self.assertEqual(self.commit_of(self.clone / "copy"), "unknown")
 
 
