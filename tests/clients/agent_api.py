@@ -43,7 +43,7 @@ def window(rows: int, columns: int) -> Json:
 
 def protoc(action: str, message: str, content: bytes) -> bytes:
     """Encodes or decodes the text format. A missing required field is an error."""
-    done = subprocess.run(["protoc", "-Iapi", f"--{action}=mesos.v1.agent.{message}", "mesos/v1/agent/agent.proto"],
+    done = subprocess.run(["protoc", "-Ilibs/api", f"--{action}=mesos.v1.agent.{message}", "mesos/v1/agent/agent.proto"],
                           input=content, capture_output=True, check=True)
     assert not done.stderr, done.stderr
     return done.stdout

@@ -21,7 +21,7 @@ MACHINE = {"hostname": "localhost"}
 
 def protoc(option: str, message: bytes) -> bytes:
     """It warns of required fields that are missing."""
-    done = subprocess.run(["protoc", "-Iapi", option, "mesos/v1/master/master.proto"], input=message,
+    done = subprocess.run(["protoc", "-Ilibs/api", option, "mesos/v1/master/master.proto"], input=message,
                           capture_output=True, check=True)
     assert not done.stderr, done.stderr
     return done.stdout

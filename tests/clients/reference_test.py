@@ -88,7 +88,8 @@ class Pages(unittest.TestCase):
                   for row in rows("docs/reference/cpp.md", section)]
         self.assertGreaterEqual(len(listed), 20)
         for header, interface in listed:
-            code = re.sub(r"//.*", "", Path(names(header)[0]).read_text(encoding="utf-8"))
+            [path] = filter(Path.exists, (Path(root, names(header)[0]) for root in (".", "libs", "apps")))
+            code = re.sub(r"//.*", "", path.read_text(encoding="utf-8"))
             for name in filter(str.isidentifier, names(interface)):
                 self.assertRegex(code, rf"\b{name}\b", header)
 

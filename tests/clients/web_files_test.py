@@ -31,7 +31,7 @@ class PageFiles(unittest.TestCase):
     def test_each_file_of_the_page_is_in_the_program(self) -> None:
         client = MasterClient(started(self, Daemon("master")))
         for file in filter(Path.is_file, set(Path("apps/web").rglob("*")) - set(Path("apps/web/report").rglob("*"))):
-            answer = client.send("GET", "/" + str(file.relative_to("web")).removesuffix("index.html"))
+            answer = client.send("GET", "/" + str(file.relative_to("apps/web")).removesuffix("index.html"))
             self.assertEqual(answer[:2], (200, file.read_bytes()), file)
             self.assertIn("default-src 'none'", answer.headers["Content-Security-Policy"])
         script = client.send("GET", "/assets/dygraphs/dygraph.min.js")

@@ -92,7 +92,7 @@ const std::vector<Bounds> kBounds{
     {"offer-timeout", {"1ms", "365days"}, {"999us", "366days", "0secs"}},
     {"fair-sharing-excluded-resource-names", {"gpus", "gpus,disk"}, {"a:b", "gpus,,disk"}},
     {"filter-gpu-resources", {"true", "false"}, {"yes", ""}},
-    {"webui-dir", {"web"}, {"none", "docs"}},
+    {"webui-dir", {"apps/web"}, {"none", "docs"}},
     {"whitelist", {"*"}, {"none"}},
     {"store",
      {"zk://a:1/b", "etcd://a:1,b:2/c/d"},
