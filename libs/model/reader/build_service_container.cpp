@@ -8,6 +8,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/reader/build_service_parts.hpp"
 #include "model/reader/resource_texts.hpp"
 
 namespace meseta {

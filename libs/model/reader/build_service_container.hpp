@@ -1,7 +1,7 @@
 // What a service or a job says about the container of its image.
 #pragma once
 
-#include "model/reader/build_service_parts.hpp"
+#include "model/reader/build_services.hpp"
 
 namespace meseta {
 
