@@ -25,6 +25,21 @@ if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT CMAKE_IN
   set(meseta_has_cold_units TRUE)
 endif()
 
+# With sanitizers these targets are cold as a whole. That saves most of the compiler's time, and the tests spend little time in them.
+string(JOIN "|" meseta_cold_with_sanitizers api backends_linux "cli.*" harness "meseta_(archive|init)"
+       "model_(components|reader|results|scenario|traces)" "modules_.*" "planning.*" services)
+
+# Sanitized cold units give their inline functions another suffix than the tests, which are cold but not sanitized. Otherwise the
+# linker would keep the copies of the tests, and the libraries would call functions that check nothing.
+set(meseta_cold_unit "${CMAKE_CURRENT_LIST_DIR}/cold_unit.sh")
+set(meseta_sanitized_cold_unit "${PROJECT_BINARY_DIR}/sanitized_cold_unit.sh")
+if(MESETA_SANITIZE)
+  file(READ "${meseta_cold_unit}" script)
+  string(REPLACE [[".unoptimised"]] [[".sanitized"]] script "${script}")
+  file(GENERATE OUTPUT "${meseta_sanitized_cold_unit}" CONTENT "${script}" FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${meseta_cold_unit}")
+endif()
+
 # The sources of the next unit: as many whole folders as fit, or an equal part of a folder that is too large.
 function(meseta_next_unit out sources_max sources)
   set(unit)
@@ -109,8 +124,13 @@ function(meseta_add_units target name)
     list(APPEND cold ${hot})
     set(hot)
   elseif(cold)
+    set(launcher "${meseta_cold_unit}")
+    get_target_property(is_sanitized ${target} MESETA_SANITIZED)
+    if(is_sanitized)
+      set(launcher "${meseta_sanitized_cold_unit}")
+    endif()
     set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER
-      "${PROJECT_SOURCE_DIR}/tools/cmake/cold_unit.sh;${CMAKE_NM};${CMAKE_OBJCOPY};${CMAKE_CXX_COMPILER_LAUNCHER}")
+      "${launcher};${CMAKE_NM};${CMAKE_OBJCOPY};${CMAKE_CXX_COMPILER_LAUNCHER}")
   endif()
   set_property(SOURCE ${cold} APPEND PROPERTY COMPILE_OPTIONS -O0)
   if(arg_PRECOMPILED AND hot)
@@ -123,6 +143,11 @@ endfunction()
 
 function(meseta_join target)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "PRECOMPILED" "COLD;EXCEPTIONS")
+  if(MESETA_SANITIZE AND target STREQUAL "text")
+    set(arg_COLD * !boost_errors)  # A cold unit would rename its weak functions, which other units call.
+  elseif(MESETA_SANITIZE AND target MATCHES "^(${meseta_cold_with_sanitizers})$")
+    set(arg_COLD ALL)
+  endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
   get_target_property(listed ${target} SOURCES)
   list(FILTER listed INCLUDE REGEX "\\.cpp$")

@@ -28,8 +28,22 @@ if(MESETA_ALL_COLD)  # These need only a part of it. In other builds a change of
   string(APPEND meseta_libraries_with_nodes "|^(services|model_.*)$")
 endif()
 
-# With sanitizers these are cold as a whole. That saves half of the compiler's time, and the tests spend little time in them.
-set(meseta_libraries_cold_with_sanitizers "^(model_(components|results|scenario|traces)|modules_.*|services|text)$")
+# meseta_record_sanitizer_reports(PROGRAM): with sanitizers, the program copies their reports into the file sanitizer_reports of
+# the build, if that file exists. See sanitizer_runtime.cpp.
+function(meseta_record_sanitizer_reports program)
+  if(NOT MESETA_SANITIZE)
+    return()
+  endif()
+  if(NOT TARGET sanitizer_runtime)
+    add_library(sanitizer_runtime OBJECT "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/sanitizer_runtime.cpp")
+    meseta_compile_options(sanitizer_runtime UNSANITIZED)
+    target_compile_definitions(sanitizer_runtime PRIVATE "MESETA_SANITIZER_REPORTS=\"${PROJECT_BINARY_DIR}/sanitizer_reports\"")
+    set_target_properties(sanitizer_runtime PROPERTIES UNITY_BUILD OFF)
+    # The checks have a million addresses in their data, which each start of a position-independent program would relocate.
+    target_link_options(sanitizer_runtime INTERFACE -no-pie)
+  endif()
+  target_link_libraries(${program} PRIVATE sanitizer_runtime)
+endfunction()
 
 # meseta_compile_options(TARGET [UNSANITIZED] [EXCEPTIONS])
 # Only with EXCEPTIONS can its code throw and catch: other code is a seventh smaller, and compiles faster. RTTI stays, as tests derive
@@ -40,10 +54,15 @@ function(meseta_compile_options target)
   # processors is not reproducible.
   target_compile_options(${target} PRIVATE ${meseta_warnings} -ffp-contract=off)
   get_target_property(type ${target} TYPE)
-  if(MESETA_SANITIZE AND NOT type STREQUAL "EXECUTABLE" AND NOT arg_UNSANITIZED)
+  # Libraries, meseta and its helper programs are sanitized. Other programs only drive tests or benchmarks.
+  if(MESETA_SANITIZE AND NOT arg_UNSANITIZED AND (NOT type STREQUAL "EXECUTABLE" OR target MATCHES "^meseta"))
     target_compile_options(${target} PRIVATE
       "-fsanitize=${MESETA_SANITIZE}" -fno-sanitize-recover=all -fno-omit-frame-pointer -O1 -g1
       -UNDEBUG -D_GLIBCXX_ASSERTIONS)
+    set_target_properties(${target} PROPERTIES MESETA_SANITIZED TRUE)
+    if(type STREQUAL "EXECUTABLE")
+      meseta_record_sanitizer_reports(${target})
+    endif()
   endif()
   # g++ would look for garbage in its memory again and again, which takes a fifth of its time for unoptimised units.
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -111,9 +130,6 @@ function(meseta_library name)
     else()
       set(precompiled PRECOMPILED events)
     endif()
-    if(MESETA_SANITIZE AND name MATCHES "${meseta_libraries_cold_with_sanitizers}")
-      set(arg_COLD ALL)
-    endif()
     meseta_join(${name} ${precompiled} COLD ${arg_COLD} EXCEPTIONS ${arg_EXCEPTIONS})
     set(scope PUBLIC)
   else()
@@ -168,7 +184,7 @@ function(meseta_proto name)
   add_dependencies(generated ${name}_sources)
   add_library(${name} STATIC ${generated})
   meseta_join_generated(${name} ${generated})
-  # There is a lot of it, and it is read once a message.
+  # There is a lot of it, and it is read once a message. It is never sanitized, so the compiler cache has it from the release build.
   target_compile_options(${name} PRIVATE "$<IF:$<BOOL:${MESETA_ALL_COLD}>,-O0,-O1>" -fno-exceptions)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     meseta_optimiser_options(${name})
@@ -199,6 +215,9 @@ function(meseta_test folder)
   add_executable(${name} ${sources})
   meseta_compile_as_tests(${name})
   meseta_link(${name} PRIVATE ${arg_DEPS} GTest::gtest_main)
+  if(arg_LABEL MATCHES "^(api|linux)$")
+    meseta_record_sanitizer_reports(${name})
+  endif()
   if(NOT arg_LABEL STREQUAL "linux")
     add_dependencies(quick_tests ${name})
   endif()

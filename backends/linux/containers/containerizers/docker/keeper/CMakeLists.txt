@@ -10,8 +10,8 @@ meseta_borrow(sources engine/resources json_value text_cursor)
 meseta_borrow(sources libs/text base64)
 meseta_borrow(sources engine/base check)
 add_executable(meseta_docker ${sources} ${volume_sources})
-# Sanitizers cannot be linked statically.
-meseta_compile_options(meseta_docker)
+# It also runs inside containers, whose images need not have any library. So it must be static, which sanitizers do not allow.
+meseta_compile_options(meseta_docker UNSANITIZED)
 meseta_join(meseta_docker COLD ALL)  # It waits for the Docker engine.
 # In a cold unit its weak functions would be renamed, and other units would miss them.
 target_sources(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}/libs/text/boost_errors.cpp")
