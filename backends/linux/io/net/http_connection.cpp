@@ -75,7 +75,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     const HttpRequest& request = reader_.request();
     received_ = nullptr;
     drains_ = !reader_.complete();
-    const bool keep_alive = reader_.parser().keep_alive() && !drains_;
+    const bool keep_alive = !drains_ && reader_.parser().keep_alive();
     if (from.status < 300 && request.method == "POST" && !one_way_) place_.set_useful();
     if (from.silent) return keep_alive ? go_on() : after_held([this] { shut(); });
     if (keep_alive && is_plain_acceptance(from)) return hold_answer();
