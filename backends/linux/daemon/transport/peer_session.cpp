@@ -61,7 +61,7 @@ PeerSession::PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
 
 void PeerSession::begin(SessionId session) {
   session_ = session;
-  self_ = shared_from_this();
+  open_ = true;
   stream_->start({.received = [this](std::string_view frame) { receive(frame); },
                   .closed = [self = shared_from_this()] { self->end(); },
                   .dropped = [this](const std::string& why) { log_dropped(why); }});
@@ -78,13 +78,13 @@ Duration PeerSession::ping_interval() const {
 // The kernel of a process that hangs still acknowledges what it receives. Pings are counted, since
 // this process may have hung itself.
 void PeerSession::expect_answers(Duration next) {
-  if (!self_) return;
+  if (!open_) return;
   if (unanswered_++ == kUnansweredMax) return cut();
   ping();
   if (remote_.late) {
     reactor_.after(std::min(kAnswerPatience, ping_interval() / 2), [self = weak_from_this()] {
       const auto session = self.lock();
-      if (session && session->self_ && session->unanswered_ > 0) session->remote_.late();
+      if (session && session->open_ && session->unanswered_ > 0) session->remote_.late();
     });
   }
   reactor_.after(next, [self = weak_from_this()] {
@@ -103,6 +103,7 @@ void PeerSession::send_side(std::string_view frame) {
 }
 
 void PeerSession::cut() {
+  linger();
   stream_->close();
   end();
 }
@@ -127,8 +128,13 @@ void PeerSession::log_dropped(const std::string& why) {
 }
 
 void PeerSession::closed() {
+  linger();
   stream_->close();
-  reactor_.after({}, [self = std::exchange(self_, nullptr)] {});
+  open_ = false;
+}
+
+void PeerSession::linger() {
+  reactor_.after({}, [self = shared_from_this()] {});
 }
 
 // Agents repeat their registrations while a master is busy, and each has all their tasks.
@@ -175,11 +181,12 @@ void PeerSession::receive(std::string_view frame) {
 }
 
 void PeerSession::end() {
-  if (!self_) return;
+  if (!open_) return;
+  linger();
   router_.end_session(session_);
   if (remote_.lost) remote_.lost();
   reactor_.turn();
-  reactor_.after({}, [self = std::exchange(self_, nullptr)] {});
+  open_ = false;
 }
 
 }  // namespace meseta

@@ -33,7 +33,7 @@ namespace meseta {
 // it is another one.
 [[nodiscard]] std::optional<std::uint32_t> encoding_of_peer(std::string_view version);
 
-// Lives as long as the stream and the session.
+// The callbacks of its stream own it, so it lives until the session ends or the reactor is gone.
 class PeerSession final : public RemoteSession, public std::enable_shared_from_this<PeerSession> {
  public:
   struct Remote {
@@ -65,7 +65,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   void send_network(const std::string& message);
   void send_side(std::string_view frame);
   void cut();
-  [[nodiscard]] bool is_open() const { return self_ != nullptr; }
+  [[nodiscard]] bool is_open() const { return open_; }
   [[nodiscard]] const Text& principal() const { return remote_.principal; }
 
   void send(const Body& message) override;
@@ -79,6 +79,8 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   void receive(std::string_view frame);
   void log_dropped(const std::string& why);
   void end();
+  // Keeps this object alive until the handlers that are running now have returned.
+  void linger();
 
   Reactor& reactor_;
   SessionRouter& router_;
@@ -89,8 +91,8 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   std::uint32_t unanswered_ = 0;        // Pings since the latest frame.
   std::size_t registration_bytes_ = 0;  // Of the latest frame with one.
   std::size_t registration_hash_ = 0;
-  Time answer_awaited_until_;          // The answer to it is on its way.
-  std::shared_ptr<PeerSession> self_;  // Until the session has ended.
+  Time answer_awaited_until_;  // The answer to it is on its way.
+  bool open_ = false;
 };
 
 }  // namespace meseta

@@ -53,7 +53,7 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
 
   void start(Callbacks callbacks) override {
     callbacks_ = std::move(callbacks);
-    read();
+    read(Reader(this, [self = shared_from_this()](FrameSocket*) { self->callbacks_ = {}; }));
   }
 
   void write(std::string_view frame) override {
@@ -85,6 +85,11 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
   }
 
  private:
+  // The pending read holds this pointer. The callbacks are released with its last copy, because
+  // they may own the stream, and a reactor that is destroyed drops the read without calling its
+  // handler.
+  using Reader = std::shared_ptr<FrameSocket>;
+
   void drop(const std::string& what, std::size_t bytes, std::size_t bytes_max) {
     if (callbacks_.dropped) {
       callbacks_.dropped(what + " " + std::to_string(bytes) + " bytes; expected at most " +
@@ -93,32 +98,31 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
     end();
   }
 
-  void read() {
-    asio::async_read(*socket_, asio::buffer(size_),
-                     [self = shared_from_this()](error_code error, std::size_t) {
-                       if (error) return self->end();
-                       self->read_frame();
-                     });
+  void read(const Reader& self) {
+    asio::async_read(*socket_, asio::buffer(size_), [self](error_code error, std::size_t) {
+      if (error) return self->end();
+      self->read_frame(self);
+    });
   }
 
-  void read_frame() {
+  void read_frame(const Reader& self) {
     std::size_t size = 0;
     for (std::size_t i = 0; i < kSizeBytes; ++i) size |= std::size_t{size_[i]} << (8 * i);
     if (size > kFrameMax) return drop("received a frame of", size, kFrameMax);
-    read_part(size);
+    read_part(self, size);
   }
 
   // Memory is taken as the bytes arrive, not for what the peer announces.
-  void read_part(std::size_t size) {
+  void read_part(const Reader& self, std::size_t size) {
     const std::size_t done = frame_.size();
     frame_.resize(std::min(size, done + kFramePartBytes));
     asio::async_read(*socket_, asio::buffer(frame_) + done,
-                     [self = shared_from_this(), size](error_code error, std::size_t) {
+                     [self, size](error_code error, std::size_t) {
                        if (error) return self->end();
-                       if (self->frame_.size() < size) return self->read_part(size);
+                       if (self->frame_.size() < size) return self->read_part(self, size);
                        if (self->callbacks_.received) self->callbacks_.received(self->frame_);
                        clear_buffer(self->frame_);
-                       self->read();
+                       self->read(self);
                      });
   }
 
