@@ -55,14 +55,14 @@ run_test() { # TEST
   fi &>"$log" </dev/null || result=FAILED
   printf '%-6s %4d s  %s\n' "$result" "$SECONDS" "$1"
   if [[ $result == FAILED ]]; then
-    tail -n 30 "$log" | cut -c 1-400
+    grep -av ResourceWarning "$log" | tail -n 30 | cut -c 1-400
     echo "The whole output is in $log."
     return 1
   fi
 }
 export -f run_test
 
-MESETA_PARTS=all ./dev build asan meseta api_test backends_linux_test
+MESETA_PARTS=all ./dev build asan meseta kind_samples api_test backends_linux_test
 rm -rf "$logs"
 mkdir "$logs"
 unset ASAN_OPTIONS LSAN_OPTIONS UBSAN_OPTIONS
