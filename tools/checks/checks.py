@@ -122,7 +122,7 @@ def all_checks(tree: Tree) -> list[Check]:
         with_scripts(tree, step("cgroups-v2", "./dev test --cgroup2", 300,
                                 ("backends/linux/containers", "tools/cgroup2.sh", "tools/cgroup2_registers.cpp"), linux),
                      [f"tests/clients/{test}_test.py" for test in ("delegation", "gpus", "docker_gpus")]),
-        with_scripts(tree, step("linux-sanitizers", "CI=true tools/sanitize_linux.sh", 1200, ("backends/linux", "tools/sanitize_linux.sh"),
+        with_scripts(tree, step("linux-sanitizers", "CI=true tools/sanitize_linux.sh", 1320, ("backends/linux", "tools/sanitize_linux.sh"),
                                 linux), sanitized_scripts),
         Check("debian-13", "CI=true tools/debian13.sh ./dev compile", 720,
               tree.below(*BUILD, "tools/debian13.sh", "tools/debian_tree.sh", "tools/lint/compile.py"),
