@@ -98,7 +98,8 @@ class Version2(DelegationTest):
         """Replaces the agent by the shipped unit."""
         self.agent.stop()
         command = shlex.join([os.path.abspath(MESETA), *self.agent.command[1:], f"--port={self.agent.port}"])
-        unit = re.sub("ExecStart=.*", f"ExecStart={command}", Path("tools/packaging/systemd/meseta-agent.service.in").read_text(encoding="utf-8"))
+        template = Path("tools/packaging/systemd/meseta-agent.service.in").read_text(encoding="utf-8")
+        unit = re.sub("ExecStart=.*", f"ExecStart={command}", template)
         (UNITS / "meseta-agent.service").write_text("\n".join([unit, "[Service]", "StandardOutput=append:/dev/tty1",
                                                                "Environment=MESETA_LOG_LEVEL=warning", *changes, ""]))
         self.addCleanup(shell, "systemctl stop meseta-agent")

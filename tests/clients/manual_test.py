@@ -76,8 +76,8 @@ class Links(unittest.TestCase):
     def test_each_folder_with_sources_is_in_the_architecture(self) -> None:
         named = set(re.findall(r"`([^`]+)`", text(Path("ARCHITECTURE.md")).replace("```", "")))
         named |= {name.partition("/")[2] for name in named if name.startswith(("libs/", "apps/"))}
-        for parent in ("engine", "libs", "libs/model", "backends/linux", *Path("backends/linux").glob("*/"), "apps", "apps/planning", "apps/harness",
-                       "apps/cli"):
+        for parent in ("engine", "libs", "libs/model", "backends/linux", *Path("backends/linux").glob("*/"), "apps", "apps/planning",
+                       "apps/harness", "apps/cli"):
             folders = {path.relative_to(parent).parts[0] for path in Path(parent).glob("*/**/*.[ch]pp")}
             self.assertEqual(folders - named, set(), parent)
 
