@@ -41,6 +41,8 @@ class Site(BrowserCase):
         return set(found)
 
     def test_the_search_finds_a_guide(self) -> None:
+        # The page builds its index after it has loaded, and can lose a query that is typed meanwhile.
+        wait_until(lambda: "Type to start" in self.script("return document.querySelector('.md-search-result__meta').textContent"))
         self.type_into("[name=query]", "sacctmgr")
         wait_until(lambda: "planning/slurm.html" in self.links(".md-search-result a"))
 
