@@ -22,7 +22,7 @@ class Program(Daemon):
 
     def __init__(self, test, kind, *flags, program=MESETA, **more):
         self.program = program
-        log = tempfile.TemporaryFile("w+", encoding="utf-8")  # pylint: disable=consider-using-with
+        log = tempfile.TemporaryFile("a+", encoding="utf-8")  # pylint: disable=consider-using-with
         test.addCleanup(log.close)
         super().__init__(kind, "--logging-level", "warning", *flags, log=log, **more)
         test.addCleanup(self.close)

@@ -128,10 +128,11 @@ class Survival(unittest.TestCase):
                 self.check()
         with self.subTest("an agent of another cluster comes by mistake"):
             other = started(self, Daemon("master"))
-            log = self.enterContext(tempfile.TemporaryFile("w+", encoding="utf-8"))
+            log = self.enterContext(tempfile.TemporaryFile("a+", encoding="utf-8"))
             stranger = started(self, Daemon("agent", "--master", f"127.0.0.1:{other.port}",
                                             "--logging-level=warning", *RESOURCES, log=log))
-            wait_until(lambda: agents(other))
+            # The master lists an agent before the agent has stored to which cluster it belongs.
+            wait_until(lambda: stranger.page("/metrics/snapshot")["slave/registered"])
             stranger.stop()
             at = stranger.command.index("--master") + 1
             stranger.command[at] = f"127.0.0.1:{self.leader().port}"
