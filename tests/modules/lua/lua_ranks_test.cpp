@@ -113,6 +113,7 @@ TEST(LuaRanks, AScriptThatCountsItsCallsSeesEachOne) {
            "local t = {1, 2, 3} function rank_agent() return 4 - table.remove(t) end",
            "local s = '' function rank_agent() s = s .. 'x' return #s end",
            "local step = pairs({1, 2, 3}) function rank_agent() return (step()) end",
+           // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): the two lines are one script.
            "local n = 0 function string.up() n = n + 1 return n end "
            "function rank_agent() return (''):up() end",
        }) {
