@@ -39,7 +39,7 @@ def digest(*parts: str) -> str:
 
 
 def cpp_code(text: str) -> str:
-    """Returns the tokens. The formatter breaks lines anew when a comment changes, so space counts only in directives."""
+    """Returns the tokens. Space counts only in directives, because a changed comment can make the formatter move code."""
     directives = [" ".join(line.partition("  // ")[0].split()) for line in DIRECTIVE.findall(text)]
     return " ".join([*(token for token, _ in CPP_TOKEN.findall(text) if token), *directives])
 

@@ -46,7 +46,7 @@ class Due:
 
 
 def in_turn(due: list[Due]) -> list[Due]:
-    """Returns first the checks whose own files have changed. Within both parts, the one that has waited longest comes first."""
+    """Returns first the checks whose own files have changed. In each part, the check that has waited longest comes first."""
     return sorted(due, key=lambda it: (not it.has_own_change, it.last_pass))
 
 
