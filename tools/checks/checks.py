@@ -84,6 +84,7 @@ def named_by(tree: Tree, scripts: set[str]) -> list[str]:
 
 def with_scripts(tree: Tree, check: Check, scripts: list[str]) -> Check:
     """Returns the check with the scripts that it runs, the modules that they import, and the files that all of these name."""
+    scripts = list(filter(tree.has, scripts))
     used = groups.with_imports(tree.root, scripts)
     named = named_by(tree, used)
     used = groups.with_imports(tree.root, [*used, *(file for file in named if file.endswith(".py"))])

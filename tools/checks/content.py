@@ -20,7 +20,7 @@ from pathlib import Path
 CPP = (".cpp", ".hpp")
 FOUND_BY_THE_BUILD = (*CPP, ".proto", ".cmake", "CMakeLists.txt")
 INCLUDE_ROOTS = ("", "libs/", "apps/")
-OWN_INCLUDE = re.compile(r'^#include "(.*?)".*\n', re.MULTILINE)
+OWN_INCLUDE = re.compile(r'^#include "(.*?)" *(?://.*)?\n', re.MULTILINE)
 # This matches a comment, or a token as the first group. It takes a number such as 1'000 whole, so that its quote begins no character.
 CPP_TOKEN = re.compile(r'''//[^\n]*|/\*.*?\*/|((?:u8|[uUL])?R"(?P<end>[^(\s]*)\(.*?\)(?P=end)"|"(?:\\.|[^"\\\n])*"'''
                        r"""|\d[\w']*|\w+|'(?:\\.|[^'\\\n])+'|[-+*%&|^<>=!:.]+|\S)""", re.DOTALL)
@@ -29,9 +29,9 @@ COMMENT_MARKS = {"#": (".sh", ".cmake", "CMakeLists.txt", ".yaml", ".yml", "dev"
                  "//": (".proto", ".js", ".go", ".java"), "--": (".lua",)}
 
 # A block of YAML and a here-document can have data that look like comments.
-HAS_BLOCKS = re.compile(r"""[:-] [|>][-+\d]*$|(?<!<)<<-? ?['"]?[A-Za-z]""", re.MULTILINE)
-# This matches the start of a line up to a place that is outside of quotes.
-UNQUOTED = r"""^((?:[^'"`\\\n]|\\.|"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|`[^`\n]*`)*?)"""
+HAS_BLOCKS = re.compile(r"""[:-] [|>][-+\d]*$|(?<!<)<<-? ?['"\\]?[A-Za-z]""", re.MULTILINE)
+# This matches a string, which can have several lines, or an escaped character.
+QUOTED = r"""\\.|"(?:[^"\\]|\\.)*"|'[^']*'|`[^`]*`"""
 
 
 def digest(*parts: str) -> str:
@@ -71,8 +71,8 @@ def code(path: str, text: str) -> str:
         return python_code(text)
     for mark, suffixes in COMMENT_MARKS.items():
         if path.endswith(suffixes) and not HAS_BLOCKS.search(text):
-            text = re.sub(rf"(?m)^[ \t]*{mark}(?: .*)?\n", "", text)
-            return re.sub(rf"{UNQUOTED} +{mark}+ .*", r"\1", text, flags=re.MULTILINE)
+            comment = rf"^[ \t]*{mark}(?: [^\n]*)?\n| +{mark}+ [^\n]*"
+            return re.sub(rf"{comment}|({QUOTED})", r"\1", text, flags=re.MULTILINE | re.DOTALL)
     return text
 
 

@@ -153,12 +153,14 @@ class Turns:
     def run_clang_tidy(self) -> None:
         self.tree.refresh()
         files = self.unlinted()
-        with tempfile.NamedTemporaryFile("r") as passed, tempfile.NamedTemporaryFile("w") as names:
+        stamps = {file: self.tree.stamps([file]) for file in files}
+        with tempfile.NamedTemporaryFile("r") as passed, tempfile.NamedTemporaryFile("w", errors="surrogateescape") as names:
             print(*files, sep="\n", file=names, flush=True)
 
             def note_files() -> None:
                 self.tree.refresh()
-                clean = {files[file] for file in Path(passed.name).read_text(encoding="utf-8").split("\n") if file in files}
+                listed = Path(passed.name).read_text(encoding="utf-8", errors="surrogateescape").split("\n")
+                clean = {files[file] for file in listed if file in files and self.tree.stamps([file]) == stamps[file]}
                 self.record.add_linted(clean, set(checks.clang_tidy_files(self.tree).values()))
 
             seconds_left = self.end - checks.CLANG_TIDY_UNIT_SECONDS - time.monotonic()

@@ -38,6 +38,9 @@ EDITS = [
     ("a.sh", '#!/bin/sh\necho "$#"\n', '#!/bin/sh\n# Why.\necho "$#"  # Why.\n', '#!/bin/bash\necho "$#"\n'),
     ("a.sh", 'echo "a  # b"; exit 1\n', 'echo "a  # b"; exit 1 # It\'s.\n', 'echo "a  # b"; exit 0\n'),
     ("a.sh", "cat <<END\n# x\nEND\n", "cat <<END\n# x\nEND\n", "cat <<END\n# y\nEND\n"),
+    ("a.sh", "cat <<\\END\n# x\nEND\n", "cat <<\\END\n# x\nEND\n", "cat <<\\END\n# y\nEND\n"),
+    ("a.cmake", 'file(WRITE a "\n# x\n")\n', '# It\'s "why".\nfile(WRITE a "\n# x\n")\n', 'file(WRITE a "\n# y\n")\n'),
+    ("a.js", "f(`\n// x\n`);\n", "f(`\n// x\n`);  // Why `.\n", "f(`\n// y\n`);\n"),
     ("a.cpp", 'f(u8R"(\n// x\n)");\n', 'f(u8R"(\n// x\n)");  // Why.\n', 'f(u8R"(\n// y\n)");\n'),
     ("a.py", 'def f(): "d"; return 1\n', 'def f(): "d"; return 1  # Why.\n', 'def f(): "d"; return 2\n'),
     ("a.yaml", "- |\n  # x\n", "- |\n  # x\n", "- |\n  # y\n"),
@@ -220,6 +223,13 @@ class Runs(Repository):
             self.write("engine/b.cpp", "int b;  // NOLINT\n")
             self.assertEqual(self.ran(), ["engine/b.cpp"])
         self.assertEqual(self.due(), [])
+
+    def test_a_file_that_is_written_while_clang_tidy_runs_stays_due(self) -> None:
+        self.write("engine/a.cpp", "int a;\n")
+        self.write("scripts/tidy", 'echo "int a;" > engine/a.cpp; cat "${5#@}" >> "$4"')
+        with mock.patch("checks.CLANG_TIDY_COMMAND", "bash scripts/tidy"):
+            self.ran()
+        self.assertEqual(self.due(), ["clang-tidy"])
 
 
 @unittest.skipUnless((groups.ROOT / ".git").exists(), "needs a clone of Git")
