@@ -8,14 +8,14 @@ set(busy bounded_memory calibrate database_image debian_image detail docker dock
 # Seconds on an idle computer, for those that take more than 10.
 set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_services 75 web_manual 20
           accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 private_network 50 docker_private_network 20
-          docker_container_keys 20 docker_compose 90 data_moves 110 cluster_upgrade 60
+          docker_container_keys 20 docker_compose 90 data_moves 170 cluster_upgrade 60
           bounded_memory 15 cni 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 45
           docker_fault_steps 50 docker_field_effects 20 docker_rights 30 docker_secrets 20 docker_up_postgres 40 docker_volume_crash 35
           dry_run 15 external_check 20 external_commands 25 external_correct 40 external_go 85 external_guide 55 external_java 40
           external_mistakes 25 external_processes 30 fetch 20 help 35 hosted_framework 25 hosted_state 35 identity 20 image_cases 30
           jvm_masters 30 listings_client 20 logs 35 many_agents 12 master_events 70 mesos_go 20 operating 20 passing_errors 35 port_mapping 15
           priorities_upgrade 55 readme 70 registry 20 serve_time 15 service_commands 25 service_drain 20 service_use 25 shop 70 spark 40
-          stay_up 25
+          postgres_data 40 stay_up 25
           store_faults 100 store_finding 20 store_served 25 store_guide 20 store_handover 55 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15
           up_addresses 60 up_data 25 up_failover 30 up_proxy 40 up_sidecars 25 usage 30 web_page 40 web_planning 20 web_report 30
           web_services 20)

@@ -41,8 +41,8 @@ GROUPS = (
     Group("labs", "labs of several machines", "bench.traffic clients.cni clients.data_moves clients.manual_services "
           "clients.port_mapping clients.set_up clients.traffic_tools clients.up_handover", "cni_test routed_machines"),
     Group("programs", "other programs, such as PostgreSQL and Prometheus", "clients.archive clients.database clients.disk "
-          "clients.fetch_schemes clients.full_disk clients.manual_frameworks clients.operating clients.prometheus "
-          "clients.service_metrics clients.shop clients.sweep clients.volume_plugins"),
+          "clients.fetch_schemes clients.full_disk clients.manual_frameworks clients.operating clients.postgres_data "
+          "clients.prometheus clients.service_metrics clients.shop clients.sweep clients.volume_plugins"),
 )
 
 
