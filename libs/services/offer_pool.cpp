@@ -6,6 +6,7 @@
 
 #include "engine/event/declared_services.hpp"
 #include "engine/resources/unnamed_cards.hpp"
+#include "services/agent_fullness.hpp"
 #include "services/agent_rules.hpp"
 #include "services/host.hpp"
 #include "services/instance_counts.hpp"
@@ -13,6 +14,7 @@
 #include "services/instance_shape.hpp"
 #include "services/misfits.hpp"
 #include "services/offer_ranking.hpp"
+#include "services/policy.hpp"
 #include "services/rollout.hpp"
 #include "services/suspicion.hpp"
 
@@ -39,6 +41,7 @@ struct OfferPool::Candidate {
   bool limited = false;        // A launch of this service has: it gets one instance at a time.
   bool untried = false;        // After a failed launch: the service has no instance there.
   bool kept = false;           // It is the room of a predecessor.
+  std::uint32_t fullness = 0;
 
   [[nodiscard]] OfferRanking::Rank rank(const InstanceCounts& counts, std::size_t number) const {
     return {.failures = failures,
@@ -49,6 +52,7 @@ struct OfferPool::Candidate {
             .untried = untried,
             .on_host = counts.hosts.staying.in(on_host),
             .all_on_host = counts.hosts.all.in(on_host),
+            .fullness = fullness,
             .candidate = number};
   }
   // Both arguments must outlive the result.
@@ -167,6 +171,11 @@ std::optional<std::size_t> OfferPool::joined_with(std::size_t offer, const Resou
   return std::nullopt;
 }
 
+void OfferPool::tell(std::span<const KnownAgent> agents) {
+  agents_.clear();
+  for (const KnownAgent& agent : agents) agents_[agent.id] = agent.info;
+}
+
 void OfferPool::clear() { held_.clear(); }
 
 bool OfferPool::has_copies() const {
@@ -197,8 +206,9 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
         !std::all_of(first.constraints.begin(), first.constraints.end(), holds))
       continue;
     note_misfit(service, offer.info->hostname.str(),
-                first.is_volume ? "lacks the volume of " + first.service
-                                : "has no healthy " + first.service + " yet");
+                !first.reason.empty() ? first.reason
+                : first.is_volume     ? "lacks the volume of " + first.service
+                                      : "has no healthy " + first.service + " yet");
     return false;
   }
   return true;
@@ -243,7 +253,24 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     one.untried = !service.suspects.failures.empty() && counts.hosts.all.in(one.on_host) == 0;
     if (!one.limited || !starts_on(service, offer.agent)) found.push_back(std::move(one));
   }
+  if (!task.data.empty()) set_fullness(found, task.data.megabytes);
   return found;
+}
+
+// The free resources of an agent can be spread over several offers.
+void OfferPool::set_fullness(std::vector<Candidate>& candidates, std::uint32_t megabytes) const {
+  std::map<AgentId, Quantities> offered;
+  for (const Held& held : held_) offered[held.offer.agent] += held.offer.resources.ordinary();
+  std::vector<AgentCapacity> capacities;
+  capacities.reserve(candidates.size());
+  for (const Candidate& one : candidates) {
+    const Offer& offer = held_[one.offer].offer;
+    const auto known = agents_.find(offer.agent);
+    const AgentInfo& agent = known == agents_.end() ? *offer.info : *known->second;
+    capacities.push_back({agent.resources.ordinary(), offered[offer.agent]});
+  }
+  const std::vector<std::uint32_t> fullness = fullness_of(capacities, megabytes);
+  for (std::size_t i = 0; i < candidates.size(); ++i) candidates[i].fullness = fullness[i];
 }
 
 std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec& task,

@@ -3,9 +3,10 @@
 //
 // Of the agents that fit it takes, in this order: one on which the service has not failed
 // (suspicion.hpp), one on which no launch of another has, one without planned maintenance, one in
-// the place with the fewest instances, one with the fewest instances. Offers do not all come at
-// once. So a second instance in a place, and one on an agent where it has failed, waits until
-// offers were collected for kGathering. An offer on demand serves only the service that asked.
+// the place with the fewest instances, one with the fewest instances, and for a volume the emptiest
+// one (agent_fullness.hpp). Offers do not all come at once. So a second instance in a place, and
+// one on an agent where it has failed, waits until offers were collected for kGathering. An offer
+// on demand serves only the service that asked.
 //
 // An offer of kept room (engine/event/declared_services.hpp) serves only its service too, and
 // before other offers. It is held for kKeptMin, and then for as long as keep() is called before
@@ -14,6 +15,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -29,6 +31,7 @@ namespace meseta::services {
 class AgentRules;
 class Host;
 struct InstanceCounts;
+struct KnownAgent;
 
 class OfferPool {
  public:
@@ -42,6 +45,7 @@ class OfferPool {
     std::vector<Constraint> constraints;  // It is needed on the agents that meet them,
     std::set<AgentId> ready;              // and is no obstacle on these.
     bool is_volume = false;
+    std::string reason = {};  // What is wrong with the other agents, if it is not about a service.
   };
 
   struct Placed {
@@ -57,6 +61,8 @@ class OfferPool {
   void clear();
   void obey(AgentRules& rules) { rules_ = &rules; }
   void ask(const Host& host) { host_ = &host; }  // Which agents have the private network.
+  // Real offers do not say how large their agents are, which the choice for a volume depends on.
+  void tell(std::span<const KnownAgent> agents);
   // With preemption, tasks may have ended for a copy. So planned maintenance does not count there.
   void set_preemption(bool enabled) { preemption_ = enabled; }
   // Launches have failed on these agents.
@@ -124,12 +130,14 @@ class OfferPool {
 
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
                                                   InstanceCounts& counts);
+  void set_fullness(std::vector<Candidate>& candidates, std::uint32_t megabytes) const;
 
   [[nodiscard]] bool admits(Service& service, const TaskSpec& task, const Offer& offer);
   [[nodiscard]] bool violates_rules(Service& service, const Offer& offer) const;
 
   AgentFilter filter_;
   std::vector<Held> held_;
+  std::map<AgentId, Ref<AgentInfo>> agents_;
   Time gathered_;             // When the offers have been collected for long enough.
   std::set<Text> gathering_;  // The roles that wait for more offers to compare.
   bool preemption_ = false;

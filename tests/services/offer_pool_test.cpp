@@ -1,6 +1,9 @@
 #include "services/offer_pool.hpp"
 
+#include <rapidcheck/gtest.h>
+
 #include "engine/resources/text_form.hpp"
+#include "services/policy.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services {
@@ -35,6 +38,16 @@ class OfferPoolTest : public testing::Test {
                      .resources = *parse_resources(resources),
                      .unavailability = away};
     pool_.add({&made, 1}, {});
+  }
+
+  void tell_totals(const std::map<char, const char*>& totals) {
+    std::vector<KnownAgent> agents;
+    agents.reserve(totals.size());
+    for (const auto& [host, total] : totals) {
+      agents.push_back({{1, static_cast<std::uint32_t>(host)},
+                        make_ref(AgentInfo{.resources = *parse_resources(total)})});
+    }
+    pool_.tell(agents);
   }
 
   // The hosts of so many instances, and what the next one lacks.
@@ -109,6 +122,35 @@ TEST_F(OfferPoolTest, UsesAgentsWithMaintenanceLast) {
   offer("a", "cpus:9", "", {.start = Time{} + hours(1)});
   offer("b", "cpus:2");
   EXPECT_EQ(place(3), "bba");
+}
+
+TEST_F(OfferPoolTest, AVolumeGoesToTheAgentWithLessDataWhateverTheSizeOfItsDisk) {
+  tell_totals({{'a', "cpus:4;disk:90000"}, {'b', "cpus:4;disk:2000"}});
+  offer("a", "cpus:4;disk:89000");
+  offer("b", "cpus:4;disk:2000");
+  EXPECT_EQ(place(1), "a");  // An instance without data takes the first agent.
+  task_.data = {"rows", 1000};
+  EXPECT_EQ(place(1), "b");
+}
+
+TEST_F(OfferPoolTest, AVolumeGoesToTheAgentWithLessLoadInAllItsOffers) {
+  offer("a", "cpus:3;disk:2000");
+  offer("b", "cpus:2;disk:2000");
+  offer("b", "cpus:2");
+  task_.data = {"rows", 1000};
+  EXPECT_EQ(place(1), "b");
+}
+
+// Each call stands for another namespace, as the service remembers none of the volumes.
+RC_GTEST_FIXTURE_PROP(OfferPoolTest, EqualDatabasesAreSpreadEvenlyOverEqualAgents, ()) {
+  const std::string hosts = std::string("abcdef").substr(0, *rc::gen::inRange(1U, 7U));
+  for (const char host : hosts) offer(std::string(1, host).c_str(), "cpus:40;disk:400000");
+  task_.data = {"rows", *rc::gen::inRange(1U, 10'000U)};
+  std::string chosen;
+  for (int left = *rc::gen::inRange(1, 40); left > 0; --left) chosen += place(1);
+  const auto volumes_on = [&](char host) { return std::ranges::count(chosen, host); };
+  const auto [emptiest, fullest] = std::ranges::minmax(hosts, {}, volumes_on);
+  RC_ASSERT(volumes_on(fullest) - volumes_on(emptiest) <= 1);
 }
 
 TEST(AgentFilter, ComparesTextsNumbersAndPropertiesThatAreNoAttributes) {
