@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/base/result.hpp"
+#include "services/data_transfer.hpp"
 #include "services/stack.hpp"
 
 namespace meseta::services {
@@ -41,6 +42,7 @@ struct Change {
     std::string key = {};                // Of an import or an export: see DataTransfer.
     bool live = false;                   // Of an export: the instance runs on.
     bool old = false;                    // Of DeleteData and ForgetData: only old copies.
+    ArchiveRequest archive = {};
 
     friend bool operator==(const Subject&, const Subject&) = default;
     template <class Self, class V>
@@ -48,6 +50,7 @@ struct Change {
       visit_all(v, self.name, self.instances, self.simulated);
       visit_later(v, self.version, self.index);
       visit_for_copies(v, self.to, self.key, self.live, self.old);
+      visit_for_identity(v, self.archive);
     }
   };
 

@@ -19,7 +19,8 @@ Result<std::string> forget_bindings(Service& service, const Change::Subject& sub
     if (!is_named(one) || one.phase == Instance::Phase::Lost || one.lost_since != kTimeMax)
       continue;
     return refuse(one.task.str() + " uses its folder on " + one.hostname +
-                  "; name another with --index, or stop it first with `meseta scale`");
+                  "; name another with --index, or stop it first with `meseta scale " +
+                  service.name + "=" + std::to_string(one.index) + "`");
   }
   const std::size_t count = std::erase_if(service.bindings, is_named);
   if (count == 0) return refuse("'" + service.name + "' has no such folder; see `meseta ps`");
@@ -28,8 +29,14 @@ Result<std::string> forget_bindings(Service& service, const Change::Subject& sub
   return "forgets " + std::to_string(count) + (count == 1 ? " folder" : " folders");
 }
 
-Result<DataVolume*> volume_to_transfer(Service& service, const Change::Subject& subject) {
+Result<DataVolume*> volume_to_transfer(Service& service, Change::Subject subject) {
   const std::string name = "'" + service.name + "'";
+  if (const std::string& id = subject.archive.old_copy; !id.empty()) {
+    const DataVolume* const old = old_copy_with(service, id);
+    if (old == nullptr || subject.index.value_or(old->index) != old->index)
+      return refuse(name + " has no old copy '" + id + "'; see `meseta data list`");
+    subject.index = old->index;
+  }
   if (!service.bindings.empty()) {
     return refuse(name + " has its data in a folder of " + service.bindings.front().hostname +
                   "; only `data` can be copied");
@@ -47,6 +54,21 @@ Result<DataVolume*> volume_to_transfer(Service& service, const Change::Subject& 
   if (!owner.empty()) return refuse(name + " has data of '" + owner + "'; name that service");
   return refuse(name + " has no " +
                 (subject.index ? "volume " + std::to_string(*subject.index) : "data"));
+}
+
+// Returns what the user is told of an import or an export.
+std::string archive_text(const DataTransfer& transfer, const DataVolume& volume) {
+  const ArchiveRequest& archive = transfer.archive;
+  const std::string name = "volume " + std::to_string(volume.index);
+  if (transfer.kind != DataTransfer::Kind::Import)
+    return "exports " + (archive.old_copy.empty() ? name : "the old copy " + archive.old_copy);
+  return "imports " +
+         (archive.part.folder.empty() ? name
+                                      : "the folder " + archive.part.folder + " of " + name) +
+         (archive.megabytes <= volume.megabytes
+              ? ""
+              : ", which grows from " + std::to_string(volume.megabytes) + " MB to at least " +
+                    std::to_string(archive.megabytes) + " MB");
 }
 
 // Returns their number. Forgetting a volume keeps them, as they may be all that is left of its
@@ -76,39 +98,6 @@ Result<std::size_t> drop_copies(Service& service, bool forgets, const Change::Su
 
 }  // namespace
 
-Result<void> check_same_data(const Service& service, const TaskSpec& task) {
-  const TaskSpec& present = service.target.task;
-  const std::string name = "'" + service.name + "'";
-  const std::string down = "`meseta down " + service.name + "`";
-  if (service.versions == 0 || (task.data.empty() && present.data.empty())) return {};
-  if (present.data.empty())
-    return refuse(name + " runs without data; remove it first with " + down);
-  const auto refusal = [&](const std::string& what) {
-    return refuse(name + " has " + what + "; keep that, or start again with " + down +
-                  " and `meseta data delete " + service.name + "`");
-  };
-  if (task.data.empty()) return refusal("data");
-  if (service.volumes.empty() && service.copies.empty() && !service.stable) return {};
-  if (task.role != present.role) return refusal("its data in the role " + present.role);
-  const bool has_folders = !present.container.data_folders.empty();
-  if (has_folders && task.container.data_folders.empty()) return refusal("its data in folders");
-  if (task.data.folder() != present.data.folder() ||
-      has_folders == task.container.data_folders.empty())
-    return refusal("its data at " + present.data.path);
-  return {};
-}
-
-Result<void> check_no_shrinking(const Service& service, const TaskSpec& task) {
-  if (task.data.megabytes >= service.target.task.data.megabytes) return {};
-  for (const DataVolume& one : service.volumes) {
-    if (one.megabytes <= task.data.megabytes) continue;
-    return refuse("'" + service.name + "' has volumes of " + std::to_string(one.megabytes) +
-                  " MB, which cannot shrink; keep that, or start again with `meseta down " +
-                  service.name + "` and `meseta data delete " + service.name + "`");
-  }
-  return {};
-}
-
 Result<std::string> begin_transfer(Service& service, Change::Kind kind,
                                    const Change::Subject& subject) {
   const auto found = volume_to_transfer(service, subject);
@@ -137,6 +126,8 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
     return refuse(name + " of '" + service.name +
                   "' is being copied; wait for that, see `meseta ps " + service.name + "`");
   }
+  if (!subject.archive.part.folder.empty() && !volume.id.ends_with(kFoldersSuffix))
+    return refuse(name + " of '" + service.name + "' has no folders; import it as a whole");
   service.transfer_failure.clear();
   if (stays) return "has " + name + " on " + volume.hostname + " already";
   using Does = DataTransfer::Kind;
@@ -154,13 +145,18 @@ Result<std::string> begin_transfer(Service& service, Change::Kind kind,
                   "' is stopped for an export; export to a file first, or with --live");
   if (service.copies.size() >= kCopiesMax + service.volumes.size() &&
       kind != Change::Kind::ExportData) {
-    return refuse("'" + service.name + "' has too many old copies; see `meseta data delete " +
+    return refuse("'" + service.name +
+                  "' has too many old copies; save those that you need with `meseta data export " +
+                  service.name + " --copy ID`, and then remove all with `meseta data delete " +
                   service.name + " --old`");
   }
-  service.transfers.push_back(
-      {.index = volume.index, .kind = does, .to = subject.to, .key = subject.key});
+  service.transfers.push_back({.index = volume.index,
+                               .kind = does,
+                               .to = subject.to,
+                               .key = subject.key,
+                               .archive = subject.archive});
   service.asked = false;
-  if (!moves) return (does == Does::Import ? "imports " : "exports ") + name;
+  if (!moves) return archive_text(service.transfers.back(), volume);
   return "moves " + name + " from " + volume.hostname + " to " +
          (subject.to.empty() ? "another agent" : subject.to);
 }
@@ -187,7 +183,9 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
                     [&](const Instance& one) { return one.live() && one.index == volume.index; });
     if (forgets ? used : volume.index < service.terms.instances) {
       return refuse("volume " + std::to_string(volume.index) + " of '" + service.name +
-                    "' is in use; stop its instance first with `meseta down` or `meseta scale`");
+                    "' is in use; stop its instance first with `meseta down " + service.name +
+                    "` or `meseta scale " + service.name + "=" + std::to_string(volume.index) +
+                    "`");
     }
     ++count;
     if (forgets)

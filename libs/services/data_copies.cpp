@@ -18,6 +18,14 @@ DataVolume* copy_with(Service& service, std::string_view mark) {
   return found == service.copies.end() ? nullptr : &*found;
 }
 
+const DataVolume* old_copy_with(const Service& service, std::string_view id) {
+  const auto found = std::ranges::find_if(service.copies, [&](const DataVolume& copy) {
+    return copy.id == id && copy.phase == DataVolume::Phase::Ready &&
+           !is_being_filled(service, copy);
+  });
+  return found == service.copies.end() ? nullptr : &*found;
+}
+
 bool is_being_filled(const Service& service, const DataVolume& copy) {
   const DataTransfer* const transfer = transfer_of(service, copy.index);
   return transfer != nullptr && transfer->copy == copy.mark;

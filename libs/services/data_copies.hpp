@@ -13,6 +13,8 @@ namespace meseta::services {
 // Both are null if there is none.
 [[nodiscard]] const DataTransfer* transfer_of(const Service& service, std::uint32_t index);
 [[nodiscard]] DataVolume* copy_with(Service& service, std::string_view mark);
+// Returns the old copy with this id, or null. A copy that is being filled or deleted is not old.
+[[nodiscard]] const DataVolume* old_copy_with(const Service& service, std::string_view id);
 [[nodiscard]] bool is_being_filled(const Service& service, const DataVolume& copy);
 // No task may start on the volume with this index.
 [[nodiscard]] bool is_paused(const Service& service, std::uint32_t index);

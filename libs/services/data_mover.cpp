@@ -49,6 +49,13 @@ bool tells_the_same(const std::optional<DataAnswer>& before, const DataAnswer& a
           answer.work == DataWork::Broken);
 }
 
+// Returns the sizes to try for a copy, the better one first. A volume that grows for an import gets
+// a quarter more than its files need if there is room, so that it is not full from the start.
+std::vector<std::uint32_t> sizes_of_copy(std::uint32_t present, std::uint32_t needed) {
+  if (needed <= present) return {present};
+  return {needed + std::min(needed / 4, UINT32_MAX - needed), needed};
+}
+
 }  // namespace
 
 struct DataMover::Step {
@@ -105,7 +112,6 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
   const bool moves = step.transfer.kind == DataTransfer::Kind::Move;
   TaskSpec task = source.index == 0 ? with_sharers(step.state, service, service.target.task)
                                     : service.target.task;
-  task.data.megabytes = std::max(task.data.megabytes, source.megabytes);
   if (!moves || source.index >= service.terms.instances) {  // No other instance needs room.
     task.resources.clear();
     task.ports.clear();
@@ -121,7 +127,13 @@ void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) cons
       service.volumes.erase(service.volumes.begin() + (&step.volume() - service.volumes.data()));
   std::swap(service.misfits, step.progress.misfits);
   std::swap(service.obstacle, step.progress.obstacle);
-  const auto placed = offers.place(service, task, 1, 0, step.now);
+  std::vector<OfferPool::Placed> placed;
+  for (const std::uint32_t size : sizes_of_copy(std::max(task.data.megabytes, source.megabytes),
+                                                step.transfer.archive.megabytes)) {
+    task.data.megabytes = size;
+    placed = offers.place(service, task, 1, 0, step.now);
+    if (!placed.empty()) break;
+  }
   std::swap(service.misfits, step.progress.misfits);
   std::swap(service.obstacle, step.progress.obstacle);
   service.volumes.insert(place, source);
@@ -142,7 +154,8 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   const DataVolume* const copy = step.copy();
   step.tell("prepares the copy of " + step.name());
   if (step.orders) send(volume, progress, {});
-  if (step.orders && copy != nullptr) send(*copy, progress, {});
+  const ImportedPart& part = step.transfer.archive.part;
+  if (step.orders && copy != nullptr) send(*copy, progress, {.part = part});
   if (!step.transfer.failure.empty()) return step.drop(std::string(step.transfer.failure));
   if (copy != nullptr && !copy->refusal.empty())
     return step.drop(copy->hostname + ": " + copy->refusal);
@@ -152,6 +165,8 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
     return answer->found ? "" : one.hostname + ": " + answer->failure;
   };
   std::string why = lack(volume, progress.source);
+  if (why.empty() && copy != nullptr && !progress.copy && !part.empty())
+    why = "the agent on " + copy->hostname + " can import only a whole volume; upgrade it first";
   if (why.empty() && copy != nullptr) why = lack(*copy, progress.copy);
   if (why.empty() && copy == nullptr && fills) {
     const bool is_named =
@@ -175,10 +190,33 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   step.transfer.phase = TransferPhase::Copying;
 }
 
+// Nothing writes to an old copy, so it needs no seal. The instance and its agent take no part.
+void DataMover::export_old_copy(Step& step) {
+  const DataVolume* const old = old_copy_with(step.service, step.transfer.archive.old_copy);
+  const std::optional<DataAnswer>& answer = step.progress.copy;
+  const auto end = [&](const std::string& failure) {
+    end_transfer(step.service, step.transfer.index, failure, false, step.wall);
+  };
+  if (step.transfer.phase == TransferPhase::Releasing || !step.transfer.failure.empty())
+    return end(std::string(step.transfer.failure));
+  if (old == nullptr) return end("the old copy is gone");
+  if (answer && !answer->found) return end(old->hostname + ": " + answer->failure);
+  if (step.transfer.phase == TransferPhase::Copying) return let_client_read(step, *old);
+  step.tell("prepares the export of an old copy");
+  if (step.orders) send(*old, step.progress, {});
+  if (!answer) {
+    if (step.is_late(kPreparationPatience)) end(old->hostname + " does not answer");
+  } else if (answer->guard.phase == GuardPhase::Incomplete) {
+    end(old->id + " is what a failed copy has left, and lacks files");
+  } else {
+    step.transfer.phase = TransferPhase::Copying;
+  }
+}
+
 void DataMover::copy(Step& step) {
   const DataVolume& volume = step.volume();
   Progress& progress = step.progress;
-  if (step.transfer.kind == DataTransfer::Kind::LiveExport) return let_client_read(step);
+  if (step.transfer.kind == DataTransfer::Kind::LiveExport) return let_client_read(step, volume);
   if (const Instance* const user = user_of(step.state, step.service, volume.index, false)) {
     step.tell("stops " + user->task.str() + " to copy " + step.name());
     progress.since = step.now;
@@ -199,7 +237,7 @@ void DataMover::copy(Step& step) {
   }
   if (source && !source->found) return step.give_up(volume.hostname + ": " + source->failure);
   if (source && source->guard.phase == GuardPhase::Sealed && !source->in_use)
-    return copy == nullptr ? let_client_read(step) : fill(step, *source);
+    return copy == nullptr ? let_client_read(step, volume) : fill(step, *source);
   step.tell("waits for " + volume.hostname + " to copy " + step.name());
   if (!step.is_late(kSilencePatience)) return;
   step.give_up(source ? "a task on " + volume.hostname + " uses it"
@@ -241,11 +279,13 @@ void DataMover::fill(Step& step, const DataAnswer& source) {
        {.kind = moves ? OrderKind::Fetch : OrderKind::Receive,
         .seal = source.guard.seal,
         .key = moves ? source.secret : step.transfer.key,
-        .source = source.address});
+        .source = source.address,
+        .part = step.transfer.archive.part,
+        .replaced = step.transfer.archive.part.folder.empty() ? "" : step.volume().mark});
 }
 
 // The answers to Send take the place of those of a copy.
-void DataMover::let_client_read(Step& step) {
+void DataMover::let_client_read(Step& step, const DataVolume& volume) {
   const bool is_live = step.transfer.kind == DataTransfer::Kind::LiveExport;
   const std::optional<DataAnswer>& answer = step.progress.copy;
   const DataWork work = answer ? answer->work : DataWork::None;
@@ -254,10 +294,10 @@ void DataMover::let_client_read(Step& step) {
   if (work == DataWork::Failed || work == DataWork::Broken) return step.give_up(answer->failure);
   if (step.is_late(work == DataWork::Waiting ? kClientPatience : kSilencePatience)) {
     return step.give_up(work == DataWork::Waiting ? "the client has not asked for the archive"
-                                                  : step.volume().hostname + " does not answer");
+                                                  : volume.hostname + " does not answer");
   }
   if (step.orders)
-    send(step.volume(), step.progress,
+    send(volume, step.progress,
          {.kind = OrderKind::Send, .key = step.transfer.key, .live = is_live});
 }
 
@@ -280,7 +320,9 @@ void DataMover::open(Service& service, DataVolume& volume, Time now) {
     service.hindrance = "waits for its volume " + std::to_string(volume.index) + " on " +
                         volume.hostname + (volume.refusal.empty() ? "" : ": " + volume.refusal);
     if (now - progress.began >= kPreparationPatience)
-      service.hindrance += "; if that is lost, see `meseta data forget`";
+      service.hindrance +=
+          "; bring that agent back, or if it is lost for good, see `meseta data forget " +
+          service.name + " --index " + std::to_string(volume.index) + "`";
   }
   if (now < progress.next_orders) return;
   progress.next_orders = now + kOrdersPause;
@@ -306,9 +348,15 @@ bool DataMover::advance(State& state, Service& service, DataOffers& data, OfferP
     Progress& progress = progress_of(*volume, phase, now);
     Step step{state, service, transfer, progress, now, wall, now >= progress.next_orders};
     if (step.orders) progress.next_orders = now + kOrdersPause;
-    if (phase == TransferPhase::Preparing) prepare(step, data, offers);
-    if (phase == TransferPhase::Copying) copy(step);
-    if (phase == TransferPhase::Releasing) release(step);
+    if (!transfer.archive.old_copy.empty()) {
+      export_old_copy(step);
+    } else if (phase == TransferPhase::Preparing) {
+      prepare(step, data, offers);
+    } else if (phase == TransferPhase::Copying) {
+      copy(step);
+    } else {
+      release(step);
+    }
     if (service.transfers.size() == count && transfer.phase == phase) continue;
     progress_.erase(mark);
     has_changed = true;

@@ -65,9 +65,10 @@ class DataMover {
   void send(const DataVolume& volume, const Progress& progress, DataOrder order);
   void place_copy(Step& step, DataOffers& data, OfferPool& offers) const;
   void prepare(Step& step, DataOffers& data, OfferPool& offers);
+  void export_old_copy(Step& step);
   void copy(Step& step);
   void fill(Step& step, const DataAnswer& source);
-  void let_client_read(Step& step);
+  void let_client_read(Step& step, const DataVolume& volume);
   void release(Step& step);
   void open(Service& service, DataVolume& volume, Time now);
   void hear_of_volume(Service& service, DataVolume& volume, const DataAnswer& answer, Time now);

@@ -135,6 +135,32 @@ std::vector<VolumeStatus> volumes_of(const Service& service) {
   return all;
 }
 
+// The volumes also have the folders that only other services mount, or that none mounts any more.
+std::vector<FolderStatus> folders_of(const State& state, const Service& owner) {
+  std::vector<FolderStatus> all;
+  if (!owner.has_data()) return all;
+  for (const DataName& one : owner.data_names) {
+    if (one.stored)
+      all.push_back(
+          {one.folder, one.source, one.folder.empty() ? owner.target.task.data.path : ""});
+  }
+  const auto add = [&](const Volume& mounted) {
+    auto found = std::ranges::find(all, mounted.host, &FolderStatus::name);
+    if (found == all.end()) found = all.insert(found, {.name = mounted.host});
+    if (found->path.empty()) found->path = mounted.inner;
+  };
+  if (owner.target.task.container.data_folders.empty()) return all;
+  std::ranges::for_each(owner.target.task.container.data_folders, add);
+  for (const Service& other : state.services) {
+    const ContainerSettings& container = other.target.task.container;
+    if (container.data_of == owner.name) std::ranges::for_each(container.data_folders, add);
+    for (const ContainerSettings::SharedFolder& one : container.other_data) {
+      if (one.owner == owner.name) add(one.folder);
+    }
+  }
+  return all;
+}
+
 std::string trouble_of_volumes(const Service& service) {
   for (const DataVolume& one : service.volumes) {
     if (one.growth_failure.empty() || one.megabytes >= service.target.task.data.megabytes) continue;
@@ -265,7 +291,9 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .at_least = service.terms.at_least,
                        .journal = shown_journal(service),
                        .transfers = has_transfers(service),
-                       .transfer_failure = service.transfer_failure};
+                       .transfer_failure = service.transfer_failure,
+                       .folders = folders_of(state, service),
+                       .project = service.project};
   if (service.adopted) {
     for (const Instance& one : service.instances)
       status.version = std::max(status.version, one.version);

@@ -43,6 +43,19 @@ struct VolumeStatus {
   }
 };
 
+// A folder of the volumes of a service. A volume that has no folders counts as one without a name.
+struct FolderStatus {
+  std::string name;
+  std::string source;  // What a Compose file calls it, such as `./uploads`. Empty: it is unknown.
+  std::string path;    // Where a container has it. Empty: it is unknown.
+
+  friend bool operator==(const FolderStatus&, const FolderStatus&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.name, self.source, self.path);
+  }
+};
+
 struct VersionStatus {
   std::uint32_t version = 0;
   std::string outcome;  // good, failed or unproven.
@@ -80,6 +93,8 @@ struct ServiceStatus {
   Journal journal = {};               // Its events include the missed runs.
   bool transfers = false;             // A move, an import or an export is under way.
   std::string transfer_failure = {};  // Why the latest one has failed.
+  std::vector<FolderStatus> folders = {};
+  Project project = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -89,6 +104,7 @@ struct ServiceStatus {
                 self.history, self.runs);
     visit_for_availability(v, self.at_least);
     visit_for_copies(v, self.journal, self.transfers, self.transfer_failure);
+    visit_for_identity(v, self.folders, self.project);
   }
 };
 

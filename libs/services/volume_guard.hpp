@@ -18,9 +18,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
+#include "services/data_transfer.hpp"
 #include "services/visit_all.hpp"
 
 namespace meseta::services {
@@ -47,11 +49,17 @@ struct DataOrder {
   std::string key;     // Of Receive and Send: see DataTransfer. Of Fetch: the source's secret.
   std::string source;  // Of Fetch: IP:PORT.
   bool live = false;   // Of Send: it need not be Sealed.
+  // What Receive fills. An agent of 0.3.0 cannot read an order that has a part, and ignores it. So
+  // the Ask before an import has the part too, and its answer shows that the agent can do the work.
+  ImportedPart part = {};
+  // The mark of the volume from which Receive copies the folders other than `part.folder`.
+  std::string replaced = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.kind, self.ticket, self.mark, self.principal, self.seal, self.successor,
               self.hostname, self.key, self.source, self.live);
+    visit_for_identity(v, self.part, self.replaced);
   }
 };
 
@@ -107,11 +115,15 @@ struct DataAnswer {
   }
 };
 
-// For all three.
+// Encodes an order, a guard or an answer, in the earliest encoding that has all of its content.
 template <class T>
 [[nodiscard]] std::string data_bytes(const T& value) {
+  std::uint32_t encoding = kCopiesEncoding;
+  if constexpr (std::is_same_v<T, DataOrder>) {
+    if (!value.part.empty()) encoding = kIdentityEncoding;
+  }
   std::string bytes;
-  Encoder(bytes, kCopiesEncoding).encode(value);
+  Encoder(bytes, encoding).encode(value);
   return bytes;
 }
 
@@ -119,11 +131,14 @@ template <class T>
 [[nodiscard]] std::optional<T> from_data_bytes(std::string_view bytes) {
   constexpr std::size_t kBytesMax = 16'384;
   if (bytes.size() > kBytesMax) return std::nullopt;
-  std::optional<T> value(std::in_place);
-  Decoder decoder(kCopiesEncoding);
-  decoder.feed(bytes);
-  decoder.decode(*value);
-  return decoder.done() ? value : std::nullopt;
+  for (const std::uint32_t encoding : {kCopiesEncoding, kIdentityEncoding}) {
+    std::optional<T> value(std::in_place);
+    Decoder decoder(encoding);
+    decoder.feed(bytes);
+    decoder.decode(*value);
+    if (decoder.done()) return value;
+  }
+  return std::nullopt;
 }
 
 }  // namespace meseta::services

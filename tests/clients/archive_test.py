@@ -389,6 +389,62 @@ class Refusals(Case):
         self.assertEqual(sorted(os.listdir(self.copy)), ["large", "lost+found"])
 
 
+class Surveys(Case):
+    def survey(self, data: bytes) -> list[str]:
+        return self.quietly(ARCHIVE, "survey", data=data).decode().split("\0")[:-1]
+
+    def test_each_archive_fits_into_the_size_that_its_survey_names(self) -> None:
+        self.on_disk()
+        fill(self.source)
+        export = self.pack()
+        archives = {"all kinds of files, with holes of 40 GB": export,
+                    "compressed zeros": gzip.compress(tar_of(entry("zeros", data=bytes(3 << 20)))),
+                    "empty files": tar_of(*(entry(str(i)) for i in range(3000))),
+                    "long names": tar_of(*(entry(f"{i:0250}") for i in range(900))),
+                    "small files in folders that it does not name": tar_of(*(entry(f"{i % 50}/{i}/a", data=b"x") for i in range(400))),
+                    "long links": tar_of(*(entry(str(i), tarfile.SYMTYPE, linkname="x" * 60) for i in range(300)))}
+        for name, data in archives.items():
+            with self.subTest(name):
+                size = int(self.survey(data)[0])
+                self.assertLess(size, 4 << 20)
+                self.unpack(data, "--bytes-max", str(size))
+                self.unpack(data, "--bytes-max", str(size), "--folders", "--into", "rows")
+
+    def test_it_tells_the_form_of_an_archive(self) -> None:
+        (self.source / "rows/data").mkdir(parents=True)
+        self.assertEqual(self.survey(self.pack())[1:], ["export", "", "folders", "rows"])
+        self.assertEqual(self.survey(self.quietly("tar", "--posix", "-cC", self.source, "rows"))[1:], ["", "rows", "folders", "rows"])
+        self.assertEqual(self.survey(tar_of(entry("a", tarfile.DIRTYPE), entry("a/b"), entry("ab")))[1:], ["", "", ""])
+
+    def test_it_refuses_what_an_import_would_refuse(self) -> None:
+        for why, data in (("is cut", tar_of(entry("a", data=bytes(9000)))[:5000]), ("setuid", tar_of(entry("a", mode=0o4755)))):
+            done = run(ARCHIVE, "survey", data=data)
+            self.assertEqual((done.returncode, done.stdout), (1, b""))
+            self.assertIn(why, done.stderr.decode())
+
+
+class OneFolder(Case):
+    def test_the_other_folders_are_kept_exactly(self) -> None:
+        self.on_disk()
+        for name in ("rows", "rows2"):
+            (self.source / name / "data").mkdir(parents=True)
+            (self.source / name / "data/before").touch()
+        fill(self.source / "rows2/data")
+        add_rights(self.source / "rows2/data")
+        plain = tar_of(entry(".", tarfile.DIRTYPE, uid=999), entry("a", data=b"new"), entry("b", tarfile.LNKTYPE, linkname="./a"))
+        self.unpack(plain, "--folders", "--into", "rows", "--keep", str(self.source), "--bytes-max", "40960")
+        self.assertEqual(described(self.copy / "rows2"), described(self.source / "rows2"))
+        rows = self.copy / "rows/data"
+        self.assertEqual((sorted(os.listdir(rows)), (rows / "b").read_text(), rows.stat().st_uid), (["a", "b"], "new", 999))
+
+    def test_only_the_named_part_of_the_archive_is_taken(self) -> None:
+        tar = tar_of(entry("var/lib/a"), entry("var/lib2/b"), entry("c"))
+        self.unpack(tar, "--from", "var/lib")
+        self.assertEqual(os.listdir(self.copy), ["a"])
+        self.refused(tar, "'var/li': the archive has no such folder", "--from", "var/li")
+        self.refused(tar_of(entry("c"), entry("a/b", tarfile.LNKTYPE, linkname="c")), "a file outside of 'a'", "--from", "a")
+
+
 class Processes(Case):
     def names(self, data: bytes) -> list[str]:
         with tarfile.open(fileobj=io.BytesIO(data)) as tar:

@@ -3,7 +3,9 @@
 
 import contextlib
 import glob
+import gzip
 import io
+import json
 import os
 import shutil
 import signal
@@ -23,6 +25,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, Daemon, free_port, started
 from disk import Disk, alone
+from images import BUSYBOX, Image, layer, missing, shell
 from manual_page import check_page
 from fault_points import arm, needs_symbols
 from namespace_case import NamespaceCase
@@ -49,9 +52,9 @@ class DataCase(NamespaceCase):
         for hostname in hostnames:
             self.add_agent(hostname)
 
-    def add_agent(self, hostname: str, disk: str | None = None, megabytes: int = 2000) -> None:
+    def add_agent(self, hostname: str, disk: str | None = None, megabytes: int = 2000, flags: tuple[str, ...] = ()) -> None:
         agent = started(self, Daemon("agent", "--master", self.masters, "--hostname", hostname, "--resources",
-                                     f"cpus:2;mem:1024;disk:{megabytes}", disk=disk))
+                                     f"cpus:2;mem:1024;disk:{megabytes}", *flags, disk=disk))
         os.chmod(agent.folder.name, 0o755)
         self.addCleanup(self.take_down, self.space)
         self.agents[hostname] = agent
@@ -67,6 +70,13 @@ class DataCase(NamespaceCase):
     def starts(self) -> str:
         return self.output("db")[-1]
 
+    def pipe(self, first: str, second: str, status: int = 0) -> str:
+        """Runs two commands of Meseta in a pipe, and returns what they print as errors."""
+        ran = subprocess.run(f"{MESETA} {first} | {MESETA} {second}", shell=True, env=self.environment(), capture_output=True, text=True,
+                             check=False)
+        self.assertEqual(ran.returncode, status, ran.stderr)
+        return ran.stderr
+
 
 class Commands(DataCase):
     def test_a_volume_grows_in_place_or_says_where_there_is_room(self) -> None:
@@ -78,7 +88,7 @@ class Commands(DataCase):
         self.assertIn("cannot shrink", self.up(counter("100MB"), status=2))
         self.assertIn("small has 50 MB free; no other agent has 500 MB", self.up(counter("500MB"), status=2))
         self.add_agent("large")
-        self.assertIn("large has room: `meseta data move db --to large`", self.up(counter("500MB"), status=2))
+        self.assertIn("large has room: `meseta data move db --to large -n shop`", self.up(counter("500MB"), status=2))
         self.assertIn("did you mean 'large'?", self.meseta("data", "move", "db", "--to", "larg", status=2))
         self.meseta("data", "move", "db", "--to", "large")
         self.up(counter("500MB"))
@@ -119,12 +129,50 @@ class Commands(DataCase):
         self.start_cluster("a")
         self.up(service("db", "test -f rows/log || head -c 9M /dev/urandom > rows/log; cksum < rows/log; exec sleep 600",
                         data={"path": "rows", "size": "50MB"}, instances=2))
-        for live, status in (("", 2), ("--live", 0)):
-            ran = subprocess.run(f"{MESETA} data export db --index 0 {live} | {MESETA} data import db --index 1", shell=True,
-                                 env=self.environment(), capture_output=True, text=True, check=False)
-            self.assertEqual((ran.returncode, "export to a file first" in ran.stderr), (status, not live), ran.stderr)
+        self.assertIn("export to a file first", self.pipe("data export db --index 0", "data import db --index 1 --unpacked-size 10MB", 2))
+        for live in ("", "--live"):
             self.until(lambda: self.ps("db")["settled"] and not self.ps("db")["transfers"])
+            self.pipe(f"data export db --index 0 {live}", "data import db --index 1")
         self.until(lambda: len(lines := self.output("db")) == 2 and lines[0] == lines[1])
+
+    def test_an_old_copy_is_exported_and_so_brought_back(self) -> None:
+        self.start_cluster("a")
+        self.up(counter())
+        self.add_agent("b")
+        self.meseta("data", "move", "db")
+        self.meseta("restart", "db")
+        self.assertIn("has no old copy 'other'", self.meseta("data", "export", "db", "--copy", "other", "--file", os.devnull, status=2))
+        self.pipe("data export db --copy shop.db.0", "data import db")
+        self.assertEqual((self.volumes(), self.starts()), (["used b 50", "old a 50", "old b 50"], "2"))
+
+    def test_no_transfer_begins_for_a_machine_that_is_away(self) -> None:
+        self.start_masters(1, "--agent-ping-timeout", "1s", "--max-agent-ping-timeouts", "2")
+        self.master, self.agents = self.candidates[0], {}
+        self.add_agent("far")
+        self.up(counter())
+        archive = self.folder / "db.tar"
+        archive.write_bytes(layer(("log", b"")))
+        self.agents["far"].process.send_signal(signal.SIGSTOP)
+        self.addCleanup(self.agents["far"].process.send_signal, signal.SIGCONT)
+        self.until(lambda: not self.master.page("/slaves")["slaves"])
+        for words in (("export", "db", "--file", str(archive)), ("import", "db", "--file", str(archive)), ("move", "db")):
+            self.assertIn("shop.db.0 is on far, which is away", self.meseta("data", *words, status=2))
+            self.assertFalse(self.ps("db")["transfers"])
+
+    def test_volumes_of_all_namespaces_count_for_the_choice_of_an_agent(self) -> None:
+        self.start_cluster()
+        for hostname, megabytes in (("a", 9000), ("b", 2000), ("c", 2000)):
+            self.add_agent(hostname, megabytes=megabytes)
+        hosts = []
+        for space in ("shop", "wiki", "mail"):
+            self.variables["MESETA_NAMESPACE"] = space
+            self.addCleanup(self.take_down, space)
+            self.up(counter())
+            hosts.append(self.ps("db")["volumes"][0]["hostname"])
+        self.assertEqual(sorted(hosts), ["a", "b", "c"])
+        self.add_agent("d")
+        self.meseta("data", "move", "db")
+        self.assertEqual(self.volumes()[0], "used d 50")
 
     def test_an_export_that_is_interrupted_is_called_off(self) -> None:
         self.start_cluster("a")
@@ -144,14 +192,67 @@ class Commands(DataCase):
         self.up(counter())
         with tarfile.open(self.folder / "bad.tar", "w") as archive:
             archive.addfile(tarfile.TarInfo("../outside"))
-        self.assertIn("outside", self.meseta("data", "import", "db", "--file", str(self.folder / "bad.tar"), status=1))
-        self.until(lambda: self.volumes() == ["used a 50"])
-        self.assertEqual(self.starts(), "2")
+        for flags, starts in (((), "1"), (("--unpacked-size", "1MB"), "2")):  # Without the check only the agent finds the fault.
+            self.assertIn("outside", self.meseta("data", "import", "db", "--file", str(self.folder / "bad.tar"), *flags, status=1))
+            self.until(lambda: self.volumes() == ["used a 50"])
+            self.assertEqual(self.starts(), starts)
         self.assertEqual(os.listdir(self.folder_of_data().parent), ["shop.db.0"])
         for method in ("GET", "POST"):
             with self.assertRaisesRegex(urllib.error.HTTPError, "404"):
                 urllib.request.urlopen(urllib.request.Request(f"http://127.0.0.1:{self.agents['a'].port}/data/archive", method=method,
                                                               headers={"Authorization": "Bearer guess"}), timeout=30)
+
+
+class Imports(DataCase):
+    def archive(self, *files: tuple[str, bytes | None]) -> str:
+        (self.folder / "data.tar.gz").write_bytes(gzip.compress(layer(*files)))
+        return str(self.folder / "data.tar.gz")
+
+    def test_a_volume_grows_within_the_disk_and_the_quota_or_the_instance_runs_on(self) -> None:
+        self.start_cluster()
+        self.add_agent("a", megabytes=34)
+        self.up(counter("10MB"))
+        tasks = self.tasks("db")
+        refusal = self.meseta("data", "import", "db", "--file", self.archive(("zeros", bytes(30 << 20))), status=2)
+        self.assertIn("needs a new volume of 31 MB, and a has 24 MB free", refusal)
+        archive = self.archive(("zeros", bytes(20 << 20)))
+        self.meseta("quota", "set", "shop", "--limit", "disk:25")
+        self.assertIn("the quota of the role 'shop' leaves 15 MB", self.meseta("data", "import", "db", "--file", archive, status=2))
+        self.assertEqual((self.tasks("db"), self.volumes()), (tasks, ["used a 10"]))
+        self.meseta("quota", "remove", "shop")
+        self.meseta("data", "import", "db", "--file", archive)
+        self.assertEqual(self.volumes(), ["used a 21", "old a 10"])  # There is no room for a quarter more.
+
+    def test_a_live_export_of_a_volume_that_is_over_its_size_is_piped_into_its_import(self) -> None:
+        self.start_cluster("a")
+        self.up(counter("1MB"))
+        (self.folder_of_data() / "zeros").write_bytes(bytes(7 << 20))
+        self.pipe("data export db --live", "data import db")
+        self.assertEqual((self.volumes(), (self.folder_of_data() / "zeros").stat().st_size), (["used a 10", "old a 1"], 7 << 20))
+
+    def test_a_plain_tar_replaces_the_compose_volume_that_is_named(self) -> None:
+        if reason := missing(BUSYBOX):
+            self.skipTest(reason)
+        Image(shell(), Env=["PATH=/bin"]).save(str(self.folder / "box.tar"))
+        self.start_cluster()
+        self.add_agent("a", megabytes=5000,
+                       flags=("--images-dir", str(self.folder), "--docker-registry", "127.0.0.1:1", "--containerizers", "mesos"))
+        database = {"image": "box", "network_mode": "host", "stop_grace_period": "0s", "deploy": {"update_config": {"monitor": "10ms"}},
+                    "command": ["sh", "-c", "touch /logs/made-$$(cat /var/rows/f); echo /var/rows/* /logs/*; exec sleep 600"],
+                    "volumes": ["rows:/var/rows", "logs:/logs"]}
+        compose = self.folder / "compose.yaml"
+        compose.write_text(json.dumps({"services": {"db": database}, "volumes": {"rows": {}, "logs": {}}}))
+        self.meseta("up", str(compose), "--pull", "missing")
+        plain = self.archive(("f", b"1"))
+        self.assertIn("name one with --volume", self.meseta("data", "import", "db", "--file", plain, status=2))
+        self.meseta("data", "import", "rows", "--file", plain)
+        self.assertEqual(self.starts(), "/var/rows/f /logs/made- /logs/made-1")
+        export = str(self.folder / "db.tar")
+        self.meseta("data", "export", "db", "--file", export)
+        self.meseta("data", "import", "rows", "--file", self.archive(("var/rows", None), ("var/rows/f", b"2"), ("var/rows/g", b"")))
+        self.assertEqual(self.starts(), "/var/rows/f /var/rows/g /logs/made- /logs/made-1 /logs/made-2")
+        self.meseta("data", "import", "db", "--volume", "rows", "--file", export)
+        self.assertEqual(self.starts(), "/var/rows/f /logs/made- /logs/made-1 /logs/made-2")
 
 
 class Ledger(DataCase):

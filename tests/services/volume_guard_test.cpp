@@ -34,6 +34,22 @@ struct TwoCopies {
   }
 };
 
+TEST(DataOrder, AnEarlierAgentReadsEachOrderExceptOneForAPartOfAVolume) {
+  const auto is_read_by_earlier = [](const DataOrder& order) {
+    const std::string bytes = data_bytes(order);
+    Decoder decoder(kCopiesEncoding);
+    decoder.feed(bytes);
+    DataOrder read;
+    decoder.decode(read);
+    return decoder.done();
+  };
+  const DataOrder partial{.kind = Kind::Receive, .part = {.folder = "rows"}, .replaced = "source"};
+  EXPECT_TRUE(is_read_by_earlier({.kind = Kind::Receive}));
+  EXPECT_FALSE(is_read_by_earlier(partial));
+  EXPECT_EQ(from_data_bytes<DataOrder>(data_bytes(partial)).value_or(DataOrder()).replaced,
+            "source");
+}
+
 RC_GTEST_PROP(VolumeGuard, LetsOnlyTheLatestCopyBeUsedInAnyOrderOfOrders, ()) {
   TwoCopies two;
   for (int i = 0; i < 60; ++i) {

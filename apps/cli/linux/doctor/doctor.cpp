@@ -8,6 +8,7 @@
 #include "backends/linux/io/coordination/master_finder.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/doctor/diagnosis.hpp"
+#include "cli/linux/doctor/volume_findings.hpp"
 #include "engine/base/try.hpp"
 #include "services/suspicion.hpp"
 #include "text/json_writer.hpp"
@@ -209,7 +210,8 @@ std::string diagnosis_text(const Diagnosis& diagnosis, const ClusterReadings& cl
 Result<int> doctor(MasterQuery& master, const Flags& flags) {
   const auto cluster = ClusterSurvey(master).take();
   TRY(cluster);
-  const Diagnosis diagnosis = diagnose(*cluster);
+  Diagnosis diagnosis = diagnose(*cluster);
+  add_volume_findings(master, *cluster, diagnosis);
   return print_out(
       flags.has("json") ? diagnosis_json(diagnosis) : diagnosis_text(diagnosis, *cluster),
       diagnosis.findings.empty() ? Met : Missed);

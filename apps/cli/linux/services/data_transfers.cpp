@@ -8,11 +8,16 @@
 
 #include "backends/linux/accounts/accounts.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/cluster/use_cells.hpp"
+#include "cli/linux/options/option_flags.hpp"
+#include "cli/linux/services/archive_source.hpp"
 #include "cli/linux/services/follow_change.hpp"
+#include "cli/linux/services/import_plan.hpp"
 #include "cli/linux/services/interruption.hpp"
 #include "cli/linux/services/progress_lines.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
@@ -29,7 +34,7 @@ using TransferKind = services::Change::Kind;
 
 constexpr const char* kTransferWait = "1d";
 constexpr std::chrono::milliseconds kProbePause{100};
-constexpr std::size_t kArchivePartBytes = 256U << 10U;
+constexpr Duration kExportEndPatience = seconds(10);
 
 bool is_in_place(const services::VolumeStatus& volume) {
   return volume.state == "used" || volume.state == "kept";
@@ -55,51 +60,96 @@ class ByteCount {
 // One transfer, from its request to its end. What it says goes to `out`.
 class FollowedTransfer {
  public:
-  [[nodiscard]] static Result<FollowedTransfer> begin(const Flags& flags, TransferKind kind,
-                                                      std::FILE* out) {
+  // Finds the scheduler and the service. It changes nothing.
+  [[nodiscard]] static Result<FollowedTransfer> find(const Flags& flags, TransferKind kind,
+                                                     std::FILE* out) {
     FollowedTransfer made;
     made.out_ = out;
+    made.kind_ = kind;
     const auto wait = duration_in(flags, "wait", kTransferWait,
                                   {kind == TransferKind::MoveData ? "0s" : "1s", "7d"});
     TRY(wait);
     made.wait_ = *wait;
-    services::Change::Subject subject{.name = made.name_ = flags.argument()};
+    made.name_ = flags.argument();
     if (const auto text = flags.get("index")) {
       const auto index = parse_number("--index", *text, 0, services::kInstancesMax - 1);
       TRY(index);
-      subject.index = static_cast<std::uint32_t>(*index);
+      made.index_ = static_cast<std::uint32_t>(*index);
     }
-    auto link = chosen_scheduler(flags, {.services = {subject.name}, .changes = true});
+    const bool may_name_volume = kind == TransferKind::ImportData && !flags.has("volume");
+    auto link = chosen_scheduler(flags, {.services = {made.name_}, .changes = true});
+    if (!link && may_name_volume) {
+      if (auto other = chosen_scheduler(flags, {.changes = true})) link.swap(other);
+    }
     TRY(link);
     made.link_ = *std::move(link);
     if (made.link_->own_masters() == nullptr)
       return refuse(
           "only a namespace copies data; name one with --namespace, or see `meseta handover`");
-    const auto view = made.link_->look(Detail::Brief, subject.name);
-    TRY(view);
-    for (const services::ServiceStatus& service : view->services) {
-      made.healthy_before_ = service.settled || service.transfers ? UINT32_MAX : service.healthy;
-      made.joins_ = service.transfers;
-      for (const services::VolumeStatus& one : service.volumes) {
-        if (is_in_place(one) && subject.index.value_or(one.index) == one.index) made.before_ = one;
-      }
+    if (may_name_volume) {
+      const auto all = made.link_->look(Detail::Brief, "");
+      TRY(all);
+      const auto keeper = keeper_of_volume(all->services, made.name_);
+      TRY(keeper);
+      if (!keeper->empty()) made.volume_name_ = std::exchange(made.name_, *keeper);
     }
-    if (kind == TransferKind::MoveData) subject.to = made.hostname_in(flags.get("to").value_or(""));
-    if (kind != TransferKind::MoveData)
-      subject.key = accounts::hash_of(made.secret_ = new_secret());
-    subject.live = kind == TransferKind::ExportData && flags.has("live");
-    made.replaces_ = kind != TransferKind::ExportData && subject.to != made.before_.hostname;
-    const auto answer = made.link_->submit({{.kind = kind, .subjects = {subject}}});
-    TRY(answer);
-    made.say(*answer);
-    made.to_ = subject.to;
-    made.exports_ = kind == TransferKind::ExportData;
-    made.live_ = subject.live;
-    made.joins_ = made.joins_ && answer->find(" already") != std::string::npos;
+    TRY(made.look_before());
     return made;
   }
 
-  // The agent, as soon as it waits for the request. Nothing: the transfer has ended before that.
+  // In a pipe the export can end a moment after its last byte, and would be in the import's way.
+  [[nodiscard]] Result<void> await_export() {
+    const planning::Stopwatch watch;
+    TRY(look_before());
+    while (service_.transfers && watch.elapsed() < kExportEndPatience) {
+      std::this_thread::sleep_for(kProbePause);
+      TRY(look_before());
+    }
+    return {};
+  }
+
+  // `facts` need only what is known of the archive and of the flags.
+  [[nodiscard]] Result<ImportPlan> plan(ImportFacts facts) {
+    TRY(look_before());
+    const auto is_other = [&](const services::VolumeStatus& one) {
+      return is_in_place(one) && one.index != before_.index && !index_;
+    };
+    // The master says why there is no volume to replace.
+    if (before_.id.empty() || std::ranges::any_of(service_.volumes, is_other)) return ImportPlan();
+    if (facts.volume_name.empty()) facts.volume_name = volume_name_;
+    facts.volume = before_;
+    if (service_.folders.size() > 1) facts.used_bytes = used_bytes();
+    return plan_import(service_, facts);
+  }
+
+  // Asks the scheduler for the transfer. `subject` needs only what is special to its kind.
+  [[nodiscard]] Result<void> begin(services::Change::Subject subject) {
+    subject.name = name_;
+    subject.index = index_;
+    subject.to = hostname_in(subject.to);
+    const std::string& old_copy = subject.archive.old_copy;
+    if (!old_copy.empty()) {
+      const auto found = std::ranges::find(service_.volumes, old_copy, &services::VolumeStatus::id);
+      before_ = found == service_.volumes.end() ? services::VolumeStatus() : *found;
+    }
+    const bool moves = kind_ == TransferKind::MoveData;
+    // A move can also follow or call off a transfer that is under way.
+    if (!moves || (!service_.transfers && subject.to != before_.hostname))
+      TRY(check_agent_is_there());
+    if (!moves) subject.key = accounts::hash_of(secret_ = new_secret());
+    replaces_ = kind_ != TransferKind::ExportData && subject.to != before_.hostname;
+    watch_ = {};
+    const auto answer = link_->submit({{.kind = kind_, .subjects = {subject}}});
+    TRY(answer);
+    say(*answer);
+    to_ = subject.to;
+    live_ = subject.live || !old_copy.empty();
+    joins_ = service_.transfers && answer->find(" already") != std::string::npos;
+    return {};
+  }
+
+  // Returns the agent, as soon as it waits for the request. Without one the transfer has ended, or
+  // is called off, so that it does not stop the instance for a client that has left.
   [[nodiscard]] Result<std::optional<HttpClient>> await_agent() {
     for (;; std::this_thread::sleep_for(kProbePause)) {
       MasterQuery& masters = *link_->own_masters();
@@ -107,15 +157,23 @@ class FollowedTransfer {
       const auto page = page_of_agents(reader, before_.hostname);
       for (const KnownAgent& known :
            page ? agents_named(*page, before_.hostname) : std::vector<KnownAgent>()) {
+        if (!is_connected(known.entry)) continue;
         const auto client = client_of(masters, known);
-        TRY(client);
+        if (!client) {
+          say(link_->submit({calling_off()}).value_or(""));
+          return refuse("cannot reach the agent on " + before_.hostname + ": " +
+                        client.error().message);
+        }
         const auto answer =
             client->ask({.method = "GET", .path = "/data/archive", .query = "probe=true"});
         if (answer && answer->status == 204) return std::optional(*client);
         unreachable_ = answer ? "" : answer.error().message;
       }
       TRY(look(false));
-      if (!status_.transfers || watch_.elapsed() >= wait_) return std::optional<HttpClient>();
+      if (!status_.transfers) return std::optional<HttpClient>();
+      if (watch_.elapsed() < wait_) continue;
+      say(link_->submit({calling_off()}).value_or(""));
+      return std::optional<HttpClient>();
     }
   }
 
@@ -126,7 +184,8 @@ class FollowedTransfer {
       const bool starts_no_more =
           status_.state == "failing" || status_.state == "paused" || status_.state == "canary";
       return !status_.transfers &&
-             (status_.settled || starts_no_more || live_ || status_.healthy >= healthy_before_);
+             (status_.settled || starts_no_more || live_ || status_.healthy >= healthy_before_ ||
+              (!status_.transfer_failure.empty() && !check_agent_is_there()));
     };
     TRY(look(false));
     while (!is_over() && watch_.elapsed() < wait_) TRY(look(true));
@@ -139,7 +198,7 @@ class FollowedTransfer {
     const bool has_failed = !status_.transfers && replaces_ && !is_replaced &&
                             !(joins_ && to_.empty() && status_.transfer_failure.empty());
     if (!broken.empty()) return missed(broken);
-    if (exports_) return Met;
+    if (kind_ == TransferKind::ExportData) return Met;
     if (has_failed) return missed(failure());
     if (!replaces_ && is_replaced) return missed("it was too late to call the move off");
     if (!is_over())
@@ -155,10 +214,7 @@ class FollowedTransfer {
   // So that the instance need not wait until the scheduler has missed the client. It has a link of
   // its own.
   [[nodiscard]] std::function<void()> call_off(const Flags& flags) const {
-    const services::Change change{
-        .kind = TransferKind::MoveData,
-        .subjects = {{.name = name_, .index = before_.index, .to = before_.hostname}}};
-    return [&flags, change] {
+    return [&flags, change = calling_off()] {
       const auto link =
           chosen_scheduler(flags, {.services = {change.subjects.front().name}, .changes = true});
       if (link) std::fputs((*link)->submit({change}).value_or("").c_str(), stderr);
@@ -166,16 +222,71 @@ class FollowedTransfer {
   }
 
   [[nodiscard]] std::string failure() const {
-    if (!unreachable_.empty()) return "cannot reach the agent: " + unreachable_;
-    if (status_.transfers) return "not begun within --wait";
+    if (!unreachable_.empty())
+      return "cannot reach the agent on " + before_.hostname + ": " + unreachable_;
+    if (status_.transfers) return "not begun on " + before_.hostname + " within --wait";
     return status_.transfer_failure.empty() ? "it has failed; see `meseta ps " + name_ + "`"
                                             : status_.transfer_failure;
   }
 
- private:
   static int missed(const std::string& why) {
     complain(without_controls(why));
     return Missed;
+  }
+
+ private:
+  // Reads the state of the service before the transfer.
+  Result<void> look_before() {
+    const auto view = link_->look(Detail::Brief, name_);
+    TRY(view);
+    for (const services::ServiceStatus& service : view->services) {
+      service_ = service;
+      healthy_before_ = service.settled || service.transfers ? UINT32_MAX : service.healthy;
+      for (const services::VolumeStatus& one : service.volumes) {
+        if (is_in_place(one) && index_.value_or(one.index) == one.index) before_ = one;
+      }
+    }
+    space_ = view->space;
+    return {};
+  }
+
+  // A move to the agent that has the volume calls any transfer off.
+  [[nodiscard]] services::Change calling_off() const {
+    const auto own = std::ranges::find_if(service_.volumes, [&](const auto& one) {
+      return is_in_place(one) && one.index == before_.index;
+    });
+    const std::string& hostname = (own == service_.volumes.end() ? before_ : *own).hostname;
+    return {.kind = TransferKind::MoveData,
+            .subjects = {{.name = name_, .index = before_.index, .to = hostname}}};
+  }
+
+  // The scheduler waits a while for an agent that is only disconnected, or that a new leader
+  // expects.
+  [[nodiscard]] Result<void> check_agent_is_there() const {
+    if (before_.hostname.empty()) return {};
+    MasterQuery masters = link_->own_masters()->copy();
+    const auto page = page_of_agents(masters, before_.hostname);
+    if (!page) return {};
+    for (const char* const list : {"slaves", "recovered_slaves"}) {
+      for (const Json one : list_in(*page, list)) {
+        if (text_in(one, "hostname") == before_.hostname) return {};
+      }
+    }
+    return refuse("the volume " + before_.id + " is on " + before_.hostname +
+                  ", which is away; try again when `meseta agents` lists it as active");
+  }
+
+  // Returns 0 if the volume is not measured.
+  [[nodiscard]] std::uint64_t used_bytes() const {
+    MasterQuery masters = link_->own_masters()->copy();
+    const auto all = ask_for_use(masters, "instances=false&namespace=" + percent_encoded(space_) +
+                                              "&service=" + percent_encoded(name_));
+    for (const ServiceUse& use : all.value_or(std::vector<ServiceUse>())) {
+      for (const VolumeUse& one : use.volumes) {
+        if (one.id == before_.id && one.hostname == before_.hostname) return one.used;
+      }
+    }
+    return 0;
   }
 
   // It can be the id of an agent.
@@ -213,13 +324,17 @@ class FollowedTransfer {
 
   std::unique_ptr<SchedulerLink> link_;
   std::FILE* out_ = stdout;
+  TransferKind kind_ = TransferKind::MoveData;
+  std::string space_;
   std::string name_;
+  std::string volume_name_;  // The argument of the command, if that is not the name of the service.
+  std::optional<std::uint32_t> index_;
   std::string secret_;
+  services::ServiceStatus service_;  // As it was before the transfer.
   services::VolumeStatus before_;
   std::uint32_t healthy_before_ = UINT32_MAX;  // If it was not settled anyway.
   std::string to_;
   bool replaces_ = false;
-  bool exports_ = false;
   bool live_ = false;
   bool joins_ = false;
   services::ServiceStatus status_{.transfers = true};
@@ -230,8 +345,9 @@ class FollowedTransfer {
 };
 
 Result<int> move_data(const Flags& flags) {
-  auto transfer = FollowedTransfer::begin(flags, TransferKind::MoveData, stdout);
+  auto transfer = FollowedTransfer::find(flags, TransferKind::MoveData, stdout);
   TRY(transfer);
+  TRY(transfer->begin({.to = flags.get("to").value_or("")}));
   return transfer->await_end();
 }
 
@@ -257,6 +373,9 @@ Result<int> export_data(const Flags& flags) {
   std::string path = flags.get("file").value_or("");
   if (path.empty() && isatty(STDOUT_FILENO) != 0)
     return refuse("expected --file, or an output that is no terminal");
+  const std::string old_copy = flags.get("copy").value_or("");
+  if (flags.has("copy") && old_copy.empty())
+    return refuse("--copy: expected the id of an old copy, as in `meseta data list`");
   std::error_code ignored;
   const bool is_file = std::filesystem::is_regular_file(path, ignored);
   if (is_file) path = std::filesystem::canonical(path, ignored);  // A link stays one.
@@ -272,8 +391,9 @@ Result<int> export_data(const Flags& flags) {
   };
   interruption.on_signal(remove_draft);
   const auto write = [&]() -> Result<int> {
-    auto transfer = FollowedTransfer::begin(flags, TransferKind::ExportData, stderr);
+    auto transfer = FollowedTransfer::find(flags, TransferKind::ExportData, stderr);
     TRY(transfer);
+    TRY(transfer->begin({.live = flags.has("live"), .archive = {.old_copy = old_copy}}));
     interruption.on_signal([remove_draft, call_off = transfer->call_off(flags)] {
       remove_draft();
       call_off();
@@ -295,37 +415,51 @@ Result<int> export_data(const Flags& flags) {
   return status;
 }
 
+Result<ImportFacts> import_facts_in(const Flags& flags) {
+  constexpr std::uint64_t kBytesMax = std::uint64_t{UINT32_MAX} << 20U;
+  ImportFacts facts{.volume_name = flags.get("volume").value_or("")};
+  if (flags.has("volume") && facts.volume_name.empty())
+    return refuse("--volume: expected the name of a volume");
+  const auto text = flags.get("unpacked-size");
+  if (!text) return facts;
+  const auto bytes = parse_bytes(*text, kBytesMax);
+  if (!bytes) return refuse("--unpacked-size: '" + *text + "': expected a size, such as 20GB");
+  facts.stated_bytes = *bytes;
+  return facts;
+}
+
+// All that can be known in advance is checked before the instance is stopped.
 Result<int> import_data(const Flags& flags) {
-  const std::string path = flags.get("file").value_or("");
-  if (path.empty() && isatty(STDIN_FILENO) != 0)
-    return refuse("expected --file, or an input that is no terminal");
-  const Descriptor file(path.empty() ? dup(STDIN_FILENO)
-                                     : open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (file.get() < 0) return refuse(path + ": " + strerror(errno));
-  std::string failure;
-  const auto next_part = [&] {
-    std::string part(kArchivePartBytes, '\0');
-    const ssize_t size = read(file.get(), part.data(), part.size());
-    if (size < 0) failure = (path.empty() ? "the input" : path) + ": " + strerror(errno);
-    part.resize(static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
-    return part;
-  };
-  std::string first = next_part();  // Before the instance is stopped for it.
-  if (first.empty()) return refuse(failure.empty() ? "the archive is empty" : failure);
+  auto facts = import_facts_in(flags);
+  TRY(facts);
+  auto source = ArchiveSource::open(flags.get("file").value_or(""));
+  TRY(source);
+  TRY(source->await_start());
   Interruption interruption;
-  auto transfer = FollowedTransfer::begin(flags, TransferKind::ImportData, stdout);
+  auto transfer = FollowedTransfer::find(flags, TransferKind::ImportData, stdout);
   TRY(transfer);
+  if (!flags.has("unpacked-size")) {
+    TRY(source->store());
+    auto contents = source->survey();
+    if (!contents) return FollowedTransfer::missed(contents.error().message);
+    facts->contents = *std::move(contents);
+    if (source->is_pipe()) TRY(transfer->await_export());
+  }
+  const auto plan = transfer->plan(*facts);
+  TRY(plan);
+  TRY(transfer->begin({.archive = plan->archive}));
   interruption.on_signal(transfer->call_off(flags));
+  for (const std::string& note : plan->notes) complain(without_controls(note));
   const auto agent = transfer->await_agent();
   TRY(agent);
   if (!*agent) return transfer->await_end(transfer->failure());
   ByteCount count;
   const auto answer = (*agent)->upload({.method = "POST", .path = "/data/archive"}, [&] {
-    std::string part = first.empty() ? next_part() : std::exchange(first, {});
+    auto part = source->next_part();
     // An end of the body would tell the agent that the archive is whole.
-    if (!failure.empty()) std::_Exit(bad_input(without_controls(failure)));
-    count.add(part.size());
-    return part;
+    if (!part) std::_Exit(bad_input(without_controls(part.error().message)));
+    count.add(part->size());
+    return *std::move(part);
   });
   interruption.on_signal({});
   // Without an answer the scheduler tells whether it has succeeded.
@@ -378,19 +512,35 @@ Command data_export_command() {
                   .standard = "the standard output"},
                  {.name = "live",
                   .help = "Let the instance run on. Files that it changes meanwhile may not fit "
-                          "together."}}});
+                          "together."},
+                 {.name = "copy",
+                  .value = "ID",
+                  .help = "Export the old copy with this id, as in `meseta data list`. The "
+                          "instance runs on."}}});
 }
 
 Command data_import_command() {
   return transfer_command<import_data>(
       {.command = "data import",
        .summary = "Replace the data of an instance by a tar archive.",
-       .about = "The instance is stopped meanwhile. The archive fills a new volume on its agent, "
-                "and the one before stays as an old copy.",
-       .flags = {{.name = "file",
-                  .value = "FILE",
-                  .help = "The archive. It can be compressed.",
-                  .standard = "the standard input"}}});
+       .about = "The archive is checked and measured first, and a pipe is kept in TMPDIR for that. "
+                "Then the instance is stopped, and the archive fills a new volume on its agent, "
+                "which is larger if it must be. The volume before stays as an old copy. In place "
+                "of SERVICE you can name a volume of a Compose file, as with --volume.",
+       .flags = {
+           {.name = "file",
+            .value = "FILE",
+            .help = "The archive. It can be compressed.",
+            .standard = "the standard input"},
+           {.name = "volume",
+            .value = "NAME",
+            .help = "Replace only this volume of a Compose file, or this one of `data.folders`.",
+            .standard = "all that the archive is for"},
+           {.name = "unpacked-size",
+            .value = std::string(kBytes),
+            .help = "Space that the files need, such as 20GB. The archive is then sent at once, "
+                    "without a check.",
+            .standard = "it is measured"}}});
 }
 
 }  // namespace meseta::cli

@@ -56,6 +56,11 @@ void write_asked_subjects(const services::Change& change, JsonWriter& json) {
     if (!subject.key.empty()) json.key("key").text(subject.key);
     if (subject.live) json.key("live").boolean(true);
     if (subject.old) json.key("old").boolean(true);
+    const services::ArchiveRequest& archive = subject.archive;
+    if (archive.megabytes != 0) json.key("megabytes").number(archive.megabytes);
+    if (!archive.part.folder.empty()) json.key("folder").text(archive.part.folder);
+    if (!archive.part.from.empty()) json.key("from").text(archive.part.from);
+    if (!archive.old_copy.empty()) json.key("copy").text(archive.old_copy);
     json.close();
   }
   json.close();
@@ -179,7 +184,8 @@ class NamespaceLink final : public SchedulerLink {
     ChangePreview preview{.lines = answered_lines(*answer),
                           .before = previewed_state(*answer, "before"),
                           .after = previewed_state(*answer, "after"),
-                          .masters = client_.master().finder()->shown()};
+                          .masters = client_.master().finder()->shown(),
+                          .left_behind = texts_in(*answer, "left_behind")};
     for (const Json change : list_in(*answer, "changes")) {
       if (!is_set(change, "new"))
         preview.keys[text_in(change, "service")] = texts_in(change, "keys");

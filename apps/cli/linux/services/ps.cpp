@@ -21,17 +21,22 @@ enum class ServiceTable : std::uint8_t { Services, History, Data };
 
 // Only advice needs the use. All else is worth showing without it.
 Result<std::vector<ServicesView>> with_use(std::vector<ServicesView> views, const Flags& flags,
-                                           const Result<MasterQuery>& masters) {
+                                           const Result<MasterQuery>& masters, Detail detail) {
   const bool advises = flags.has("advise");
   const auto added = masters.and_then([&](const MasterQuery& found) {
-    return add_use_to(views, found, flags.argument(), advises ? Detail::Brief : Detail::Full);
+    return add_use_to(views, found, flags.argument(), advises ? Detail::Brief : detail);
   });
   for (ServicesView& view : views) {
+    note_oversized_volumes(view);
     if (added || view.services.empty()) continue;
     if (advises) return tl::unexpected(added.error());
     view.use_problem = added.error().message;
   }
   return views;
+}
+
+bool has_volumes(const ServicesView& view) {
+  return std::ranges::any_of(view.services, [](const auto& one) { return !one.volumes.empty(); });
 }
 
 Result<std::vector<ServicesView>> views_to_show(const Flags& flags, ServiceTable table,
@@ -41,11 +46,13 @@ Result<std::vector<ServicesView>> views_to_show(const Flags& flags, ServiceTable
   const Detail detail = flags.has("json") || !name.empty() || (is_ps && flags.has("advise"))
                             ? Detail::Full
                             : Detail::Brief;
-  const bool shows_use = is_ps && detail == Detail::Full;
+  const auto needs_use = [&](const std::vector<ServicesView>& views) {
+    return is_ps && (detail == Detail::Full || std::ranges::any_of(views, has_volumes));
+  };
   if (of_cluster) {
     auto views = views_of_cluster(flags, detail);
-    if (!views || !shows_use) return views;
-    return with_use(*std::move(views), flags, MasterQuery::of(flags));
+    if (!views || !needs_use(*views)) return views;
+    return with_use(*std::move(views), flags, MasterQuery::of(flags), detail);
   }
   SoughtScheduler sought{.may_be_empty = name.empty(),
                          .lists_all = name.empty() && !flags.has("json")};
@@ -56,8 +63,8 @@ Result<std::vector<ServicesView>> views_to_show(const Flags& flags, ServiceTable
   TRY(view);
   std::vector<ServicesView> views;
   views.push_back(*std::move(view));
-  if (!shows_use) return views;
-  return with_use(std::move(views), flags, (*link)->masters(flags));
+  if (!needs_use(views)) return views;
+  return with_use(std::move(views), flags, (*link)->masters(flags), detail);
 }
 
 std::string views_json(const std::vector<ServicesView>& views, bool of_cluster) {

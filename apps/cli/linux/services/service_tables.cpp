@@ -1,5 +1,6 @@
 #include "cli/linux/services/service_tables.hpp"
 
+#include "services/printed_commands.hpp"
 #include "text/readable.hpp"
 #include "text/utc_time.hpp"
 
@@ -78,8 +79,11 @@ TableRows data_rows(const ServicesView& view) {
 TableRows unknown_instance_rows(const ServicesView& view) {
   TableRows rows{{"UNKNOWN INSTANCE", "AGENT", "DETAIL"}};
   for (const auto& one : view.unknown_instances) {
-    rows.push_back({one.id, one.agent,
-                    "runs until `meseta down " + services::instance_of(Text(one.id)).str() + "`"});
+    rows.push_back(
+        {one.id, one.agent,
+         services::with_namespace_in_commands(
+             "runs until `meseta down " + services::instance_of(Text(one.id)).str() + "`",
+             view.space)});
   }
   return rows;
 }

@@ -4,9 +4,11 @@
 #include <map>
 
 #include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/services/use/oversized_volumes.hpp"
 #include "backends/linux/services/use/use_advice.hpp"
 #include "cli/linux/cluster/use_cells.hpp"
 #include "engine/base/try.hpp"
+#include "services/printed_commands.hpp"
 #include "text/readable.hpp"
 #include "text/screen.hpp"
 #include "text/utc_time.hpp"
@@ -47,6 +49,29 @@ std::string sidecar_restarts_text(const ServiceUse& use) {
             "; see `meseta logs " + without_controls(use.name) + " --stderr`\n";
   }
   return text;
+}
+
+// The master does not know the services of a state folder, and lists a volume under the name in its
+// id. That is another name if the service was renamed.
+void give_volumes_to_their_services(const ServicesView& view, std::vector<ServiceUse>& all) {
+  std::multimap<std::string, VolumeUse> volumes;
+  std::map<std::string, ServiceUse> by_name;
+  for (ServiceUse& use : all) {
+    for (const VolumeUse& one : std::exchange(use.volumes, {})) volumes.emplace(one.id, one);
+    by_name[use.name] = use;
+  }
+  for (const services::ServiceStatus& service : view.services) {
+    for (const services::VolumeStatus& one : service.volumes) {
+      for (auto [found, end] = volumes.equal_range(one.id); found != end; ++found) {
+        const ServiceUse fresh{.name = service.name,
+                               .framework_id = view.framework_id,
+                               .framework = all.front().framework};
+        by_name.try_emplace(service.name, fresh).first->second.volumes.push_back(found->second);
+      }
+    }
+  }
+  all.clear();
+  for (auto& [name, use] : by_name) all.push_back(std::move(use));
 }
 
 struct AdvisedService {
@@ -100,8 +125,8 @@ Result<void> add_use_to(std::vector<ServicesView>& views, const MasterQuery& mas
   const auto is_empty = [](const ServicesView& view) { return view.services.empty(); };
   if (std::ranges::all_of(views, is_empty)) return {};
   std::string query = detail == Detail::Full ? "instances=true" : "instances=false";
-  if (!service.empty()) query += "&service=" + percent_encoded(service);
   const ServicesView& first = views.front();
+  if (!service.empty() && !first.space.empty()) query += "&service=" + percent_encoded(service);
   if (views.size() == 1) {
     if (first.framework_id.empty()) return {};
     query += "&framework_id=" + percent_encoded(first.framework_id);
@@ -111,11 +136,22 @@ Result<void> add_use_to(std::vector<ServicesView>& views, const MasterQuery& mas
   TRY(all);
   for (ServicesView& view : views) {
     for (const ServiceUse& one : *all) {
-      if (one.framework_id == view.framework_id && view.find(one.name) != nullptr)
-        view.use.push_back(one);
+      if (one.framework_id == view.framework_id) view.use.push_back(one);
     }
+    if (view.space.empty()) give_volumes_to_their_services(view, view.use);
+    std::erase_if(view.use, [&](const ServiceUse& one) { return view.find(one.name) == nullptr; });
   }
   return {};
+}
+
+void note_oversized_volumes(ServicesView& view) {
+  for (services::ServiceStatus& service : view.services) {
+    const auto all = oversized_volumes(service, use_of_service(view, service.name));
+    if (all.empty()) continue;
+    service.detail += (service.detail.empty() ? "" : "; ") + all.front();
+    if (all.size() > 1)
+      service.detail += "; " + std::to_string(all.size()) + " volumes are too full";
+  }
 }
 
 std::string use_table(const ServicesView& view, const services::ServiceStatus& service) {
@@ -140,7 +176,8 @@ std::string use_table(const ServicesView& view, const services::ServiceStatus& s
   }
   if (rows.size() == 1) return "";
   const std::string why = without_controls(view.use_problem);
-  return "\n" + shown_table(std::move(rows), 1) + sidecar_restarts_text(use) +
+  return "\n" + shown_table(std::move(rows), 1) +
+         services::with_namespace_in_commands(sidecar_restarts_text(use), view.space) +
          (why.empty() ? "" : "Not known: " + why + "\n");
 }
 

@@ -12,6 +12,9 @@ namespace meseta::cli {
 [[nodiscard]] Result<void> add_use_to(std::vector<ServicesView>& views, const MasterQuery& masters,
                                       const std::string& service, Detail detail);
 
+// Adds to the detail of each service which of its volumes hold more than their size.
+void note_oversized_volumes(ServicesView& view);
+
 // It begins with an empty line. Empty if the service has neither instances nor volumes in use.
 [[nodiscard]] std::string use_table(const ServicesView& view,
                                     const services::ServiceStatus& service);

@@ -72,11 +72,11 @@ Result<void> add_access_list(archive_entry* from, int kind, const KnownNames& na
     if (is_named && id < 0) {
       const auto& known = tag == ARCHIVE_ENTRY_ACL_USER ? names.users : names.groups;
       const auto found = known.find(who);
-      if (found == known.end()) {
+      if (found == known.end() && !names.takes_any) {
         return refuse_at(to.path, "its ACL names '" + who + "', which the agent does not know; " +
                                       "make the archive with tar --xattrs, which stores numbers");
       }
-      number = found->second;
+      number = found == known.end() ? 0 : found->second;
     }
     rights[{kernel_tag_of(tag), number}] = static_cast<std::uint16_t>(allowed & 7);
   }

@@ -19,6 +19,7 @@ namespace meseta {
 struct KnownNames {
   std::map<std::string, std::uint32_t> users;
   std::map<std::string, std::uint32_t> groups;
+  bool takes_any = false;  // An unknown name counts as root. This is only for a survey.
 
   [[nodiscard]] static KnownNames of_this_machine();  // From /etc/passwd and /etc/group.
 };

@@ -38,6 +38,10 @@ bool is_of_linux(std::string_view attribute) {
 
 }  // namespace
 
+bool belongs_in_folders(const TreeEntry& entry) {
+  return has_form_of_folders(entry) || is_lock_of_folder(entry);
+}
+
 bool EntryRules::fit(TreeEntry& entry) const {
   if (S_ISSOCK(entry.mode) || is_device(entry) || is_adoption(entry.path)) return false;
   if (is_move) return true;

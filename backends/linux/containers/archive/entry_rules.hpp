@@ -8,6 +8,10 @@
 
 namespace meseta {
 
+// Returns true if the archive of a whole volume with folders may have an entry of this path and
+// type.
+[[nodiscard]] bool belongs_in_folders(const TreeEntry& entry);
+
 struct EntryRules {
   bool is_move = false;
   bool has_folders = false;  // The volume has the form of volumes/data_folders.hpp.

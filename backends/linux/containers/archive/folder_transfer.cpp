@@ -56,6 +56,35 @@ Result<void> verify(int top, const EntryRules& rules, const std::string& seal) {
   return refuse("the verification has failed: the disk does not have what the sender has read");
 }
 
+// Copies the folders of the volume `kept` except `replaced`, as exactly as a move does.
+Result<void> copy_other_folders(const Descriptor kept, const std::string& replaced, int top) {
+  TreeWriter writer(0);
+  TRY(writer.begin(top));
+  const auto found = [&](const TreeEntry& entry, const FileData& data) {
+    return path_below(entry.path, replaced) ? Result<void>() : writer.add(entry, data.read);
+  };
+  TRY(read_tree(kept.get(), {.rules = {.is_move = true}, .found = found}));
+  return writer.finish();
+}
+
+// Gives the entry its path in the volume. Returns false if the entry is outside of `from`.
+Result<bool> relocate(TreeEntry& entry, const std::string& from, const std::string& into) {
+  const auto in_volume = [&](const std::string& path) -> std::optional<std::string> {
+    const auto inner = path_below(path, from);
+    if (!inner || into.empty()) return inner;
+    return into + "/data" + (inner->empty() ? "" : "/") + *inner;
+  };
+  const auto path = in_volume(entry.path);
+  if (!path) return false;
+  if (entry.is_hard_link) {
+    const auto target = in_volume(entry.target);
+    if (!target) return refuse_at(entry.path, "hard link to a file outside of '" + from + "'");
+    entry.target = *target;
+  }
+  entry.path = *path;
+  return true;
+}
+
 }  // namespace
 
 Result<void> FolderTransfer::pack() const {
@@ -84,27 +113,39 @@ Result<void> FolderTransfer::unpack() const {
   TRY(make_empty(top.get()));
   TarReader reader(rules.is_move, rules.is_move ? KnownNames() : KnownNames::of_this_machine());
   if (!rules.is_move) limit_memory();
+  if (!kept_folder.empty()) {
+    Descriptor kept(open(kept_folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (kept.get() < 0) return refuse_by_errno(kept_folder, "open it");
+    confine_to(top.get(), true);
+    TRY(copy_other_folders(std::move(kept), into, top.get()));
+  }
   confine_to(top.get(), rules.is_move);
   TreeWriter writer(bytes_max);
   TRY(writer.begin(top.get()));
   const TreeWriter::ReadData read = [&](const FileData::Take& take) {
     return reader.read_data(take);
   };
-  std::optional<TreeEntry> entry;
+  const auto add = [&](TreeEntry entry) -> Result<void> {
+    const auto wanted = rules.check(entry);
+    TRY(wanted);
+    return *wanted ? writer.add(std::move(entry), read) : writer.skip(entry, read);
+  };
   if (rules.is_agents(""))  // The archive need not name it.
-    entry = {.mode = S_IFDIR, .modified = {0, UTIME_OMIT}, .accessed = {0, UTIME_OMIT}};
-  do {
-    if (entry) {
-      const auto wanted = rules.check(*entry);
-      TRY(wanted);
-      TRY(*wanted ? writer.add(*std::move(entry), read) : writer.skip(*entry, read));
-    }
+    TRY(add({.mode = S_IFDIR, .modified = {0, UTIME_OMIT}, .accessed = {0, UTIME_OMIT}}));
+  bool has_part = false;
+  for (;;) {
     auto next = reader.next();
     TRY(next);
-    entry = *std::move(next);
-  } while (entry);
+    if (!*next) break;
+    TreeEntry entry = **std::move(next);
+    const auto is_inside = relocate(entry, from, into);
+    TRY(is_inside);
+    has_part = has_part || *is_inside;
+    TRY(*is_inside ? add(std::move(entry)) : writer.skip(entry, read));
+  }
   const auto seal = reader.finish();
   TRY(seal);
+  if (!has_part) return refuse_at(from, "the archive has no such folder");
   TRY(writer.finish());
   return rules.is_move ? verify(top.get(), rules, *seal) : Result<void>();
 }

@@ -1,7 +1,11 @@
 // meseta-archive writes the folder of a volume to stdout as a tar, or fills it from stdin.
 //
 //     meseta-archive pack   [--move | --live] [--folders] [--parent PID] FOLDER
-//     meseta-archive unpack [--move] [--folders] [--bytes-max N] [--parent PID] FOLDER
+//     meseta-archive unpack [--move] [--folders] [--bytes-max N] [--parent PID]
+//                           [--from PATH] [--into NAME] [--keep OTHER_FOLDER] FOLDER
+//     meseta-archive survey
+//
+// `survey` unpacks nothing. It prints the ArchiveContents of the archive on stdin.
 //
 // It ends with the thread that has started it, which belongs to the process PID. With status 1 the
 // reason is one line on stderr. Status 2: the arguments are wrong.
@@ -17,7 +21,9 @@
 #include <string_view>
 #include <vector>
 
+#include "backends/linux/containers/archive/archive_survey.hpp"
 #include "backends/linux/containers/archive/folder_transfer.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -51,12 +57,30 @@ std::optional<TransferArguments> read_arguments(const std::vector<std::string_vi
       transfer.is_live = true;
     } else if (words[i] == "--bytes-max" && has_value && !given.packs) {
       if (!read_number(words[++i], transfer.bytes_max)) return std::nullopt;
+    } else if (words[i] == "--from" && has_value && !given.packs) {
+      transfer.from = words[++i];
+    } else if (words[i] == "--into" && has_value && !given.packs) {
+      transfer.into = words[++i];
+    } else if (words[i] == "--keep" && has_value && !given.packs) {
+      transfer.kept_folder = words[++i];
     } else if (words[i] != "--parent" || !has_value || !read_number(words[++i], given.parent)) {
       return std::nullopt;
     }
   }
   if (transfer.is_live && transfer.rules.is_move) return std::nullopt;
+  const bool is_name =
+      !transfer.into.starts_with('.') && transfer.into.find('/') == std::string::npos;
+  if (!transfer.into.empty() && !(is_name && transfer.rules.has_folders)) return std::nullopt;
   return given;
+}
+
+Result<void> print_survey() {
+  const auto contents = survey_archive();
+  TRY(contents);
+  const std::string text = contents->to_text();
+  if (std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0)
+    return {};
+  return refuse("cannot write what the archive contains");
 }
 
 void prepare_process() {
@@ -75,14 +99,17 @@ void prepare_process() {
 
 int main(int count, char** words) {
   const auto given = meseta::read_arguments({words + 1, words + count});
-  if (!given) {
+  const bool surveys = count == 2 && std::string_view(words[1]) == "survey";
+  if (!given && !surveys) {
     std::fputs("meseta-archive is started by an agent; use `meseta data`\n", stderr);
     return 2;
   }
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (given->parent != 0 && getppid() != given->parent) return 1;  // It has ended already.
+  if (given && given->parent != 0 && getppid() != given->parent) return 1;  // It has ended already.
   meseta::prepare_process();
-  const auto done = given->packs ? given->transfer.pack() : given->transfer.unpack();
+  const auto done = !given         ? meseta::print_survey()
+                    : given->packs ? given->transfer.pack()
+                                   : given->transfer.unpack();
   if (!done) std::fprintf(stderr, "%s\n", done.error().message.c_str());
   _exit(done ? 0 : 1);  // The checks of sanitizers at the exit need /proc.
 }

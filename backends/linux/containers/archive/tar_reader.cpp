@@ -5,6 +5,7 @@
 
 #include <utility>
 
+#include "backends/linux/containers/archive/tar_writer.hpp"
 #include "backends/linux/containers/archive/tree_digest.hpp"
 #include "backends/linux/containers/fetch/shown_text.hpp"
 #include "engine/base/try.hpp"
@@ -152,6 +153,11 @@ Result<std::string> TarReader::finish() {
     if (seal.starts_with(TreeDigest::kSealStart)) return seal;
   }
   return refuse("the archive is cut: the digest of a move does not follow its end");
+}
+
+// Other programs add the name of the entry to the name of its pax header.
+bool TarReader::is_export() const {
+  return input_.head().starts_with(std::string(kPaxHeaderName) + '\0');
 }
 
 tl::unexpected<Refusal> TarReader::broken() const {

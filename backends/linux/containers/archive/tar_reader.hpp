@@ -24,6 +24,8 @@ class TarReader {
   [[nodiscard]] Result<void> read_data(const FileData::Take& take);
   // Reads what follows the last entry. Returns the seal of a move (tree_digest.hpp).
   [[nodiscard]] Result<std::string> finish();
+  // Returns true if TarWriter has written the archive. It is known after the first next().
+  [[nodiscard]] bool is_export() const;
 
  private:
   [[nodiscard]] tl::unexpected<Refusal> broken() const;

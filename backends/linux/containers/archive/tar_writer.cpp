@@ -137,7 +137,7 @@ Result<void> TarWriter::begin(const TreeEntry& entry, const FileData& data) {
   // Readers take a file whose name ends with a slash for a folder, also if it was only cut there.
   if (name.size() > kTarNameMax && name[kTarNameMax - 1] == '/') name[kTarNameMax - 1] = '_';
   pad();
-  append_header(unwritten_, {.name = "./PaxHeader", .type = 'x', .size = records.size()}, {});
+  append_header(unwritten_, {.name = kPaxHeaderName, .type = 'x', .size = records.size()}, {});
   unwritten_ += records;
   pad();
   append_header(unwritten_,

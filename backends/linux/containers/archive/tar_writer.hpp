@@ -12,6 +12,8 @@
 
 namespace meseta {
 
+inline constexpr std::string_view kPaxHeaderName = "./PaxHeader";
+
 class TarWriter {
  public:
   // With `lists_as_text`, access lists are written for `tar --acls`, and not as attributes.

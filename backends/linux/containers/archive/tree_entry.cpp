@@ -19,6 +19,21 @@ std::vector<std::string> names_of_path(std::string_view path) {
   return names;
 }
 
+std::optional<std::string> path_below(std::string_view path, std::string_view folder) {
+  if (folder.empty()) return std::string(path);
+  if (path == folder) return "";
+  if (!path.starts_with(folder) || path[folder.size()] != '/') return std::nullopt;
+  return std::string(path.substr(folder.size() + 1));
+}
+
+std::uint64_t bytes_added_to_file(std::uint64_t end, std::uint64_t offset, std::uint64_t size) {
+  const auto blocks_to = [](std::uint64_t at) {
+    return (at + kTreeBlockBytes - 1) / kTreeBlockBytes;
+  };
+  return (blocks_to(offset + size) - std::max(blocks_to(end), offset / kTreeBlockBytes)) *
+         kTreeBlockBytes;
+}
+
 bool is_access_list(std::string_view attribute) {
   return attribute == kAccessListName || attribute == kDefaultListName;
 }

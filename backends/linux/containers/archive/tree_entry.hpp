@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <ctime>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,9 @@ namespace meseta {
 
 inline constexpr std::size_t kTreeDepthMax = 2'048;  // Each level keeps a descriptor open.
 inline constexpr std::uint64_t kTreeBlockBytes = 4'096;
+// An import may have one entry for each kBytesForAnEntry of its volume, and kEntriesBesides more.
+inline constexpr std::uint64_t kBytesForAnEntry = 1'024;
+inline constexpr std::uint64_t kEntriesBesides = 1'000;
 inline constexpr const char* kAccessListName = "system.posix_acl_access";
 inline constexpr const char* kDefaultListName = "system.posix_acl_default";
 // In the top folder of a disk, where fsck(8) needs it.
@@ -39,6 +43,14 @@ struct TreeEntry {
 
 // The names between the slashes, but for empty ones and `.`.
 [[nodiscard]] std::vector<std::string> names_of_path(std::string_view path);
+
+// Returns `path` relative to `folder`, or nothing if it is neither that folder nor below it.
+[[nodiscard]] std::optional<std::string> path_below(std::string_view path, std::string_view folder);
+
+// Returns the bytes of disk that a file gains by `size` bytes at `offset`, if its data have ended
+// at `end` so far. The holes of a sparse file take none.
+[[nodiscard]] std::uint64_t bytes_added_to_file(std::uint64_t end, std::uint64_t offset,
+                                                std::uint64_t size);
 
 [[nodiscard]] bool is_access_list(std::string_view attribute);
 // Whether the owner of a file can set the attribute.

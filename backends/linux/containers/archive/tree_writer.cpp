@@ -15,8 +15,6 @@ namespace meseta {
 
 namespace {
 
-constexpr std::uint64_t kBytesForAnEntry = 1'024;
-constexpr std::uint64_t kEntriesBesides = 1'000;
 // The disk begins to write then, so that little is left for the sync at the end.
 constexpr std::uint64_t kWriteBehindBytes = 8U << 20U;
 
@@ -240,14 +238,10 @@ Result<void> TreeWriter::add_pipe(const char* name, const TreeEntry& entry) {
 Result<void> TreeWriter::fill(int file, const TreeEntry& entry, const ReadData& read) {
   std::uint64_t end = 0;
   std::uint64_t flushed = 0;
-  const auto blocks_to = [](std::uint64_t at) {
-    return (at + kTreeBlockBytes - 1) / kTreeBlockBytes;
-  };
   const auto take = [&](std::uint64_t offset, std::string_view part) -> Result<void> {
     if (offset < end || offset + part.size() > entry.size)
       return refuse_at(path_, "the archive is damaged: the map of its holes is invalid");
-    const std::uint64_t first = std::max(blocks_to(end), offset / kTreeBlockBytes);
-    TRY(count((blocks_to(offset + part.size()) - first) * kTreeBlockBytes, 0));
+    TRY(count(bytes_added_to_file(end, offset, part.size()), 0));
     for (end = offset; !part.empty();) {
       const ssize_t size = pwrite(file, part.data(), part.size(), static_cast<off_t>(end));
       if (size < 0) return refuse_by_errno(path_, "write it");

@@ -30,6 +30,9 @@ std::vector<std::string> archive_command(const ArchiveTerms& terms, bool packs) 
   if (terms.has_folders) words.emplace_back("--folders");
   if (terms.use != ArchiveTerms::Use::Move && !packs)
     words.insert(words.end(), {"--bytes-max", std::to_string(terms.bytes_max)});
+  if (!terms.part.from.empty()) words.insert(words.end(), {"--from", terms.part.from});
+  if (!terms.part.folder.empty()) words.insert(words.end(), {"--into", terms.part.folder});
+  if (!terms.replaced_folder.empty()) words.insert(words.end(), {"--keep", terms.replaced_folder});
   words.push_back(terms.folder);
   return words;
 }

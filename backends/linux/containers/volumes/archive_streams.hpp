@@ -17,6 +17,7 @@
 #include "backends/linux/io/net/http_exchange.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/base/time.hpp"
+#include "services/data_transfer.hpp"
 
 namespace meseta {
 
@@ -33,6 +34,9 @@ struct ArchiveTerms {
   std::uint64_t bytes_max = 0;  // Of an import, on the disk. 0: no limit.
   bool has_folders = false;
   Duration silence_max = minutes(1);  // Of the peer, while the copy waits for it.
+  services::ImportedPart part = {};
+  // The folder of the volume that has the folders other than `part.folder`. Empty: none are kept.
+  std::string replaced_folder = {};
 };
 
 // Destroying it stops the copy and its process, and answers a request that has no answer yet.

@@ -26,11 +26,11 @@ constexpr Duration kForsakenAfter = minutes(15);  // A copy goes on while the ma
 constexpr std::uint32_t kOrdersAtDiskMax = 4;     // Of one volume. The others are repeated.
 constexpr std::size_t kFailureSizeMax = 500;
 
-std::optional<PersistentVolume> volume_named_by(const services::DataOrder& order,
-                                                const Agent& agent) {
+std::optional<PersistentVolume> volume_with(const std::string& mark, const std::string& principal,
+                                            const Agent& agent) {
   for (const Resource& one : agent.total().persistent_volumes().list()) {
-    if (order.mark.empty() || services::volume_mark(one) != order.mark ||
-        one.reservations->back().principal.view() != order.principal)
+    if (mark.empty() || services::volume_mark(one) != mark ||
+        one.reservations->back().principal.view() != principal)
       continue;
     return persistent_volumes_in(Resources(one)).front();
   }
@@ -83,6 +83,17 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
   return {};
 }
 
+// An import reads the other folders only from the volume that is sealed for this very copy.
+Result<void> check_replaced(const services::DataOrder& order, const std::string& work,
+                            const std::optional<PersistentVolume>& replaced) {
+  if (order.kind != Ordered::Receive || order.part.folder.empty()) return {};
+  if (!replaced) return refuse("the agent does not have the volume with the other folders");
+  const auto guard = read_guard(work, *replaced);
+  TRY(guard);
+  if (guard->phase != GuardState::Open && guard->successor == order.mark) return {};
+  return refuse("the volume with the other folders is not sealed for this import");
+}
+
 }  // namespace
 
 VolumeTransfers::VolumeTransfers(const DaemonServices& services, std::string program,
@@ -107,9 +118,10 @@ void VolumeTransfers::hear(NodeId node, std::string_view bytes) {
   auto order = services::from_data_bytes<services::DataOrder>(bytes);
   const auto member = members_.find(node);
   if (!order || member == members_.end() || !member->second.agent->registered()) return;
-  const auto volume = volume_named_by(*order, *member->second.agent);
-  const auto asked = std::make_shared<const Asked>(
-      Asked{node, *std::move(order), volume.value_or(PersistentVolume()), member->second.work});
+  const auto volume = volume_with(order->mark, order->principal, *member->second.agent);
+  const auto replaced = volume_with(order->replaced, order->principal, *member->second.agent);
+  const auto asked = std::make_shared<const Asked>(Asked{
+      node, *std::move(order), volume.value_or(PersistentVolume()), member->second.work, replaced});
   if (!volume) return answer(*asked, {.failure = "the agent does not have the volume"});
   std::uint32_t& waiting = at_disk_[asked->order.mark];
   if (waiting == kOrdersAtDiskMax) return;
@@ -118,7 +130,8 @@ void VolumeTransfers::hear(NodeId node, std::string_view bytes) {
   services_.reactor.run_in_background(
       Reactor::BackgroundQueue::Ordered,
       [asked, made] {
-        const auto obeyed = obey_on_disk(asked->order, asked->work, asked->volume, *made);
+        auto obeyed = check_replaced(asked->order, asked->work, asked->replaced);
+        if (obeyed) obeyed = obey_on_disk(asked->order, asked->work, asked->volume, *made);
         made->found = obeyed.has_value();
         if (!obeyed) made->failure = obeyed.error().message;
       },
@@ -169,15 +182,18 @@ VolumeTransfers::Work& VolumeTransfers::work_for(const Asked& asked,
 }
 
 ArchiveTerms VolumeTransfers::terms_of(const Work& work) const {
-  const auto& [node, order, volume, folder] = work.asked;
+  const auto& [node, order, volume, folder, replaced] = work.asked;
   const bool moves = order.kind == Ordered::Seal || order.kind == Ordered::Fetch;
+  const bool keeps = order.kind == Ordered::Receive && !order.part.folder.empty();
   return {.program = program_,
           .folder = volume.folder(folder),
           .use = moves        ? ArchiveTerms::Use::Move
                  : order.live ? ArchiveTerms::Use::LiveClient
                               : ArchiveTerms::Use::Client,
           .bytes_max = moves ? 0 : static_cast<std::uint64_t>(volume.bytes),
-          .has_folders = has_data_folders(volume.id)};
+          .has_folders = has_data_folders(volume.id),
+          .part = order.part,
+          .replaced_folder = keeps && replaced ? replaced->folder(folder) : ""};
 }
 
 void VolumeTransfers::fetch(Work& work) {

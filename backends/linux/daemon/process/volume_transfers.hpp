@@ -11,6 +11,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -47,6 +48,7 @@ class VolumeTransfers {
     services::DataOrder order;
     PersistentVolume volume;
     std::string work;
+    std::optional<PersistentVolume> replaced;  // The volume that `order.replaced` names.
   };
   // Of Seal: the readiness to be read by another agent. Else what that order has begun.
   struct Work {

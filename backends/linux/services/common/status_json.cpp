@@ -55,6 +55,12 @@ void write_members(const services::VolumeStatus& volume, JsonWriter& json) {
   json.key("megabytes").number(volume.megabytes);
 }
 
+void write_members(const services::FolderStatus& folder, JsonWriter& json) {
+  json.key("name").text(folder.name);
+  json.key("source").text(folder.source);
+  json.key("path").text(folder.path);
+}
+
 void write_members(const services::VersionStatus& version, JsonWriter& json) {
   json.key("version").number(version.version);
   json.key("outcome").text(version.outcome);
@@ -113,6 +119,14 @@ void write_instances(const services::ServiceStatus& status, JsonWriter& json) {
     json.open_object(kOneLine);
     write_members(one, json);
     const auto* const count = status.journal.count_of(services::launch_number_of(Text(one.task)));
+    if (!status.project.empty()) {
+      json.key("project").open_object();
+      json.key("name").text(status.project.name);
+      json.key("from_folder").boolean(status.project.from_folder);
+      json.key("names_namespace").boolean(status.project.names_namespace);
+      json.key("outline").text(status.project.outline);
+      json.close();
+    }
     json.key("restarts").number(count == nullptr ? 0 : count->restarts);
     if (count != nullptr) {
       json.key("first").number(count->first);
@@ -223,6 +237,7 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   json.key("role").text(status.role);
   json.key("resources").text(status.resources);
   write_objects(status.volumes, json.key("volumes"));
+  if (!status.folders.empty()) write_objects(status.folders, json.key("folders"));
   json.key("restarts").number(status.journal.restarts);
   json.key("memory_kills").number(status.journal.memory_kills);
   if (status.journal.succeeded != Time{})
@@ -269,6 +284,12 @@ services::ServiceStatus status_from(Json object) {
     status.volumes.push_back({count_at(one, "index"), text_in(one, "id"), text_in(one, "state"),
                               text_in(one, "hostname"), count_at(one, "megabytes")});
   }
+  if (const auto project = json_at(object, "project")) {
+    status.project = {text_in(*project, "name"), is_set(*project, "from_folder"),
+                      is_set(*project, "names_namespace"), text_in(*project, "outline")};
+  }
+  for (const Json one : list_in(object, "folders"))
+    status.folders.push_back({text_in(one, "name"), text_in(one, "source"), text_in(one, "path")});
   for (const Json one : list_in(object, "history")) {
     status.history.push_back({count_at(one, "version"), text_in(one, "outcome"),
                               text_in(one, "author"), time_at(one, "at", {}), text_in(one, "image"),

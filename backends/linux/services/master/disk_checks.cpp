@@ -72,6 +72,52 @@ Result<void> check_growth(const services::ServiceSpec& spec, const services::Ser
   return {};
 }
 
+// Offers count for a quota too, but they come and go. The scheduler waits for them.
+std::int64_t disk_reserved_below(const Master& master, std::string_view role) {
+  std::int64_t milli = 0;
+  for (const Slot slot : master.agents().ordered()) {
+    const AgentRecord& agent = master.agents()[slot];
+    if (!agent.accounted) continue;
+    master.allocator()->total(agent.id).reserved().for_each([&](const Resource& one) {
+      const std::string_view its = one.reservations->back().role.view();
+      if (its.starts_with(role) && (its.size() == role.size() || its[role.size()] == '/'))
+        milli += Resources(one).disk().milli;
+    });
+  }
+  return milli / 1'000;
+}
+
+// An import fills a second volume, and the first one stays as an old copy.
+Result<void> check_import(const services::Change::Subject& subject,
+                          const services::Service& service, const FreeDisks& disks,
+                          const Master& master) {
+  const auto volume = std::ranges::find_if(service.volumes, [&](const auto& one) {
+    return subject.index ? *subject.index == one.index : service.volumes.size() == 1;
+  });
+  if (volume == service.volumes.end()) return {};
+  const std::int64_t wanted = std::max(subject.archive.megabytes, volume->megabytes);
+  const std::string needs =
+      service.name + ": the import needs a new volume of " + std::to_string(wanted) + " MB, and ";
+  if (const auto free = disks.find(volume->hostname);
+      free != disks.end() && free->second < wanted) {
+    return refuse(needs + volume->hostname + " has " + std::to_string(free->second) + " MB free; " +
+                  advice_on_room(disks, service.name, *volume, service.volumes.size() > 1,
+                                 wanted + volume->megabytes));
+  }
+  Result<void> fits;
+  master.allocator()->quotas().for_each_over(
+      Text(volume->role), [&](const Text& role, const Quota& quota) {
+        const Quantity limit = quota.limits.get(KnownName::Disk);
+        if (limit == Limits::kUnlimited || !fits) return;
+        const std::int64_t left = limit.milli / 1'000 - disk_reserved_below(master, role.view());
+        if (left >= wanted) return;
+        fits = refuse(needs + "the quota of the role '" + role.str() + "' leaves " +
+                      std::to_string(std::max<std::int64_t>(left, 0)) +
+                      " MB; an operator can raise its limit for disk");
+      });
+  return fits;
+}
+
 Result<void> check_target(const services::Change::Subject& subject,
                           const services::Service& service, const FreeDisks& disks) {
   const auto is_there = [&](const services::DataVolume& one) {
@@ -102,9 +148,10 @@ Result<void> check_disks(const services::Change& change, const services::State& 
   }
   for (const services::Change::Subject& subject : change.subjects) {
     const services::Service* const service = state.find(subject.name);
-    if (service == nullptr || subject.to.empty()) continue;
+    if (service == nullptr || (subject.to.empty() && subject.archive.megabytes == 0)) continue;
     if (!disks) disks = free_disks(master);
-    TRY(check_target(subject, *service, *disks));
+    TRY(subject.to.empty() ? check_import(subject, *service, *disks, master)
+                           : check_target(subject, *service, *disks));
   }
   return {};
 }

@@ -10,7 +10,8 @@ namespace meseta {
 
 class Master;
 
-// For volumes that are to grow, and for the agents that moves name. `state` is that before it.
+// Checks the volumes that a file or an import makes larger, and the agents that moves name. `state`
+// is the state before the change.
 [[nodiscard]] Result<void> check_disks(const services::Change& change, const services::State& state,
                                        const Master& master);
 

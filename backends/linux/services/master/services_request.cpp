@@ -116,6 +116,20 @@ Result<RequestKeys> keys_of_body(simdjson::dom::parser& parser, const std::strin
   return refuse("the body is not JSON; expected an object");
 }
 
+services::ArchiveRequest read_import_keys(RequestKeys& keys) {
+  constexpr std::size_t kFolderSizeMax = 255;
+  services::ArchiveRequest archive{
+      .megabytes = keys.number("megabytes", UINT32_MAX).value_or(0),
+      .part = {.folder = keys.text("folder", kFolderSizeMax), .from = keys.text("from")}};
+  const auto& [folder, from] = archive.part;
+  keys.expect(!folder.starts_with('.') && folder.find('/') == std::string::npos &&
+                  folder.find('\0') == std::string::npos,
+              "folder", "a name that has no slash and does not begin with a dot");
+  keys.expect(!from.starts_with('/') && from.find('\0') == std::string::npos, "from",
+              "a relative path");
+  return archive;
+}
+
 Result<services::Change::Subject> read_change_subject(Json item, AskedKind kind) {
   if (item.is_string() && kind != AskedKind::Scale) {
     return services::Change::Subject{.name = value_text(item).substr(0, kRequestWordMax)};
@@ -136,7 +150,11 @@ Result<services::Change::Subject> read_change_subject(Json item, AskedKind kind)
     subject.index = keys.number("index", services::kInstancesMax);
     if (kind == AskedKind::MoveData) subject.to = keys.text("to", kHostnameSizeMax);
     if (kind != AskedKind::MoveData) subject.key = keys.word("key");
-    if (kind == AskedKind::ExportData) subject.live = keys.flag("live");
+    if (kind == AskedKind::ImportData) subject.archive = read_import_keys(keys);
+    if (kind == AskedKind::ExportData) {
+      subject.archive.old_copy = keys.text("copy");
+      subject.live = keys.flag("live") || !subject.archive.old_copy.empty();
+    }
   }
   TRY(keys.finish());
   return subject;

@@ -6,6 +6,7 @@
 
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
+#include "backends/linux/services/master/stranded_data.hpp"
 #include "services/address_book.hpp"
 #include "services/network_entry.hpp"
 
@@ -31,13 +32,14 @@ void ViewMaker::follow(const std::string& space, const services::State& state, b
       continue;
     ServiceView view{services::status_of(state, service), services::listed_addresses(service),
                      service.target.task.image, service.target.image};
+    view.places = places_of(service);
     std::string bytes = encoded_body(view.status, services::kStateEncoding).bytes +
                         encoded_bytes(view.image_choice) + view.image;
     const bool stays = known.view && known.view->addresses == view.addresses;
     if (known.view) view.network = known.view->network;
     auto entry = services::network_entry_of(space, service);
     const bool routes_stay = view.network ? entry == *view.network : !entry;
-    if (stays && routes_stay && bytes == known.bytes) continue;
+    if (stays && routes_stay && bytes == known.bytes && known.view->places == view.places) continue;
     if (!routes_stay) {
       view.network = entry ? std::make_shared<services::NetworkEntry>(*std::move(entry)) : nullptr;
       view.network ? void(unrouted_.insert(service.name)) : void(unrouted_.erase(service.name));

@@ -1,0 +1,103 @@
+#include "backends/linux/containers/archive/archive_survey.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <unordered_set>
+
+#include "backends/linux/containers/archive/confinement.hpp"
+#include "backends/linux/containers/archive/entry_rules.hpp"
+#include "backends/linux/containers/archive/tar_reader.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+// A name takes its length and a header in its folder, whose blocks can be half empty and need an
+// index.
+constexpr std::uint64_t kNameHeaderBytes = 16;
+constexpr std::uint64_t kNameFactor = 3;
+constexpr std::size_t kInlineLinkMax = 59;  // ext4 keeps a longer target in a block of its own.
+// The top of a volume, and the two folders that an import into one of its folders adds.
+constexpr std::uint64_t kFoldersAround = 3;
+constexpr std::size_t kSurveyedFoldersMax = 10'000;  // No volume has more.
+
+class ArchiveSurvey {
+ public:
+  Result<void> add(const TreeEntry& entry, TarReader& reader) {
+    note_layout(entry);
+    count_names(entry);
+    if (S_ISLNK(entry.mode) && entry.target.size() > kInlineLinkMax) bytes_ += kTreeBlockBytes;
+    if (!entry.attributes.empty()) bytes_ += kTreeBlockBytes;
+    for (const auto& [name, value] : entry.attributes) bytes_ += name.size() + value.size();
+    std::uint64_t end = 0;
+    return reader.read_data([&](std::uint64_t offset, std::string_view part) -> Result<void> {
+      if (offset < end || offset + part.size() > entry.size)
+        return refuse_at(entry.path, "the archive is damaged: the map of its holes is invalid");
+      bytes_ += bytes_added_to_file(end, offset, part.size());
+      end = offset + part.size();
+      return {};
+    });
+  }
+
+  [[nodiscard]] ArchiveContents contents(bool is_export) const {
+    const std::uint64_t counted = entries_ - std::min(entries_, kEntriesBesides);
+    return {.bytes = std::max(bytes_, counted * kBytesForAnEntry),
+            .is_export = is_export,
+            .top = top_.value_or(""),
+            .folders = folders_};
+  }
+
+ private:
+  void note_layout(const TreeEntry& entry) {
+    if (!top_) top_ = entry.is_folder() ? entry.path : "";
+    if (!path_below(entry.path, *top_)) top_ = "";
+    if (!belongs_in_folders(entry) || (folders_ && folders_->size() > kSurveyedFoldersMax))
+      folders_.reset();
+    if (folders_ && !entry.path.empty())
+      folders_->insert(entry.path.substr(0, entry.path.find('/')));
+  }
+
+  // An archive need not have entries for the folders above a file.
+  void count_names(const TreeEntry& entry) {
+    ++entries_;
+    const std::string_view path = entry.path;
+    for (std::size_t end = path.size(); end > 0;) {
+      const bool is_own = end == path.size();
+      const bool is_folder = !is_own || entry.is_folder();
+      if (is_folder &&
+          !known_folders_.insert(std::hash<std::string_view>()(path.substr(0, end))).second)
+        return;
+      const std::size_t begin = path.rfind('/', end - 1) + 1;
+      bytes_ += (end - begin + kNameHeaderBytes) * kNameFactor + (is_folder ? kTreeBlockBytes : 0);
+      if (!is_own) ++entries_;
+      end = begin == 0 ? 0 : begin - 1;
+    }
+  }
+
+  std::uint64_t bytes_ = kFoldersAround * kTreeBlockBytes;
+  std::uint64_t entries_ = kFoldersAround;
+  std::unordered_set<std::size_t> known_folders_;  // The hashes of their paths.
+  std::optional<std::string> top_;                 // Nothing before the first entry.
+  std::optional<std::set<std::string>> folders_{std::in_place};
+};
+
+}  // namespace
+
+Result<ArchiveContents> survey_archive() {
+  TarReader reader(false, {.takes_any = true});  // Only the agent knows its users.
+  limit_memory();
+  ArchiveSurvey survey;
+  for (;;) {
+    auto next = reader.next();
+    TRY(next);
+    if (!*next) break;
+    TreeEntry entry = **std::move(next);
+    TRY(EntryRules().check(entry));
+    TRY(survey.add(entry, reader));
+  }
+  TRY(reader.finish());
+  return survey.contents(reader.is_export());
+}
+
+}  // namespace meseta
