@@ -4,7 +4,7 @@ if(MESETA_ONLY_RUN)
   set(unused "(check|manual|module|plan|replay|sweep|trace|usage)/.*" commands completion help manual version)
 endif()
 # The commands that need only the simulator.
-meseta_library(cli EXCEPT memory ${unused} INTERNAL command_reference empty_variables packing_flags wanted_files
+meseta_library(cli EXCEPT memory ${unused} INTERNAL addressed_namespace command_effects command_reference empty_variables packing_flags wanted_files
   examples flag_choice foreign_words external_flags junit_file shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
   COLD * !replay/* EXCEPTIONS flags/flags)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/libs/modules/templates")

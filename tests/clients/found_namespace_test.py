@@ -36,8 +36,9 @@ class FoundNamespace(NamespaceCase):
         for line in ("scale web=2", "restart web"):
             self.assertEqual(self.apart(*line.split(), "--wait", "0s")[1], note, line)
         for line in ("down --yes", "down web", f"down {self.file(service())}", "data delete web --yes", "data forget web --yes",
-                     f"down --yes --master {self.masters}"):
-            self.assertRegex(self.meseta(*line.split(), status=2), "; add --namespace shop\n$", line)
+                     "scale web=0"):
+            for masters in ((), ("--master", self.masters)):
+                self.assertRegex(self.meseta(*line.split(), *masters, status=2), "; add --namespace shop\n$", line)
         for flags in (("--state-dir", str(self.default_folder)), ("--framework", "services")):
             self.assertNotIn("master", self.meseta("ps", *flags, status=2))
         self.variables["MESETA_STATE_DIR"] = str(self.default_folder)
@@ -55,11 +56,11 @@ class FoundNamespace(NamespaceCase):
         self.assertNotIn("web", table)
         self.assertRegex(hint, "using the state folder .* add --namespace shop\n$")
         elsewhere = {**self.environment(), "MESETA_MASTER": self.masters.replace("127.0.0.1", "localhost")}  # Not the folder's address.
-        refused = subprocess.run([MESETA, "scale", "web=0"], capture_output=True, text=True, check=False, env=elsewhere)
+        refused = subprocess.run([MESETA, "scale", "web=1"], capture_output=True, text=True, check=False, env=elsewhere)
         self.assertEqual((refused.returncode, "namespace" in refused.stderr), (2, False), refused.stderr)
-        self.assertEqual(self.apart("scale", "web=0", "--wait", "0s")[1], note)
+        self.assertEqual(self.apart("scale", "web=1", "--wait", "0s")[1], note)
         self.assertIn("stays until `meseta down web --namespace shop`", self.up(service("api", instances=0), namespace="shop"))
-        self.assertEqual(self.apart("down", "api", "--master", self.masters)[1], note)
+        self.assertIn("add --namespace shop", self.meseta("down", "api", "--master", self.masters, status=2))
 
     def test_exec_refuses_an_instance_that_two_namespaces_have_and_logs_says_that_it_chooses(self) -> None:
         self.local()

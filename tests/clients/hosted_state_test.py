@@ -127,7 +127,7 @@ class OneMaster(HostedCase):
         kept, added = (one["task"] for one in self.settled()["instances"])
         self.assertEqual(self.running(), ["db.2", kept, added])
         self.assertGreater(int(added.split(".")[1]), 1_000_000)
-        self.assertIn("`meseta down db.2`", self.meseta("down", "--yes", "--namespace", "shop"))
+        self.assertIn("`meseta down db.2 -n shop`", self.meseta("down", "--yes", "--namespace", "shop"))
         self.until(lambda: not self.shown("services"))
         self.restart_master()
         self.until(lambda: self.unknown() == ["db.2", "shop.db.0"])

@@ -5,7 +5,7 @@ import signal
 import unittest
 from pathlib import Path
 
-from cluster import MESETA, leads
+from cluster import MESETA, leads, meseta
 from identity_test import Program
 from master_client import MasterClient
 from registry_case import ADMIN, RegistryCase
@@ -23,6 +23,21 @@ class Backups(RegistryCase):
         self.deny(master, "first")
         self.registry("backup", master.folder.name, self.file)
         return master
+
+    def test_a_copy_takes_the_key_of_the_secrets_along_and_overwrites_no_other(self) -> None:
+        master = Program(self, "master")
+        (self.folder / "word").write_text("sesame")
+        (self.folder / "web.yaml").write_text("{namespace: shop, services: [{name: web, instances: 0, secrets: {WORD: word}, command: x}]}")
+        ran = meseta("up", self.folder / "web.yaml", "--wait", "0s", "--master", f"127.0.0.1:{master.port}")
+        self.assertEqual(ran.returncode, 0, ran.stderr)
+        master.stop()
+        old, new, third = (Path(folder) / "secrets.key" for folder in (master.folder.name, self.folder / "new", self.folder / "third"))
+        self.assertIn(f"Copied the key for the secrets of services to {new}", self.registry("copy", old.parent, new.parent))
+        self.assertEqual((new.read_bytes(), new.stat().st_mode & 0o777), (old.read_bytes(), 0o600))
+        third.parent.mkdir()
+        third.write_text("x" * 32)
+        self.assertIn(f"need a copy of {new} as --secrets-key", self.registry("copy", new.parent, third.parent))
+        self.assertEqual(third.read_text(), "x" * 32)
 
     def test_a_backup_of_running_masters_replaces_a_damaged_registry_and_later_tasks_run_on(self) -> None:
         master = self.backed_up("--standby", "--leader-timeout", "10mins")

@@ -1,13 +1,11 @@
 #!/usr/bin/env python3
 """A slip destroys nothing: an empty name, a wildcard, a name that matches several, or a forgotten one."""
 
-import os
-import pty
-import subprocess
 import unittest
 
 from cluster import MESETA, Cluster, Daemon, launched, started
 from service_case import QUICK_MASTER, ServiceCase, service
+from terminal_run import at_a_terminal
 
 DESTRUCTIVE = ("down", "restart", "rollback", "scale", "kill", "teardown", "drain", "deactivate", "maintenance down", "maintenance cancel",
                "quota remove", "unreserve --role web", "acls set", "rate-limits set", "weights set")
@@ -23,19 +21,6 @@ class Slips(ServiceCase):
 
     def running(self) -> list[str]:
         return [task["id"] for task in self.cluster.page("/tasks")["tasks"] if task["state"] == "TASK_RUNNING"]
-
-    def at_a_terminal(self, typed: bytes, *arguments: str) -> tuple[int, str]:
-        keyboard, terminal = pty.openpty()
-        self.addCleanup(os.close, keyboard)
-        self.addCleanup(os.close, terminal)
-        os.write(keyboard, typed)
-        status = subprocess.call(["setsid", "--ctty", "--wait", MESETA, *arguments], stdin=terminal, stdout=terminal, stderr=terminal,
-                                 env=self.environment(), timeout=60)
-        os.write(terminal, b"$")
-        shown = b""
-        while not shown.endswith(b"$"):
-            shown += os.read(keyboard, 4096)
-        return status, shown.decode()
 
     def test_an_empty_name_and_a_wildcard_are_errors(self) -> None:
         for command in DESTRUCTIVE:
@@ -107,12 +92,12 @@ class Slips(ServiceCase):
 
     def test_down_without_a_name_asks_at_a_terminal(self) -> None:
         for typed in (b"\n", b"no\n", b"\x04"):
-            status, shown = self.at_a_terminal(typed, "down")
+            status, shown = at_a_terminal(typed, [MESETA, "down"], self.environment())
             self.assertIn(f"Remove all services and jobs (1) of the cluster at {self.masters}? [y/N]", shown)
             self.assertEqual((status, self.running()), (2, ["web.1"]))
         for typed, arguments in ((b"Y\n", ()), (b"", ("--yes",)), (b"", ("web",))):
             self.up(service())
-            self.assertEqual((self.at_a_terminal(typed, "down", *arguments)[0], self.running()), (0, []))
+            self.assertEqual((at_a_terminal(typed, [MESETA, "down", *arguments], self.environment())[0], self.running()), (0, []))
 
 
 if __name__ == "__main__":

@@ -200,7 +200,7 @@ class CleanDebian(unittest.TestCase):
         self.system.shell(f"systemctl restart {units}; {as_user} sudo meseta init")
         self.system.wait_for(f"ls /var/lib/meseta/machine/master/backups/*.backup && {as_user} meseta doctor")
         self.assertEqual(self.system.shell(f"{as_user} meseta logs s"), logs)
-        self.system.shell(f"{as_user} sudo meseta leave --delete-data")
+        self.system.shell(f"{as_user} sudo meseta leave --force --delete-data")
         self.system.wait_for("! grep -E '^(meseta|sleep)' /proc/[0-9]*/comm")
         self.assertEqual(self.system.shell("find /etc/systemd /var/lib/meseta ~newcomer -name '*meseta*.service*' -o -name '*.pem'"), "")
 

@@ -1,44 +1,13 @@
 #include "cli/flags/empty_variables.hpp"
 
-#include <algorithm>
-#include <array>
 #include <cstdlib>
 
+#include "cli/flags/command_effects.hpp"
 #include "cli/flags/exit_status.hpp"
 
 namespace meseta::cli {
 
 namespace {
-
-constexpr std::array kDestructiveCommands{"down",
-                                          "scale",
-                                          "restart",
-                                          "rollback",
-                                          "promote",
-                                          "resume",
-                                          "data delete",
-                                          "data forget",
-                                          "data import",
-                                          "data move",
-                                          "kill",
-                                          "teardown",
-                                          "drain",
-                                          "deactivate",
-                                          "unreserve",
-                                          "volumes resize",
-                                          "volumes destroy",
-                                          "maintenance schedule",
-                                          "maintenance cancel",
-                                          "maintenance down",
-                                          "quota set",
-                                          "quota remove",
-                                          "weights set",
-                                          "acls set",
-                                          "rate-limits set",
-                                          "whitelist set",
-                                          "account remove",
-                                          "account revoke",
-                                          "machine remove"};
 
 bool is_set_but_empty(const char* variable) {
   const char* const value = std::getenv(variable);
@@ -74,9 +43,11 @@ Result<void> check_empty_master(const Flags& flags) {
 Result<void> check_empty_variables(const CommandLine& line, const Flags& flags) {
   const std::string slip = slip_in(line, flags);
   if (slip.empty()) return {};
-  if (line.command == "up") complain("warning: " + slip);
-  if (std::count(kDestructiveCommands.begin(), kDestructiveCommands.end(), line.command) == 0)
+  if (line.command == "up") {
+    complain("warning: " + slip);
     return {};
+  }
+  if (effect_of(line.command).value_or(Effect::Harmless) == Effect::Harmless) return {};
   return refuse(slip);
 }
 

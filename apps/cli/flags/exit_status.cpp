@@ -4,11 +4,15 @@
 #include <cstdio>
 #include <cstring>
 
+#include "cli/flags/addressed_namespace.hpp"
+#include "services/printed_commands.hpp"
+
 namespace meseta::cli {
 
 void complain(const std::string& message) {
   std::fflush(stdout);
-  std::fprintf(stderr, "meseta: %s\n", message.c_str());
+  std::fprintf(stderr, "meseta: %s\n",
+               services::with_namespace_in_commands(message, addressed_namespace()).c_str());
 }
 
 int bad_input(const std::string& message) {

@@ -45,7 +45,7 @@ bool is_shown_at_once(const CommandLine& line, const Flag& flag) {
 
 std::vector<Flag> connection_flags(std::span<const Command> commands) {
   // They are defined in a higher layer. This client has no other flags.
-  const CommandLine* const client = line_named("teardown", commands);
+  const CommandLine* const client = line_named("deactivate", commands);
   return client == nullptr ? std::vector<Flag>{} : client->flags;
 }
 

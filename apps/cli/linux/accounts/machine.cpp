@@ -1,6 +1,8 @@
 // `meseta machine`: lists the machines that have joined, lets more in, and removes one.
 #include "cli/linux/accounts/account_commands.hpp"
 #include "cli/linux/accounts/token_request.hpp"
+#include "cli/linux/cluster/held_data.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
@@ -40,7 +42,20 @@ Result<std::string> make_machine_token(MasterQuery& master, const Flags& flags) 
   return request->show(master);
 }
 
+// The name of a machine is also the hostname of its agent.
+Result<void> guard_machine(MasterQuery& master, const Flags& flags) {
+  const std::string& name = flags.argument();
+  const auto page = page_of_agents(master, name);
+  TRY(page);
+  const std::vector<KnownAgent> agents = agents_named(*page, name);
+  if (agents.empty()) return {};
+  return guard_loss(
+      "machine remove", flags,
+      loss_of_agent(master, agents.front(), "Remove the machine " + name + " for good", false));
+}
+
 Result<std::string> remove_machine(MasterQuery& master, const Flags& flags) {
+  TRY(guard_machine(master, flags));
   TRY(account_answer(master, master.call("/machines/remove",
                                          json_object({{"name", json_quoted(flags.argument())}}))));
   return report_line("Removed the machine " + flags.argument());
@@ -65,7 +80,9 @@ std::vector<Command> machine_commands() {
            .argument = "NAME",
            .summary = "Remove a machine that is dead or must be locked out.",
            .about = "It revokes the machine's secret, marks its agent gone, and removes its etcd "
-                    "member. On a machine that works, use `meseta leave`."})};
+                    "member. On a machine that works, use `meseta leave`. It lists the data there "
+                    "first.",
+           .flags = {yes_flag("machine remove")}})};
 }
 
 }  // namespace meseta::cli

@@ -7,7 +7,9 @@
 #include "cli/linux/cluster/drain_data.hpp"
 #include "cli/linux/cluster/drain_effects.hpp"
 #include "cli/linux/cluster/drain_progress.hpp"
+#include "cli/linux/cluster/held_data.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
@@ -68,7 +70,8 @@ Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) 
 Result<std::string> see_to_data(const MasterQuery& master, const KnownAgent& agent,
                                 const Flags& flags) {
   if (!flags.has("move-data")) {
-    name_instances_that_stay_down(master, agent);
+    // The guard has listed them, and they could not be moved after the agent is gone.
+    if (!flags.has("mark-gone")) name_instances_that_stay_down(master, agent);
     return "";
   }
   auto failure = move_data_away(master, agent);
@@ -97,6 +100,12 @@ Result<int> drain(MasterQuery& master, const Flags& flags) {
   if (flags.has("max-grace-period") && !flags.has("force") && !effects.guarded().empty()) {
     return refuse("--max-grace-period could take " + effects.guarded() +
                   " below its at_least; leave it out, or add --force");
+  }
+  if (gone) {
+    TRY(guard_loss("drain", flags,
+                   loss_of_agent(master, *agent,
+                                 "Drain " + agent->hostname + ", and remove its agent for good",
+                                 flags.has("move-data"))));
   }
   const auto held_up = see_to_data(master, *agent, flags);
   TRY(held_up);
@@ -162,7 +171,9 @@ std::vector<Command> drain_commands() {
                       .help = "First move the data of services to other agents, as `meseta data "
                               "move` does. Neither --detach nor --timeout counts for that."},
                      {.name = "mark-gone",
-                      .help = "Remove the agent when it is drained. This cannot be undone."},
+                      .help = "Remove the agent when it is drained. It lists the data there first. "
+                              "This cannot be undone."},
+                     yes_flag("drain"),
                      {.name = "detach", .help = "Do not wait."},
                      {.name = "timeout",
                       .value = std::string(kDuration),

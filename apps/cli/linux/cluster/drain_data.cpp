@@ -10,6 +10,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/agent_resources.hpp"
 #include "cli/linux/cluster/drain_progress.hpp"
+#include "cli/linux/cluster/held_data.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
@@ -18,13 +19,6 @@
 
 namespace meseta::cli {
 namespace {
-
-struct HostedVolume {
-  std::string space;
-  std::string service;
-  services::VolumeStatus volume;
-  bool has_others = false;
-};
 
 // Agents can share a hostname, so only its own entry tells which volumes it has.
 Result<std::set<std::string>> volume_ids_of(MasterQuery& master, const KnownAgent& agent) {
@@ -37,30 +31,23 @@ Result<std::set<std::string>> volume_ids_of(MasterQuery& master, const KnownAgen
   return ids;
 }
 
-Result<std::vector<HostedVolume>> hosted_on(MasterQuery& master, const KnownAgent& agent,
-                                            bool old) {
+Result<std::vector<HeldData>> hosted_on(MasterQuery& master, const KnownAgent& agent, bool old) {
   const auto ids = volume_ids_of(master, agent);
   TRY(ids);
-  if (ids->empty()) return std::vector<HostedVolume>();
-  const auto page = master.get("/services", "instances=false");
-  TRY(page);
-  std::vector<HostedVolume> all;
-  for (const Json space : list_in(*page, "namespaces")) {
-    for (const Json entry : list_in(space, "services")) {
-      const services::ServiceStatus service = status_from(entry);
-      for (const services::VolumeStatus& one : service.volumes) {
-        const bool is_meant = old ? one.state == "old" || one.state == "deleting"
-                                  : one.state == "used" || one.state == "kept";
-        if (!is_meant || one.hostname != agent.hostname || !ids->contains(one.id)) continue;
-        all.push_back({text_in(space, "namespace"), service.name, one, service.volumes.size() > 1});
-      }
-    }
-  }
+  if (ids->empty()) return std::vector<HeldData>();
+  auto all = data_of_namespaces(master);
+  TRY(all);
+  std::erase_if(*all, [&](const HeldData& one) {
+    const services::VolumeStatus& volume = one.volume;
+    const bool is_meant =
+        old ? volume.state == "old" || volume.state == "deleting" : one.is_current();
+    return !is_meant || volume.hostname != agent.hostname || !ids->contains(volume.id);
+  });
   return all;
 }
 
 // The next one must not begin while the instance is down. But one that never starts holds up none.
-Result<std::string> await_move(MasterQuery& master, const HostedVolume& moved) {
+Result<std::string> await_move(MasterQuery& master, const HeldData& moved) {
   constexpr Duration kStartPatience = minutes(10);
   std::string said;
   Duration due;
@@ -101,11 +88,11 @@ Result<std::string> move_data_away(const MasterQuery& master, const KnownAgent& 
   for (;;) {
     auto left = hosted_on(own, agent, false);
     TRY(left);
-    const auto name_of = [](const HostedVolume& one) {
+    const auto name_of = [](const HeldData& one) {
       return one.space + "/" + one.service + "/" + std::to_string(one.volume.index);
     };
     const auto next = std::ranges::find_if(
-        *left, [&](const HostedVolume& one) { return tried.insert(name_of(one)).second; });
+        *left, [&](const HeldData& one) { return tried.insert(name_of(one)).second; });
     if (next == left->end()) return "";
     const std::string subject = json_object(
         {{"name", json_quoted(next->service)}, {"index", std::to_string(next->volume.index)}});
@@ -125,14 +112,13 @@ Result<std::string> volume_left_on(const MasterQuery& master, const KnownAgent& 
   TRY(ids);
   const auto old = hosted_on(own, agent, true);
   TRY(old);
-  for (const HostedVolume& one : *old) ids->erase(one.volume.id);
+  for (const HeldData& one : *old) ids->erase(one.volume.id);
   return ids->empty() ? "" : *ids->begin();
 }
 
 void name_instances_that_stay_down(const MasterQuery& master, const KnownAgent& agent) {
   MasterQuery own = master.copy();
-  for (const HostedVolume& one :
-       hosted_on(own, agent, false).value_or(std::vector<HostedVolume>())) {
+  for (const HeldData& one : hosted_on(own, agent, false).value_or(std::vector<HeldData>())) {
     const std::string index = std::to_string(one.volume.index);
     complain(without_controls(
         "warning: " + one.space + "/" + one.service +

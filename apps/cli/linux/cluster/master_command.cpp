@@ -1,8 +1,5 @@
 #include "cli/linux/cluster/master_command.hpp"
 
-#include <unistd.h>
-
-#include <iostream>
 #include <sstream>
 
 #include "cli/flags/exit_status.hpp"
@@ -18,15 +15,6 @@ int run_with_master(MasterAction action, const Flags& flags) {
 }
 
 std::string report_line(const std::string& text) { return without_controls(text) + "\n"; }
-
-bool can_ask() { return tcgetpgrp(STDIN_FILENO) == getpgrp() && isatty(STDERR_FILENO) != 0; }
-
-bool agrees(const std::string& question) {
-  std::cerr << without_controls(question) << " [y/N] ";
-  std::string answer;
-  std::getline(std::cin, answer);
-  return same_name(answer, "y") || same_name(answer, "yes");
-}
 
 Result<std::vector<std::string>> listed_names(const std::string& text) {
   std::vector<std::string> names;

@@ -39,9 +39,6 @@ Command command_with_status(CommandLine line) {
 
 // The line that tells what was done.
 [[nodiscard]] std::string report_line(const std::string& text);
-// Whether a person sees a question, and can answer it.
-[[nodiscard]] bool can_ask();
-[[nodiscard]] bool agrees(const std::string& question);
 // The names in an argument such as `a,b`. An empty one is an error.
 [[nodiscard]] Result<std::vector<std::string>> listed_names(const std::string& text);
 

@@ -4,6 +4,8 @@
 // label that names the volume, and they undo only such reservations.
 #include "cli/linux/cluster/agent_resources.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/held_data.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/cluster/volumes.hpp"
 #include "cli/linux/options/option_flags.hpp"
@@ -215,12 +217,13 @@ Result<std::string> resize_volume(MasterQuery& master, const Flags& flags) {
 Result<std::string> destroy_volume(MasterQuery& master, const Flags& flags) {
   const auto volume = unused_volume(master, flags);
   TRY(volume);
-  if (!flags.has("yes")) {
-    if (!can_ask())
-      return refuse("this removes the data of the " + volume->title() + "; add --yes");
-    if (!agrees("Destroy the " + volume->title() + ", with all its data?"))
-      return refuse("nothing was destroyed");
+  Loss loss{.action = "Destroy the " + volume->title() + ", with all its data",
+            .fate = "deletes for good"};
+  for (const HeldData& one : data_on(master, volume->agent).value_or(std::vector<HeldData>())) {
+    if (one.volume.id == volume->id())
+      (one.service.empty() ? loss.evident : loss.data).push_back(one.line());
   }
+  TRY(guard_loss("volumes destroy", flags, loss));
   const DiskCalls calls{master, volume->agent};
   TRY(calls.change("DESTROY_VOLUMES", {{"volumes", to_json(Resources(volume->resource))}}));
   return calls.give_back(without_volume(volume->resource), volume->id(),
@@ -271,9 +274,7 @@ std::vector<Command> volume_change_commands() {
            .argument = "NAME",
            .summary = "Remove a persistent volume that no task uses, with its data.",
            .about = "It asks first. A reservation that `volumes create` has made for it is undone.",
-           .flags = {role(only),
-                     agent(only),
-                     {.name = "yes", .help = "Do not ask. Scripts need this."}}})};
+           .flags = {role(only), agent(only), yes_flag("volumes destroy")}})};
 }
 
 }  // namespace meseta::cli

@@ -11,7 +11,9 @@
 #include "backends/linux/io/os/programs.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/accounts/logins.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/machine/machine_files.hpp"
+#include "cli/linux/machine/machine_loss.hpp"
 #include "cli/linux/machine/machine_plan.hpp"
 #include "cli/linux/machine/machine_set_up.hpp"
 #include "cli/linux/machine/machine_start.hpp"
@@ -24,6 +26,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kStopPoll(20);
 constexpr int kStopPollsMax = 1'500;
+constexpr const char* kLastMasterText = "this is the last master, and other machines need it";
+constexpr const char* kForceAdvice = "; --force leaves all the same";
 
 // A leader removes its account before its member, which etcd may keep. The others need its vote.
 Result<void> remove_own_member(const accounts::MachineFolder& folder,
@@ -42,19 +46,24 @@ Result<void> remove_own_member(const accounts::MachineFolder& folder,
   return {};
 }
 
+enum class Standing : std::uint8_t { OneOfSeveral, LastMaster, OnlyMachine };
+
+Standing standing_of(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
+  const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
+  if (!known || known->find(accounts::machine_principal(record.name)) == nullptr ||
+      known->masters().size() != 1)
+    return Standing::OneOfSeveral;
+  const bool has_agents = std::ranges::any_of(known->all, [](const auto& entry) {
+    return entry.second->rights.role == accounts::Role::Agent;
+  });
+  return has_agents ? Standing::LastMaster : Standing::OnlyMachine;
+}
+
 // Returns whether the cluster ends with this machine.
 Result<bool> tell_cluster(const accounts::MachineFolder& folder,
-                          const accounts::MachineRecord& record) {
-  const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
-  const accounts::Account* const own =
-      known ? known->find(accounts::machine_principal(record.name)) : nullptr;
-  if (own != nullptr && known->masters().size() == 1) {
-    const auto others = std::ranges::count_if(known->all, [&](const auto& entry) {
-      return entry.second->rights.role == accounts::Role::Agent;
-    });
-    if (others == 0) return true;
-    return refuse("this is the last master, and other machines need it");
-  }
+                          const accounts::MachineRecord& record, Standing standing) {
+  if (standing == Standing::OnlyMachine) return true;
+  if (standing == Standing::LastMaster) return refuse(kLastMasterText);
   if (!folder.has("credential.json") || !folder.has("ca.pem")) return false;
   auto master = masters_as_machine(folder, record);
   TRY(master);
@@ -87,9 +96,13 @@ Result<std::string> leave_cluster(const Flags& flags) {
     return refuse(folder->path() + " is no machine of a cluster; name the right one with --dir");
   const auto record = folder->record();
   TRY(record);
-  const auto ends = tell_cluster(*folder, *record);
-  if (!ends && !flags.has("force"))
-    return refuse(ends.error().message + "; --force leaves all the same");
+  const Standing standing = standing_of(*folder, *record);
+  if (standing == Standing::LastMaster && !flags.has("force"))
+    return refuse(std::string(kLastMasterText) + kForceAdvice);
+  TRY(guard_loss("leave", flags,
+                 loss_of_leaving(*folder, *record, flags, standing != Standing::OneOfSeveral)));
+  const auto ends = tell_cluster(*folder, *record, standing);
+  if (!ends && !flags.has("force")) return refuse(ends.error().message + kForceAdvice);
   // `sudo meseta init` has logged that user in, too.
   if (const char* const user = std::getenv("SUDO_USER"); user != nullptr && ends.value_or(false)) {
     static_cast<void>(run_program(
@@ -131,13 +144,16 @@ Command leave_command() {
       .summary = "Take this machine out of its cluster, and end its tasks.",
       .about =
           "It undoes `meseta init` or `meseta join`, but keeps the volumes. To move services "
-          "away first, use `meseta drain`.",
-      .flags = {machine_folder_flag(),
-                {.name = "delete-data",
-                 .help = "Also delete the volumes and sandboxes in --dir, and the registry of a "
-                         "last master."},
-                {.name = "force",
-                 .help = "Leave even if no master answers, or if this is the last one."}}};
+          "away first, use `meseta drain --move-data`. It lists the data of this machine first.",
+      .flags = {
+          machine_folder_flag(),
+          {.name = "delete-data",
+           .help = "Also delete the volumes and sandboxes in --dir, and the registry of a "
+                   "last master."},
+          {.name = "force",
+           .help = "Leave even if no master answers, or if this is the last one and others need "
+                   "it. In a script, the last master also needs this or --yes for --delete-data."},
+          yes_flag("leave")}};
   return {Purpose::Start, &kLine, [](const Flags& flags) {
             const auto text = leave_cluster(flags);
             return text ? print_out(*text, Met) : bad_input(without_controls(text.error().message));

@@ -1,5 +1,6 @@
 #include "cli/linux/registry/registry_commands.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "backends/linux/accounts/account_entries.hpp"
@@ -9,6 +10,7 @@
 #include "backends/linux/io/store/held_maintenance.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "cli/linux/registry/registry_place.hpp"
 #include "engine/authorizer/acls_json.hpp"
@@ -62,7 +64,17 @@ Result<RegistryContent> source_content(const RegistryPlace& place, const Flags& 
   return content;
 }
 
-Result<void> fill_target(RegistryPlace& place, RegistryContent& content, const Flags& flags) {
+Loss loss_of_place(const RegistryPlace& place, const Result<RegistryContent>& present) {
+  Loss loss{.action = "Overwrite the registry in " + place.name(), .fate = "deletes for good"};
+  if (!present)
+    loss.evident.push_back("a registry that cannot be read: " + present.error().message);
+  if (present && present->identity.epoch != Epoch() && present->moved_to.empty())
+    loss.evident.push_back(registry_summary(*present));
+  return loss;
+}
+
+Result<void> fill_target(std::string_view command, RegistryPlace& place, RegistryContent& content,
+                         const Flags& flags) {
   TRY(place.exclude_masters());
   const auto present = place.read();
   if (!flags.has("replace")) {
@@ -81,6 +93,7 @@ Result<void> fill_target(RegistryPlace& place, RegistryContent& content, const F
   TRY(identity);
   content.identity.id = identity->id;
   if (!place.is_folder() && content.encoding < kClusterIdsEncoding) content.encoding = kEncoding;
+  TRY(guard_loss(command, flags, loss_of_place(place, present)));
   return place.replace(content);
 }
 
@@ -148,9 +161,26 @@ Result<std::string> restore_registry(const Flags& flags) {
                                             : "\nThe namespaces return to what was stored. Runs of "
                                               "jobs since the backup are not made up.";
   hold_folder_frameworks(content->records);
-  TRY(fill_target(places->front(), *content, flags));
+  TRY(fill_target("registry restore", places->front(), *content, flags));
   return "Restored " + registry_summary(*content) + " to " + places->front().name() + rest +
          accounts_of_backup(content->entries);
+}
+
+// The registry has the secrets of services only in encrypted form, and their key lies beside it.
+std::string pass_key_on(const RegistryPlace& from, const RegistryPlace& to,
+                        const RegistryEntries& entries) {
+  const bool has_secrets = std::ranges::any_of(entries, [](const auto& entry) {
+    return entry.first.starts_with(kNamespaceEntries) &&
+           entry_body(entry.second).value_or(EntryBody()).sealed;
+  });
+  if (!has_secrets) return "";
+  const std::string need = "\nServices have secrets, so the masters need ";
+  if (from.key_file().empty()) return need + "the same --secrets-key as before";
+  const std::string advice = need + "a copy of " + from.key_file() + " as --secrets-key";
+  if (!to.is_folder()) return advice;
+  const auto copied = to.take_key_of(from);
+  return copied ? "\nCopied the key for the secrets of services to " + to.key_file()
+                : advice + ", as " + copied.error().message;
 }
 
 Result<std::string> copy_registry(const Flags& flags) {
@@ -165,14 +195,15 @@ Result<std::string> copy_registry(const Flags& flags) {
   TRY(from.exclude_masters());
   auto content = source_content(from, flags);
   TRY(content);
-  TRY(fill_target(to, *content, flags));
+  TRY(fill_target("registry copy", to, *content, flags));
+  const std::string key = pass_key_on(from, to, content->entries);
   if (const auto marked = from.mark_moved(to.name(), content->identity.epoch); !marked) {
     return refuse(marked.error().message +
                   "; the registry is copied, but this place is still "
                   "open to masters. If the two places differ, copy it again with --replace");
   }
-  return "Copied " + registry_summary(*content) + " to " + to.name() + "\nMasters now refuse " +
-         from.name();
+  return "Copied " + registry_summary(*content) + " to " + to.name() + key +
+         "\nMasters now refuse " + from.name();
 }
 
 template <Result<std::string> (*Act)(const Flags&)>
@@ -220,15 +251,16 @@ std::vector<Command> registry_commands() {
                     "backup wait for you. So do changed namespaces.",
            .flags = {replace,
                      {.name = "resume",
-                      .help =
-                          "Let drains, maintenance and namespaces go on at once, as stored."}}}),
+                      .help = "Let drains, maintenance and namespaces go on at once, as stored."},
+                     yes_flag("registry restore")}}),
       registry_command<copy_registry>(
           {.command = "registry copy",
            .argument = "FROM TO",
            .summary = "Move the registry to another place.",
-           .about = "Stop all masters first, which ends no task. Afterwards masters refuse FROM, "
-                    "so that the cluster never has two leaders.",
-           .flags = {replace}})};
+           .about =
+               "Stop all masters first, which ends no task. Afterwards masters refuse FROM, "
+               "so that the cluster never has two leaders. The secrets.key of a folder goes along.",
+           .flags = {replace, yes_flag("registry copy")}})};
 }
 
 }  // namespace meseta::cli

@@ -26,6 +26,8 @@ namespace meseta::cli {
 
 namespace {
 
+constexpr const char* kKeyFile = "/secrets.key";
+
 // It has no servers if the text is a folder.
 Result<StoreUrl> url_of_place(const std::string& text) {
   if (!looks_like_url(text)) return StoreUrl();
@@ -54,7 +56,7 @@ Result<void> give_to_owner(const std::string& folder, std::uint32_t number) {
   for (const std::string& path :
        {leader_lock_path(folder, number), latest_registry_file(folder, number).value_or(""),
         folder + "/registry.db", folder + "/registry.moved", folder + "/cluster",
-        folder + "/acls.saved", folder + "/whitelist.saved"}) {
+        folder + "/acls.saved", folder + "/whitelist.saved", folder + kKeyFile}) {
     const Descriptor file(open(path.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     struct stat about {};
     if (fstat(file.get(), &about) != 0 || about.st_uid != 0 || about.st_nlink != 1) continue;
@@ -170,6 +172,22 @@ Result<RegistryContent> RegistryPlace::read() const {
 Result<void> RegistryPlace::replace(const RegistryContent& content) const {
   const auto replaced = store()->replace(content);  // The database is closed after this line.
   return written(replaced);
+}
+
+std::string RegistryPlace::key_file() const {
+  return is_folder() && access((name_ + kKeyFile).c_str(), F_OK) == 0 ? name_ + kKeyFile : "";
+}
+
+Result<void> RegistryPlace::take_key_of(const RegistryPlace& other) const {
+  if (!key_file().empty()) {
+    const auto own = read_file(key_file());
+    if (own && own == read_file(other.key_file())) return {};
+    return refuse(key_file() + " is another key");
+  }
+  std::error_code error;
+  std::filesystem::copy_file(other.key_file(), name_ + kKeyFile, error);
+  if (error) return refuse("it cannot be copied: " + error.message());
+  return written({});
 }
 
 Result<void> RegistryPlace::mark_moved(const std::string& to, Epoch epoch) const {

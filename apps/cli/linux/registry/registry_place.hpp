@@ -34,6 +34,11 @@ class RegistryPlace {
   [[nodiscard]] Result<void> replace(const RegistryContent& content) const;
   [[nodiscard]] Result<void> mark_moved(const std::string& to, Epoch epoch) const;
 
+  // Returns the path of the key for secrets that a master has made in this folder, or nothing.
+  [[nodiscard]] std::string key_file() const;
+  // Copies that file into this folder. It never overwrites another key.
+  [[nodiscard]] Result<void> take_key_of(const RegistryPlace& other) const;
+
  private:
   [[nodiscard]] Result<void> find_folder(const std::string& path);
   [[nodiscard]] Result<void> lock_folder();

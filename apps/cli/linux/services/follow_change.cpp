@@ -26,16 +26,6 @@ ChangeEnd confirmed_end(SchedulerLink& link, const AskedChange& asked, ChangeEnd
   return end;
 }
 
-// So that the commands in an advice work when the file has named the namespace.
-std::string with_namespace_in_commands(std::string advice, const std::string& space) {
-  for (std::size_t at = 0;
-       !space.empty() && (at = advice.find("`meseta ", at)) != std::string::npos;) {
-    at = std::min(advice.find('`', at + 1), advice.size());
-    advice.insert(at, " -n " + space);
-  }
-  return advice;
-}
-
 }  // namespace
 
 CommandLine with_wait(CommandLine line) {
@@ -79,8 +69,7 @@ Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duratio
         progress.next(goal.subjects_in(*view), watch.elapsed(), end.has_value());
     if (print_out(news, Met) != Met) return BadInput;
     if (!end) continue;
-    if (!end->message.empty())
-      complain(without_controls(with_namespace_in_commands(end->message, view->space)));
+    if (!end->message.empty()) complain(without_controls(end->message));
     return end->complete ? Met : Missed;
   }
 }

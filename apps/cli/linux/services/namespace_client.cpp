@@ -7,6 +7,7 @@
 #include "api/error_texts.hpp"
 #include "backends/linux/io/coordination/master_finder.hpp"
 #include "backends/linux/io/os/percent.hpp"
+#include "cli/flags/addressed_namespace.hpp"
 #include "model/reader/services_file.hpp"
 #include "planning/run/stopwatch.hpp"
 
@@ -30,6 +31,11 @@ Result<NamedNamespace> namespace_in(const Flags& flags) {
   const auto valid = check_namespace(named.name);
   if (!valid) return refuse(named.source + ": " + valid.error().message);
   return named;
+}
+
+NamespaceClient::NamespaceClient(MasterQuery master, std::string space)
+    : master_(std::move(master)), space_(std::move(space)) {
+  note_addressed_namespace(space_);
 }
 
 ErrorOr<Json> NamespaceClient::get(const std::string& service, const std::string& query) {

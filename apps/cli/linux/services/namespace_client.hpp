@@ -25,8 +25,7 @@ struct NamedNamespace {
 class NamespaceClient {
  public:
   // With an empty `space`, get() lists all namespaces.
-  NamespaceClient(MasterQuery master, std::string space)
-      : master_(std::move(master)), space_(std::move(space)) {}
+  NamespaceClient(MasterQuery master, std::string space);
 
   [[nodiscard]] const std::string& space() const { return space_; }
   [[nodiscard]] MasterQuery& master() { return master_; }

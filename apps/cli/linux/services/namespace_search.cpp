@@ -46,10 +46,8 @@ Result<std::string> pick_namespace(const NamespaceSearch& search) {
                   "some with `meseta up FILE`, or see " + list_command);
   }
   const std::vector<std::string> candidates = namespaces_with(*search.visible, search.services);
-  if (search.removes) {
-    return refuse("this command needs the name of a namespace of " + master + "; " +
-                  namespace_advice(candidates.empty() ? all : candidates));
-  }
+  if (search.removes)
+    return refuse(missing_name_text(search.masters, candidates.empty() ? all : candidates));
   // If it lacks the service, the master says so, and suggests a similar name.
   if (all.size() == 1) return all.front();
   if (candidates.size() == 1) return candidates.front();
@@ -71,6 +69,11 @@ OtherNamespaces other_namespaces(const NamespaceSearch& search) {
   return {.hint = "using the state folder " + search.folder + "; for the namespaces" +
                   with_services(search) + " at " + search.masters + ", " +
                   namespace_advice(candidates)};
+}
+
+std::string missing_name_text(const std::string& masters, const std::vector<std::string>& names) {
+  return "this command needs the name of a namespace of the master " + masters + "; " +
+         namespace_advice(names);
 }
 
 std::string namespace_advice(const std::vector<std::string>& names) {

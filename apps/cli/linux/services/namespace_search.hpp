@@ -3,7 +3,8 @@
 //
 //   1. It takes the only namespace that the caller sees, or else the only one with all services
 //      that the command names.
-//   2. A command that removes services or data takes none: a wrong guess could not be undone.
+//   2. A command that removes services or data, or that scales a service to 0, takes none. A wrong
+//      guess would hit somebody else's application.
 //   3. If it finds nothing, its refusal names the folder and the masters.
 //
 // It does no I/O. found_namespace.hpp reads the folder and asks the masters.
@@ -40,6 +41,9 @@ struct OtherNamespaces {
 };
 [[nodiscard]] OtherNamespaces other_namespaces(const NamespaceSearch& search);
 
+// Returns the refusal of a command that must not guess, although these namespaces would fit.
+[[nodiscard]] std::string missing_name_text(const std::string& masters,
+                                            const std::vector<std::string>& names);
 // How to choose among these, as `add --namespace blog or shop`.
 [[nodiscard]] std::string namespace_advice(const std::vector<std::string>& names);
 

@@ -18,7 +18,8 @@ std::string without_its_name(const std::string& line) {
   const std::size_t colon = line.find(": ");
   if (colon == std::string::npos) return line;
   std::string rest = line.substr(colon);
-  const std::size_t again = rest.find(" " + line.substr(0, colon) + "`");
+  const std::string name = " " + line.substr(0, colon);
+  const std::size_t again = std::min(rest.find(name + "`"), rest.find(name + " -n "));
   return again == std::string::npos ? rest : rest.replace(again + 1, colon, "NAME");
 }
 

@@ -124,6 +124,8 @@ ChosenLink only_scheduler_of(const Flags& flags, const SoughtScheduler& sought) 
   if (views->front().space.empty()) return folder_link(state_folder_in(flags));
   auto master = MasterQuery::of(flags);
   TRY(master);
+  if (sought.removes)
+    return refuse(missing_name_text(master->finder()->shown(), {views->front().space}));
   if (sought.changes) mention_found_namespace(*master, views->front().space);
   return namespace_link({*std::move(master), views->front().space});
 }

@@ -30,7 +30,7 @@ struct SoughtScheduler {
   std::vector<std::string> services;  // They tell the scheduler, if nothing names it.
   std::string of_file;
   bool changes = false;
-  bool removes = false;       // The change removes services or data.
+  bool removes = false;       // It removes services or data, or stops all instances of a service.
   bool may_be_empty = false;  // The command succeeds in a folder that has no services.
   bool lists_all = false;     // A person reads its list, and could take that for all services.
 };

@@ -3,10 +3,13 @@
 #include <algorithm>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/held_data.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/follow_change.hpp"
 #include "cli/linux/services/image_choices.hpp"
+#include "cli/linux/services/project_choice.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/services.hpp"
 #include "cli/linux/services/stack_file.hpp"
@@ -61,28 +64,47 @@ Result<void> add_number(const Flags& flags, services::Change& change) {
   return {};
 }
 
-Result<void> confirm_removal_of_all(SchedulerLink& link) {
-  if (!can_ask()) return {};
+Result<void> guard_removal_of_all(const Flags& flags, SchedulerLink& link) {
   const auto view = link.look(Detail::Brief, "");
   TRY(view);
-  if (view->services.empty() || view->abandoned) return {};
-  const std::string count = std::to_string(view->services.size());
-  if (agrees("Remove all services and jobs (" + count + ") of " + link.shown() + "?")) return {};
-  return refuse("nothing was removed");
+  if (view->abandoned) return {};
+  Loss loss{.action = "Remove all services and jobs (" + std::to_string(view->services.size()) +
+                      ") of " + link.shown(),
+            .fate = "ends"};
+  for (const services::ServiceStatus& service : view->services)
+    loss.evident.push_back(service.name + (service.volumes.empty() ? "" : ", whose data stay"));
+  return guard_loss("down", flags, loss);
 }
 
-Result<void> confirm_loss_of_data(const Flags& flags, SchedulerLink& link, ChangeKind kind) {
+Result<void> guard_data(const Flags& flags, SchedulerLink& link, const services::Change& change) {
+  const auto view = link.look(Detail::Brief, "");
+  TRY(view);
   const auto index = flags.get("index");
-  const std::string what = (flags.has("old") ? "the old copies of " : "") +
-                           (index ? "volume " + *index : "all volumes") + " of " +
-                           flags.argument() + " in " + link.shown();
-  const bool deletes = kind == ChangeKind::DeleteData;
-  if (!can_ask()) {
-    return refuse((deletes ? "this deletes " : "this gives up ") + what +
-                  " for good; confirm it with --yes");
+  const bool deletes = change.kind == ChangeKind::DeleteData;
+  Loss loss{.action = (deletes ? "Delete " : "Give up ") +
+                      std::string(flags.has("old") ? "the old copies of " : "") +
+                      (index ? "volume " + *index : "all volumes") + " of " + flags.argument() +
+                      " in " + link.shown() + " for good",
+            .fate = deletes ? "deletes for good" : "gives up"};
+  std::vector<HeldData> held;
+  for (const services::ServiceStatus& service : view->services)
+    std::ranges::move(volumes_of(view->space, service), std::back_inserter(held));
+  if (!deletes && link.own_masters() != nullptr) {
+    std::ranges::copy_if(data_of_namespaces(*link.own_masters()).value_or(std::vector<HeldData>()),
+                         std::back_inserter(held), [&](const HeldData& one) {
+                           return one.is_folder() && one.space == view->space;
+                         });
   }
-  if (agrees((deletes ? "Delete " : "Give up ") + what + " for good?")) return {};
-  return refuse("nothing was changed");
+  for (const services::Change::Subject& subject : change.subjects) {
+    for (const HeldData& one : held) {
+      if (one.service != subject.name) continue;
+      // A deletion takes the old copies along, but they outlast a volume that is given up.
+      const bool is_meant = one.volume.state == "old" ? subject.old || deletes : !subject.old;
+      if (is_meant && subject.index.value_or(one.volume.index) == one.volume.index)
+        loss.data.push_back(one.line());
+    }
+  }
+  return guard_loss(deletes ? "data delete" : "data forget", flags, loss);
 }
 
 // A volume is destroyed through an offer, so the deletion would wait for good.
@@ -128,14 +150,17 @@ Result<int> take_file_down(const Flags& flags, Duration wait) {
                     .text = *text,
                     .overrides = flags.all("set"),
                     .default_space = *space};
-  TRY(convert_if_compose(file, chosen_namespace(flags)));
+  TRY(convert_if_compose(file, compose_choice_in(flags)));
   const auto stack = parse_stack(file);
   TRY(stack);
+  const auto deployed = namespace_to_take_down(flags, *stack);
+  TRY(deployed);
   const auto link = chosen_scheduler(
-      flags, {.of_file = stack->space, .changes = true, .removes = true, .may_be_empty = true});
+      flags, {.of_file = *deployed, .changes = true, .removes = true, .may_be_empty = true});
   TRY(link);
   const auto view = (*link)->look(Detail::Brief, "");
   TRY(view);
+  TRY(check_own_project(*stack, *view));
   services::Change change{.kind = ChangeKind::Down};
   for (const services::ServiceSpec& spec : stack->services) {
     if (view->find(spec.name) != nullptr) change.subjects.push_back({.name = spec.name});
@@ -157,7 +182,10 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   TRY(add_number(flags, *change));
   const bool of_data = kind == ChangeKind::DeleteData || kind == ChangeKind::ForgetData;
   SoughtScheduler sought{.changes = true, .removes = of_data || kind == ChangeKind::Down};
-  for (const auto& subject : change->subjects) sought.services.push_back(subject.name);
+  for (const auto& subject : change->subjects) {
+    sought.services.push_back(subject.name);
+    if (kind == ChangeKind::Scale && subject.instances == 0) sought.removes = true;
+  }
   const auto link = chosen_scheduler(flags, sought);
   TRY(link);
   for (auto& subject : change->subjects) subject.old = of_data && flags.has("old");
@@ -167,8 +195,8 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
     if (subject.old && kind == ChangeKind::DeleteData)
       TRY(check_old_copies_are_offered(**link, subject));
   }
-  if (of_data && !flags.has("yes")) TRY(confirm_loss_of_data(flags, **link, kind));
-  if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(**link));
+  if (of_data) TRY(guard_data(flags, **link, *change));
+  if (change->subjects.empty()) TRY(guard_removal_of_all(flags, **link));
   AskedChange asked{*std::move(change)};
   if (kind == ChangeKind::Restart) TRY(choose_images(flags, **link, asked));
   return follow_change(**link, asked, *wait);
@@ -204,15 +232,13 @@ Command resume_command() {
           }};
 }
 
-std::vector<Flag> data_change_flags() {
+std::vector<Flag> data_change_flags(std::string_view command) {
   return {{.name = "index",
            .value = "N",
            .help = "Number of the volume, as in `meseta data list`.",
            .standard = "all volumes of the service"},
           {.name = "old", .help = "Only the old copies that moves and imports have left."},
-          {.name = "yes",
-           .help = "Do it without a question. Required if this is no terminal.",
-           .letter = "y"}};
+          yes_flag(command)};
 }
 
 template <ChangeKind Kind>
@@ -251,7 +277,8 @@ std::vector<Command> service_change_commands() {
           {.command = "rollback",
            .argument = "SERVICE",
            .summary = "Return a service to its last good version.",
-           .about = "After a complete update, that is the version before it.",
+           .about = "After a complete update, that is the version before it, so a second rollback "
+                    "undoes the first.",
            .flags = {{.name = "to",
                       .value = "N",
                       .help = "Version to return to, as in `meseta history`.",
@@ -265,7 +292,7 @@ std::vector<Command> service_change_commands() {
                     "services file, or an unknown instance of `meseta ps`. Without a name all are "
                     "removed, after a question if this is a terminal. The scheduler of a folder "
                     "ends with the last one, unless it has --standby.",
-           .flags = {{.name = "yes", .help = "Remove all without a question.", .letter = "y"},
+           .flags = {yes_flag("down"),
                      {.name = "set",
                       .value = "PATH=VALUE",
                       .help = "Change a value of the file, as for `meseta up`.",
@@ -281,14 +308,14 @@ std::vector<Command> service_change_commands() {
            .summary = "Delete the data of a service for good.",
            .about = "Stop its instances first, with `meseta down` or `meseta scale`. With --old "
                     "they run on.",
-           .flags = data_change_flags()}),
+           .flags = data_change_flags("data delete")}),
       change_command<ChangeKind::ForgetData>(
           {.command = "data forget",
            .argument = "SERVICE",
            .summary = "Give up the data of a service on an agent that is lost.",
            .about = "The instance starts again with an empty volume, or in the folder of another "
                     "agent. Nothing is deleted on the agent.",
-           .flags = data_change_flags()})};
+           .flags = data_change_flags("data forget")})};
 }
 
 }  // namespace meseta::cli

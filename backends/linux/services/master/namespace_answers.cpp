@@ -5,6 +5,7 @@
 #include "api/error_texts.hpp"
 #include "backends/linux/services/common/status_json.hpp"
 #include "backends/linux/services/master/services_request.hpp"
+#include "services/printed_commands.hpp"
 
 namespace meseta {
 
@@ -66,6 +67,21 @@ void write_text_object(std::initializer_list<std::pair<const char*, std::string_
   json.close();
 }
 
+void write_host_folders(const NamespaceView& view, JsonWriter& json) {
+  json.open_array();
+  for (const auto& service : view.services) {
+    for (const DataPlace& place : service->places) {
+      if (!place.volume.empty()) continue;
+      json.open_object();
+      json.key("service").text(service->status.name);
+      json.key("index").number(place.index);
+      json.key("hostname").text(place.hostname);
+      json.close();
+    }
+  }
+  json.close();
+}
+
 void write_namespace_head(const ShownNamespace& shown, JsonWriter& json) {
   const NamespaceView& view = *shown.view;
   json.key("namespace").text(view.name);
@@ -75,7 +91,13 @@ void write_namespace_head(const ShownNamespace& shown, JsonWriter& json) {
   json.key("user").text(view.user);
   json.key("may_change").boolean(shown.may_change);
   json.key("listed").boolean(view.listed);
-  write_texts(view.problems, json.key("problems"));
+  json.key("problems").open_array();
+  for (const auto* const problems : {&view.problems, &shown.stranded}) {
+    for (const std::string& problem : *problems)
+      json.text(services::with_namespace_in_commands(problem, view.name));
+  }
+  json.close();
+  write_host_folders(view, json.key("host_folders"));
   json.key("unknown_instances").open_array();
   for (const UnknownInstance& one : view.unknown_instances) {
     write_text_object({{"task", one.task}, {"agent_id", one.agent_id}}, json);
@@ -106,8 +128,10 @@ void add_namespace_pieces(const ShownNamespace& shown, AnswerPieces& pieces) {
   });
   auto write_next = [shown, next = shown.view->services.begin()](JsonWriter& json) mutable {
     const services::ServiceStatus& status = (*next++)->status;
-    if (shown.service.empty() || status.name == shown.service)
-      write_status(status, json, shown.instances);
+    if (!shown.service.empty() && status.name != shown.service) return;
+    if (!services::has_printed_commands(status)) return write_status(status, json, shown.instances);
+    write_status(services::with_namespace_in_commands(status, shown.view->name), json,
+                 shown.instances);
   };
   pieces.emplace_back(std::move(write_next), shown.view->services.size());
   pieces.emplace_back(&JsonWriter::close);

@@ -15,7 +15,8 @@ struct ShownNamespace {
   std::shared_ptr<const NamespaceView> view;
   bool may_change = false;
   bool instances = true;
-  std::string service;  // Empty: all.
+  std::string service;                // Empty: all.
+  std::vector<std::string> stranded;  // Further problems. See stranded_data.hpp.
 };
 
 [[nodiscard]] HttpResponse namespace_answer(const ShownNamespace& shown);

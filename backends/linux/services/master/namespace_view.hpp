@@ -16,6 +16,16 @@ namespace services {
 struct NetworkEntry;
 }
 
+// Where a volume or a writable host folder of a service is.
+struct DataPlace {
+  std::uint32_t index = 0;
+  std::string volume;  // The id of the volume. Empty for a host folder.
+  std::string hostname;
+  AgentId agent;  // As the scheduler knows it, which is a hash of the master's id.
+
+  friend bool operator==(const DataPlace&, const DataPlace&) = default;
+};
+
 // Later views share it for as long as it is right.
 struct ServiceView {
   services::ServiceStatus status;
@@ -23,6 +33,7 @@ struct ServiceView {
   std::string image;                         // Of its present version.
   services::ImageChoice image_choice;
   std::shared_ptr<const services::NetworkEntry> network;  // Null: it is not in the private network.
+  std::vector<DataPlace> places;
 };
 
 struct UnknownInstance {

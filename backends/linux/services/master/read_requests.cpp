@@ -6,6 +6,7 @@
 
 #include "api/error_texts.hpp"
 #include "backends/linux/io/os/percent.hpp"
+#include "backends/linux/services/master/stranded_data.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "text/known_names.hpp"
 
@@ -74,6 +75,7 @@ void ReadRequests::add(Reader reader, const HttpRequest& request) {
 std::optional<HttpResponse> ReadRequests::answer_to(const Reader& reader) const {
   if (!cluster_.ready()) return namespaces_unavailable();
   const bool waits = reactor_.clock().now() < reader.until;
+  StrandedData stranded(master_, has_accounts_);
   if (reader.space.empty()) {
     std::vector<ShownNamespace> all;
     std::string revisions;
@@ -85,13 +87,14 @@ std::optional<HttpResponse> ReadRequests::answer_to(const Reader& reader) const 
     }
     const std::string revision = std::to_string(std::hash<std::string>()(revisions));
     if (waits && revision == reader.revision) return std::nullopt;
+    for (ShownNamespace& one : all) one.stranded = stranded.problems_of(*one.view);
     return namespaces_answer(all, revision);
   }
   const auto found = cluster_.views().find(reader.space);
-  const auto shown =
-      found == cluster_.views().end() ? std::nullopt : shown_to(reader, found->second);
+  auto shown = found == cluster_.views().end() ? std::nullopt : shown_to(reader, found->second);
   if (!shown) return unknown_namespace(reader.space);
   if (waits && shown->view->revision == reader.revision) return std::nullopt;
+  shown->stranded = stranded.problems_of(*shown->view);
   if (reader.service.empty()) return namespace_answer(*shown);
   std::vector<std::string> names;
   for (const auto& one : shown->view->services) names.push_back(one->status.name);

@@ -12,6 +12,8 @@
 
 namespace meseta {
 
+class Master;
+
 class ReadRequests {
  public:
   struct Reader {
@@ -24,8 +26,9 @@ class ReadRequests {
     Time until;
   };
 
-  ReadRequests(Reactor& reactor, const ClusterServices& cluster)
-      : reactor_(reactor), cluster_(cluster) {}
+  ReadRequests(Reactor& reactor, const ClusterServices& cluster, const Master& master,
+               bool has_accounts)
+      : reactor_(reactor), cluster_(cluster), master_(master), has_accounts_(has_accounts) {}
 
   // The query of the request sets the rest of the reader.
   void add(Reader reader, const HttpRequest& request);
@@ -39,6 +42,8 @@ class ReadRequests {
 
   Reactor& reactor_;
   const ClusterServices& cluster_;
+  const Master& master_;
+  bool has_accounts_;
   std::list<Reader> waiting_;
   bool reviewing_ = false;
 };

@@ -10,6 +10,7 @@
 #include "backends/linux/services/use/service_use.hpp"
 #include "engine/master/master.hpp"
 #include "model/reader/services_file.hpp"
+#include "services/printed_commands.hpp"
 
 namespace meseta {
 
@@ -70,6 +71,30 @@ std::optional<accounts::Rights> rights_of_caller(const Security& security,
   return security.accounts ? std::optional(accounts::Rights()) : std::nullopt;
 }
 
+// Each answer and refusal of a change passes through this exchange, which adds the namespace to the
+// commands that the text advises.
+class ExchangeOfNamespace final : public HttpExchange {
+ public:
+  ExchangeOfNamespace(std::shared_ptr<HttpExchange> client, std::string space)
+      : client_(std::move(client)), space_(std::move(space)) {}
+
+  void answer(HttpResponse response) override {
+    response.body = services::with_namespace_in_commands(std::move(response.body), space_);
+    client_->answer(std::move(response));
+  }
+  std::shared_ptr<HttpStream> stream(HttpResponse head) override {
+    return client_->stream(std::move(head));
+  }
+  bool disconnected() override { return client_->disconnected(); }
+  void upgrade(std::function<void(std::shared_ptr<FrameStream>)> upgraded) override {
+    client_->upgrade(std::move(upgraded));
+  }
+
+ private:
+  std::shared_ptr<HttpExchange> client_;
+  std::string space_;
+};
+
 }  // namespace
 
 ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, MasterUse& use,
@@ -78,7 +103,9 @@ ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, M
       use_(use),
       master_(master),
       security_(security),
-      requests_(new Requests{{reactor, cluster}, {reactor, cluster, master}, {reactor, cluster}}) {
+      requests_(new Requests{{reactor, cluster, master, security.accounts != nullptr},
+                             {reactor, cluster, master},
+                             {reactor, cluster}}) {
   cluster.watch([this] {
     requests_->reads.views_changed();
     requests_->listings.review();
@@ -117,7 +144,8 @@ void ServicesEndpoint::handle(std::string_view path, const HttpRequest& request,
   if (request.method == "GET")
     return requests_->reads.add({caller, space, last, exchange}, request);
   if (last == "listings") return requests_->listings.renew(caller, space, request.body, exchange);
-  requests_->changes.add({caller, space, last, request.body}, exchange);
+  requests_->changes.add({caller, space, last, request.body},
+                         std::make_shared<ExchangeOfNamespace>(exchange, space));
 }
 
 }  // namespace meseta

@@ -1,0 +1,52 @@
+#include "cli/linux/cluster/loss_guard.hpp"
+
+#include <unistd.h>
+
+#include <iostream>
+
+#include "cli/flags/exit_status.hpp"
+#include "engine/base/check.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Effect guarded_effect(std::string_view command) {
+  const Effect effect = effect_of(command).value_or(Effect::Harmless);
+  CHECK(effect >= Effect::Ends);
+  return effect;
+}
+
+// Returns true if a person sees a question, and can answer it.
+bool can_ask() { return tcgetpgrp(STDIN_FILENO) == getpgrp() && isatty(STDERR_FILENO) != 0; }
+
+bool agrees(const std::string& question) {
+  std::cerr << without_controls(question) << " [y/N] ";
+  std::string answer;
+  std::getline(std::cin, answer);
+  return same_name(answer, "y") || same_name(answer, "yes");
+}
+
+}  // namespace
+
+Flag yes_flag(std::string_view command) {
+  return {.name = "yes",
+          .help = guarded_effect(command) == Effect::Destroys
+                      ? "Do not ask. Required when standard input is not a terminal."
+                      : "Do not ask at a terminal.",
+          .letter = "y"};
+}
+
+Result<void> guard_loss(std::string_view command, const Flags& flags, const Loss& loss) {
+  const GuardAnswer answer = answer_to(loss, guarded_effect(command),
+                                       {.says_yes = flags.has("yes"), .at_terminal = can_ask()});
+  if (!answer.notice.empty()) complain(answer.notice);
+  if (answer.kind == GuardAnswer::Kind::Refuse) return refuse(answer.text);
+  if (answer.kind == GuardAnswer::Kind::Ask && !agrees(answer.text))
+    return refuse("nothing was changed");
+  return {};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,73 @@
+#include "cli/linux/machine/machine_loss.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "backends/linux/services/master/stranded_data.hpp"
+#include "cli/linux/cluster/held_data.hpp"
+#include "cli/linux/machine/machine_files.hpp"
+#include "cli/linux/machine/machine_start.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kLeavingPatience = seconds(5);
+
+std::set<std::filesystem::path> entries_of_folder(const std::filesystem::path& folder) {
+  std::set<std::filesystem::path> entries;
+  std::error_code error;
+  for (std::filesystem::directory_iterator next(folder, error), end; !error && next != end;
+       next.increment(error))
+    entries.insert(next->path());
+  return entries;
+}
+
+// Returns nothing if the cluster cannot be asked.
+std::vector<HeldData> data_of_machine(const accounts::MachineFolder& folder,
+                                      const accounts::MachineRecord& record) {
+  if (!record.place.has_agent || !folder.has("master/accounts.json")) return {};
+  const auto master = masters_as_authority(folder, record);
+  if (!master) return {};
+  auto all =
+      data_of_namespaces(master->hurried(kLeavingPatience)).value_or(std::vector<HeldData>());
+  std::erase_if(all, [&](const HeldData& one) { return one.volume.hostname != record.name; });
+  return all;
+}
+
+}  // namespace
+
+Loss loss_of_leaving(const accounts::MachineFolder& folder, const accounts::MachineRecord& record,
+                     const Flags& flags, bool is_last_master) {
+  const bool deletes = flags.has("delete-data");
+  Loss loss{.action = "Take " + record.name + " out of the cluster" +
+                      (deletes ? ", and delete its data" : ""),
+            .fate = deletes ? "deletes for good" : "takes out of the cluster"};
+  std::vector<HeldData> known = data_of_machine(folder, record);
+  for (const auto& role : entries_of_folder(folder.file("agent/work/volumes/roles"))) {
+    for (const auto& volume : entries_of_folder(role)) {
+      const auto found = std::ranges::find_if(
+          known, [&](const HeldData& one) { return one.volume.id == volume.filename().string(); });
+      loss.data.push_back(found != known.end() ? found->line() : "the volume " + volume.string());
+      if (found != known.end()) known.erase(found);
+    }
+  }
+  for (const HeldData& one : known)
+    loss.data.push_back(one.line() + (deletes ? ", which only becomes unavailable" : ""));
+  if (has_own_work_folder(folder) && !record.is_master)
+    loss.evident.emplace_back("the use of any volumes in the work_dir that you have named");
+  if (!is_last_master) {
+    loss.alternative = advice_to_move_data(record.name);
+    if (!deletes) loss.way_back = way_back_to_data(true);
+  } else if (deletes) {
+    loss.data.emplace_back("the registry of the cluster, its backups, and the key for secrets");
+    loss.alternative = "Without --delete-data, these files stay in " + folder.path() + ".";
+    if (!flags.has("force")) loss.missing_flag = "--force";
+  } else {
+    loss.evident.emplace_back("its last master");
+  }
+  return loss;
+}
+
+}  // namespace meseta::cli
