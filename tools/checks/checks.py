@@ -35,6 +35,8 @@ PREPARATION_SECONDS = 480  # On a machine that has none of the programs.
 CLANG_TIDY = "clang-tidy"
 CLANG_TIDY_COMMAND = "./dev lint --clang-tidy"
 CLANG_TIDY_UNIT_SECONDS = 120  # The time of its slowest unit.
+# A suppression counts with the line to which it applies.
+CLANG_TIDY_COMMENT = re.compile(r"^.*NOLINTNEXTLINE.*\n.*|^.*NOLINT.*|/\*\w+=\*/", re.MULTILINE)
 CLANG_TIDY_FILES = ("engine", "libs", "backends", "apps", "bench", "tests", "!apps/cli/run/main.cpp", "!apps/cli/simulator/main.cpp",
                     "!bench/peers/ns3.cpp", "!bench/peers/simgrid.cpp", "!tests/install")
 
@@ -136,5 +138,5 @@ def clang_tidy_files(tree: Tree) -> dict[str, str]:
     """Returns a digest of each file for clang-tidy, with the settings and with the two kinds of comments that clang-tidy reads."""
     tool = tree.below("tools/lint/clang_tidy.py", "tools/lint/own_code.cpp")
     settings = digest(*(tree.code_digest(file) for file in tree.files if file in tool or file.endswith(".clang-tidy")))
-    return {file: digest(settings, tree.digest_with_includes(file), *re.findall(r"NOLINT\S*|/\*\w+=\*/", tree.text(file)))
+    return {file: digest(settings, tree.digest_with_includes(file), *CLANG_TIDY_COMMENT.findall(tree.text(file)))
             for file in tree.below(*CLANG_TIDY_FILES) if file.endswith((".cpp", ".hpp"))}

@@ -222,6 +222,8 @@ class Runs(Repository):
             self.write("engine/a.cpp", "int a;  // Why.\n")
             self.write("engine/b.cpp", "int b;  // NOLINT\n")
             self.assertEqual(self.ran(), ["engine/b.cpp"])
+            self.write("engine/b.cpp", "int b;\n// NOLINT\n")
+            self.assertEqual(self.ran(), ["engine/b.cpp"])
         self.assertEqual(self.due(), [])
 
     def test_a_file_that_is_written_while_clang_tidy_runs_stays_due(self) -> None:
