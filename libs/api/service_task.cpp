@@ -269,10 +269,14 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
     label.set_key(key);
     label.set_value(value);
   };
-  for (const services::Volume& folder : task.container.data_folders) {
-    set_label(kDataFolderLabel, instance.folders_volume + "/" + folder.host + ":" + folder.inner +
-                                    (folder.read_only ? ":ro" : ":rw"));
-  }
+  const auto add_folder = [&](const std::string& volume, const services::Volume& folder) {
+    set_label(kDataFolderLabel,
+              volume + "/" + folder.host + ":" + folder.inner + (folder.read_only ? ":ro" : ":rw"));
+  };
+  for (const services::Volume& folder : task.container.data_folders)
+    add_folder(instance.folders_volume, folder);
+  for (std::size_t i = 0; i < instance.other_volumes.size(); ++i)
+    add_folder(instance.other_volumes[i], task.container.other_data.at(i).folder);
   if (instance.private_address != 0) set_label(kPrivateAddressLabel, instance.address);
   if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker)
     set_label(kIgnoreImageUserLabel);

@@ -16,14 +16,14 @@ meseta_library(model_components FOLDER components INTERNAL booked_services mean_
 meseta_wants(reader all)
 if(reader)
   meseta_library(model_reader FOLDER reader DEPS model_components modules_loader engine_authorizer engine_limiter api_scenario_proto
-                 COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
+                 COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy reader/build_project
                       reader/build_service* reader/build_stages reader/cost_profile reader/overrides
                       reader/foreign_format reader/older_import reader/services_file reader/short_forms reader/zone_rule
                       reader/build_external reader/external_section reader/full_detail reader/build_slurm
-                 INTERNAL build_rules build_slurm build_service_parts every_agent foreign_format older_import priority_warnings rule_warnings
+                 INTERNAL build_project build_rules build_slurm build_service_parts every_agent foreign_format older_import priority_warnings rule_warnings
                           endless_run external_section full_detail services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
   if(MESETA_WITH_LINUX)
-    meseta_library(model_convert FOLDER convert DEPS model_reader COLD convert/*)
+    meseta_library(model_convert FOLDER convert DEPS model_reader COLD convert/* INTERNAL compose_outline)
   endif()
 endif()

@@ -9,6 +9,8 @@
 #include "engine/resources/text_form.hpp"
 #include "services/change_facts.hpp"
 #include "services/data_changes.hpp"
+#include "services/data_checks.hpp"
+#include "services/data_plan.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
@@ -205,17 +207,44 @@ void note_change(State& state, const std::string& name, const std::string& done,
   note_event(*service, {.kind = "change", .text = done, .author = facts.author, .at = facts.at});
 }
 
-Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts& facts) {
+std::string take_down(Service& service) {
+  service.removed = true;
+  service.terms.instances = 0;
+  service.terms.aliases.clear();
+  service.terms.published.clear();
+  if (!service.bindings.empty()) {
+    return "stops; its folder stays on " + service.bindings.front().hostname +
+           (service.project.empty() ? ", but the next `meseta up` can choose another agent" : "");
+  }
+  if (service.volumes.empty() && service.copies.empty()) return "stops";
+  return "stops; its data stay until `meseta data delete " + service.name + "`";
+}
+
+Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts& facts) {
+  auto plan = plan_data(file, state);
+  TRY(plan);
+  const Stack& stack = plan->stack;
+  hand_over_data(*plan, state);
+  std::string stopped;
+  for (const auto& [earlier, later] : plan->successors) {
+    Service& service = *state.find(earlier);
+    plan->notes[later].insert(0, "; has the data of " + earlier);
+    if (service.removed) continue;
+    take_down(service);
+    stopped += earlier + ": stops, as " + later + " replaces it\n";
+  }
   std::string lines;
   std::set<std::string> named;
   const std::set<std::string> followers = followers_with(state, stack);
   for (const ServiceSpec& spec : stack.services) {
     const auto done = update(state, spec, facts, followers);
     TRY(done);
-    lines += spec.name + ": " + *done + "\n";
+    lines += spec.name + ": " + *done + plan->notes[spec.name] + "\n";
     note_change(state, spec.name, *done, facts);
     named.insert(spec.name);
   }
+  remember_project(*plan, state);
+  lines += stopped;
   for (Service& other : state.services) {
     if (other.removed || named.contains(other.name)) continue;
     other.job.follows = followers.contains(other.name);
@@ -303,19 +332,6 @@ Result<std::string> roll_back(Service& service, std::uint32_t number) {
   return return_to(service, *earlier);
 }
 
-std::string take_down(Service& service) {
-  service.removed = true;
-  service.terms.instances = 0;
-  service.terms.aliases.clear();
-  service.terms.published.clear();
-  if (!service.bindings.empty()) {
-    return "stops; its folder stays on " + service.bindings.front().hostname +
-           ", but the next `meseta up` can choose another agent";
-  }
-  if (service.volumes.empty() && service.copies.empty()) return "stops";
-  return "stops; its data stay until `meseta data delete " + service.name + "`";
-}
-
 // False if there is no unknown instance of this name.
 bool stop_stray(State& state, const std::string& name) {
   bool found = false;
@@ -333,6 +349,14 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
   if (service != nullptr && kind >= Change::Kind::MoveData) {
     TRY(check_sharers_may_stop(state, subject));
     return begin_transfer(*service, kind, subject);
+  }
+  if (service != nullptr && kind == Change::Kind::ForgetData && !subject.old &&
+      !service->path_home.hostname.empty()) {
+    const std::string hostname = service->path_home.hostname;
+    TRY(check_unshared(state, kind, subject));
+    if (service->has_slots()) TRY(drop_data(*service, kind, subject));
+    service->path_home.hostname.clear();
+    return "forgets its folders on " + hostname;
   }
   if (service != nullptr && of_data) {
     TRY(check_unshared(state, kind, subject));

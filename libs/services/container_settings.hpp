@@ -44,6 +44,17 @@ struct ContainerSettings {
       visit_all(v, self.name, self.soft, self.hard);
     }
   };
+  // A folder in the first volume of another service.
+  struct SharedFolder {
+    std::string owner;
+    Volume folder;
+
+    friend bool operator==(const SharedFolder&, const SharedFolder&) = default;
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      visit_all(v, self.owner, self.folder);
+    }
+  };
 
   std::vector<Mount> mounts;
   std::vector<std::string> entrypoint;
@@ -58,6 +69,9 @@ struct ContainerSettings {
   std::vector<Volume> devices;
   std::vector<Volume> data_folders;  // `host` is the name of the folder in the volume.
   std::string data_of;               // The service that has this volume. Empty: its own `data`.
+  // The folders that are in other volumes than `data_folders`. No file names these, but they follow
+  // when a Compose service mounts data that were deployed apart.
+  std::vector<SharedFolder> other_data = {};
 
   [[nodiscard]] bool empty() const { return *this == ContainerSettings(); }
 
@@ -67,6 +81,7 @@ struct ContainerSettings {
     visit_all(v, self.mounts, self.entrypoint, self.folder, self.user, self.megabytes_max,
               self.shared_megabytes, self.tmpfs, self.rlimits, self.read_only, self.capabilities,
               self.devices, self.data_folders, self.data_of);
+    visit_for_identity(v, self.other_data);
   }
 };
 

@@ -115,7 +115,7 @@ DataVolume* volume_of(Service& service, std::uint32_t index) {
 
 std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, OfferPool& offers,
                                                               Time now) {
-  const std::string prefix = owner_.name + "." + service.name + ".";
+  const std::string prefix = owner_.name + "." + service.name_in_volumes() + ".";
   std::map<std::uint32_t, Offered> usable;
   for (std::size_t i = 0; i < offers.size(); ++i) {
     const Offer& offer = offers.at(i);
@@ -271,7 +271,7 @@ DataVolume DataOffers::begin_volume(const Service& service, const TaskSpec& task
                                     std::uint32_t index, const std::string& addition,
                                     const OfferPool::Placed& placed, OfferPool& offers, Time now,
                                     Time wall) const {
-  const std::string id = volume_id(owner_.name, service.name, task, index, addition);
+  const std::string id = volume_id(owner_.name, service.name_in_volumes(), task, index, addition);
   DataVolume volume{.index = index,
                     .id = id,
                     .mark = id + "/" + std::to_string(wall.ns),

@@ -13,6 +13,7 @@ namespace meseta::services {
 class AddressPool;
 struct DataOrder;
 struct NetworkEntry;
+struct PathQuestion;
 
 // The framework that runs the services.
 struct Owner {
@@ -94,6 +95,12 @@ class Host {
                                                  const std::vector<DataVolume>& /*known*/) const {
     return "";
   }
+  // Returns true if agents can be asked which paths they have. Simulated agents have no files.
+  [[nodiscard]] virtual bool has_paths() const { return false; }
+  // Sends the question to the agent. It can be lost, and agents before 0.4.0 never answer.
+  virtual void ask(AgentId /*agent*/, const PathQuestion& /*question*/) {}
+  // The agents of the cluster that are not connected, but may reregister.
+  [[nodiscard]] virtual std::vector<Ref<AgentInfo>> absent_agents() const { return {}; }
 };
 
 }  // namespace meseta::services

@@ -39,9 +39,10 @@ std::vector<OfferPool::Prerequisite> prerequisites_of(const State& state, const 
     }
   }
   const Version* const version = launched_version(service);
-  if (version != nullptr && !version->task.container.data_of.empty()) {
-    all.push_back({.service = version->task.container.data_of, .is_volume = true});
-    if (const DataVolume* const volume = shared_volume(state, version->task))
+  if (version == nullptr) return all;
+  for (const std::string& owner : owners_of(version->task)) {
+    all.push_back({.service = owner, .is_volume = true});
+    if (const DataVolume* const volume = shared_volume(state, owner))
       all.back().ready.insert(volume->agent);
   }
   return all;

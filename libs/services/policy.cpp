@@ -13,6 +13,7 @@
 #include "services/data_copies.hpp"
 #include "services/data_mover.hpp"
 #include "services/data_offers.hpp"
+#include "services/host_paths.hpp"
 #include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
 #include "services/journal_notes.hpp"
@@ -131,9 +132,10 @@ ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
       owner_(host_->owner()),
       addresses_(std::make_unique<AddressBook>()),
       rooms_(std::make_unique<RoomShapes>(*host_, matchers)),
-      agents_(std::make_unique<AgentRoster>(std::move(matchers))),
+      agents_(std::make_unique<AgentRoster>(matchers)),
       data_(std::make_unique<DataOffers>(owner_)),
-      mover_(std::make_shared<DataMover>(*host_)) {
+      mover_(std::make_shared<DataMover>(*host_)),
+      paths_(std::make_shared<HostPaths>(*host_, std::move(matchers))) {
   offers_.ask(*host_);
   touch_all();
 }
@@ -157,6 +159,8 @@ Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFac
 void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
   agents_->tell(agents);
   rooms_->tell(agents);
+  offers_.tell(agents);
+  paths_->set_agents(agents);
   for (Service& service : state_.services) {
     if (service.has_slots()) touch(service);
     const auto has_gpus = [&](const auto& one) { return agents_->has_gpus(one.agent); };

@@ -28,9 +28,12 @@ class AddressBook;
 class AgentRoster;
 class DataMover;
 class DataOffers;
+class HostPaths;
 class RoomShapes;
 struct DataAnswer;
 struct InstanceSlot;
+struct PathAnswer;
+struct PathVerdict;
 
 // An agent that is connected to the master.
 struct KnownAgent {
@@ -48,7 +51,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Host& host() const { return *host_; }
   // Only before it has started.
   void obey(std::shared_ptr<AgentRules> rules);
-  // woken() must be called after each of these five.
+  // woken() must be called after each of these six.
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
   // All agents, whenever they change. Without this call the policy knows those that it is offered.
   void set_agents(std::span<const KnownAgent> agents);
@@ -58,6 +61,8 @@ class ServicesPolicy final : public SchedulerPolicy {
   void refilled(const Text& task, std::uint64_t ticket);
   // The answer to Host::send().
   void hear(const DataAnswer& answer);
+  // The answer to Host::ask().
+  void hear(AgentId agent, const PathAnswer& answer);
 
   void started(Time now, Calls& calls) override;
   void subscribed(FrameworkId framework, Time now, Calls& calls) override;
@@ -102,6 +107,17 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] bool on_prefetch_update(Service& service, const StatusUpdate& status, Time now);
   [[nodiscard]] bool launch_prefetch(Service& service, AgentId agent, Prefetch& prefetch, Time now);
   [[nodiscard]] bool advance_prefetches(Service& service, Time now, Calls& calls);  // Needs offers.
+
+  // policy_folders.cpp. Each function that returns true has recorded why the service waits.
+  // Returns true if a volume that the task shares is not ready for it.
+  [[nodiscard]] bool awaits_data(Service& service, const TaskSpec& task, Time now);
+  // Returns true if no agent is known to have the task's paths. Otherwise it confines the offers.
+  [[nodiscard]] bool awaits_paths(Service& service, const TaskSpec& task, Time now);
+  // Returns true if the target could not start where the present instances must be replaced.
+  [[nodiscard]] bool update_awaits_paths(Service& service, Time now);
+  // Confines the offers to the agents to which the service's data can move.
+  void confine_move(Service& service, Time now);
+  void confine_offers(const Service& service, const PathVerdict& verdict);
 
   // policy_slots.cpp
   [[nodiscard]] bool take_slot(Service& service, const InstanceSlot& slot, std::size_t offer,
@@ -166,6 +182,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   std::map<std::string, std::string> needed_by_;  // See ordering.hpp, for this step.
   std::shared_ptr<OwnPool> own_pool_;             // If the host has none, and one was needed.
   std::shared_ptr<DataMover> mover_;
+  std::shared_ptr<HostPaths> paths_;
 };
 
 }  // namespace meseta::services

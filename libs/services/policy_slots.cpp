@@ -8,6 +8,7 @@
 #include "services/bindings.hpp"
 #include "services/data_copies.hpp"
 #include "services/data_offers.hpp"
+#include "services/host_paths.hpp"
 #include "services/instance_slots.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
@@ -22,10 +23,15 @@ namespace {
 constexpr Duration kGrowthPatience = seconds(6);  // For an offer of the free disk of its agent.
 constexpr Duration kSlotReview = seconds(5);  // Waits for volumes and agents end without an event.
 
-std::string wait_for(const DataVolume& volume, const AgentRoster& agents) {
+std::string forget_command(const Service& service, std::uint32_t index) {
+  return "`meseta data forget " + service.name + " --index " + std::to_string(index) + "`";
+}
+
+std::string wait_for(const Service& service, const DataVolume& volume, const AgentRoster& agents) {
   const std::string name = "volume " + std::to_string(volume.index) + " on " + volume.hostname;
   if (!volume.leftover.empty()) {
-    return name + ": " + volume.leftover + "; remove them there, then use `meseta data forget`";
+    return name + ": " + volume.leftover + "; remove them there, then use " +
+           forget_command(service, volume.index);
   }
   const std::string absence = agents.absence(volume.agent);
   const std::string why = volume.refusal.empty() ? (absence.empty() ? "" : ", which " + absence)
@@ -81,7 +87,7 @@ TaskSpec task_of_room(const State& state, const Service& service,
 std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
                     const AgentRoster& agents) {
   for (const DataVolume& volume : service.volumes) {
-    if (volume.phase != DataVolume::Phase::Ready) return wait_for(volume, agents);
+    if (volume.phase != DataVolume::Phase::Ready) return wait_for(service, volume, agents);
   }
   if (empty.empty()) return "";
   const std::string more =
@@ -92,12 +98,12 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
   if (const Binding* const binding = binding_of(service, empty.front().index)) {
     std::string absence = agents.absence(binding->agent);
     if (absence.empty() && has_lost_one(service, empty.front()))
-      absence = "is away; if it is lost, see `meseta data forget`";
+      absence = "is away; if it is lost, see " + forget_command(service, binding->index);
     return "waits for its folder on " + binding->hostname +
            (absence.empty() ? "" : ", which " + absence) + more;
   }
   const DataVolume* const volume = volume_of(service, empty.front().index);
-  return volume == nullptr ? "" : wait_for(*volume, agents) + more;
+  return volume == nullptr ? "" : wait_for(service, *volume, agents) + more;
 }
 
 // Whether it waits for something that only all offers show: room for a copy or for a volume that
@@ -130,7 +136,8 @@ bool ServicesPolicy::grows(Service& service, const InstanceSlot& slot, std::size
       data_->grow(service, own, {offer, volume}, wanted, offers_, now);
       return true;
     }
-    own.growth_failure = own.hostname + " lacks free disk; see `meseta data move`";
+    own.growth_failure =
+        own.hostname + " lacks free disk; see `meseta data move " + service.name + "`";
   }
   own.small_since = kTimeMax;
   return false;
@@ -158,9 +165,9 @@ bool ServicesPolicy::take_slot(Service& service, const InstanceSlot& slot, std::
 
 void ServicesPolicy::bind_slots(Service& service, std::vector<InstanceSlot>& unbound, Time now) {
   if (awaits_starts(service)) return;
+  const auto count = static_cast<std::uint32_t>(paths_->starts_alone(service) ? 1 : unbound.size());
   const auto placed =
-      offers_.place(service, unbound.back().version->task,
-                    static_cast<std::uint32_t>(unbound.size()), state_.launches, now);
+      offers_.place(service, unbound.back().version->task, count, state_.launches, now);
   const Version& version = *unbound.back().version;
   for (std::size_t i = 0; i < placed.size(); ++i) {
     launch(service, version, placed[i], unbound[i].index, now);
@@ -171,20 +178,20 @@ void ServicesPolicy::bind_slots(Service& service, std::vector<InstanceSlot>& unb
 
 // A volume that this state has lost is offered when its agent has room.
 void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now) {
+  const std::string& name = service.name_in_volumes();
   std::erase_if(unbound, [&](const InstanceSlot& slot) {
     const std::string index = std::to_string(slot.index);
-    const std::string id = volume_id(owner_.name, service.name, slot.version->task, slot.index);
+    const std::string id = volume_id(owner_.name, name, slot.version->task, slot.index);
     const std::string& role = slot.version->task.role;
     const bool is_old = std::ranges::count(service.copies, id, &DataVolume::id) > 0;
     std::string host = is_old ? "" : host_->host_of_volume(id, role);
     if (host.empty())
-      host = host_->host_of_copy(volume_id(owner_.name, service.name, {}, slot.index), role,
-                                 service.copies);
+      host =
+          host_->host_of_copy(volume_id(owner_.name, name, {}, slot.index), role, service.copies);
     if (!host.empty()) service.hindrance = "waits for its volume " + index + " on " + host;
     const bool has_folders = id.ends_with(kFoldersSuffix);
     const std::string other = host_->host_of_volume(
-        has_folders ? volume_id(owner_.name, service.name, {}, slot.index) : id + kFoldersSuffix,
-        role);
+        has_folders ? volume_id(owner_.name, name, {}, slot.index) : id + kFoldersSuffix, role);
     if (!other.empty()) {
       service.hindrance = "its volume " + index + " on " + other + " was made for data." +
                           (has_folders ? "path" : "folders") +
@@ -196,7 +203,8 @@ void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& u
   std::vector<std::uint32_t> indexes;
   indexes.reserve(unbound.size());
   for (const InstanceSlot& slot : unbound) indexes.push_back(slot.index);
-  if (indexes.front() == 0 && is_shared(state_, service)) indexes.resize(1);
+  if ((indexes.front() == 0 && is_shared(state_, service)) || paths_->starts_alone(service))
+    indexes.resize(1);
   data_->create(service, task_of_room(state_, service, unbound), indexes, offers_, now,
                 host_->wall_time(now));
   std::erase_if(unbound,
@@ -220,7 +228,8 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
     const AgentId agent = agent_of(service, slot);
     const bool launches = launched_version(service) != nullptr;
     const bool is_awaited = !agent.valid() && service.has_data() && is_shared(state_, service);
-    if ((!is_awaited && lacks_needs(service, slot.version->task, now)) ||
+    const TaskSpec& task = slot.version->task;
+    if ((is_awaited ? awaits_paths(service, task, now) : lacks_needs(service, task, now)) ||
         now < retry_time(service, agent))
       return true;
     if (const auto found = volumes.find(slot.index); found != volumes.end()) {
@@ -280,7 +289,7 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   need.reviews = need.reviews || looks;
   if (!unbound.empty()) {
     const bool is_first_alone = unbound.front().index == 0 && is_shared(state_, service);
-    rooms_->add_free(need, task_of_room(state_, service, unbound),
+    rooms_->add_free(need, paths_->confined(service, task_of_room(state_, service, unbound)),
                      is_first_alone ? 1 : static_cast<std::uint32_t>(unbound.size()), now);
   }
   return need;

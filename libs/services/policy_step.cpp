@@ -12,6 +12,7 @@
 #include "services/data_mover.hpp"
 #include "services/data_offers.hpp"
 #include "services/dependency_graph.hpp"
+#include "services/host_paths.hpp"
 #include "services/image_pulls.hpp"
 #include "services/instance_launch.hpp"
 #include "services/instance_slots.hpp"
@@ -192,6 +193,7 @@ void ServicesPolicy::kill_unwanted_strays(Calls& calls) {
 OfferRequests::Need ServicesPolicy::use_offers(Service& service, Time now, Calls& calls) {
   offers_.require(offers_.size() == 0 ? std::vector<OfferPool::Prerequisite>()
                                       : prerequisites_of(state_, service));
+  if (has_transfers(service)) confine_move(service, now);
   if (has_transfers(service) && mover_->advance(state_, service, *data_, offers_, now)) {
     for (Service& one : state_.services) {
       if (&one == &service || shares_with(one, service.name)) touch(one);
@@ -234,7 +236,7 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
         std::exchange(service.unplaced, need.missing) < need.missing && service.has_slots();
     needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;
     if (asks) needs.push_back(std::move(need));
-    service.due = std::min(service.due, watch_stall(service, now));
+    service.due = std::min({service.due, watch_stall(service, now), paths_->next_look(service)});
     service.watchful =
         asks || service.stage == Service::Stage::Waiting || waits_for_others(service);
     publish(service);
@@ -255,7 +257,9 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
 
 Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
   if (service.terms.job) record_run(service, host_->wall_time(now));
-  if (service.stage == Service::Stage::Waiting && state_.awaited_by(service) == nullptr) {
+  const Time noticed = review_path_home(service, now);
+  if (service.stage == Service::Stage::Waiting && state_.awaited_by(service) == nullptr &&
+      !update_awaits_paths(service, now)) {
     service.stage = Service::Stage::Rolling;
   }
   const Service::Stage before = service.stage;
@@ -264,7 +268,7 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
   const Time repeat = send_kills(service, now, calls);
   note_outcome_event(service, host_->wall_time(now));
   // A service that has had its turn may wait for this one.
-  return service.stage != before ? now : std::min({judged, next, repeat});
+  return service.stage != before ? now : std::min({judged, next, repeat, noticed});
 }
 
 // A run is put off while jobs that follow it still work with the results of the one before.
@@ -313,8 +317,10 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   Time next = moves == kTimeMax ? kTimeMax : now + std::min(moves - wall, days(1));
   next = std::min(next, addresses_->follow(service, *host_, now));
   const Publication publication = publication_of(service, now, next);
-  const Service* const sharing = state_.find(service.target.task.container.data_of);
-  if (sharing != nullptr && has_transfers(*sharing)) next = std::min(next, now + kFollowersCheck);
+  for (const std::string& name : owners_of(service.target.task)) {
+    const Service* const owner = state_.find(name);
+    if (owner != nullptr && has_transfers(*owner)) next = std::min(next, now + kFollowersCheck);
+  }
   if (const Service* const owner = paused_owner(state_, service)) {
     service.hindrance = "waits while the data of " + owner->name + " are copied";
     for (Instance& one : service.instances) {
@@ -355,12 +361,7 @@ bool ServicesPolicy::lacks_needs(Service& service, const TaskSpec& task, Time no
     service.due = std::min(service.due, now + kRulesReview);
     return true;
   }
-  if (!task.container.data_of.empty() &&
-      (shared_volume(state_, task) == nullptr || paused_owner(state_, service) != nullptr)) {
-    service.hindrance = "waits for the volume of " + task.container.data_of;
-    service.due = std::min(service.due, now + kFollowersCheck);
-    return true;
-  }
+  if (awaits_data(service, task, now) || awaits_paths(service, task, now)) return true;
   const std::string other = addresses_->lacking(task);
   if (other.empty()) return false;
   const Service* const used = state_.find(other);
@@ -382,7 +383,8 @@ OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   // Only all offers show whether an agent is left to try.
   if (!service.suspects.failures.empty() && !host_->master_preempts()) service.compares_from = {};
   const Version& version = *launched_version(service);
-  const auto placed = offers_.place(service, version.task, count, state_.launches, now);
+  const auto placed = offers_.place(
+      service, version.task, paths_->starts_alone(service) ? 1 : count, state_.launches, now);
   const auto indexes =
       service.terms.job ? launchable_indexes(service) : std::vector<std::uint32_t>(placed.size());
   for (std::size_t i = 0; i < placed.size(); ++i)
@@ -392,9 +394,9 @@ OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   OfferRequests::Need need{&service, count - static_cast<std::uint32_t>(placed.size())};
   need.avoided = offers_.avoided_by(service);
   if (need.missing == 0 || !host_->master_preempts()) return need;
-  TaskSpec task = version.task;
+  TaskSpec task = paths_->confined(service, version.task);
   if (!task.container.data_of.empty()) {
-    const DataVolume& volume = *shared_volume(state_, task);
+    const DataVolume& volume = *shared_volume(state_, task.container.data_of);
     task.constraints.push_back({"hostname", Constraint::Kind::Equals, false, volume.hostname});
   }
   rooms_->add_free(need, task, need.missing, now);
@@ -437,9 +439,13 @@ void ServicesPolicy::launch(Service& service, const Version& version,
   }
   instance.index = index;
   if (!task.container.data_folders.empty()) {
-    instance.folders_volume =
-        task.data.empty() ? use_shared_volume(state_, task).id : volume_of(service, index)->id;
+    instance.folders_volume = task.data.empty()
+                                  ? use_shared_volume(state_, task.container.data_of).id
+                                  : volume_of(service, index)->id;
   }
+  for (const auto& one : task.container.other_data)
+    instance.other_volumes.push_back(use_shared_volume(state_, one.owner).id);
+  paths_->note_launch(service, instance, now);
   instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
   addresses_->equip(task, instance);
   note_launch(service, instance);

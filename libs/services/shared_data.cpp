@@ -1,8 +1,10 @@
 #include "services/shared_data.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "engine/base/check.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "services/data_copies.hpp"
 #include "services/instance_launch.hpp"
@@ -12,13 +14,35 @@ namespace meseta::services {
 namespace {
 
 Result<void> check_owner_of(const State& state, const Service& service) {
-  const TaskSpec& task = service.target.task;
-  if (service.removed || task.container.data_of.empty()) return {};
-  const Service* const owner = state.find(task.container.data_of);
-  if (owner != nullptr && (!owner->removed || shared_volume(state, task) != nullptr))
-    return check_sharing(service.name, task, owner->target.task);
-  return refuse("'" + service.name + "' has data of '" + task.container.data_of +
-                "'; expected both services, or neither");
+  if (service.removed) return {};
+  for (const std::string& name : owners_of(service.target.task)) {
+    const Service* const owner = state.find(name);
+    if (owner == nullptr || (owner->removed && shared_volume(state, name) == nullptr)) {
+      return refuse("'" + service.name + "' has data of '" + name +
+                    "'; expected both services, or neither");
+    }
+    TRY(check_sharing(service.name, service.target.task, name, owner->target.task));
+  }
+  return {};
+}
+
+bool has_folders_of(const TaskSpec& task, const std::string& owner) {
+  const auto& others = task.container.other_data;
+  return task.container.data_of == owner ||
+         std::ranges::count(others, owner, &ContainerSettings::SharedFolder::owner) > 0;
+}
+
+// Each is a path of the agent, or `OWNER/FOLDER`.
+std::set<std::string> written_folders(const std::string& service, const TaskSpec& task) {
+  std::set<std::string> all;
+  const auto add = [&](const std::string& prefix, const Volume& one) {
+    if (!one.read_only) all.insert(prefix + one.host);
+  };
+  const std::string& owner = task.container.data_of.empty() ? service : task.container.data_of;
+  for (const Volume& one : task.volumes) add("", one);
+  for (const Volume& one : task.container.data_folders) add(owner + "/", one);
+  for (const auto& one : task.container.other_data) add(one.owner + "/", one.folder);
+  return all;
 }
 
 }  // namespace
@@ -29,39 +53,67 @@ std::string volume_id(const std::string& space, const std::string& service, cons
          (task.container.data_folders.empty() ? "" : kFoldersSuffix);
 }
 
-const DataVolume* shared_volume(const State& state, const TaskSpec& task) {
-  const Service* const owner = state.find(task.container.data_of);
+std::vector<std::string> owners_of(const TaskSpec& task) {
+  std::vector<std::string> all;
+  if (!task.container.data_of.empty()) all.push_back(task.container.data_of);
+  for (const auto& one : task.container.other_data) {
+    if (std::ranges::count(all, one.owner) == 0) all.push_back(one.owner);
+  }
+  return all;
+}
+
+const DataVolume* shared_volume(const State& state, const std::string& name) {
+  const Service* const owner = state.find(name);
   if (owner == nullptr || owner->volumes.empty()) return nullptr;
   const DataVolume& first = owner->volumes.front();
   const bool is_ready = first.index == 0 && first.phase == DataVolume::Phase::Ready;
   return is_ready && first.id.ends_with(kFoldersSuffix) ? &first : nullptr;
 }
 
-const DataVolume& use_shared_volume(State& state, const TaskSpec& task) {
-  CHECK(shared_volume(state, task) != nullptr);
-  Service& owner = *state.find(task.container.data_of);
+const DataVolume& use_shared_volume(State& state, const std::string& name) {
+  CHECK(shared_volume(state, name) != nullptr);
+  Service& owner = *state.find(name);
   for (Instance& one : owner.instances) one.first_on_volume = one.first_on_volume && one.index > 0;
   owner.volumes.front().unused = false;
   return owner.volumes.front();
 }
 
+// Only services of Compose replace each other. A task whose agent is away keeps no other waiting,
+// because the folder is on that agent too.
+const Service* stopping_writer(const State& state, const Service& service, const TaskSpec& task) {
+  if (service.project.empty()) return nullptr;
+  const std::set<std::string> own = written_folders(service.name, task);
+  const auto runs = [](const Instance& one) {
+    return one.phase != Instance::Phase::Lost && one.lost_since == kTimeMax;
+  };
+  const auto is_own = [&](const std::string& folder) { return own.contains(folder); };
+  for (const Service& other : state.services) {
+    if (other.removed && std::ranges::any_of(other.instances, runs) &&
+        std::ranges::any_of(written_folders(other.name, other.target.task), is_own))
+      return &other;
+  }
+  return nullptr;
+}
+
 // An update can end the sharing, and be undone.
 bool shares_with(const Service& service, const std::string& owner) {
-  return service.target.task.container.data_of == owner ||
-         (service.stable && service.stable->task.container.data_of == owner);
+  return has_folders_of(service.target.task, owner) ||
+         (service.stable && has_folders_of(service.stable->task, owner));
 }
 
 const Service* paused_owner(const State& state, const Service& service) {
+  // Services run on for as long as the owner's instance must.
+  const auto stays = [](const Instance& one) {
+    return one.index == 0 && one.live() && !one.draining;
+  };
   for (const Version* const version :
        {&service.target, service.stable ? &*service.stable : nullptr}) {
-    if (version == nullptr || version->task.container.data_of.empty()) continue;
-    const Service* const owner = state.find(version->task.container.data_of);
-    if (owner == nullptr || !is_paused(*owner, 0)) continue;
-    // Services run on for as long as the owner's instance must.
-    const auto stays = [](const Instance& one) {
-      return one.index == 0 && one.live() && !one.draining;
-    };
-    if (service.terms.job || std::ranges::none_of(owner->instances, stays)) return owner;
+    if (version == nullptr) continue;
+    for (const std::string& name : owners_of(version->task)) {
+      const Service* const owner = state.find(name);
+      if (owner == nullptr || !is_paused(*owner, 0)) continue;
+      if (service.terms.job || std::ranges::none_of(owner->instances, stays)) return owner;
+    }
   }
   return nullptr;
 }
@@ -78,7 +130,7 @@ TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task) {
   Resources amounts = parse_resources(task.resources).value_or(Resources());
   for (const Service& other : state.services) {
     const TaskSpec& its = other.target.task;
-    if (other.removed || its.container.data_of != owner.name) continue;
+    if (other.removed || !has_folders_of(its, owner.name)) continue;
     task.constraints.insert(task.constraints.end(), its.constraints.begin(), its.constraints.end());
     const Resources each = resources_of(its);
     for (std::uint32_t i = 0; !other.terms.job && i < other.terms.instances; ++i) amounts += each;
@@ -87,9 +139,9 @@ TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task) {
   return task;
 }
 
-Result<void> check_sharing(const std::string& name, const TaskSpec& task,
+Result<void> check_sharing(const std::string& name, const TaskSpec& task, const std::string& owner,
                            const TaskSpec& of_owner) {
-  const std::string shares = "'" + name + "' has data of '" + task.container.data_of + "', which ";
+  const std::string shares = "'" + name + "' has data of '" + owner + "', which ";
   if (of_owner.data.empty() || of_owner.container.data_folders.empty())
     return refuse(shares + "has no volume with folders; expected a service with data.folders");
   if (task.role == of_owner.role) return {};

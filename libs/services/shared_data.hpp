@@ -17,10 +17,15 @@ namespace meseta::services {
                                     const TaskSpec& task, std::uint32_t index,
                                     const std::string& addition = "");
 
-// The volume of `data.of`. Null: it is not ready.
-[[nodiscard]] const DataVolume* shared_volume(const State& state, const TaskSpec& task);
-// The same for a launch, after which the volume is never given up as unused. It must be ready.
-[[nodiscard]] const DataVolume& use_shared_volume(State& state, const TaskSpec& task);
+// The other services in whose volumes the task has folders.
+[[nodiscard]] std::vector<std::string> owners_of(const TaskSpec& task);
+// Returns the first volume of the owner, or null if it is not ready.
+[[nodiscard]] const DataVolume* shared_volume(const State& state, const std::string& owner);
+// Returns that volume for a launch, after which it is never given up as unused. It must be ready.
+[[nodiscard]] const DataVolume& use_shared_volume(State& state, const std::string& owner);
+// Returns a removed service that still writes to a folder to which the task writes, or null.
+[[nodiscard]] const Service* stopping_writer(const State& state, const Service& service,
+                                             const TaskSpec& task);
 
 [[nodiscard]] bool shares_with(const Service& service, const std::string& owner);
 // The owner whose volume the service cannot use now, as it is being copied. Null: there is none.
@@ -30,7 +35,7 @@ namespace meseta::services {
 [[nodiscard]] TaskSpec with_sharers(const State& state, const Service& owner, TaskSpec task);
 
 [[nodiscard]] Result<void> check_sharing(const std::string& name, const TaskSpec& task,
-                                         const TaskSpec& of_owner);
+                                         const std::string& owner, const TaskSpec& of_owner);
 // After each change.
 [[nodiscard]] Result<void> check_shared_data(const State& before, const State& state);
 // Before a transfer.

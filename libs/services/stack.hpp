@@ -123,17 +123,53 @@ struct Terms {
   }
 };
 
+// What a Compose file mounts at one path of a container.
+struct ComposeVolume {
+  std::string source;  // The name of a volume, or a path that begins with `./` or `/`.
+  std::string target;
+  bool read_only = false;
+  std::uint32_t megabytes = 0;  // 0 if the file names no size.
+  bool is_file = false;         // True if an absolute source is a file on the user's machine.
+
+  friend bool operator==(const ComposeVolume&, const ComposeVolume&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.source, self.target, self.read_only, self.megabytes, self.is_file);
+  }
+};
+
+// The Compose project to which a service belongs. project_match.hpp compares projects.
+struct Project {
+  std::string name;              // Empty if the service is not from a Compose file.
+  bool from_folder = false;      // True if only the folder of the file has given the name.
+  bool names_namespace = false;  // True if the user has named the namespace, which names it too.
+  std::string outline;  // A digest of the file without tags, digests and variables' values.
+  std::string file;     // The name of the Compose file, without its folder.
+
+  [[nodiscard]] bool empty() const { return name.empty(); }
+
+  friend bool operator==(const Project&, const Project&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.name, self.from_folder, self.names_namespace, self.outline, self.file);
+  }
+};
+
 struct ServiceSpec {
   std::string name;
   TaskSpec task;
   Terms terms;
   bool keeps_scale = false;  // The file names no `instances`, so what `meseta scale` has set stays.
+  bool keeps_size = false;   // The file names no `data.size`, so the present size stays.
+  // The volumes of Compose that `task` does not describe fully.
+  std::vector<ComposeVolume> compose_volumes = {};
 
   friend bool operator==(const ServiceSpec&, const ServiceSpec&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.task, self.terms);
     visit_for_availability(v, self.keeps_scale);
+    visit_for_identity(v, self.keeps_size, self.compose_volumes);
   }
 };
 
@@ -154,12 +190,17 @@ struct Stack {
   std::vector<ServiceSpec> services;             // With the jobs.
   std::optional<std::vector<Listing>> listings;  // Nothing: those that there are stay.
   std::string space;  // The namespace. Empty: the scheduler of a folder runs it.
+  Project project = {};
+  std::vector<std::string> left_out = {};  // Services of the Compose file that are not to be run.
+  bool takes_over = false;  // The deployed services of these names count as those of `project`.
+  std::string earlier_space = {};  // The namespace that 0.3.0 chose for the file, if it is another.
 
   friend bool operator==(const Stack&, const Stack&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.services, self.listings);
     visit_later(v, self.space);
+    visit_for_identity(v, self.project, self.left_out, self.takes_over, self.earlier_space);
   }
 };
 

@@ -68,6 +68,34 @@ class Backoff {
   Time until_{INT64_MIN};
 };
 
+// The name that a Compose project has for a part of the volumes of a service.
+struct DataName {
+  std::string source;  // As in ComposeVolume.
+  std::string folder;  // Empty if the volume has no folders.
+  // False if the source has no place, because the volume was made without folders for another one.
+  bool stored = true;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.source, self.folder, self.stored);
+  }
+};
+
+// What a Compose service remembers about its paths of agents. See host_paths.hpp.
+struct PathHome {
+  std::string hostname;            // The machine on which the service stays. Empty: any.
+  std::vector<std::string> paths;  // The folders because of which it stays there.
+  bool used = false;               // True once an instance has started there.
+  bool created = false;            // True if the folders were created on all agents.
+  std::vector<std::string> files;  // The paths that must never be created as folders.
+
+  friend bool operator==(const PathHome&, const PathHome&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.hostname, self.paths, self.used, self.created, self.files);
+  }
+};
+
 // A service or a job.
 struct Service {
   enum class Stage : std::uint8_t { Waiting, Rolling, Done, Stopped };
@@ -124,6 +152,18 @@ struct Service {
   std::string transfer_failure = {};  // Of the latest transfer. Not stored.
   Journal journal = {};
 
+  Project project = {};
+  std::vector<DataName> data_names = {};
+  // What the ids of its volumes have in place of `name`, which a rename does not change. Empty: the
+  // name. No two services have the same one.
+  std::string volume_name = {};
+  PathHome path_home = {};
+  // Sentences that `up` and `ps` print, each with the time until which they do. Not stored.
+  std::map<std::string, Time> notices = {};
+
+  [[nodiscard]] const std::string& name_in_volumes() const {
+    return volume_name.empty() ? name : volume_name;
+  }
   [[nodiscard]] bool has_data() const { return !target.task.data.empty(); }
   [[nodiscard]] bool stops_first() const {
     return terms.update.order == UpdateTerms::Order::StopFirst;
@@ -149,6 +189,7 @@ struct Service {
     visit_for_availability(v, self.bindings, self.scaled, self.instances_before, self.adopted);
     visit_for_network(v, self.address, self.index_addresses);
     visit_for_copies(v, self.transfers, self.copies, self.journal);
+    visit_for_identity(v, self.project, self.data_names, self.volume_name, self.path_home);
   }
 };
 

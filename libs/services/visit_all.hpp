@@ -12,7 +12,8 @@ inline constexpr std::uint32_t kNamespacesEncoding = 12;
 inline constexpr std::uint32_t kAvailabilityEncoding = 16;
 inline constexpr std::uint32_t kNetworkEncoding = 17;
 inline constexpr std::uint32_t kCopiesEncoding = 18;
-inline constexpr std::uint32_t kStateEncoding = 18;  // The latest. See state_encoding.hpp.
+inline constexpr std::uint32_t kIdentityEncoding = 20;  // Only scenarios have used 19.
+inline constexpr std::uint32_t kStateEncoding = 20;     // The latest. See state_encoding.hpp.
 
 template <class V, class... Fields>
 void visit_all(V& v, Fields&... fields) {
@@ -39,6 +40,11 @@ void visit_for_network(V& v, Fields&... fields) {
 template <class V, class... Fields>
 void visit_for_copies(V& v, Fields&... fields) {
   (visit_since(kCopiesEncoding, v, "", fields), ...);
+}
+
+template <class V, class... Fields>
+void visit_for_identity(V& v, Fields&... fields) {
+  (visit_since(kIdentityEncoding, v, "", fields), ...);
 }
 
 }  // namespace meseta::services

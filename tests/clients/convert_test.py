@@ -40,7 +40,7 @@ class ConvertTest(unittest.TestCase):
         text, notes = self.sample("compose.yaml")
         self.has(text, "namespace: my-shop private_network: true", r'command: - postgres - -c - "search_path=a, \"b\""',
                  "pg_isready -d 'my shop'", "timeout: 30s, failures: 3", "memory_limit: none",
-                 "data: size: 1GB folders: - rows:/var/lib/postgresql/data - logs:/logs",
+                 "data: folders: - rows:/var/lib/postgresql/data - logs:/logs",
                  "secret_files: - password.txt:/run/secrets/password",
                  "image: shop:7 instances: 3 resources: {cpus: 0.5, mem: 1024MB}", "publish: - 127.0.0.1:8080:80 - 31053:53/udp",
                  '"rack != rack-2" spread: {by: hostname, max: 1}', "update: {at_once: 2, on_failure: rollback, order: stop_first}",
@@ -75,15 +75,37 @@ class ConvertTest(unittest.TestCase):
           app: {image: x, volumes: ["a:/a", "b:/b", "./b/../a:/other"], ports: [{target: 1, published: 2, mode: host}]}
           alone: {image: x, volumes: ["c:/c"]}""")
         text, notes = self.meseta("convert", "in.yaml")
-        self.has(text, "of: app folders: - a:/a:ro - a_:/path:ro", "size: 1GB folders: - a:/a - b:/b - a_:/other",
-                 "of: app folders: - b:/b", "size: 1GB folders: - c:/c", "keep_client_address: true")
+        self.has(text, "of: app folders: - a:/a:ro - a_:/path:ro", "data: folders: - a:/a - b:/b - a_:/other",
+                 "of: app folders: - b:/b", "data: folders: - c:/c", "{source: ./a, target: /other}", "keep_client_address: true")
         self.assertNotIn("will not work", notes)
-        self.has(self.meseta("convert", "in.yaml", "--no-private-network")[0], "data: {path: /c, size: 1GB}")
+        self.has(self.meseta("convert", "in.yaml", "--no-private-network")[0],
+                 "data: {path: /c} compose_volumes: - {source: c, target: /c}")
+
+    def test_the_project_is_named_in_the_order_of_compose_and_its_outline_ignores_tags_and_variables(self) -> None:
+        file = self.write("name: shop\nservices: {web: {image: x}}")
+        self.has(self.meseta("convert", file, variables={"COMPOSE_PROJECT_NAME": "staging"})[0],
+                 "namespace: staging", "name: staging", "earlier_namespace: shop")
+        self.has(self.meseta("convert", file, "--namespace", "mine")[0], "namespace: mine", "name: shop", "names_namespace: true")
+
+        def outline(image: str, value: str) -> str:
+            text, _ = self.meseta("convert", self.write(f"services: {{web: {{image: '{image}', user: $A}}}}"), variables={"A": value})
+            return text.split("outline: ")[1][:17]
+
+        self.assertEqual(outline("host:1/x:1", "a"), outline("host:1/x:2@sha256:" + "0" * 64, "b"))
+        self.assertNotEqual(outline("host:1/x", "a"), outline("host:1/y", "a"))
+
+    def test_a_folder_with_only_placeholders_is_a_volume_if_a_service_writes_to_it(self) -> None:
+        for folder in ("uploads", "plugins"):
+            (self.folder / folder).mkdir()
+            self.write("", f"{folder}/.gitkeep")
+        text, _ = self.meseta("convert", self.write("services: {web: {image: x, volumes: ['./uploads:/u', './plugins:/p:ro']}}"))
+        self.has(text, "folders: - uploads:/u", "mounts: - plugins:/p")
 
     def test_volumes_that_cannot_work_come_first(self) -> None:
         for text, cause in (("volumes: ['v:/v']}}\nvolumes: {v: {external: true}}", "its files are elsewhere"),
                             ("volumes: ['v:/v'], deploy: {mode: replicated-job}}}", "a service with one instance"),
-                            ("volumes: ['v:/app', /app/modules]}}", "would hide it"), ("volumes: ['./none:/v:ro']}}", "has no files")):
+                            ("volumes: ['v:/app', /app/modules]}}", "would hide it"), ("volumes: ['./none:/v:ro']}}", "has no files"),
+                            ("volumes: ['v:/v']}}\nvolumes: {v: {x-meseta: {sise: 1GB}}}", "expected a size")):
             self.assertRegex(self.meseta("convert", self.write("services: {a: {init: true, image: x, " + text))[1],
                              f"^meseta: will not work: .*{cause}")
 

@@ -9,6 +9,7 @@ import tempfile
 import unittest
 
 from cluster import Daemon, free_port, started
+from compose_case import ComposeCase
 from namespace_case import NamespaceCase
 from service_case import Json, service
 
@@ -94,6 +95,41 @@ class Restores(PostgresCase):
         tasks = self.tasks("db")
         self.assertIn("db: unchanged", self.up(database))
         self.assertEqual((self.tasks("db"), self.rows()), (tasks, rows))
+
+
+class ComposeFiles(PostgresCase, ComposeCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.prepare_images()
+
+    def server(self, source: str) -> Json:
+        """Returns a Compose service that runs the machine's PostgreSQL on this volume or path."""
+        machine = [f"{path}:{path}:ro" for path in ("/usr", "/etc/passwd", self.empty)]
+        check = {"test": f"{self.programs}/pg_isready -h 127.0.0.1 -p {self.port}", "interval": "1s"}
+        return {"command": ["sh", "-c", "PATH=/usr/bin; " + self.command("/rows")], "user": "65534", "healthcheck": check,
+                "stop_grace_period": "30s", "volumes": [f"{source}:/rows", *machine]}
+
+    def test_a_renamed_database_has_its_rows(self) -> None:
+        self.add_machine("a")
+        self.add_machine("b")
+        self.deploy(self.compose("shop", {"db": self.server("rows")}))
+        rows = self.add_rows(1000)
+        self.deploy(self.compose("shop", {"postgres": self.server("rows")}))
+        self.assertEqual(self.rows(), rows)
+        self.assertNotIn("db ", self.meseta("ps", "-n", "shop"))
+
+    def test_a_database_on_a_host_path_returns_to_the_machine_that_has_it(self) -> None:
+        (self.srv / "pg").mkdir()
+        shutil.chown(self.srv / "pg", USER)
+        self.add_machine("b")
+        file = self.compose("shop", {"db": self.server(f"{self.srv}/pg")})
+        self.deploy(file)
+        rows = self.add_rows(1000)
+        self.meseta("down", file)
+        self.add_machine("a", has_srv=False)
+        self.add_machine("c", has_srv=False)
+        self.deploy(file)
+        self.assertEqual(self.rows(), rows)
 
 
 if __name__ == "__main__":

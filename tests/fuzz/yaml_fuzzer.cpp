@@ -27,7 +27,7 @@ void fuzz(std::string_view input) {
   std::ignore = parse_scenario(input, "input", {}, files, &warnings);
   std::ignore = parse_stack({.text = std::string(input)});
   const auto any_content = [](const std::string& path) {
-    return static_cast<convert::PathContent>(path.size() % 3);
+    return static_cast<convert::PathContent>(path.size() % 4);
   };
   std::ignore = convert::convert_file({.text = std::string(input),
                                        .files = files,

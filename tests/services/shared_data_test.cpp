@@ -44,8 +44,10 @@ TEST_F(SharedDataTest, OnlyAVolumeWithFoldersInTheSameRoleIsShared) {
 
 TEST_F(SharedDataTest, FoldersDoNotBecomeAPath) {
   ServiceSpec spec = spec_of("app", 1);
-  spec.task.data = {"/srv", 1};
+  spec.task.data = {"/other", 1};
   EXPECT_NE(bring_up(state_, {spec}).find("has its data in folders"), std::string::npos);
+  spec.task.data = {"/srv", 1};
+  EXPECT_TRUE(bring_up(state_, {spec}).starts_with("app: unchanged"));
 }
 
 TEST_F(SharedDataTest, TheVolumeIsDeletedOnlyAfterTheLastInstanceThatSharesIt) {
@@ -65,7 +67,7 @@ TEST_F(SharedDataTest, TheVolumeIsDeletedOnlyAfterTheLastInstanceThatSharesIt) {
 
 TEST_F(SharedDataTest, AVolumeThatAnotherServiceHasUsedIsNotGivenUpAsEmpty) {
   add_instance(app(), 1).first_on_volume = true;
-  EXPECT_FALSE(use_shared_volume(state_, proxy().target.task).unused);
+  EXPECT_FALSE(use_shared_volume(state_, "app").unused);
   EXPECT_FALSE(app().instances.front().first_on_volume);
 }
 

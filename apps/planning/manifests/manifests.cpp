@@ -18,7 +18,10 @@ namespace {
 Result<void> read_wanted_services(const ServicesFile& file, Manifests& into) {
   const auto stack = parse_stack(file);
   TRY(stack);
-  for (const auto& [name, task, terms, keeps_scale] : stack->services) {
+  for (const services::ServiceSpec& spec : stack->services) {
+    const std::string& name = spec.name;
+    const services::TaskSpec& task = spec.task;
+    const services::Terms& terms = spec.terms;
     WantedWorkload made{
         .kind = terms.job ? "job" : "service",
         .name = name,

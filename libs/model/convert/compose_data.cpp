@@ -8,9 +8,8 @@ namespace meseta::convert {
 
 namespace {
 
-constexpr const char* kDataSize = "1GB";
 constexpr const char* kEmptyVolume =
-    "each instance gets a new volume of 1GB; set `data.size` before the first start";
+    "a new volume is empty and has 1GB, unless the file names a size under `x-meseta`";
 
 // By source. Volumes keep their names.
 std::map<std::string, std::string> folder_names(const std::vector<const ComposeData::Use*>& uses) {
@@ -40,6 +39,57 @@ void ComposeData::add(Use use) {
   uses_.push_back(std::move(use));
 }
 
+void ComposeData::describe(const Use& use, ServiceDraft& to, bool is_file) const {
+  if (!with_project_) return;
+  const bool is_relative = use.source.starts_with('.');
+  const std::string source = is_relative && use.source.size() > 2
+                                 ? use.source.substr(0, use.source.find_last_not_of('/') + 1)
+                                 : use.source;
+  to.append("compose_volumes",
+            map_node({{"source", source},
+                      {"target", use.target},
+                      {"read_only", use.read_only && !is_file ? "true" : ""},
+                      {"size", use.size},
+                      {"file", is_file ? "true" : ""}}),
+            use.from);
+}
+
+void ComposeData::obstruct_unless_deployed(const Use& use, const std::string& why, ServiceDraft& to,
+                                           StackDraft& stack) const {
+  use.from.obstruct(why);
+  if (with_project_) stack.cures.push_back({use.from.last_obstacle(), to.name(), use.target});
+  describe(use, to);
+}
+
+void ComposeData::write_unwritten(const Use& use, bool is_shared, StackDraft& stack) const {
+  ServiceDraft& to = *stack.find(use.service);
+  if (!use.copy.empty()) {
+    if (to.append("mounts", text_node(use.copy), use.from) && !use.read_only)
+      use.from.note("is read-only");
+  } else if (use.source.starts_with('.')) {
+    return obstruct_unless_deployed(
+        use, use.source + " has no files; put them there, or into the image", to, stack);
+  } else if (is_shared) {
+    return obstruct_unless_deployed(
+        use, "no service writes to it; remove `ro` where the image has its files", to, stack);
+  } else {
+    use.from.note(
+        "no service writes to it, so the files of the image are there, unless the project has this "
+        "volume already");
+  }
+  describe(use, to);
+}
+
+// In a project the scheduler adds the sizes up, as it knows which volume has which folder.
+std::string ComposeData::size_of(const std::vector<const Use*>& uses) const {
+  if (with_project_) return "";
+  for (const Use* const use : uses) {
+    if (!use->size.empty())
+      use->from.obstruct("x-meseta needs masters of 0.4.0; use --set services.NAME.data.size=SIZE");
+  }
+  return "1GB";
+}
+
 void ComposeData::write_to(StackDraft& stack) {
   std::set<std::string> written;
   std::set<std::string> shared;
@@ -51,12 +101,8 @@ void ComposeData::write_to(StackDraft& stack) {
   for (const Use& use : uses_) {
     if (written.contains(use.source)) {
       groups[group_of(use.service)].push_back(&use);
-    } else if (use.source.starts_with('.')) {
-      use.from.obstruct(use.source + " has no files; put them there, or into the image");
-    } else if (shared.contains(use.source)) {
-      use.from.obstruct("no service writes to it; remove `ro` where the image has its files");
     } else {
-      use.from.note("no service writes to it, so the files of the image are there");
+      write_unwritten(use, shared.contains(use.source), stack);
     }
   }
   for (const auto& [first, uses] : groups) write_group(uses, stack);
@@ -69,15 +115,24 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
     return !service.is_job() && (!is_shared || service.has_one_instance());
   });
   if (owner == uses.end()) {
-    return uses.front()->from.obstruct(
-        "a volume belongs to a service with one instance; mount it in such a service, too");
+    for (const Use* const use : uses) {
+      if (!use->copy.empty()) {
+        write_unwritten(*use, is_shared, stack);
+        continue;
+      }
+      obstruct_unless_deployed(
+          *use, "a volume belongs to a service with one instance; mount it in such a service, too",
+          *stack.find(use->service), stack);
+    }
+    return;
   }
   const Use& first = **owner;
   ServiceDraft& keeper = *stack.find(first.service);
-  first.from.note(kEmptyVolume);
+  const std::string size = size_of(uses);
+  if (first.size.empty()) first.from.note(kEmptyVolume);
   if (uses.size() == 1 && !stack.private_network) {  // Folders need agents that are root.
-    keeper.set("data", map_node({{"path", first.target}, {"size", kDataSize}}), first.from);
-    return;
+    keeper.set("data", map_node({{"path", first.target}, {"size", size}}), first.from);
+    return describe(first, keeper);
   }
   const std::map<std::string, std::string> names = folder_names(uses);
   for (auto use = uses.begin(); use != uses.end();) {
@@ -88,11 +143,16 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
                         ((*use)->read_only ? ":ro" : ""));
     }
     const bool keeps = begin.service == first.service;
-    YamlNode data =
-        map_node({{"size", keeps ? kDataSize : ""}, {"of", keeps ? "" : keeper.name()}});
+    YamlNode data = map_node({{"size", keeps ? size : ""}, {"of", keeps ? "" : keeper.name()}});
     data.entries.push_back({.key = "folders", .value = list_node(folders)});
     if (!stack.find(begin.service)->set("data", std::move(data), begin.from))
       begin.from.obstruct("its files would be lost with each instance; change what is left out");
+  }
+  for (const Use* const use : uses) {
+    if (use->source.starts_with('.') && use->copy.empty())
+      use->from.note(use->source + " has no files here, so it is a folder in a volume");
+    if (names.at(use->source) != use->source || !use->size.empty())
+      describe(*use, *stack.find(use->service));
   }
 }
 

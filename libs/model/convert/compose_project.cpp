@@ -7,6 +7,7 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/convert/compose_data.hpp"
+#include "model/convert/compose_outline.hpp"
 #include "model/convert/compose_service.hpp"
 #include "model/convert/compose_variables.hpp"
 #include "services/stack.hpp"
@@ -68,15 +69,26 @@ Result<ComposeVariables::Values> raw_variables(const std::string& text) {
   return values;
 }
 
+// Other extensions are for other programs, but a key under this one must not be ignored.
+std::string size_under_extension(const ForeignValue& extension) {
+  if (!extension.given()) return "";
+  const std::vector<ForeignValue> entries = extension.entries();
+  if (entries.size() == 1 && extension["size"].is_text() &&
+      compose_size(extension["size"].peek()).ends_with("MB"))
+    return compose_size(extension["size"].text());
+  extension.obstruct("expected a size and nothing else, as in x-meseta: {size: 10GB}");
+  return "";
+}
+
 class ComposeProject {
  public:
   ComposeProject(ForeignValue root, const ForeignFile& file, ComposeVariables& variables)
-      : root_(std::move(root)), file_(file), variables_(variables) {}
+      : root_(std::move(root)), file_(file), variables_(variables), data_(file.with_project) {}
 
-  Result<StackDraft> convert() {
+  // `given_name` is COMPOSE_PROJECT_NAME, as the user has set it.
+  Result<StackDraft> convert(const std::string& given_name, const std::string& outline) {
     root_["version"].skip();
-    stack_.space =
-        label_like(root_["name"].text(variables_.find("COMPOSE_PROJECT_NAME").value_or("")));
+    name_project(given_name, outline);
     stack_.private_network = file_.private_network;
     const std::vector<ForeignValue> all = root_["services"].entries();
     if (all.size() > services::kServicesMax)
@@ -90,6 +102,8 @@ class ComposeProject {
     }
     for (const ForeignValue& service : all) add_service(service, jobs.contains(service.key()));
     data_.write_to(stack_);
+    if (file_.with_project && !left_out_.empty())
+      stack_.project.entries.push_back({.key = "left_out", .value = list_node(left_out_)});
     for (const ForeignValue& service : all) {
       ServiceDraft* const draft = stack_.find(service.key());
       if (draft == nullptr) continue;
@@ -115,6 +129,24 @@ class ComposeProject {
   }
 
  private:
+  // 0.3.0 let the file's name come before the variable.
+  void name_project(const std::string& given_name, const std::string& outline) {
+    earlier_space_ =
+        label_like(root_["name"].text(variables_.find("COMPOSE_PROJECT_NAME").value_or("")));
+    const std::string own = given_name.empty() ? root_["name"].text() : given_name;
+    const std::string name =
+        label_like(own.empty() ? std::filesystem::path(file_.folder).filename().string() : own);
+    stack_.space = own.empty() && !file_.default_space.empty() ? file_.default_space : name;
+    const bool has_moved = file_.space.empty() && label_like(stack_.space) != earlier_space_;
+    if (!file_.with_project) return;
+    stack_.project = map_node({{"name", name},
+                               {"from_folder", own.empty() ? "true" : ""},
+                               {"names_namespace", file_.space.empty() ? "" : "true"},
+                               {"outline", own.empty() ? outline : ""},
+                               {"file", std::filesystem::path(file_.name).filename()},
+                               {"earlier_namespace", has_moved ? earlier_space_ : ""}});
+  }
+
   [[nodiscard]] std::string path_in_result(const std::string& path) const {
     if (path.starts_with('/')) return path;
     if (path.starts_with('~')) return variables_.find("HOME").value_or("") + path.substr(1);
@@ -132,13 +164,15 @@ class ComposeProject {
   }
 
   void add_service(const ForeignValue& from, bool job) {
-    if (!is_in_active_profile(from))
+    if (!is_in_active_profile(from)) {
+      left_out_.push_back(label_like(from.key()));
       return from.leave_out("none of its profiles is in COMPOSE_PROFILES");
+    }
     if (from["extends"].given())
       from["extends"].obstruct("convert the output of `docker compose config`");
     if (!from["image"].given() && !from["build"].given()) return from.leave_out("it has no image");
     ServiceDraft to(stack_.free_name(from.key()), job, file_.private_network);
-    if (!to.set("image", text_node(from["image"].text(stack_.space + "-" + to.name())), from))
+    if (!to.set("image", text_node(from["image"].text(earlier_space_ + "-" + to.name())), from))
       return from.skip();
     if (to.name() != from.key()) from.note("has the name " + to.name());
     if (from["build"].given()) note_build(from, to.name());
@@ -203,32 +237,58 @@ class ComposeProject {
     }
   }
 
+  // Returns the path as `./x` if it lies in the folder of the project, or else nothing.
+  [[nodiscard]] std::string as_relative(const std::string& path) const {
+    const std::string inner =
+        std::filesystem::path(path).lexically_normal().lexically_relative(file_.folder);
+    return file_.folder == "/" || inner.empty() || inner.starts_with("..") ? "" : "./" + inner;
+  }
+
+  void add_path_of_agent(ComposeData::Use use, ServiceDraft& to) {
+    const std::string path = path_in_result(use.source);
+    to.append("volumes", text_node(path + ":" + use.target + (use.read_only ? ":ro" : "")),
+              use.from);
+    if (const std::string relative = as_relative(path); !relative.empty())
+      use.from.note("is a path of the agents; " + relative +
+                    " would be sent along, or be a volume");
+    use.source = std::filesystem::path(path).lexically_normal();
+    if (file_.is_file && file_.is_file(use.source)) data_.describe(use, to, /*is_file=*/true);
+  }
+
   // Docker makes a folder that is missing, so that is one for data.
   void add_bind(ComposeData::Use use, ServiceDraft& to) {
+    // `docker compose config` makes all paths absolute.
+    const bool is_piped =
+        file_.name == "-" && use.source.starts_with('/') && !as_relative(use.source).empty();
+    if (is_piped) use.source = as_relative(use.source);
+    if (use.source.starts_with('/') || use.source.starts_with('~'))
+      return add_path_of_agent(std::move(use), to);
     const std::string both = path_in_result(use.source) + ":" + use.target;
-    if (!use.source.starts_with('/') && !use.source.starts_with('~')) {
-      const std::filesystem::path folder = file_.folder;
-      const PathContent content = file_.content_of((folder / use.source).lexically_normal());
-      if (content == PathContent::Nothing) {
-        use.source = "./" + std::filesystem::path(use.source + "/").lexically_normal().string();
-        return data_.add(std::move(use));
-      }
-      if (content == PathContent::Mountable) {
-        const std::string text = file_.files.read(folder / use.source).value_or("");
-        if (text.find("resolver 127.0.0.11") != std::string::npos) {
-          use.from.obstruct(
-              "names are in /etc/hosts, and no server is at 127.0.0.11; their addresses never "
-              "change, so write them into proxy_pass without a variable");
-        }
-        if (to.append("mounts", text_node(both), use.from) && !use.read_only)
-          use.from.note("is read-only");
-        return;
-      }
-      use.from.obstruct(use.source +
-                        " has over 250 files or 1MB; put it into the image, or name an absolute "
-                        "path that each agent has");
+    const std::string path = (std::filesystem::path(file_.folder) / use.source).lexically_normal();
+    const PathContent content = file_.content_of(path);
+    use.source = "./" + std::filesystem::path(use.source + "/").lexically_normal().string();
+    if (content == PathContent::Placeholders && file_.with_project) use.copy = both;
+    if (content == PathContent::Nothing || !use.copy.empty()) return data_.add(std::move(use));
+    if (content == PathContent::TooLarge) {
+      const std::string shown = use.source.substr(0, use.source.size() - 1);
+      data_.obstruct_unless_deployed(
+          use,
+          shown +
+              " has over 250 files or 1MB; put it into the image, or name an absolute "
+              "path that each agent has",
+          to, stack_);
+      if (!file_.asks_cluster)
+        to.append("volumes", text_node(both + (use.read_only ? ":ro" : "")), use.from);
+      return;
     }
-    to.append("volumes", text_node(both + (use.read_only ? ":ro" : "")), use.from);
+    if (file_.files.read(path).value_or("").find("resolver 127.0.0.11") != std::string::npos) {
+      use.from.obstruct(
+          "names are in /etc/hosts, and no server is at 127.0.0.11; their addresses never "
+          "change, so write them into proxy_pass without a variable");
+    }
+    if (to.append("mounts", text_node(both), use.from) && !use.read_only)
+      use.from.note("is read-only, unless it is a volume in the cluster already");
+    if (is_piped || !file_.is_file || !file_.is_file(path)) data_.describe(use, to);
   }
 
   // Without a name it lasts as long as its container, and shows the files of the image.
@@ -262,6 +322,8 @@ class ComposeProject {
     if (parts.size() > 3 || !parts[1].starts_with('/'))
       return from.obstruct("expected SOURCE:/TARGET");
     ComposeData::Use use{service.key(), parts[0], parts[1], false, from};
+    use.size =
+        size_under_extension(from["x-meseta"].otherwise(root_["volumes"][parts[0]]["x-meseta"]));
     for (const std::string& option : parts_between(',', parts.size() == 3 ? parts[2] : "rw")) {
       use.read_only = use.read_only || option == "ro";
       if (option != "ro" && option != "rw")
@@ -395,6 +457,8 @@ class ComposeProject {
   std::map<std::string, std::string> hosts_;  // The service for each host name.
   std::set<std::string> names_;               // In the private network.
   ComposeData data_;
+  std::string earlier_space_;          // The namespace that 0.3.0 would choose.
+  std::vector<std::string> left_out_;  // The services whose profiles are not active.
 };
 
 }  // namespace
@@ -407,9 +471,12 @@ Result<StackDraft> convert_compose(YamlNode& root, const ForeignFile& file, Fore
   TRY(defaults);
   variables.add(*defaults);
   const ForeignValue whole(root, notes);
-  variables.add({{"COMPOSE_PROJECT_NAME",
-                  whole["name"].text(file.default_space.empty() ? folder.filename().string()
-                                                                : file.default_space)}});
+  const std::string given_name = variables.find("COMPOSE_PROJECT_NAME").value_or("");
+  const std::string outline = outline_of(root);
+  const std::string unnamed =
+      file.default_space.empty() ? folder.filename().string() : file.default_space;
+  variables.add(
+      {{"COMPOSE_PROJECT_NAME", file.space == unnamed ? unnamed : whole["name"].text(unnamed)}});
   TRY(variables.interpolate(root, {.file = file.name}));
   if (whole["include"].given())
     whole["include"].obstruct("convert the output of `docker compose config`");
@@ -419,7 +486,7 @@ Result<StackDraft> convert_compose(YamlNode& root, const ForeignFile& file, Fore
       whole["version"].obstruct(other +
                                 " is left out: convert the output of `docker compose config`");
   }
-  return ComposeProject(whole, file, variables).convert();
+  return ComposeProject(whole, file, variables).convert(given_name, outline);
 }
 
 }  // namespace meseta::convert

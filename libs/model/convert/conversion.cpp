@@ -87,6 +87,10 @@ Result<Conversion> convert_file(const ForeignFile& file) {
   if (!file.space.empty()) stack->space = file.space;
   ForeignValue(*root, notes).note_unread();
   Conversion made{stack->text(), lines_of(notes.lines, file), lines_of(notes.obstacles, file)};
+  for (const StackDraft::Cure& one : stack->cures) {
+    made.cures.emplace(lines_of({notes.obstacles.at(one.obstacle)}, file).front(),
+                       Conversion::Cure{one.service, one.target});
+  }
   TRY(parse_stack({.name = "the result of " + file.name, .text = made.text}));
   return made;
 }

@@ -13,7 +13,12 @@
 
 namespace meseta::convert {
 
-enum class PathContent : std::uint8_t { Nothing, Mountable, TooLarge };
+enum class PathContent : std::uint8_t {
+  Nothing,
+  Mountable,
+  TooLarge,
+  Placeholders,  // A folder with only such files as `.gitkeep`.
+};
 
 struct ForeignFile {
   std::string name;
@@ -26,12 +31,22 @@ struct ForeignFile {
   bool private_network = true;                                     // For Compose.
   std::string default_space;                                       // For a project without a name.
   std::function<PathContent(const std::string& path)> content_of;  // For absolute paths.
+  // Returns true if the absolute path exists and is no folder. Can be null.
+  std::function<bool(const std::string& path)> is_file = {};
+  bool with_project = true;   // False for a master before 0.4.0, which knows no projects.
+  bool asks_cluster = false;  // True if the caller finds out whether Conversion::cures hold.
 };
 
 struct Conversion {
   std::string text;
   std::vector<std::string> notes;      // `FILE:LINE: key: what`
   std::vector<std::string> obstacles;  // The same, for what keeps the result from working.
+  // An obstacle in this map is none if the service has data at this path of its container.
+  struct Cure {
+    std::string service;
+    std::string target;
+  };
+  std::multimap<std::string, Cure> cures = {};
 };
 
 [[nodiscard]] Result<Conversion> convert_file(const ForeignFile& file);

@@ -49,6 +49,8 @@ class ForeignValue {
   void leave_out(const std::string& why) const;
   // The result will not work as the source does. `why` says what to do.
   void obstruct(const std::string& why) const;
+  // Returns the index of the latest obstacle of the file.
+  [[nodiscard]] std::size_t last_obstacle() const { return notes_->obstacles.size() - 1; }
 
   void note(const std::string& what) const;
   // Values that are empty or false ask for nothing.

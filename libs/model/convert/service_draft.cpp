@@ -80,6 +80,7 @@ bool ServiceDraft::is_valid(const YamlNode& service, const ForeignValue& from) c
   YamlNode root =
       map_node({{"namespace", "draft"}, {"private_network", is_private_ ? "true" : ""}});
   value_at(root, "cluster") = list_node({});  // The default one would take most of the time.
+  value_at(root, "project") = map_node({{"name", "draft"}});
   append_at(root, job_ ? "jobs" : "services", service);
   const auto read = parse_stack({.text = yaml_text(root)});
   if (read) return true;
@@ -176,6 +177,7 @@ bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wan
 std::string StackDraft::text() const {
   YamlNode root =
       map_node({{"namespace", space}, {"private_network", private_network ? "true" : ""}});
+  if (project.kind == YamlNode::Kind::Map) value_at(root, "project") = project;
   for (const std::string& id : ids_) {
     const ServiceDraft& service = services_.at(names_.at(id));
     YamlNode node = service.node_;

@@ -62,8 +62,17 @@ class ServiceDraft {
 
 class StackDraft {
  public:
+  // As Conversion::Cure, for the obstacle with this index in ForeignNotes.
+  struct Cure {
+    std::size_t obstacle;
+    std::string service;
+    std::string target;
+  };
+
   std::string space;
   bool private_network = false;
+  YamlNode project;  // The value of that key, or null.
+  std::vector<Cure> cures;
 
   // A label like `name` that no service has yet.
   [[nodiscard]] std::string free_name(const std::string& name) const;

@@ -36,18 +36,6 @@ std::string known_name(std::string name, std::string_view names) {
   return is_known ? name : "";
 }
 
-// Without `.` and a slash at the end. Empty unless it is absolute, and Docker can take it.
-std::string container_path(const std::string& text) {
-  const std::filesystem::path path = text;
-  if (!text.starts_with('/') || text.find(':') != std::string::npos ||
-      std::count(path.begin(), path.end(), "..") > 0) {
-    return {};
-  }
-  std::string tidy = path.lexically_normal();
-  if (tidy.ends_with('/')) tidy.pop_back();
-  return tidy;
-}
-
 // The second is empty if there is no colon.
 std::pair<std::string, std::string> around_colon(const std::string& text) {
   const std::size_t colon = text.find(':');
@@ -217,6 +205,17 @@ class ContainerSettingsBuilder {
 };
 
 }  // namespace
+
+std::string container_path(const std::string& text) {
+  const std::filesystem::path path = text;
+  if (!text.starts_with('/') || text.find(':') != std::string::npos ||
+      std::count(path.begin(), path.end(), "..") > 0) {
+    return {};
+  }
+  std::string tidy = path.lexically_normal();
+  if (tidy.ends_with('/')) tidy.pop_back();
+  return tidy;
+}
 
 void build_service_container(const scenario::ServiceOrJob& from, bool has_namespace,
                              const Building& building, services::TaskSpec& task) {

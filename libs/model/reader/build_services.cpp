@@ -6,6 +6,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/reader/build_project.hpp"
 #include "model/reader/build_service_container.hpp"
 #include "model/reader/build_service_network.hpp"
 #include "model/reader/build_service_parts.hpp"
@@ -166,6 +167,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
         from, "private_network",
         "a private network belongs to a namespace; expected one, as in namespace: shop");
   }
+  build_project(from, building, stack);
   std::uint64_t instances = 0;
   for (const bool job : {false, true}) {
     for (const Definition& one : job ? from.jobs() : from.services()) {
@@ -190,6 +192,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
                                 !job && !building.places.given(one, "instances")});
       build_service_network(one, from.private_network(), building, stack.services.back());
       build_service_container(one, !stack.space.empty(), building, stack.services.back().task);
+      build_compose_volumes(one, from.has_project(), building, stack.services.back());
       check_combinations(one, stack.services.back().terms, building);
       check_availability(one, stack.services.back(), building);
       if (one.has_data())
@@ -205,7 +208,8 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
     const auto found = std::ranges::find(stack.services, owner, &services::ServiceSpec::name);
     // A later file can use the data of a service that is up.
     if (found == stack.services.end()) continue;
-    if (const auto valid = services::check_sharing(spec.name, spec.task, found->task); !valid)
+    if (const auto valid = services::check_sharing(spec.name, spec.task, owner, found->task);
+        !valid)
       building.refuse(definitions.at(spec.name)->data(), "of", valid.error().message);
   }
   if (building.places.given(from, "listings")) stack.listings.emplace();

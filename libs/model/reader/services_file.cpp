@@ -45,7 +45,7 @@ void check_costly_texts(const YamlNode& map, std::size_t& pattern_bytes, Finding
 
 bool is_of_simulations(const YamlEntry& entry) {
   for (const char* const key :
-       {"name", "namespace", "services", "jobs", "listings", "private_network"}) {
+       {"name", "namespace", "services", "jobs", "listings", "private_network", "project"}) {
     if (entry.key == key) return false;
   }
   return scenario::Scenario::descriptor()->FindFieldByName(entry.key) != nullptr;

@@ -2,6 +2,8 @@
 
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
 #include <utility>
 
@@ -16,6 +18,18 @@ std::string folder_around(const std::string& path) {
   return std::filesystem::absolute(path, ignored).lexically_normal().parent_path();
 }
 
+// Git keeps no empty folder, so people put such a file into it. Desktops leave the last two.
+bool is_placeholder(const std::filesystem::path& path) {
+  constexpr std::array kNames{".gitkeep",     ".keep",   ".gitignore", ".empty",
+                              ".placeholder", ".hgkeep", ".DS_Store",  "Thumbs.db"};
+  return std::ranges::count(kNames, path.filename().string()) > 0;
+}
+
+bool is_file_on_disk(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::exists(path, ignored) && !std::filesystem::is_directory(path, ignored);
+}
+
 convert::PathContent content_on_disk(const std::string& path) {
   std::error_code ignored;
   std::vector<std::string> paths{path};
@@ -25,6 +39,9 @@ convert::PathContent content_on_disk(const std::string& path) {
     for (std::string& name : paths) name.insert(0, path + "/");
   }
   if (paths.empty()) return convert::PathContent::Nothing;
+  if (!is_file_on_disk(path) && paths.size() <= kMountedFilesMax &&
+      std::ranges::all_of(paths, is_placeholder))
+    return convert::PathContent::Placeholders;
   std::uintmax_t bytes = 0;
   for (const std::string& one : paths) bytes += std::filesystem::file_size(one, ignored);
   return paths.size() > kMountedFilesMax || bytes > kMountedBytesMax
@@ -41,7 +58,8 @@ convert::ForeignFile foreign_file(const std::string& path, std::string text,
                             .files = files,
                             .folder = folder_around(path),
                             .result_folder = folder_around(result),
-                            .content_of = content_on_disk};
+                            .content_of = content_on_disk,
+                            .is_file = is_file_on_disk};
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view line = *entry;
     file.variables.emplace(line.substr(0, line.find('=')), line.substr(line.find('=') + 1));

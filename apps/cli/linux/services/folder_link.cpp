@@ -7,6 +7,7 @@
 #include "cli/linux/services/scheduler_link.hpp"
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
+#include "services/data_plan.hpp"
 #include "services/version_history.hpp"
 #include "text/utc_time.hpp"
 
@@ -91,7 +92,10 @@ class FolderLink final : public SchedulerLink {
     TRY(lines);
     ChangePreview preview{.lines = *lines, .before = present->state, .after = std::move(after)};
     preview.masters = present->framework.masters;
-    for (const services::ServiceSpec& spec : asked.change.stack.services) {
+    auto plan = services::plan_data(asked.change.stack, present->state);
+    TRY(plan);
+    preview.left_behind = std::move(plan->left_behind);
+    for (const services::ServiceSpec& spec : plan->stack.services) {
       const services::Service* const old = present->state.find(spec.name);
       if (old == nullptr || old->removed) continue;
       preview.keys[spec.name] = services::changed_keys(old->target.task, spec.task);
@@ -105,6 +109,11 @@ class FolderLink final : public SchedulerLink {
       return refuse("no scheduler runs in " + folder_->path() + "; start it with `meseta up -d`");
     }
     ChangeRequest request{asked.change, asked.facts};
+    // The format of a request cannot say that the file names no size.
+    if (const auto present = stored()) {
+      if (auto plan = services::plan_data(asked.change.stack, present->state))
+        request.change.stack = std::move(plan->stack);
+    }
     request.facts.author = own_user();
     request.facts.at = {utc_now()};
     const auto id = folder_->submit(request);

@@ -28,6 +28,8 @@ struct ChangePreview {
   std::optional<services::State> before;  // Nothing: it is from a later version of Meseta.
   std::optional<services::State> after;
   std::string masters;  // Empty: the folder has none yet.
+  // Sentences about data that the services would no longer see. A user hears them first.
+  std::vector<std::string> left_behind;
 };
 
 struct PresentImage {

@@ -1,5 +1,6 @@
 #include "cli/linux/services/stack_file.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -13,29 +14,37 @@ namespace meseta::cli {
 
 namespace fs = std::filesystem;
 
-Result<convert::Conversion> convert_if_compose(ServicesFile& file, const std::string& project) {
+Result<convert::Conversion> convert_if_compose(ServicesFile& file, const ComposeChoice& choice) {
   const auto root = parse_yaml(file.text, {.file = file.name});
   if (!root || format_of(*root) != ForeignFormat::Compose) return {};
   DiskFiles files;
   convert::ForeignFile foreign = foreign_file(file.name, file.text, file.name, files);
-  foreign.default_space = project;
+  foreign.space = choice.named_space;
+  foreign.default_space = choice.named_space.empty() ? choice.login_space : choice.named_space;
+  foreign.with_project = choice.with_project;
+  foreign.asks_cluster = true;
   auto made = convert::convert_file(foreign);
   if (made) file.text = made->text;
   return made;
 }
 
-Result<StackFile> read_stack_file(ServicesFile file, const std::string& project) {
-  auto text = DiskFiles().read(file.name);
+Result<void> refuse_obstacles(const std::string& file, const std::vector<std::string>& obstacles) {
+  if (obstacles.empty()) return {};
+  for (const std::string& one : obstacles) complain(one);
+  return refuse(file + ": this file of Compose would not work; repair it as said above, " +
+                "or edit the result of `meseta convert`");
+}
+
+Result<StackFile> read_stack_file(ServicesFile file, const ComposeChoice& choice) {
+  const auto text = file.text.empty() ? DiskFiles().read(file.name) : file.text;
   TRY(text);
-  file.text = *std::move(text);
+  file.text = *text;
   file.trusted = true;
-  auto converted = convert_if_compose(file, project);
+  auto converted = convert_if_compose(file, choice);
   TRY(converted);
-  if (!converted->obstacles.empty()) {
-    for (const std::string& one : converted->obstacles) complain(one);
-    return refuse(file.name + ": this file of Compose would not work; repair it as said above, " +
-                  "or edit the result of `meseta convert`");
-  }
+  const auto has_cure = [&](const std::string& one) { return converted->cures.contains(one); };
+  if (!std::ranges::all_of(converted->obstacles, has_cure))
+    TRY(refuse_obstacles(file.name, converted->obstacles));
   auto stack = parse_stack(file);
   TRY(stack);
   std::error_code ignored;
@@ -43,7 +52,9 @@ Result<StackFile> read_stack_file(ServicesFile file, const std::string& project)
   StackFile made{.stack = *std::move(stack),
                  .file = std::move(file),
                  .folder = path.parent_path(),
-                 .notes = std::move(converted->notes)};
+                 .notes = std::move(converted->notes),
+                 .compose_text = converted->text.empty() ? "" : *text,
+                 .cures = std::move(converted->cures)};
   if (const auto done = complete_services(made.stack, sources_on_disk(made.folder, made.sources));
       !done) {
     return refuse(made.file.name + ": " + done.error().message);

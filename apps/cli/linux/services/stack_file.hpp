@@ -20,15 +20,28 @@ struct StackFile {
   SourceTexts sources;  // Without those of listings.
   std::string folder;
   std::vector<std::string> notes;  // Of the conversion, if it is a file of Compose.
+  std::string compose_text = {};   // The text before the conversion. Empty for a services file.
+  // The obstacles of the conversion that hold unless the cluster has the data already.
+  std::multimap<std::string, convert::Conversion::Cure> cures = {};
 };
 
-// Replaces the text of a Compose file by that of a services file. `project` is its namespace if it
-// has no name. Empty: that of its folder, so that two projects do not replace each other's `db`.
-[[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file,
-                                                             const std::string& project);
+// What the command line says about the namespace of a Compose file.
+struct ComposeChoice {
+  std::string named_space;   // From --namespace or MESETA_NAMESPACE. It also names the project.
+  std::string login_space;   // For a file that has no name. Empty: the name of its folder.
+  bool with_project = true;  // False for a master before 0.4.0.
+};
 
-// `file.name` is the path from which the text is read, once.
-[[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file, const std::string& project = "");
+// Replaces the text of a Compose file by that of a services file.
+[[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file,
+                                                             const ComposeChoice& choice);
+// Prints the obstacles of a Compose file, and returns the error that follows them.
+[[nodiscard]] Result<void> refuse_obstacles(const std::string& file,
+                                            const std::vector<std::string>& obstacles);
+
+// `file.name` is the path from which the text is read, unless `file.text` has it already.
+[[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file,
+                                                const ComposeChoice& choice = {});
 [[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
                                                  const std::vector<std::string>& overrides);
 // What identifies the file from one `meseta up` to the next. Empty for a pipe.

@@ -12,11 +12,13 @@
 #include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/services/folder/services_scheduler.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/dry_run.hpp"
 #include "cli/linux/services/follow_change.hpp"
 #include "cli/linux/services/image_choices.hpp"
 #include "cli/linux/services/other_scheduler.hpp"
+#include "cli/linux/services/project_choice.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
 #include "cli/linux/services/services.hpp"
@@ -44,6 +46,8 @@ const CommandLine kUpLine{
     .flags = {
         {.name = "dry-run",
          .help = "Print what the file would change, simulate that, and change nothing."},
+        {.name = "take-over",
+         .help = "Let a Compose file replace the services of another project, and use its data."},
         {.name = "detach",
          .help = "Start the scheduler in the background, with its log in the state folder.",
          .letter = "d"},
@@ -190,6 +194,26 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
   });
 }
 
+// Says before the change which data it would leave behind.
+Result<void> announce_data(const Flags& flags, SchedulerLink& link, const StackFile& file,
+                           const AskedChange& asked) {
+  const auto has_data = [](const services::ServiceSpec& one) {
+    return !one.task.data.empty() || !one.task.container.data_of.empty();
+  };
+  if (file.cures.empty() && std::ranges::none_of(file.stack.services, has_data)) return {};
+  const auto preview = link.preview(asked);
+  TRY(preview);
+  TRY(check_cures(file, preview->after));
+  if (!flags.has("dry-run")) {
+    return guard_loss(
+        "up", flags,
+        {.action = "Deploy the file", .fate = "leaves data behind", .data = preview->left_behind});
+  }
+  for (const std::string& line : preview->left_behind)
+    complain(without_controls("warning: " + line));
+  return {};
+}
+
 void warn_of_risks(const services::Stack& stack, bool in_namespace) {
   for (const services::ServiceSpec& spec : stack.services) {
     if (spec.terms.at_least > 0 && !in_namespace) {
@@ -218,16 +242,18 @@ Result<int> up_with_file(const Flags& flags) {
   TRY(space);
   auto read = read_stack_file(
       {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space},
-      chosen_namespace(flags));
+      compose_choice_in(flags));
   TRY(read);
+  const auto fitted = fit_to_cluster(flags, *read);
+  // A fault of the file comes first, also if no master answers.
+  if (!fitted) TRY(check_cures(*read, std::nullopt));
   for (const std::string& note : read->notes) complain(note);
+  TRY(fitted);
   const auto link = link_for_up(flags, read->stack.space);
   TRY(link);
   warn_of_risks(read->stack, !read->stack.space.empty());
-  AskedChange asked{.change = {.stack = std::move(read->stack)},
-                    .facts = {.file = origin_of_stack(flags.argument())},
-                    .file = std::move(read->file),
-                    .sources = std::move(read->sources)};
+  AskedChange asked = change_of_file(*read);
+  TRY(announce_data(flags, **link, *read, asked));
   TRY(choose_images(flags, **link, asked));
   return flags.has("dry-run") ? dry_run(flags, **link, asked) : follow_change(**link, asked, *wait);
 }
@@ -242,7 +268,7 @@ Result<int> up_without_scheduler(const Flags& flags, const std::string& space) {
 }
 
 Result<int> up_without_file(const Flags& flags) {
-  for (const std::string name : {"set", "pull", "docker-registry", "dry-run"}) {
+  for (const std::string name : {"set", "pull", "docker-registry", "dry-run", "take-over"}) {
     if (flags.has(name)) return refuse("--" + name + " needs a file");
   }
   const auto client = chosen_namespace(flags, "");
@@ -267,6 +293,11 @@ Result<int> up_without_file(const Flags& flags) {
   return Met;
 }
 
+CommandLine with_yes(CommandLine line) {
+  line.flags.push_back(yes_flag("up"));
+  return line;
+}
+
 int up(const Flags& flags) {
   if (const auto valid = check_dry_run_flags(flags); !valid)
     return bad_input(valid.error().message);
@@ -278,7 +309,7 @@ int up(const Flags& flags) {
 
 Command up_command() {
   static const CommandLine kLine =
-      with_scheduler_choice(with_wait(with_image_flags(with_dry_run_flags(kUpLine))));
+      with_scheduler_choice(with_wait(with_image_flags(with_dry_run_flags(with_yes(kUpLine)))));
   return {Purpose::Services, &kLine, up};
 }
 

@@ -18,6 +18,7 @@
 #include "backends/linux/daemon/process/daemon_address.hpp"
 #include "backends/linux/daemon/process/departure.hpp"
 #include "backends/linux/daemon/process/network_link.hpp"
+#include "backends/linux/daemon/process/path_answers.hpp"
 #include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/linux/daemon/process/volume_transfers.hpp"
 #include "backends/linux/io/net/address.hpp"
@@ -321,6 +322,7 @@ Result<void> Daemon::add_agents() {
     pages_.add_agent(*folder, agents_.nodes().back());
     agent_api_.add(agents_.nodes().back(), *agents_.agents().back(), *folder);
     if (!transfers_) {
+      answer_path_questions(services().reactor, services().side);
       transfers_ = std::make_unique<VolumeTransfers>(
           services(), std::filesystem::path(options_.init).replace_filename("meseta-archive"),
           options_.security.caller.tls);

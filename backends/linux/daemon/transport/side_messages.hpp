@@ -17,7 +17,7 @@ namespace meseta {
 
 class SideMessages {
  public:
-  enum class Topic : char { Use = 'u', Data = 'd' };
+  enum class Topic : char { Use = 'u', Data = 'd', Paths = 'p' };
   // `agent`: its node in this process, as in AgentRecord for a master.
   using Listener = std::function<void(NodeId agent, std::string_view)>;
 

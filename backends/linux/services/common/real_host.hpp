@@ -28,6 +28,8 @@ class RealHost final : public services::Host {
     std::function<std::string(const std::string&, const std::string&,
                               const std::vector<services::DataVolume>&)>
         host_of_copy = {};
+    std::function<void(AgentId, const services::PathQuestion&)> ask_for_paths = {};
+    std::function<std::vector<Ref<AgentInfo>>()> absent_agents = {};
   };
 
   explicit RealHost(Options options) : options_(std::move(options)) {}
@@ -67,6 +69,13 @@ class RealHost final : public services::Host {
       const std::string& id, const std::string& role,
       const std::vector<services::DataVolume>& known) const override {
     return options_.host_of_copy ? options_.host_of_copy(id, role, known) : "";
+  }
+  [[nodiscard]] bool has_paths() const override { return options_.ask_for_paths != nullptr; }
+  void ask(AgentId agent, const services::PathQuestion& question) override {
+    options_.ask_for_paths(agent, question);
+  }
+  [[nodiscard]] std::vector<Ref<AgentInfo>> absent_agents() const override {
+    return options_.absent_agents();
   }
 
  private:

@@ -119,14 +119,6 @@ void write_instances(const services::ServiceStatus& status, JsonWriter& json) {
     json.open_object(kOneLine);
     write_members(one, json);
     const auto* const count = status.journal.count_of(services::launch_number_of(Text(one.task)));
-    if (!status.project.empty()) {
-      json.key("project").open_object();
-      json.key("name").text(status.project.name);
-      json.key("from_folder").boolean(status.project.from_folder);
-      json.key("names_namespace").boolean(status.project.names_namespace);
-      json.key("outline").text(status.project.outline);
-      json.close();
-    }
     json.key("restarts").number(count == nullptr ? 0 : count->restarts);
     if (count != nullptr) {
       json.key("first").number(count->first);
@@ -237,6 +229,14 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   json.key("role").text(status.role);
   json.key("resources").text(status.resources);
   write_objects(status.volumes, json.key("volumes"));
+  if (!status.project.empty()) {
+    json.key("project").open_object();
+    json.key("name").text(status.project.name);
+    json.key("from_folder").boolean(status.project.from_folder);
+    json.key("names_namespace").boolean(status.project.names_namespace);
+    json.key("outline").text(status.project.outline);
+    json.close();
+  }
   if (!status.folders.empty()) write_objects(status.folders, json.key("folders"));
   json.key("restarts").number(status.journal.restarts);
   json.key("memory_kills").number(status.journal.memory_kills);

@@ -1,5 +1,6 @@
 #include "backends/linux/services/master/change_requests.hpp"
 
+#include <algorithm>
 #include <sstream>
 
 #include "api/codec/ids.hpp"
@@ -8,6 +9,7 @@
 #include "engine/base/try.hpp"
 #include "engine/master/master.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "services/data_plan.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta {
@@ -81,13 +83,38 @@ std::string note_on_unknown_instances(const services::Change& change,
   return "";
 }
 
-// Rights and images depend only on the services that it names, and on jobs. A dry run needs all.
+bool may_have_data(const services::Stack& stack) {
+  return !stack.project.empty() || std::ranges::any_of(stack.services, [](const auto& one) {
+    return !one.task.data.empty() || !one.task.container.data_of.empty() ||
+           !one.task.container.mounts.empty();
+  });
+}
+
+// Rights and images depend only on the services that it names, and on jobs. A dry run needs all,
+// and so does a file with data, which any service can have.
 std::set<std::string> services_to_copy(const ServicesRequest& request) {
   std::set<std::string> names;
-  if (request.dry_run) return names;
+  if (request.dry_run || may_have_data(request.change.stack)) return names;
   for (const auto& subject : request.change.subjects) names.insert(subject.name);
   for (const auto& spec : request.change.stack.services) names.insert(spec.name);
   return names;
+}
+
+// Checks what the change does once its data are found: it can stop services that the file does not
+// name, and give other roles and volumes to those that it does.
+std::optional<HttpResponse> refusal_of_plan(const services::Change& change, services::State state,
+                                            const NamespaceAccess& access, const Master& master) {
+  auto plan = services::plan_data(change.stack, state);
+  if (!plan) return refused(400, plan.error().message);
+  services::hand_over_data(*plan, state);
+  services::Change planned{.stack = std::move(plan->stack)};
+  for (const auto& [earlier, later] : plan->successors)
+    planned.subjects.push_back({.name = earlier});
+  if (const auto allowed = access.check(planned, state); !allowed)
+    return refused(403, allowed.error().message);
+  if (const auto fits = check_disks(planned, state, master); !fits)
+    return refused(400, fits.error().message);
+  return std::nullopt;
 }
 
 }  // namespace
@@ -139,8 +166,12 @@ void ChangeRequests::change(const Job& job) {
   if (const auto allowed = access.check(request.change, copy.state); !allowed) {
     return finish(job, refused(403, allowed.error().message));
   }
-  if (const auto fits = check_disks(request.change, copy.state, master_); !fits)
+  if (may_have_data(request.change.stack)) {
+    if (auto no = refusal_of_plan(request.change, copy.state, access, master_))
+      return finish(job, *std::move(no));
+  } else if (const auto fits = check_disks(request.change, copy.state, master_); !fits) {
     return finish(job, refused(400, fits.error().message));
+  }
   complete_images(request, copy.state);
   request.facts.author = caller.principal.empty() ? request.user : caller.principal;
   request.facts.at = {utc_now()};
@@ -161,12 +192,15 @@ void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
   }
   const std::string lines = outcome.text + notes_on_file(*job->request, master_) +
                             note_on_unknown_instances(job->request->change, job->copy.state);
-  const auto write = [job, lines](JsonWriter& json) -> Result<std::string> {
+  const auto view = cluster_.views().find(job->space);
+  const std::vector<UnknownVolume> unknown =
+      view == cluster_.views().end() ? std::vector<UnknownVolume>() : view->second->unknown_volumes;
+  const auto write = [job, lines, unknown](JsonWriter& json) -> Result<std::string> {
     // Even to free these takes a while.
     const ServicesRequest request = *std::move(job->request);
     services::State before = std::move(job->copy.state);
     if (!request.dry_run) return lines;
-    TRY(write_dry_run(request.change, request.facts, std::move(before), json));
+    TRY(write_dry_run(request.change, request.facts, std::move(before), unknown, json));
     return lines;
   };
   in_background([job, write] { job->answer = answer_with_lines(write); },

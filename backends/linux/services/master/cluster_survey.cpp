@@ -1,5 +1,6 @@
 #include "backends/linux/services/master/cluster_survey.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -116,6 +117,18 @@ void ClusterSurvey::add_agents(ClusterNews& news) {
   for (; old != before.end(); ++old) news.agents.push_back({to_string(old->id)});
 }
 
+void ClusterSurvey::add_absent_agents(ClusterNews& news) {
+  std::vector<AgentId> absent;
+  for (const auto& [id, stored] : master_.registry().agents()) {
+    if (stored.info && !std::ranges::binary_search(agents_, id, {}, &Agent::id))
+      absent.push_back(id);
+  }
+  if (std::exchange(absent_, absent) == absent) return;
+  std::vector<std::string>& infos = news.absent_agents.emplace();
+  for (const AgentId id : absent)
+    infos.push_back(encoded_bytes(*master_.registry().agent(id)->info));
+}
+
 ClusterNews ClusterSurvey::news(std::uint64_t writes) {
   ClusterNews news;
   const MasterStats& stats = master_.stats();
@@ -125,6 +138,7 @@ ClusterNews ClusterSurvey::news(std::uint64_t writes) {
   // A write is counted before the turn in which it has its effect, so it looks twice.
   if (std::exchange(moved_, moves) || moves) {
     add_agents(news);
+    add_absent_agents(news);
     marked_ = marked_frameworks();
     if (auto found = volumes(); found != volumes_) news.volumes = volumes_ = std::move(found);
   }

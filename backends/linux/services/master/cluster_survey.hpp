@@ -36,6 +36,7 @@ class ClusterSurvey {
   [[nodiscard]] std::vector<FrameworkId> marked_frameworks() const;
   [[nodiscard]] std::vector<SeenVolume> volumes() const;
   void add_agents(ClusterNews& news);
+  void add_absent_agents(ClusterNews& news);
   void add_tasks(const AgentRecord& agent, ClusterNews& news) const;
 
   const Master& master_;
@@ -43,6 +44,7 @@ class ClusterSurvey {
   std::array<std::uint64_t, 5> counters_{};
   bool moved_ = true;          // At the last call.
   std::vector<Agent> agents_;  // The connected ones, ordered by id.
+  std::vector<AgentId> absent_;
   std::vector<FrameworkId> marked_;
   std::vector<std::pair<FrameworkId, bool>> busy_;  // Whether each of those has tasks.
   std::vector<SeenVolume> volumes_;

@@ -1,8 +1,11 @@
 #include "backends/linux/services/master/dry_run.hpp"
 
+#include <algorithm>
+
 #include "backends/linux/services/common/status_json.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/encoder.hpp"
+#include "services/data_plan.hpp"
 #include "services/state_encoding.hpp"
 #include "services/version_history.hpp"
 #include "text/base64.hpp"
@@ -37,6 +40,29 @@ void forget_earlier_counts(services::State& state) {
   for (services::Service& service : state.services) {
     service.scaled = false;
     service.instances_before.reset();
+    service.project = {};
+    service.data_names.clear();
+    service.path_home = {};
+  }
+}
+
+// A service without volumes takes an unknown one only if the id has its name.
+void add_unknown_volumes(const std::vector<UnknownVolume>& unknown, const services::State& state,
+                         std::vector<std::string>& left_behind) {
+  const auto takes = [](const services::Service& service, const UnknownVolume& volume) {
+    return volume.id.find("." + service.name_in_volumes() + ".") != std::string::npos;
+  };
+  const auto empty = std::ranges::find_if(state.services, [&](const services::Service& one) {
+    return one.has_data() && !one.removed && one.volumes.empty() &&
+           std::ranges::none_of(unknown, [&](auto& volume) { return takes(one, volume); });
+  });
+  if (empty == state.services.end()) return;
+  for (const UnknownVolume& volume : unknown) {
+    if (std::ranges::any_of(state.services, [&](auto& one) { return takes(one, volume); }))
+      continue;
+    left_behind.push_back("'" + empty->name +
+                          "' gets an empty volume, while no service has the volume " + volume.id +
+                          " on " + volume.hostname + "; the service of that name would take it");
   }
 }
 
@@ -50,12 +76,19 @@ std::string encoded_without_texts(services::State state, std::uint32_t encoding)
 }  // namespace
 
 Result<void> write_dry_run(const services::Change& change, const services::ChangeFacts& facts,
-                           services::State before, JsonWriter& json) {
+                           services::State before, const std::vector<UnknownVolume>& unknown,
+                           JsonWriter& json) {
   services::State after = before;
   TRY(services::make_change(change, facts, after));
+  auto plan = services::plan_data(change.stack, before);
+  TRY(plan);
+  add_unknown_volumes(unknown, after, plan->left_behind);
+  write_texts(plan->left_behind, json.key("left_behind"));
+  services::State renamed = before;
+  services::hand_over_data(*plan, renamed);
   json.key("changes").open_array();
-  for (const services::ServiceSpec& spec : change.stack.services) {
-    const services::Service* const old = before.find(spec.name);
+  for (const services::ServiceSpec& spec : plan->stack.services) {
+    const services::Service* const old = renamed.find(spec.name);
     const bool is_new = old == nullptr || old->removed;
     json.open_object();
     json.key("service").text(spec.name);

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "backends/linux/services/master/namespace_view.hpp"
 #include "services/change_facts.hpp"
 #include "services/state.hpp"
 #include "text/json_writer.hpp"
@@ -13,6 +14,7 @@ namespace meseta {
 // The states have neither values of variables nor texts of files.
 [[nodiscard]] Result<void> write_dry_run(const services::Change& change,
                                          const services::ChangeFacts& facts, services::State before,
+                                         const std::vector<UnknownVolume>& unknown,
                                          JsonWriter& json);
 
 }  // namespace meseta

@@ -7,6 +7,7 @@
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/services/common/real_host.hpp"
 #include "services/network_entry.hpp"
+#include "services/path_question.hpp"
 #include "services/recovery.hpp"
 #include "services/volume_guard.hpp"
 #include "text/re2_matchers.hpp"
@@ -17,6 +18,7 @@ namespace {
 
 constexpr Duration kNamespaceRetryPause = seconds(2);
 constexpr std::uint64_t kTicksPerClockCheck = 10;  // The wall clock can jump at any time.
+constexpr std::size_t kOrdersMax = 10'000;  // They pile up while the registry cannot be written.
 constexpr const char* kUnknownOwner = "(unknown)";
 
 }  // namespace
@@ -89,7 +91,9 @@ void HostedNamespace::run(services::State state) {
             return is_routed;
           },
       .send_order = std::bind_front(&HostedNamespace::send_order, this),
-      .host_of_copy = std::bind_front(&HostedNamespace::host_of_copy, this)};
+      .host_of_copy = std::bind_front(&HostedNamespace::host_of_copy, this),
+      .ask_for_paths = std::bind_front(&HostedNamespace::ask_for_paths, this),
+      .absent_agents = [this] { return shared_.cluster.absent_agents(); }};
   policy_ = std::make_unique<services::ServicesPolicy>(std::move(state),
                                                        std::make_shared<RealHost>(std::move(host)),
                                                        std::make_shared<Re2Matchers>());
@@ -120,7 +124,6 @@ std::string HostedNamespace::host_of_copy(const std::string& id, const std::stri
 
 // A state that was handed over can name any volume.
 void HostedNamespace::send_order(AgentId agent, const services::DataOrder& order) {
-  constexpr std::size_t kOrdersMax = 10'000;  // They pile up while the registry cannot be written.
   std::string id = shared_.cluster.id_text(agent);
   if (id.empty() || !order.mark.starts_with(head_.volume_name + ".") ||
       orders_.size() == kOrdersMax)
@@ -143,14 +146,28 @@ void HostedNamespace::hear(AgentId agent, const services::DataAnswer& answer) {
   framework_.wake();
 }
 
-// Only services with slots ask for more than the addresses of agents.
+void HostedNamespace::ask_for_paths(AgentId agent, services::PathQuestion question) {
+  std::string id = shared_.cluster.id_text(agent);
+  if (id.empty() || orders_.size() == kOrdersMax) return;
+  question.space = name_;
+  orders_.push_back({std::move(id), services::data_bytes(question), true});
+  touched_ = true;
+}
+
+void HostedNamespace::hear(AgentId agent, const services::PathAnswer& answer) {
+  policy_->hear(agent, answer);
+  framework_.wake();
+}
+
+// Only services with slots or with paths of agents ask for more than the addresses of agents.
 void HostedNamespace::tell_agents() {
   const std::uint64_t revision = shared_.cluster.agents_revision();
   if (std::exchange(ips_revision_, revision) != revision && policy_->set_ips(shared_.cluster.ips()))
     framework_.wake();
   const std::vector<services::Service>& all = state().services;
-  if (agents_revision_ == revision ||
-      std::none_of(all.begin(), all.end(), [](const auto& one) { return one.has_slots(); })) {
+  if (agents_revision_ == revision || std::none_of(all.begin(), all.end(), [](const auto& one) {
+        return one.has_slots() || !one.target.task.volumes.empty();
+      })) {
     return;
   }
   agents_revision_ = revision;
@@ -341,6 +358,9 @@ std::vector<std::string> HostedNamespace::problems() const {
     all.push_back("old instances stay until the listing is written: " + listings_.problem);
   }
   add_network_problems(all);
+  for (const services::Service& service : state().services) {
+    for (const auto& [text, until] : service.notices) all.push_back(service.name + ": " + text);
+  }
   for (const SeenFramework* const other : shared_.cluster.frameworks(name_)) {
     if (other->id == head_.framework_id || !other->has_tasks) continue;
     all.push_back("unknown instances of an earlier namespace of this name run in the framework " +

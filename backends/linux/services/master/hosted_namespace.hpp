@@ -48,6 +48,7 @@ class HostedNamespace {
   void hear(const ClusterNews& news);
   // It counts only if that agent has the volume.
   void hear(AgentId agent, const services::DataAnswer& answer);
+  void hear(AgentId agent, const services::PathAnswer& answer);
   // An operator has removed its framework. That is `down` for all its services.
   void note_teardown();
   void tick();  // Each second.
@@ -63,6 +64,7 @@ class HostedNamespace {
   [[nodiscard]] std::string host_of_copy(const std::string& id, const std::string& role,
                                          const std::vector<services::DataVolume>& known) const;
   void send_order(AgentId agent, const services::DataOrder& order);
+  void ask_for_paths(AgentId agent, services::PathQuestion question);
   void tell_agents();
   void subscribe();
   void follow_refusal();

@@ -18,9 +18,18 @@ void KnownCluster::apply(const ClusterNews& news, Time now) {
     if (AgentInfo info; decode_entry({agent.info}, info)) {
       if (!info.ip.empty()) ips_[id] = info.ip;
       agents_[agent.id] = {id, make_ref(std::move(info)), agent.offered};
+      id_texts_[id] = agent.id;
     } else {
+      id_texts_.erase(id);
       agents_.erase(agent.id);
       obstacles_.erase(id);
+    }
+  }
+  if (news.absent_agents) {
+    absent_agents_.clear();
+    for (const std::string& bytes : *news.absent_agents) {
+      if (AgentInfo info; decode_entry({bytes}, info))
+        absent_agents_.push_back(make_ref(std::move(info)));
     }
   }
   for (const auto& [id, obstacle] : news.network.obstacles)
@@ -43,10 +52,8 @@ std::vector<services::KnownAgent> KnownCluster::agents() const {
 }
 
 std::string KnownCluster::id_text(AgentId agent) const {
-  for (const auto& [id, known] : agents_) {
-    if (known.id == agent) return id;
-  }
-  return "";
+  const auto found = id_texts_.find(agent);
+  return found == id_texts_.end() ? "" : found->second;
 }
 
 std::string KnownCluster::network_obstacle(AgentId agent) const {

@@ -18,6 +18,8 @@ class KnownCluster {
   void note_leaving(const std::string& id, Time now) { leaving_[id] = now; }
 
   [[nodiscard]] std::vector<services::KnownAgent> agents() const;
+  // The agents of the registry that are not connected.
+  [[nodiscard]] const std::vector<Ref<AgentInfo>>& absent_agents() const { return absent_agents_; }
   [[nodiscard]] std::string id_text(AgentId agent) const;  // Empty: it is not connected.
   [[nodiscard]] const std::map<AgentId, Text>& ips() const { return ips_; }
   [[nodiscard]] std::uint64_t agents_revision() const { return agents_revision_; }
@@ -37,6 +39,8 @@ class KnownCluster {
 
  private:
   std::map<std::string, services::KnownAgent> agents_;
+  std::map<AgentId, std::string> id_texts_;
+  std::vector<Ref<AgentInfo>> absent_agents_;
   std::map<AgentId, Text> ips_;  // Of those that name one.
   std::uint64_t agents_revision_ = 1;
   std::multimap<std::string, SeenFramework> frameworks_;

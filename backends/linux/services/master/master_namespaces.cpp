@@ -93,12 +93,12 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
                       NamespaceScheduler& all) { all.hear(news); });
   }
 
-  void pass_answer(NodeId from, std::string_view bytes) {
+  void pass_answer(NodeId from, std::string_view bytes, bool is_about_paths) {
     const Slot* const agent = options_.master.agents().by_node.find(from);
     if (!thread_ || agent == nullptr) return;
     thread_->post(
-        [answer = DataMessage{to_string(options_.master.agents()[*agent].id), std::string(bytes)}](
-            NamespaceScheduler& all) { all.hear(answer); });
+        [answer = DataMessage{to_string(options_.master.agents()[*agent].id), std::string(bytes),
+                              is_about_paths}](NamespaceScheduler& all) { all.hear(answer); });
   }
 
   void end() {
@@ -190,8 +190,10 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     for (const DataMessage& order : batch.orders) {
       const Slot slot = options_.master.agents().find(api::agent_id(order.agent));
       if (slot != kNoSlot)
-        options_.side.to_agent(options_.master.agents()[slot].node, SideMessages::Topic::Data,
-                               order.bytes);
+        options_.side.to_agent(
+            options_.master.agents()[slot].node,
+            order.is_about_paths ? SideMessages::Topic::Paths : SideMessages::Topic::Data,
+            order.bytes);
     }
     for (SubscriptionCall& call : batch.calls) subscriptions_.send(std::move(call));
     for (const std::string& id : batch.teardowns) tear_down(api::framework_id(id), milliseconds(1));
@@ -226,9 +228,11 @@ MasterNamespaces::MasterNamespaces(Options options) : options_(std::move(options
   options_.network.on_routed([this] {
     if (tenure_) tenure_->pass_network_news();
   });
-  options_.side.on_master(SideMessages::Topic::Data, [this](NodeId agent, std::string_view bytes) {
-    if (tenure_) tenure_->pass_answer(agent, bytes);
-  });
+  for (const auto topic : {SideMessages::Topic::Data, SideMessages::Topic::Paths}) {
+    options_.side.on_master(topic, [this, topic](NodeId agent, std::string_view bytes) {
+      if (tenure_) tenure_->pass_answer(agent, bytes, topic == SideMessages::Topic::Paths);
+    });
+  }
 }
 
 MasterNamespaces::~MasterNamespaces() = default;

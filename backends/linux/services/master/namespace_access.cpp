@@ -176,6 +176,9 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   for (const services::Change::Subject& subject : subjects) {
     const services::Service* const service = state.find(subject.name);
     if (service != nullptr) TRY(check_subject(change.kind, subject.version, *service));
+    if (service != nullptr && subject.archive.megabytes > 0)
+      TRY(need(Action::ResizeVolumes, service->target.task.role, subject.name,
+               "resize volumes of the role '" + service->target.task.role + "'"));
   }
   const bool starts =
       change.kind == services::Change::Kind::Up || change.kind == services::Change::Kind::Restart;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/reader/services_file.hpp"
+#include "services/path_question.hpp"
 #include "services/volume_guard.hpp"
 
 namespace meseta {
@@ -105,9 +106,15 @@ void NamespaceScheduler::hear(const std::vector<SubscriptionEvent>& events) {
 }
 
 void NamespaceScheduler::hear(const DataMessage& answer) {
+  const AgentId agent = api::FrameworkCodec::agent_id_of(answer.agent);
+  if (answer.is_about_paths) {
+    const auto paths = services::from_data_bytes<services::PathAnswer>(answer.bytes);
+    const auto member = paths ? members_.find(paths->question.space) : members_.end();
+    if (member != members_.end()) member->second.space->hear(agent, *paths);
+    return;
+  }
   const auto read = services::from_data_bytes<services::DataAnswer>(answer.bytes);
   if (!read) return;
-  const AgentId agent = api::FrameworkCodec::agent_id_of(answer.agent);
   for (const auto& [name, member] : members_) member.space->hear(agent, *read);
 }
 

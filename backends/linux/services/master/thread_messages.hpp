@@ -55,9 +55,11 @@ struct ClusterNews {
   std::optional<std::vector<SeenFramework>> frameworks;  // All that have the mark of a namespace.
   std::optional<std::vector<SeenVolume>> volumes;        // All of services, except of folders.
   NetworkNews network;
+  // An encoded AgentInfo for each agent of the registry that is not connected.
+  std::optional<std::vector<std::string>> absent_agents;
 
   [[nodiscard]] bool empty() const {
-    return agents.empty() && !frameworks && !volumes && network.empty();
+    return agents.empty() && !frameworks && !volumes && network.empty() && !absent_agents;
   }
 };
 
@@ -85,10 +87,11 @@ struct SubscriptionEvent {
   bool ends = false;
 };
 
-// An encoded services::DataOrder or DataAnswer.
+// An encoded services::DataOrder or DataAnswer, or a PathQuestion or PathAnswer.
 struct DataMessage {
   std::string agent;  // Its id.
   std::string bytes;
+  bool is_about_paths = false;
 };
 
 // All the rest has its effect only after the entries are durable.

@@ -1,0 +1,167 @@
+#include "cli/linux/services/project_choice.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <functional>
+#include <set>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/services/scheduler_choice.hpp"
+#include "engine/base/try.hpp"
+#include "services/data_catalog.hpp"
+#include "services/project_match.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Result<std::unique_ptr<SchedulerLink>> link_to_space(const Flags& flags, const std::string& space) {
+  auto client = chosen_namespace(flags, space);
+  TRY(client);
+  if (!*client) return refuse("a project needs a namespace");
+  return namespace_link(**std::move(client));
+}
+
+bool is_unchanged(const ChangePreview& preview, const services::Stack& stack) {
+  return preview.before && preview.after &&
+         std::ranges::all_of(stack.services, [&](const services::ServiceSpec& spec) {
+           const auto keys = preview.keys.find(spec.name);
+           return keys != preview.keys.end() && keys->second.empty() &&
+                  preview.before->find(spec.name)->terms == preview.after->find(spec.name)->terms;
+         });
+}
+
+// 0.3.0 chose another namespace for some files. `runs_in` returns true if this very file is
+// deployed in the namespace of the link.
+Result<std::string> namespace_of_project(const Flags& flags, const services::Stack& stack,
+                                         const std::function<bool(SchedulerLink&)>& runs_in) {
+  const std::string& earlier = stack.earlier_space;
+  if (earlier.empty() || stack.project.names_namespace) return stack.space;
+  const auto own = link_to_space(flags, stack.space);
+  TRY(own);
+  const auto present = (*own)->look(Detail::Brief, "");
+  if (present && !present->services.empty()) return stack.space;
+  const auto other = link_to_space(flags, earlier);
+  TRY(other);
+  const auto view = (*other)->look(Detail::Brief, "");
+  TRY(view);
+  const auto is_ours = [&](const auto& one) { return one.project.name == stack.project.name; };
+  if (std::ranges::any_of(view->services, is_ours)) return earlier;
+  if (std::ranges::none_of(view->services, [](const auto& one) { return one.project.empty(); }))
+    return stack.space;
+  if (runs_in(**other)) return earlier;
+  return refuse("COMPOSE_PROJECT_NAME makes this the project '" + stack.project.name +
+                "', but an earlier release deployed it to the namespace " + earlier +
+                ", which has services that may be another project's; add -n " + earlier +
+                " if they are this project's, or else -n " + stack.space);
+}
+
+Result<bool> knows_projects(const Flags& flags, const std::string& space) {
+  const auto link = link_to_space(flags, space);
+  TRY(link);
+  const auto page = (*link)->own_masters()->get("/version");
+  TRY(page);
+  const std::string version = text_in(*page, "meseta_version");
+  return !version.empty() && !version.starts_with("0.1.") && !version.starts_with("0.2.") &&
+         !version.starts_with("0.3.");
+}
+
+Result<void> convert_for_earlier_master(const Flags& flags, StackFile& file) {
+  ServicesFile again = file.file;
+  again.text = file.compose_text;
+  ComposeChoice choice = compose_choice_in(flags);
+  choice.with_project = false;
+  auto read = read_stack_file(std::move(again), choice);
+  TRY(read);
+  read->stack.project = file.stack.project;
+  read->stack.earlier_space = file.stack.earlier_space;
+  file = *std::move(read);
+  file.notes.emplace_back(
+      "warning: the master is of a release before 0.4.0, which checks neither whose services these "
+      "are nor where their data are");
+  return {};
+}
+
+}  // namespace
+
+ComposeChoice compose_choice_in(const Flags& flags) {
+  return {namespace_in(flags).value_or(NamedNamespace()).name, namespace_of_login(flags)};
+}
+
+AskedChange change_of_file(const StackFile& file) {
+  return {.change = {.stack = file.stack},
+          .facts = {.file = origin_of_stack(file.file.name)},
+          .file = file.file,
+          .sources = file.sources};
+}
+
+Result<void> fit_to_cluster(const Flags& flags, StackFile& file) {
+  if (file.stack.project.empty()) {
+    if (!flags.has("take-over")) return {};
+    return refuse("--take-over needs a Compose file, or a services file with `project`");
+  }
+  const auto knows = knows_projects(flags, file.stack.space);
+  TRY(knows);
+  if (!*knows && file.compose_text.empty())
+    return refuse(file.file.name +
+                  ": `project` needs masters of 0.4.0; give `up` the Compose file");
+  if (!*knows) TRY(convert_for_earlier_master(flags, file));
+  std::vector<std::string>& overrides = file.file.overrides;
+  const auto sets_namespace = [](const std::string& one) { return one.starts_with("namespace="); };
+  if (!compose_choice_in(flags).named_space.empty() ||
+      std::ranges::any_of(overrides, sets_namespace)) {
+    file.stack.project.names_namespace = true;
+    if (*knows) overrides.emplace_back("project.names_namespace=true");
+  }
+  if (*knows && flags.has("take-over")) overrides.emplace_back("project.take_over=true");
+  const auto space = namespace_of_project(flags, file.stack, [&](SchedulerLink& link) {
+    const auto preview = link.preview(change_of_file(file));
+    return preview && is_unchanged(*preview, file.stack);
+  });
+  TRY(space);
+  if (*space != file.stack.space)
+    file.notes.push_back("the project stays in the namespace " + *space + ", where it is deployed");
+  file.stack.space = *space;
+  return {};
+}
+
+Result<void> check_cures(const StackFile& file, const std::optional<services::State>& after) {
+  std::set<std::string> obstacles;
+  for (const auto& [obstacle, cure] : file.cures) {
+    const services::Service* const service = after ? after->find(cure.service) : nullptr;
+    const auto is_there = [&target = cure.target](const std::string& path) {
+      return (std::filesystem::path(path) / "").lexically_normal() ==
+             (std::filesystem::path(target) / "").lexically_normal();
+    };
+    const bool is_cured =
+        service != nullptr &&
+        (std::ranges::any_of(services::mounts_of(service->name, service->target.task), is_there,
+                             &services::DataMount::target) ||
+         std::ranges::any_of(service->target.task.volumes, is_there, &services::Volume::inner));
+    if (!is_cured) obstacles.insert(obstacle);
+  }
+  return refuse_obstacles(file.file.name, {obstacles.begin(), obstacles.end()});
+}
+
+Result<std::string> namespace_to_take_down(const Flags& flags, const services::Stack& stack) {
+  if (stack.space != stack.project.name) return stack.space;
+  return namespace_of_project(flags, stack, [](SchedulerLink&) { return false; });
+}
+
+Result<void> check_own_project(const services::Stack& stack, const ServicesView& view) {
+  for (const services::ServiceSpec& spec : stack.services) {
+    const services::ServiceStatus* const service = view.find(spec.name);
+    if (service == nullptr || stack.project.empty() || service->project.empty() ||
+        services::are_same_project(stack.project, service->project, view.space))
+      continue;
+    return refuse("'" + spec.name + "' in the namespace " + view.space +
+                  " belongs to the project '" + services::shown_name(service->project, view.space) +
+                  "', and this file is the project '" +
+                  services::shown_name(stack.project, view.space) +
+                  "'; to stop it all the same, use `meseta down " + spec.name + "`");
+  }
+  return {};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,28 @@
+// The choice of a project is how `up` and `down` find the deployment that a Compose file means.
+// docs/reference/compose.md has the rules.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "cli/linux/services/scheduler_link.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] ComposeChoice compose_choice_in(const Flags& flags);
+[[nodiscard]] AskedChange change_of_file(const StackFile& file);
+
+// Adds what the flags say about the project, and chooses the namespace in which it is deployed. For
+// a master that knows no projects, it converts the file again.
+[[nodiscard]] Result<void> fit_to_cluster(const Flags& flags, StackFile& file);
+// Refuses a Compose file whose obstacles still hold in the state after the change.
+[[nodiscard]] Result<void> check_cures(const StackFile& file,
+                                       const std::optional<services::State>& after);
+
+[[nodiscard]] Result<std::string> namespace_to_take_down(const Flags& flags,
+                                                         const services::Stack& stack);
+// Refuses a file that names a service of another project.
+[[nodiscard]] Result<void> check_own_project(const services::Stack& stack,
+                                             const ServicesView& view);
+
+}  // namespace meseta::cli

@@ -1,0 +1,328 @@
+#include "services/path_verdict.hpp"
+
+#include <algorithm>
+
+#include "services/shared_data.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+using Standing = PathFindings::Standing;
+using Hostnames = std::set<std::string>;
+
+bool contains_path(const std::string& folder, const std::string& path) {
+  const std::size_t size = folder.find_last_not_of('/') + 1;
+  return path.compare(0, size, folder, 0, size) == 0 && (path.size() == size || path[size] == '/');
+}
+
+bool share_a_folder(const TaskSpec& a, const TaskSpec& b,
+                    const std::function<bool(const std::string&)>& is_folder) {
+  for (const Volume& one : a.volumes) {
+    for (const Volume& other : b.volumes) {
+      const bool nested =
+          contains_path(one.host, other.host) || contains_path(other.host, one.host);
+      if (nested && !(one.read_only && other.read_only) && is_folder(one.host) &&
+          is_folder(other.host))
+        return true;
+    }
+  }
+  return false;
+}
+
+// The other replicas of an owner have volumes of their own, which can be anywhere.
+bool uses_volume_of(const Service& user, const Service& owner) {
+  return owner.terms.instances <= 1 && shares_with(user, owner.name);
+}
+
+bool is_at_home(const Service& service, const TaskSpec& task) {
+  const PathHome& home = service.path_home;
+  return !home.hostname.empty() && std::ranges::any_of(task.volumes, [&](const Volume& one) {
+    return std::ranges::count(home.paths, one.host) > 0;
+  });
+}
+
+// The machines on which the successors of the service's instances must run.
+Hostnames bound_hosts(const Service& service, const TaskSpec& task) {
+  if (is_at_home(service, task)) return {service.path_home.hostname};
+  Hostnames all;
+  const std::uint32_t count = std::max(service.terms.instances, 1U);
+  for (const DataVolume& one : service.volumes) {
+    if (one.index < count) all.insert(one.hostname);
+  }
+  for (const Binding& one : service.bindings) {
+    if (one.index < count && one.used) all.insert(one.hostname);
+  }
+  return all;
+}
+
+Hostnames present_hosts(const Service& service, const TaskSpec& task) {
+  Hostnames all = bound_hosts(service, task);
+  if (!all.empty()) return all;
+  for (const Instance& one : service.instances) {
+    if (one.live()) all.insert(one.hostname);
+  }
+  return all;
+}
+
+// Such as `a, b and 3 more`.
+std::string some_of(const std::set<std::string>& names) {
+  constexpr std::size_t kNamedMax = 3;
+  std::string text;
+  std::size_t count = 0;
+  for (const std::string& name : names) {
+    if (count++ == kNamedMax)
+      return text + " and " + std::to_string(names.size() - kNamedMax) + " more";
+    text += (text.empty() ? "" : ", ") + name;
+  }
+  return text;
+}
+
+class PathJudge {
+ public:
+  PathJudge(const PathGroup& group, const std::vector<PathFindings>& agents, bool moves)
+      : group_(group), service_(*group.service), agents_(agents), moves_(moves) {
+    if (!service_.terms.everywhere) find_homes();
+    paths_ = homes_.empty() ? group.paths() : PathGroup{group.service, group.task}.paths();
+    for (const auto& [path, written] : paths_) {
+      names_.insert(path);
+      if (may_be_created(path)) verdict_.created.insert(path);
+      if (written && !service_.terms.everywhere && !hosts_with(path, PathKind::Folder).empty())
+        filled_.insert(path);
+    }
+  }
+
+  PathVerdict judge() && {
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == Standing::Answered && suits(agent)) allow(agent);
+    }
+    const Hostnames mute = hosts_that_are(Standing::Mute);
+    const bool is_known = !verdict_.allowed.empty();
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == Standing::Mute && may_host(agent) &&
+          (!is_known || own_.contains(agent.hostname) || service_.terms.everywhere))
+        allow(agent);
+    }
+    if (own_.empty() && homes_.empty() && !hosts_that_are(Standing::Asked).empty()) {
+      verdict_.allowed.clear();
+      allowed_.clear();
+    }
+    verdict_.hostnames.assign(allowed_.begin(), allowed_.end());
+    verdict_.reason = homes_.empty() ? "lacks " + some_of(names_)
+                                     : "is not " + some_of(homes_) + ", where its folders are";
+    verdict_.wait = wait();
+    verdict_.warning = warning(mute);
+    choose_kept();
+    return std::move(verdict_);
+  }
+
+ private:
+  void find_homes() {
+    const bool is_pinned = is_at_home(service_, *group_.task);
+    if (moves_ && !is_pinned && !group_.shares_folder) return;
+    own_ = present_hosts(service_, *group_.task);
+    if (is_pinned || !group_.others.empty()) homes_ = own_;
+    for (const Service* const other : group_.others) {
+      const Hostnames hosts =
+          homes_.empty() ? present_hosts(*other, other->target.task) : Hostnames();
+      if (!hosts.empty()) homes_ = {*hosts.begin()};
+    }
+  }
+
+  [[nodiscard]] Hostnames hosts_that_are(Standing standing) const {
+    Hostnames all;
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == standing) all.insert(agent.hostname);
+    }
+    return all;
+  }
+
+  // The agents that have at least this much at the path.
+  [[nodiscard]] Hostnames hosts_with(const std::string& path, PathKind least) const {
+    Hostnames all;
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == Standing::Answered && agent.kinds.at(path) >= least)
+        all.insert(agent.hostname);
+    }
+    return all;
+  }
+
+  [[nodiscard]] bool is_file(const std::string& path) const {
+    const auto says_so = [&](const Service* one) {
+      return std::ranges::count(one->path_home.files, path) > 0;
+    };
+    return says_so(&service_) || std::ranges::any_of(group_.others, says_so);
+  }
+
+  [[nodiscard]] bool may_be_created(const std::string& path) const {
+    const PathHome& home = service_.path_home;
+    if (is_file(path) || moves_) return false;
+    if (home.created && std::ranges::count(home.paths, path) > 0) return true;
+    return std::ranges::all_of(agents_, [&](const PathFindings& one) {
+      return one.standing == Standing::Answered && one.kinds.at(path) == PathKind::Missing;
+    });
+  }
+
+  [[nodiscard]] bool may_host(const PathFindings& agent) const {
+    return homes_.empty() || homes_.contains(agent.hostname);
+  }
+
+  [[nodiscard]] bool has(const PathFindings& agent, const std::string& path) const {
+    const PathKind kind = agent.kinds.at(path);
+    const bool is_there = own_.contains(agent.hostname) || homes_.contains(agent.hostname);
+    if (kind == PathKind::Missing)
+      return verdict_.created.contains(path) && (is_there || own_.empty());
+    return kind != PathKind::EmptyFolder || is_there || !filled_.contains(path);
+  }
+
+  [[nodiscard]] bool suits(const PathFindings& agent) const {
+    return may_host(agent) &&
+           std::ranges::all_of(names_, [&](const std::string& path) { return has(agent, path); });
+  }
+
+  void allow(const PathFindings& agent) {
+    if (!agent.offered) {
+      closed_.insert(agent.hostname);
+      return;
+    }
+    verdict_.allowed.insert(agent.agent);
+    allowed_.insert(agent.hostname);
+  }
+
+  [[nodiscard]] std::string why_missing(const std::string& path) const {
+    const Hostnames others =
+        hosts_with(path, filled_.contains(path) ? PathKind::Folder : PathKind::EmptyFolder);
+    if (!others.empty()) return path + " is on " + some_of(others);
+    if (is_file(path))
+      return "no agent has the file " + path + "; put it there, or name it as ./FILE";
+    Hostnames unsure = hosts_that_are(Standing::Absent);
+    const bool is_away = !unsure.empty();
+    if (!is_away) unsure = hosts_that_are(Standing::Mute);
+    return path + " may be on " + some_of(unsure) +
+           (is_away ? ", which is away" : ", which cannot tell") +
+           "; if it is not, create the folder on an agent";
+  }
+
+  [[nodiscard]] std::string why_not_on(const std::string& hostname) const {
+    const auto agent = std::ranges::find(agents_, hostname, &PathFindings::hostname);
+    const std::string stays = "its folders are on " + hostname + ", which ";
+    if (agent == agents_.end()) {
+      return stays + "is gone or does not meet its constraints; `meseta data forget " +
+             service_.name + "` lets it start elsewhere";
+    }
+    if (agent->standing == Standing::Absent) return stays + "is away";
+    if (closed_.contains(hostname)) return stays + "is drained or deactivated";
+    for (const std::string& path : names_) {
+      if (agent->standing == Standing::Answered && !has(*agent, path))
+        return stays + "lacks " + path + "; " + why_missing(path);
+    }
+    return "";
+  }
+
+  [[nodiscard]] std::string wait() const {
+    Hostnames needed =
+        moves_ || service_.terms.everywhere ? Hostnames() : bound_hosts(service_, *group_.task);
+    if (needed.empty() && allowed_.empty()) needed = homes_;
+    const auto lacking =
+        std::ranges::find_if(needed, [&](const auto& one) { return !allowed_.contains(one); });
+    if (lacking == needed.end() && !allowed_.empty()) return "";
+    if (!hosts_that_are(Standing::Asked).empty()) return "asks the agents for " + some_of(names_);
+    if (lacking != needed.end()) return why_not_on(*lacking);
+    if (agents_.empty())
+      return "no agent meets its constraints and those of the services that share its folders";
+    if (!closed_.empty()) return why_not_on(*closed_.begin());
+    std::string text;
+    for (const std::string& path : names_) {
+      if (verdict_.created.contains(path)) continue;
+      if (hosts_with(path, PathKind::EmptyFolder).empty()) return why_missing(path);
+      text += (text.empty() ? "" : "; ") + why_missing(path);
+    }
+    return "no agent has all its paths: " + text;
+  }
+
+  [[nodiscard]] std::string warning(const Hostnames& mute) const {
+    if (!mute.empty() && !names_.empty()) {
+      return some_of(mute) + " cannot tell whether " + some_of(names_) +
+             " is there; agents before 0.4.0 never can, and create a missing path as a folder";
+    }
+    if (!own_.empty() || !homes_.empty() || allowed_.size() < 2) return "";
+    for (const std::string& path : filled_) {
+      if (hosts_with(path, PathKind::Other).empty()) {
+        return path + " has files on " + some_of(allowed_) +
+               "; if they differ, choose the agent with a constraint";
+      }
+    }
+    return "";
+  }
+
+  void choose_kept() {
+    const bool stays = group_.shares_folder || !verdict_.created.empty();
+    verdict_.alone = (stays || !group_.others.empty()) && own_.empty() && homes_.empty() &&
+                     !service_.terms.everywhere;
+    if (!stays || own_.size() > 1) return;
+    for (const Volume& one : group_.task->volumes) {
+      if (group_.shares_folder || verdict_.created.contains(one.host))
+        verdict_.kept.push_back(one.host);
+    }
+  }
+
+  const PathGroup& group_;
+  const Service& service_;
+  const std::vector<PathFindings>& agents_;
+  bool moves_;
+  Hostnames own_;    // The machines on which the service is deployed.
+  Hostnames homes_;  // The only machines on which it may run. Empty: any.
+  std::map<std::string, bool> paths_;
+  std::set<std::string> names_;   // The keys of paths_.
+  std::set<std::string> filled_;  // The written paths that have files on some agent.
+  Hostnames allowed_;
+  Hostnames closed_;  // The machines that would suit, but are not offered.
+  PathVerdict verdict_;
+};
+
+}  // namespace
+
+std::map<std::string, bool> PathGroup::paths() const {
+  std::map<std::string, bool> all;
+  const auto add = [&](const TaskSpec& member) {
+    for (const Volume& one : member.volumes) all[one.host] |= !one.read_only;
+  };
+  add(*task);
+  for (const Service* const other : others) {
+    if (!other->removed) add(other->target.task);
+  }
+  return all;
+}
+
+PathGroup path_group_of(const State& state, const Service& service, const TaskSpec& task,
+                        const std::function<bool(const std::string&)>& is_folder) {
+  PathGroup group{&service, &task};
+  if (service.terms.everywhere) return group;
+  std::vector<const Service*> left;
+  for (const Service& other : state.services) {
+    if (&other != &service && !other.terms.everywhere &&
+        (!other.target.task.volumes.empty() || other.has_data() ||
+         !other.target.task.container.data_of.empty()))
+      left.push_back(&other);
+  }
+  for (std::size_t next = 0; next <= group.others.size(); ++next) {
+    const Service& member = next == 0 ? service : *group.others[next - 1];
+    std::erase_if(left, [&](const Service* other) {
+      const bool shares =
+          share_a_folder(next == 0 ? task : member.target.task, other->target.task, is_folder);
+      if (!shares && !uses_volume_of(member, *other) && !uses_volume_of(*other, member))
+        return false;
+      group.shares_folder = group.shares_folder || (shares && next == 0 && !other->removed);
+      group.others.push_back(other);
+      return true;
+    });
+  }
+  return group;
+}
+
+PathVerdict judge_paths(const PathGroup& group, const std::vector<PathFindings>& agents,
+                        bool moves) {
+  return PathJudge(group, agents, moves).judge();
+}
+
+}  // namespace meseta::services

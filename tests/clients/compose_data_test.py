@@ -1,0 +1,73 @@
+#!/usr/bin/env python3
+"""Tests with real containers that `meseta up` of a Compose file hides no data. tests/model/convert has the rule as a property."""
+
+import unittest
+
+from compose_case import ComposeCase
+
+
+class ComposeData(ComposeCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.prepare_images()
+        self.start_masters()
+
+    def test_ordinary_edits_keep_the_data_and_restart_only_what_they_change(self) -> None:
+        self.add_machine("a")
+        db, app = {"volumes": ["rows:/db"]}, {"volumes": ["./uploads:/uploads"]}
+        self.deploy(self.compose("shop", {"db": db, "app": app}, volumes={"rows": {"x-meseta": {"size": "20MB"}}}))
+        self.inside("db", "echo row > /db/f")
+        self.inside("app", "echo invoice > /uploads/f")
+        before = self.instances("app")
+
+        (self.folder / "shop/uploads").mkdir()
+        for number in range(300):
+            (self.folder / f"shop/uploads/{number}").touch()
+        backup = {"volumes": ["rows:/a:ro", "./uploads:/b:ro"]}
+        said = self.deploy(self.compose("shop", {"backup": backup, "postgres": db, "app": app}))
+        self.assertIn("db: stops, as postgres replaces it", said)
+        self.assertEqual(self.inside("postgres", "cat /db/f"), "row")
+        self.assertEqual(self.inside("backup", "cat /a/f /b/f"), "row\ninvoice")
+        self.assertEqual(self.instances("app"), before)
+        self.assertRegex(self.meseta("data", "list", "-n", "shop"), r"postgres +0 +used +20MB")
+
+    def test_a_file_of_another_project_neither_replaces_nor_stops_the_services(self) -> None:
+        self.add_machine("a")
+        self.deploy(self.compose("shop", {"db": {"volumes": ["rows:/db"]}}))
+        before = self.instances("db")
+        other = self.compose("wiki", {"db": {"volumes": ["rows:/db"], "environment": ["WIKI=1"]}})
+        converted = str(self.folder / "wiki.yaml")
+        self.meseta("convert", other, "--out", converted)
+        text = (self.folder / "wiki.yaml").read_text().replace("namespace: wiki", "namespace: shop")
+        (self.folder / "wiki.yaml").write_text(text)
+        for command in ("up", "down"):
+            self.assertIn("belongs to the project 'shop', and this file is the project 'wiki'", self.meseta(command, converted, status=2))
+        self.assertEqual(self.instances("db"), before)
+        self.assertIn("db: updates", self.deploy(converted, "--take-over"))
+
+    def test_services_start_beside_their_host_path_and_a_missing_one_is_reported(self) -> None:
+        self.add_machine("a", has_srv=False)
+        self.add_machine("b")
+        (self.srv / "wiki").mkdir()
+        (self.srv / "wiki/page").write_text("welcome")
+        services = {"app": {"volumes": [f"{self.srv}/wiki:/wiki"]}, "one": {"volumes": [f"{self.srv}/new:/new"]},
+                    "two": {"volumes": [f"{self.srv}/new:/new:ro"]}}
+        said = self.deploy(self.compose("shop", services))
+        self.assertEqual(self.inside("app", "cat /wiki/page"), "welcome")
+        (_, hostname), = self.instances("one")
+        self.assertIn(f"no agent had {self.srv}/new, so it creates that folder on {hostname}, and stays there", said)
+        self.assertEqual(self.instances("two")[0][1], hostname)
+
+        before = self.instances("app")
+        (self.srv / "Caddyfile").touch()
+        constraint = {"placement": {"constraints": ["node.hostname == a"]}}
+        services = {"app": {**services["app"], "deploy": constraint},
+                    "proxy": {"volumes": [f"{self.srv}/Caddyfile:/c"], "deploy": constraint}}
+        said = self.deploy(self.compose("shop", services), "--wait", "5s", status=1)
+        self.assertIn(f"no agent has the file {self.srv}/Caddyfile", said)
+        self.assertIn("its folders are on b, which is gone or does not meet its constraints", said)
+        self.assertEqual(self.instances("app"), before)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,203 @@
+#include "tests/model/convert/compose_world.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/event/decoder.hpp"
+#include "engine/event/encoder.hpp"
+#include "model/reader/services_file.hpp"
+#include "services/data_catalog.hpp"
+#include "services/data_plan.hpp"
+#include "services/shared_data.hpp"
+
+namespace meseta::convert {
+
+namespace {
+
+using services::Service;
+using services::State;
+
+class EmptyDisk final : public FileReader {
+ public:
+  Result<std::string> read(const std::string& /*path*/) override { return refuse("no such file"); }
+};
+
+std::string space_of(const DrawnProject& project, const Deployment& how) {
+  return how.login.empty() ? project.name : how.login;
+}
+
+Result<Conversion> converted(const DrawnProject& project, const Deployment& how) {
+  EmptyDisk files;
+  const std::string folder = "/projects/" + project.name;
+  const auto content_of = [&](const std::string& path) {
+    const auto found = project.laptop.find("." + path.substr(folder.size()));
+    return found == project.laptop.end() ? PathContent::Nothing : found->second;
+  };
+  return convert_file({.name = "compose.yaml",
+                       .text = project.text(),
+                       .files = files,
+                       .folder = folder,
+                       .result_folder = folder,
+                       .private_network = project.private_network,
+                       .default_space = how.login,
+                       .content_of = content_of,
+                       .with_project = !how.is_released,
+                       .asks_cluster = !how.is_converted});
+}
+
+std::optional<services::DataPlace> place_at(const Service& service, const std::string& target) {
+  for (const auto& mount : services::mounts_of(service.name, service.target.task)) {
+    if (mount.target == target) return mount.place;
+  }
+  return std::nullopt;
+}
+
+State stored_in(std::uint32_t encoding, const State& state) {
+  std::string bytes;
+  Encoder(bytes, encoding).encode(state);
+  Decoder decoder(encoding);
+  decoder.feed(bytes);
+  State read;
+  decoder.decode(read);
+  return read;
+}
+
+}  // namespace
+
+std::string DrawnProject::text() const {
+  std::string yaml = "services:\n";
+  for (const DrawnService& one : services) {
+    yaml += "  " + one.name + ":\n    image: " + name + "/program" + std::to_string(one.id) + ":" +
+            std::to_string(one.tag) + "\n    scale: " + std::to_string(one.replicas) + "\n";
+    if (!one.mounts.empty()) yaml += "    volumes:\n";
+    for (const DrawnMount& mount : one.mounts)
+      yaml += "      - " + mount.source + ":" + mount.target + (mount.read_only ? ":ro\n" : "\n");
+  }
+  if (!gigabytes.empty()) yaml += "volumes:\n";
+  for (const auto& [source, size] : gigabytes)
+    yaml += "  " + source + ": {x-meseta: {size: " + std::to_string(size) + "GB}}\n";
+  return yaml;
+}
+
+// Does what the scheduler would. A service takes any volume that has its id, as DataOffers does.
+std::string ComposeWorld::settle(const std::string& space) {
+  State& state = states[space];
+  std::set<std::string> ids;
+  for (Service& service : state.services) {
+    if (service.stable && service.stable->number != service.target.number)
+      service.previous = service.stable;
+    service.stable = service.target;
+    service.stage = Service::Stage::Done;
+    for (auto index = static_cast<std::uint32_t>(service.volumes.size());
+         service.has_data() && index < service.terms.instances; ++index) {
+      const std::string id =
+          services::volume_id(space, service.name_in_volumes(), service.target.task, index);
+      service.volumes.push_back({.index = index,
+                                 .id = id,
+                                 .mark = id,
+                                 .phase = services::DataVolume::Phase::Ready,
+                                 .hostname = hostnames[volumes_made_++ % hostnames.size()]});
+    }
+    for (services::DataVolume& volume : service.volumes) {
+      volume.megabytes = std::max(volume.megabytes, service.target.task.data.megabytes);
+      if (!ids.insert(volume.id).second) return "two services have the volume " + volume.id;
+      if (!volume.id.starts_with(space + "." + service.name_in_volumes() + "."))
+        return service.name + " would not recognize its volume " + volume.id;
+    }
+  }
+  std::erase_if(state.services,
+                [](const Service& one) { return one.removed && one.volumes.empty(); });
+  state = stored_in(services::kStateEncoding, state);
+  return "";
+}
+
+std::string ComposeWorld::audit(const std::string& space, const DrawnProject& project,
+                                const DrawnService& service, const DrawnMount& mount) {
+  const State& state = states[space];
+  const auto place = place_at(*state.find(service.name), mount.target);
+  for (std::uint32_t index = 0; index < static_cast<std::uint32_t>(service.replicas); ++index) {
+    const std::string what = service.name + "." + std::to_string(index) + " at " + mount.target;
+    const Identity identity{space, project.name, mount.source, index};
+    const auto entry = ledger_.find(identity);
+    const bool had_data =
+        entry != ledger_.end() && (index == 0 || entry->second.service == service.id);
+    if (!place) return had_data ? what + " has lost the data of " + mount.source : "";
+    const bool is_own = place->owner == service.name;
+    const Service* const owner = state.find(place->owner);
+    if (owner == nullptr || owner->volumes.empty()) return what + " has no volume";
+    const Folder folder{owner->volumes.at(is_own ? index : 0).mark, place->folder};
+    if (had_data && entry->second.folder != folder)
+      return what + " shows other data than " + mount.source + " had";
+    if (index > 0 && !is_own) continue;
+    // 0.3.0 has stored no sources, so a similar source of the project can take such a folder once.
+    if (const auto old = contents_.find(folder);
+        old != contents_.end() && old->second != identity && unnamed_.contains(folder) &&
+        std::get<1>(old->second) == project.name) {
+      for (std::uint32_t each = 0; each < 2; ++each)
+        ledger_.erase({space, project.name, std::get<2>(old->second), each});
+      contents_.erase(old);
+    }
+    if (state.find(service.name)->project.empty()) {
+      unnamed_.insert(folder);
+    } else if (index == 0) {
+      unnamed_.erase(folder);
+    }
+    if (contents_.emplace(folder, identity).first->second != identity)
+      return what + " shows data of another source or project than " + mount.source;
+    ledger_.emplace(identity, Entry{folder, service.id});
+  }
+  return "";
+}
+
+ComposeWorld::Outcome ComposeWorld::up(const DrawnProject& project, const Deployment& how) {
+  const auto conversion = converted(project, how);
+  if (!conversion) return {conversion.error().message};
+  for (const std::string& obstacle : conversion->obstacles) {
+    if (!conversion->cures.contains(obstacle)) return {obstacle};
+  }
+  const auto stack = parse_stack({.text = conversion->text, .overrides = how.overrides});
+  if (!stack) return {stack.error().message};
+  State& state = states[stack->space];
+  State next = state;
+  if (const auto done = services::make_change({.stack = *stack}, next); !done)
+    return {done.error().message};
+  for (const auto& [obstacle, cure] : conversion->cures) {
+    if (!place_at(*next.find(cure.service), cure.target)) return {obstacle};
+  }
+  Outcome outcome{.left_behind = services::plan_data(*stack, state)->left_behind};
+  for (const Service& service : state.services) {
+    if (!service.removed && next.find(service.name)->target.number != service.target.number)
+      outcome.restarted.push_back(service.name);
+  }
+  state = std::move(next);
+  outcome.violation = settle(stack->space);
+  for (const DrawnService& service : project.services) {
+    for (const DrawnMount& mount : service.mounts) {
+      // The conversion of 0.3.0 leaves out a volume to which no service writes.
+      if (how.is_released && mount.read_only && !place_at(*state.find(service.name), mount.target))
+        continue;
+      if (outcome.violation.empty())
+        outcome.violation = audit(stack->space, project, service, mount);
+    }
+  }
+  return outcome;
+}
+
+void ComposeWorld::change(const DrawnProject& project, const Deployment& how,
+                          services::Change::Kind kind, const std::string& service) {
+  services::Change change{.kind = kind};
+  if (!service.empty()) change.subjects.push_back({.name = service});
+  const std::string space = space_of(project, how);
+  if (services::make_change(change, states[space])) static_cast<void>(settle(space));
+}
+
+void ComposeWorld::store_as_released() {
+  for (auto& [space, state] : states) state = stored_in(services::kCopiesEncoding, state);
+}
+
+bool ComposeWorld::has_data(const DrawnProject& project, const Deployment& how,
+                            const std::string& source) const {
+  return ledger_.contains({space_of(project, how), project.name, source, 0});
+}
+
+}  // namespace meseta::convert

@@ -1,0 +1,164 @@
+#include "services/path_verdict.hpp"
+
+#include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
+
+#include <algorithm>
+
+#include "services/host_paths.hpp"
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::services {
+namespace {
+
+using AgentStanding = PathFindings::Standing;
+using Names = std::vector<std::string>;
+
+Service& add_mounting(State& state, const std::string& name, const std::vector<Volume>& volumes) {
+  ServiceSpec spec = spec_of(name, 1);
+  spec.task.volumes = volumes;
+  bring_up(state, {spec});
+  state.find(name)->project.name = "shop";
+  return *state.find(name);
+}
+
+PathVerdict verdict_on(const State& state, const std::string& name,
+                       const std::vector<PathFindings>& agents) {
+  const Service& service = *state.find(name);
+  const auto is_folder = [](const std::string& path) { return !path.ends_with(".sock"); };
+  return judge_paths(path_group_of(state, service, service.target.task, is_folder), agents);
+}
+
+PathFindings agent_with(std::uint32_t number, std::map<std::string, PathKind> kinds,
+                        AgentStanding standing = AgentStanding::Answered) {
+  return {AgentId{number}, "n" + std::to_string(number), standing, true, std::move(kinds)};
+}
+
+RC_GTEST_PROP(PathVerdicts, NeverLetAServiceStartBesideAFolderThatItsDataAreNotIn, ()) {
+  const auto below = [](int end) { return *rc::gen::resize(100, rc::gen::inRange(0, end)); };
+  State state;
+  add_mounting(state, "app", {{"/a", "/a"}});
+  add_mounting(state, "backup", {{"/a", "/a", true}, {"/b", "/b"}});
+  std::vector<PathFindings> agents;
+  for (int left = 1 + below(4); left > 0; --left) {
+    const auto kind = [&] { return static_cast<PathKind>(1 + below(3)); };
+    agents.push_back(agent_with(left, {{"/a", kind()}, {"/b", kind()}},
+                                static_cast<AgentStanding>(std::max(below(8) - 4, 0))));
+  }
+  const PathVerdict verdict = verdict_on(state, below(2) == 0 ? "app" : "backup", agents);
+  RC_ASSERT(verdict.allowed.empty() == !verdict.wait.empty());
+  for (const PathFindings& chosen : agents) {
+    if (!verdict.allowed.contains(chosen.agent)) continue;
+    RC_ASSERT(verdict.alone);
+    if (chosen.standing == AgentStanding::Mute) {
+      RC_ASSERT(!verdict.warning.empty());
+      continue;
+    }
+    RC_ASSERT(chosen.standing == AgentStanding::Answered);
+    for (const auto& [path, kind] : chosen.kinds) {
+      for (const PathFindings& other : agents) {
+        const bool has_answered = other.standing == AgentStanding::Answered;
+        if (has_answered) RC_ASSERT(other.kinds.at(path) <= kind);
+        if (kind == PathKind::Missing) RC_ASSERT(has_answered);
+      }
+    }
+  }
+}
+
+TEST(PathVerdicts, AServiceFollowsTheOneWithWhichItSharesAFolderButNotASocket) {
+  State state;
+  add_mounting(state, "backup", {{"/srv", "/a", true}});
+  add_mounting(state, "proxy", {{"/d.sock", "/d"}});
+  add_instance(add_mounting(state, "app", {{"/srv/app", "/a"}, {"/d.sock", "/d"}}), 1, "n2");
+  const std::map<std::string, PathKind> all{
+      {"/srv", PathKind::Folder}, {"/srv/app", PathKind::Folder}, {"/d.sock", PathKind::Other}};
+  const std::vector agents{agent_with(1, all), agent_with(2, all)};
+  EXPECT_EQ(verdict_on(state, "backup", agents).hostnames, Names{"n2"});
+  EXPECT_EQ(verdict_on(state, "proxy", agents).hostnames, (Names{"n1", "n2"}));
+  state.find("app")->terms.everywhere = true;
+  EXPECT_EQ(verdict_on(state, "backup", agents).hostnames, (Names{"n1", "n2"}));
+}
+
+TEST(PathVerdicts, ABoundServiceStaysOnItsAgentAndWaitsIfAnotherOneHasItsNewPath) {
+  State state;
+  add_mounting(state, "app", {{"/a", "/a"}}).bindings.push_back({.hostname = "n1", .used = true});
+  const PathFindings filled = agent_with(2, {{"/a", PathKind::Folder}});
+  EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/a", PathKind::EmptyFolder}}), filled}).wait,
+            "");
+  EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/a", PathKind::Missing}}), filled}).wait,
+            "its folders are on n1, which lacks /a; /a is on n2");
+}
+
+TEST(PathVerdicts, AFileIsNeverCreatedAsAFolder) {
+  State state;
+  add_mounting(state, "app", {{"/Caddyfile", "/a"}}).path_home.files = {"/Caddyfile"};
+  EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/Caddyfile", PathKind::Missing}})}).wait,
+            "no agent has the file /Caddyfile; put it there, or name it as ./FILE");
+}
+
+class HostPathsTest : public ::testing::Test, public Host {
+ protected:
+  HostPathsTest() {
+    add_mounting(state_, "app", {{"/a", "/a"}});
+    paths_.set_agents(
+        std::vector<KnownAgent>{{AgentId{1}, make_ref(AgentInfo{.hostname = Text("n1")})},
+                                {AgentId{2}, make_ref(AgentInfo{.hostname = Text("n2")})}});
+  }
+  Text payload(const Service& /*service*/, const TaskSpec& /*task*/,
+               const Instance& /*instance*/) override {
+    return {};
+  }
+  [[nodiscard]] bool has_paths() const override { return true; }
+  [[nodiscard]] std::vector<Ref<AgentInfo>> absent_agents() const override { return absent_; }
+
+  Service& app() { return *state_.find("app"); }
+  const PathVerdict& judge(Duration since) {
+    ++app().revision;
+    return *paths_.judge(state_, app(), app().target.task, Time{} + since);
+  }
+  void answer(std::uint32_t agent, PathKind kind) {
+    paths_.note_answer(AgentId{agent}, {{"", {"/a"}}, {kind}});
+  }
+
+  State state_;
+  HostPaths paths_{*this, nullptr};
+  std::vector<Ref<AgentInfo>> absent_;
+};
+
+TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServiceStaysThere) {
+  EXPECT_EQ(judge(seconds(0)).wait, "asks the agents for /a");
+  answer(1, PathKind::Missing);
+  EXPECT_EQ(judge(seconds(0)).wait, "asks the agents for /a");
+  answer(2, PathKind::Missing);
+  absent_.push_back(make_ref(AgentInfo{.hostname = Text("n3")}));
+  EXPECT_EQ(judge(seconds(1)).wait,
+            "/a may be on n3, which is away; if it is not, create the folder on an agent");
+  absent_.clear();
+  EXPECT_EQ(judge(seconds(1)).hostnames, (Names{"n1", "n2"}));
+  Instance& first = add_instance(app(), 1, "n2");
+  first.agent = AgentId{2};
+  paths_.note_launch(app(), first, Time{});
+  EXPECT_EQ(app().notices.begin()->first,
+            "no agent had /a, so it creates that folder on n2, and stays there");
+  static_cast<void>(review_path_home(app(), Time{}));
+  app().instances.clear();
+  static_cast<void>(review_path_home(app(), Time{}));
+  answer(1, PathKind::Folder);
+  EXPECT_EQ(judge(seconds(2)).hostnames, Names{"n2"});
+}
+
+TEST_F(HostPathsTest, AnAgentThatNeverAnswersIsUsedWithAWarningAndOneThatStopsIsWaitedFor) {
+  static_cast<void>(judge(seconds(0)));
+  answer(1, PathKind::Missing);
+  EXPECT_EQ(judge(HostPaths::kAnswerPatience).hostnames, Names{"n2"});
+  EXPECT_TRUE(
+      app().notices.begin()->first.starts_with("warning: n2 cannot tell whether /a is there"));
+  answer(2, PathKind::Folder);
+  static_cast<void>(judge(minutes(1)));
+  answer(1, PathKind::Missing);
+  EXPECT_TRUE(judge(minutes(1) + HostPaths::kAnswerPatience)
+                  .wait.starts_with("/a may be on n2, which is away"));
+}
+
+}  // namespace
+}  // namespace meseta::services
