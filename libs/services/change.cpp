@@ -1,6 +1,7 @@
 #include "services/change.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -220,16 +221,29 @@ std::string take_down(Service& service) {
   return "stops; its data stay until `meseta data delete " + service.name + "`";
 }
 
+Result<std::string> scale(Service& service, std::uint32_t instances) {
+  if (service.terms.job) return refuse("'" + service.name + "' is a job, which cannot be scaled");
+  if (service.terms.everywhere) {
+    return refuse("'" + service.name + "' runs on all agents; change `instances` in its file");
+  }
+  service.scaled = instances != 1 && (service.scaled || service.terms.instances == 1);
+  service.instances_before.reset();
+  service.terms.instances = instances;
+  return "scales to " + std::to_string(instances);
+}
+
 Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts& facts) {
   auto plan = plan_data(file, state);
   TRY(plan);
   const Stack& stack = plan->stack;
   hand_over_data(*plan, state);
   std::string stopped;
+  std::map<std::string, std::uint32_t> scales;  // What `meseta scale` has set for an earlier name.
   for (const auto& [earlier, later] : plan->successors) {
     Service& service = *state.find(earlier);
     plan->notes[later].insert(0, "; has the data of " + earlier);
     if (service.removed) continue;
+    if (service.scaled) scales[later] = service.terms.instances;
     take_down(service);
     stopped += earlier + ": stops, as " + later + " replaces it\n";
   }
@@ -239,6 +253,8 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   for (const ServiceSpec& spec : stack.services) {
     const auto done = update(state, spec, facts, followers);
     TRY(done);
+    if (spec.keeps_scale && scales.contains(spec.name))
+      TRY(scale(*state.find(spec.name), scales[spec.name]));
     lines += spec.name + ": " + *done + plan->notes[spec.name] + "\n";
     note_change(state, spec.name, *done, facts);
     named.insert(spec.name);
@@ -253,17 +269,6 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
              (stack.space.empty() ? "" : " --namespace " + stack.space) + "`\n";
   }
   return lines + merge_listings(stack, facts.file, state);
-}
-
-Result<std::string> scale(Service& service, std::uint32_t instances) {
-  if (service.terms.job) return refuse("'" + service.name + "' is a job, which cannot be scaled");
-  if (service.terms.everywhere) {
-    return refuse("'" + service.name + "' runs on all agents; change `instances` in its file");
-  }
-  service.scaled = instances != 1 && (service.scaled || service.terms.instances == 1);
-  service.instances_before.reset();
-  service.terms.instances = instances;
-  return "scales to " + std::to_string(instances);
 }
 
 Result<std::string> restart(State& state, Service& service,
@@ -354,9 +359,11 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
       !service->path_home.hostname.empty()) {
     const std::string hostname = service->path_home.hostname;
     TRY(check_unshared(state, kind, subject));
-    if (service->has_slots()) TRY(drop_data(*service, kind, subject));
+    const auto dropped =
+        service->has_slots() ? drop_data(*service, kind, subject) : "forgets its folders";
+    TRY(dropped);
     service->path_home.hostname.clear();
-    return "forgets its folders on " + hostname;
+    return *dropped + ", and no longer stays on " + hostname;
   }
   if (service != nullptr && of_data) {
     TRY(check_unshared(state, kind, subject));

@@ -1,6 +1,7 @@
 #include "services/data_plan.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "engine/base/try.hpp"
@@ -23,6 +24,14 @@ bool ends_with_source(const std::string& path, std::string_view source) {
     source.remove_prefix(source.find('/') + 1);
   return source.empty() || source == "." || source == ".." ||
          path.ends_with("/" + std::string(source));
+}
+
+// Unrelated services mount the sockets, devices and scratch folders of a machine in the same way.
+bool may_hold_data(const std::string& path) {
+  constexpr std::array kSystemFolders{"/dev/", "/etc/", "/proc/", "/run/", "/sys/", "/var/run/"};
+  return path != "/tmp" && !path.ends_with(".sock") &&
+         std::ranges::none_of(kSystemFolders,
+                              [&](const char* one) { return (path + "/").starts_with(one); });
 }
 
 class DataPlanner {
@@ -55,7 +64,10 @@ class DataPlanner {
       if (!use->found) TRY(place_new_folder(*use));
     }
     const std::vector<std::uint32_t> sizes = named_sizes();
-    for (std::size_t i = 0; i < specs_.size() && !is_literal; ++i) TRY(write_mounts(i));
+    for (std::size_t i = 0; i < specs_.size() && !is_literal; ++i) {
+      TRY(check_replicas(i));
+      TRY(write_mounts(i));
+    }
     for (std::size_t i = 0; i < specs_.size(); ++i) write_size(specs_[i], sizes[i]);
     if (of_project_) name_places();
     report_left_behind();
@@ -136,9 +148,31 @@ class DataPlanner {
           return true;
       }
     }
-    return is_alike && std::ranges::any_of(task.volumes, [&](const Volume& one) {
-             return !one.read_only && std::ranges::count(earlier.target.task.volumes, one) > 0;
+    return std::ranges::any_of(task.volumes, [&](const Volume& one) {
+      return !one.read_only && std::ranges::count(earlier.target.task.volumes, one) > 0 &&
+             (is_alike || may_hold_data(one.host));
+    });
+  }
+
+  // Returns true if the file means all instances of the service to share a volume with another one.
+  [[nodiscard]] bool shares_among_replicas(std::size_t index) const {
+    const ServiceSpec& spec = specs_[index];
+    return spec.terms.instances > 1 && std::ranges::any_of(uses_, [&](const DataUse& use) {
+             return use.service == index && use.written && use.written->owner != spec.name;
            });
+  }
+
+  // Each instance of an owner has a volume of its own, so a further one would start empty.
+  [[nodiscard]] Result<void> check_replicas(std::size_t index) const {
+    const ServiceSpec& spec = specs_[index];
+    const Service* const holder = holder_for(spec.name);
+    if (holder == nullptr || !shares_among_replicas(index) ||
+        spec.terms.instances <=
+            std::max<std::size_t>(holder->volumes.size(), holder->terms.instances))
+      return {};
+    return refuse("'" + spec.name +
+                  "' holds the volume that it shares, so its new instances would get empty ones; "
+                  "give it a new name in the file, and all its instances share that volume");
   }
 
   [[nodiscard]] std::optional<std::size_t> successor_of(const Service& earlier) const {
@@ -148,7 +182,8 @@ class DataPlanner {
       const auto is_taken = [&](const auto& one) { return one.second == spec.name; };
       if (!is_new(spec.name) || spec.terms.job != earlier.terms.job ||
           holder_for(spec.name) != nullptr || std::ranges::any_of(plan_.successors, is_taken) ||
-          !continues(i, earlier))
+          !continues(i, earlier) ||
+          (holds_data(earlier) && earlier.volumes.size() <= 1 && shares_among_replicas(i)))
         continue;
       if (have_same_program(earlier.target.task, spec.task)) return i;
       best = best.value_or(i);
@@ -160,7 +195,7 @@ class DataPlanner {
     const Stack& stack = plan_.stack;
     for (const bool removed : {false, true}) {
       for (const Service& earlier : state_.services) {
-        const bool is_ours = earlier.project.empty() ? plan_.match.has_namespace
+        const bool is_ours = earlier.project.empty() ? plan_.match.may_rename_older
                                                      : plan_.match.members.contains(earlier.name);
         if (earlier.removed != removed || index_.contains(earlier.name) || !is_ours ||
             (removed && !holds_data(earlier)))

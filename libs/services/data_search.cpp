@@ -41,6 +41,7 @@ class DataSearch {
     for (DataUse& use : uses_) {
       if (!use.found) use.found = named_place(use);
       if (use.found) continue;
+      TRY(check_neighbours(use));
       const auto place = unnamed_place(use);
       TRY(place);
       take(use, *place);
@@ -130,6 +131,18 @@ class DataSearch {
     return best;
   }
 
+  [[nodiscard]] Result<void> check_neighbours(const DataUse& use) const {
+    for (const auto& [place, source] : catalog_) {
+      if (!use.written || source != use.volume.source || !match_.neighbours.contains(place.owner))
+        continue;
+      return refuse("'" + spec_of(use).name + "' mounts '" + source + "', and so does '" +
+                    place.owner + "' of the project '" + state_.find(place.owner)->project.name +
+                    "'; if that is this project, add --take-over; otherwise choose "
+                    "another name for the volume, or another namespace with -n");
+    }
+    return {};
+  }
+
   // Returns a service of an earlier release that mounted the place as `use` does, or null.
   [[nodiscard]] const Service* earlier_user(const DataUse& use, const DataPlace& place) const {
     for (const Service& other : state_.services) {
@@ -172,7 +185,7 @@ class DataSearch {
       const bool wants_data = use.written || (!use.volume.source.starts_with('.') &&
                                               (is_new || !present->project.empty()));
       if (!is_renamed && (place.folder.empty() || !wants_data)) continue;
-      if (!stack_.takes_over && !(is_renamed && match_.has_namespace)) {
+      if (!stack_.takes_over && !(is_renamed && match_.may_rename_older)) {
         return refuse("'" + spec_of(use).name + "' mounts '" + use.volume.source + "', and '" +
                       owner.name +
                       "', which has no project yet, has such a volume; if it is this project's, "

@@ -84,10 +84,12 @@ class PathJudge {
       : group_(group), service_(*group.service), agents_(agents), moves_(moves) {
     if (!service_.terms.everywhere) find_homes();
     paths_ = homes_.empty() ? group.paths() : PathGroup{group.service, group.task}.paths();
+    const bool is_any_away = !hosts_that_are(Standing::Absent).empty();
     for (const auto& [path, written] : paths_) {
       names_.insert(path);
       if (may_be_created(path)) verdict_.created.insert(path);
-      if (written && !service_.terms.everywhere && !hosts_with(path, PathKind::Folder).empty())
+      if (written && !service_.terms.everywhere &&
+          (is_any_away || !hosts_with(path, PathKind::Folder).empty()))
         filled_.insert(path);
     }
   }
@@ -121,11 +123,14 @@ class PathJudge {
     const bool is_pinned = is_at_home(service_, *group_.task);
     if (moves_ && !is_pinned && !group_.shares_folder) return;
     own_ = present_hosts(service_, *group_.task);
-    if (is_pinned || !group_.others.empty()) homes_ = own_;
-    for (const Service* const other : group_.others) {
-      const Hostnames hosts =
-          homes_.empty() ? present_hosts(*other, other->target.task) : Hostnames();
-      if (!hosts.empty()) homes_ = {*hosts.begin()};
+    if (!is_pinned && group_.others.empty()) return;
+    homes_ = group_.shares_folder ? own_ : bound_hosts(service_, *group_.task);
+    // A service that only shares a volume follows it, wherever its instances are now.
+    for (const auto hosts_of : {bound_hosts, present_hosts}) {
+      for (const Service* const other : group_.others) {
+        const Hostnames hosts = homes_.empty() ? hosts_of(*other, other->target.task) : Hostnames();
+        if (!hosts.empty()) homes_ = {*hosts.begin()};
+      }
     }
   }
 
@@ -200,15 +205,17 @@ class PathJudge {
     if (!is_away) unsure = hosts_that_are(Standing::Mute);
     return path + " may be on " + some_of(unsure) +
            (is_away ? ", which is away" : ", which cannot tell") +
-           "; if it is not, create the folder on an agent";
+           "; if it is not, name the right agent in a constraint";
   }
 
   [[nodiscard]] std::string why_not_on(const std::string& hostname) const {
     const auto agent = std::ranges::find(agents_, hostname, &PathFindings::hostname);
     const std::string stays = "its folders are on " + hostname + ", which ";
     if (agent == agents_.end()) {
-      return stays + "is gone or does not meet its constraints; `meseta data forget " +
-             service_.name + "` lets it start elsewhere";
+      return stays +
+             "does not meet its constraints, or is gone; correct the constraints, and only if that "
+             "machine is lost, use `meseta data forget " +
+             service_.name + "`";
     }
     if (agent->standing == Standing::Absent) return stays + "is away";
     if (closed_.contains(hostname)) return stays + "is drained or deactivated";
@@ -247,7 +254,8 @@ class PathJudge {
     }
     if (!own_.empty() || !homes_.empty() || allowed_.size() < 2) return "";
     for (const std::string& path : filled_) {
-      if (hosts_with(path, PathKind::Other).empty()) {
+      if (hosts_with(path, PathKind::Other).empty() &&
+          hosts_with(path, PathKind::Folder).size() > 1) {
         return path + " has files on " + some_of(allowed_) +
                "; if they differ, choose the agent with a constraint";
       }
@@ -274,7 +282,7 @@ class PathJudge {
   Hostnames homes_;  // The only machines on which it may run. Empty: any.
   std::map<std::string, bool> paths_;
   std::set<std::string> names_;   // The keys of paths_.
-  std::set<std::string> filled_;  // The written paths that have files on some agent.
+  std::set<std::string> filled_;  // The written paths that have files on some agent, or may have.
   Hostnames allowed_;
   Hostnames closed_;  // The machines that would suit, but are not offered.
   PathVerdict verdict_;

@@ -3,7 +3,8 @@
 // data.
 //
 //  1. A service starts only where its paths exist. If a folder to which it writes has files on some
-//     agents, an empty one on another agent does not count, unless the service is there already.
+//     agents, or an agent is away, an empty one does not count, unless the service is there
+//     already.
 //  2. Services that share a folder to which one of them writes, or a volume, form a group. The
 //     group starts on one agent, which has the paths of all. A service on all agents joins none.
 //  3. A folder is created only if every eligible agent has answered that it lacks it, and a path

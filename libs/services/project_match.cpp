@@ -113,14 +113,23 @@ bool have_same_program(const TaskSpec& a, const TaskSpec& b) {
 
 Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
   const Project& own = stack.project;
+  const auto is_in_file = [&](const Service& one) {
+    return std::ranges::count(stack.services, one.name, &ServiceSpec::name) > 0;
+  };
+  const auto older = std::ranges::count_if(state.services, [&](const Service& one) {
+    return one.project.empty() && !one.removed && !is_in_file(one);
+  });
   ProjectMatch match{
       .project = own,
-      .has_namespace = stack.takes_over || shown_name(own, stack.space) == stack.space};
+      .may_rename_older =
+          stack.takes_over || (shown_name(own, stack.space) == stack.space && older <= 1)};
+  std::set<std::string> met{own.name};  // The projects with which the file has a service in common.
   std::vector<const Project*> taken;
   for (const ServiceSpec& spec : stack.services) {
     const Service* const service = state.find(spec.name);
     if (service == nullptr || !holds_anything(*service)) continue;
     match.members.insert(spec.name);
+    met.insert(service->project.name);
     if (service->project.empty() || are_same_project(own, service->project, stack.space)) continue;
     if (!stack.takes_over) return refuse(refusal_of_other(stack, *service));
     taken.push_back(&service->project);
@@ -139,6 +148,10 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
     if (std::ranges::any_of(taken, is_it)) {
       match.members.insert(service.name);
     } else if (are_same_project(own, its, stack.space)) {
+      if (!met.contains(its.name) && !stack.takes_over) {
+        match.neighbours.insert(service.name);
+        continue;
+      }
       match.members.insert(service.name);
       // A folder with a new name does not rename the project, whose name a later file may give.
       if (own.from_folder && !stack.takes_over) {

@@ -19,9 +19,12 @@ namespace meseta::services {
 struct ProjectMatch {
   Project project;                // What the services of the file remember from now on.
   std::set<std::string> members;  // The deployed services of the project, also removed ones.
-  // True if the namespace is known to be the project's, so that a service without a project that
-  // the file does not name can be taken for an earlier name of one that it does.
-  bool has_namespace = false;
+  // The services of files that have nothing in common with this one but a namespace that the user
+  // has named. Their data may or may not be the project's.
+  std::set<std::string> neighbours;
+  // True if a service without a project that the file does not name can be taken for an earlier
+  // name of one that it does: the namespace is the project's, and at most one such service is up.
+  bool may_rename_older = false;
 };
 
 [[nodiscard]] bool are_same_project(const Project& a, const Project& b, const std::string& space);

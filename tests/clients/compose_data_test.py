@@ -65,7 +65,7 @@ class ComposeData(ComposeCase):
                     "proxy": {"volumes": [f"{self.srv}/Caddyfile:/c"], "deploy": constraint}}
         said = self.deploy(self.compose("shop", services), "--wait", "5s", status=1)
         self.assertIn(f"no agent has the file {self.srv}/Caddyfile", said)
-        self.assertIn("its folders are on b, which is gone or does not meet its constraints", said)
+        self.assertIn("its folders are on b, which does not meet its constraints", said)
         self.assertEqual(self.instances("app"), before)
 
 

@@ -370,7 +370,7 @@ class Connection(NamespaceCase):
         shutil.rmtree(master.folder.name)
         shutil.copytree(self.folder / "backup", master.folder.name)
         master.start()
-        self.until(lambda: re.search(rf"(?s) unknown .*shop.db.0.*UNKNOWN INSTANCE.*down {task}`", self.meseta("ps")))
+        self.until(lambda: re.search(rf"(?s) unknown .*shop.db.0.*UNKNOWN INSTANCE.*down {task} -n shop`", self.meseta("ps")))
         self.meseta("down", task)
         self.assertNotIn("UNKNOWN INSTANCE", self.meseta("ps"))
 

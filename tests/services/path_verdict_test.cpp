@@ -60,6 +60,7 @@ RC_GTEST_PROP(PathVerdicts, NeverLetAServiceStartBesideAFolderThatItsDataAreNotI
         const bool has_answered = other.standing == AgentStanding::Answered;
         if (has_answered) RC_ASSERT(other.kinds.at(path) <= kind);
         if (kind == PathKind::Missing) RC_ASSERT(has_answered);
+        if (kind == PathKind::EmptyFolder) RC_ASSERT(other.standing != AgentStanding::Absent);
       }
     }
   }
@@ -87,6 +88,18 @@ TEST(PathVerdicts, ABoundServiceStaysOnItsAgentAndWaitsIfAnotherOneHasItsNewPath
             "");
   EXPECT_EQ(verdict_on(state, "app", {agent_with(1, {{"/a", PathKind::Missing}}), filled}).wait,
             "its folders are on n1, which lacks /a; /a is on n2");
+}
+
+TEST(PathVerdicts, AServiceThatBeginsToShareAVolumeFollowsIt) {
+  State state;
+  add_mounting(state, "db", {}).target.task.data = {"data", 1};
+  state.find("db")->volumes.push_back({.hostname = "n2"});
+  Service& web = add_mounting(state, "web", {{"/a", "/a", true}});
+  add_instance(web, 1, "n1");
+  web.target.task.container.data_of = "db";
+  const std::map<std::string, PathKind> all{{"/a", PathKind::Other}};
+  EXPECT_EQ(verdict_on(state, "web", {agent_with(1, all), agent_with(2, all)}).hostnames,
+            Names{"n2"});
 }
 
 TEST(PathVerdicts, AFileIsNeverCreatedAsAFolder) {
@@ -132,7 +145,7 @@ TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServic
   answer(2, PathKind::Missing);
   absent_.push_back(make_ref(AgentInfo{.hostname = Text("n3")}));
   EXPECT_EQ(judge(seconds(1)).wait,
-            "/a may be on n3, which is away; if it is not, create the folder on an agent");
+            "/a may be on n3, which is away; if it is not, name the right agent in a constraint");
   absent_.clear();
   EXPECT_EQ(judge(seconds(1)).hostnames, (Names{"n1", "n2"}));
   Instance& first = add_instance(app(), 1, "n2");

@@ -68,7 +68,8 @@ std::string DrawnProject::text() const {
   std::string yaml = "services:\n";
   for (const DrawnService& one : services) {
     yaml += "  " + one.name + ":\n    image: " + name + "/program" + std::to_string(one.id) + ":" +
-            std::to_string(one.tag) + "\n    scale: " + std::to_string(one.replicas) + "\n";
+            std::to_string(one.tag) + "\n";
+    if (one.replicas > 0) yaml += "    scale: " + std::to_string(one.replicas) + "\n";
     if (!one.mounts.empty()) yaml += "    volumes:\n";
     for (const DrawnMount& mount : one.mounts)
       yaml += "      - " + mount.source + ":" + mount.target + (mount.read_only ? ":ro\n" : "\n");

@@ -27,7 +27,7 @@ struct DrawnService {
   int id = 0;  // It stays when the service is renamed, and names its image.
   std::string name;
   std::vector<DrawnMount> mounts;
-  int replicas = 1;
+  int replicas = 1;  // 0: the file names no number.
   int tag = 1;
 };
 

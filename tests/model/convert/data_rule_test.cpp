@@ -266,6 +266,36 @@ TEST_F(DataRuleTest, AnOlderDeploymentRefusesAFileThatDoesNotMatchIt) {
   EXPECT_TRUE(outcome_.restarted.empty());
 }
 
+TEST_F(DataRuleTest, AFileThatSharesOnlyANamedNamespaceWithOthersDoesNotGetTheirData) {
+  wiki_.services[0].name = "wiki-db";
+  const Deployment named{.login = "shop", .overrides = {"project.names_namespace=true"}};
+  for (const Deployment& first : {released_, named}) {
+    world_ = {};
+    ASSERT_EQ(up(shop_, first), "");
+    EXPECT_TRUE(has(up(wiki_, named), "--take-over; otherwise"));
+  }
+}
+
+TEST_F(DataRuleTest, MoreReplicasOfAServiceNeverSplitTheVolumeThatItShares) {
+  shop_.services.push_back({3, "worker", {{"./uploads", "/uploads"}}});
+  ASSERT_EQ(up(shop_), "");
+  shop_.services[1].replicas = 2;
+  EXPECT_TRUE(has(up(shop_), "give it a new name"));
+  shop_.services[1].name = "web";
+  EXPECT_EQ(up(shop_), "");
+  EXPECT_EQ(service("web").target.task.container.data_of, "app");
+}
+
+TEST_F(DataRuleTest, ARenamedServiceKeepsItsScale) {
+  for (DrawnService& one : shop_.services) one.replicas = 0;
+  ASSERT_EQ(up(shop_), "");
+  ASSERT_TRUE(services::make_change({.kind = ChangeKind::Scale, .subjects = {{"db", 3}}},
+                                    world_.states["shop"]));
+  shop_.services[0].name = "postgres";
+  ASSERT_EQ(up(shop_), "");
+  EXPECT_EQ(service("postgres").terms.instances, 3U);
+}
+
 TEST_F(DataRuleTest, ASizeThatTheFileDoesNotNameStays) {
   shop_.gigabytes["rows"] = 5;
   ASSERT_EQ(up(shop_), "");

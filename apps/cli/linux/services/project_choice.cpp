@@ -41,12 +41,12 @@ Result<std::string> namespace_of_project(const Flags& flags, const services::Sta
   const auto own = link_to_space(flags, stack.space);
   TRY(own);
   const auto present = (*own)->look(Detail::Brief, "");
-  if (present && !present->services.empty()) return stack.space;
+  const auto is_ours = [&](const auto& one) { return one.project.name == stack.project.name; };
+  if (present && std::ranges::any_of(present->services, is_ours)) return stack.space;
   const auto other = link_to_space(flags, earlier);
   TRY(other);
   const auto view = (*other)->look(Detail::Brief, "");
   TRY(view);
-  const auto is_ours = [&](const auto& one) { return one.project.name == stack.project.name; };
   if (std::ranges::any_of(view->services, is_ours)) return earlier;
   if (std::ranges::none_of(view->services, [](const auto& one) { return one.project.empty(); }))
     return stack.space;
