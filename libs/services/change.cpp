@@ -353,7 +353,8 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
   const bool of_data = kind == Change::Kind::DeleteData || kind == Change::Kind::ForgetData;
   if (service != nullptr && kind >= Change::Kind::MoveData) {
     TRY(check_sharers_may_stop(state, subject));
-    return begin_transfer(*service, kind, subject);
+    const auto begun = begin_transfer(*service, kind, subject);
+    return begun ? *begun + beyond_transfer(state, *service, kind) : begun;
   }
   if (service != nullptr && kind == Change::Kind::ForgetData && !subject.old &&
       !service->path_home.hostname.empty()) {

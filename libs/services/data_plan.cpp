@@ -26,12 +26,16 @@ bool ends_with_source(const std::string& path, std::string_view source) {
          path.ends_with("/" + std::string(source));
 }
 
-// Unrelated services mount the sockets, devices and scratch folders of a machine in the same way.
+bool is_within(const std::string& path, const std::string& folder) {
+  return (path + "/").starts_with(folder.substr(0, folder.find_last_not_of('/') + 1) + "/");
+}
+
+// Unrelated services mount the sockets, devices and settings of a machine in the same way.
 bool may_hold_data(const std::string& path) {
   constexpr std::array kSystemFolders{"/dev/", "/etc/", "/proc/", "/run/", "/sys/", "/var/run/"};
-  return path != "/tmp" && !path.ends_with(".sock") &&
-         std::ranges::none_of(kSystemFolders,
-                              [&](const char* one) { return (path + "/").starts_with(one); });
+  return !path.ends_with(".sock") && std::ranges::none_of(kSystemFolders, [&](const char* one) {
+    return (path + "/").starts_with(one);
+  });
 }
 
 class DataPlanner {
@@ -61,6 +65,7 @@ class DataPlanner {
     }
     for (DataUse* const use : fresh_) {
       if (is_literal) use->found = use->written;
+      if (!use->found && of_project_) TRY(check_not_nested(*use));
       if (!use->found) TRY(place_new_folder(*use));
     }
     const std::vector<std::uint32_t> sizes = named_sizes();
@@ -113,6 +118,8 @@ class DataPlanner {
     const auto path = std::ranges::find(present.volumes, target, &Volume::inner);
     const auto copy =
         std::ranges::find(present.container.mounts, target, &ContainerSettings::Mount::target);
+    if (path != present.volumes.end() && std::ranges::count(spec.task.volumes, *path) > 0)
+      return true;
     if (path != present.volumes.end() && ends_with_source(path->host, source)) {
       clear_target(spec.task, target);
       const auto position = std::min(path - present.volumes.begin(), std::ssize(spec.task.volumes));
@@ -149,7 +156,11 @@ class DataPlanner {
       }
     }
     return std::ranges::any_of(task.volumes, [&](const Volume& one) {
-      return !one.read_only && std::ranges::count(earlier.target.task.volumes, one) > 0 &&
+      const auto is_same = [&](const Volume& other) {
+        return !other.read_only && is_within(one.host, other.host) &&
+               is_within(other.host, one.host);
+      };
+      return !one.read_only && std::ranges::any_of(earlier.target.task.volumes, is_same) &&
              (is_alike || may_hold_data(one.host));
     });
   }
@@ -274,6 +285,24 @@ class DataPlanner {
     return {};
   }
 
+  // Each source is a folder of its own, so a new one would not show the files of one that it
+  // overlaps.
+  [[nodiscard]] Result<void> check_not_nested(const DataUse& use) const {
+    const std::string& source = use.volume.source;
+    for (const DataUse& other : uses_) {
+      const std::string& known = other.volume.source;
+      const Service* const holder = other.found ? holder_for(other.found->owner) : nullptr;
+      if (holder == nullptr || !catalog_.contains({holder->name, other.found->folder}) ||
+          !source.starts_with('.') || !known.starts_with('.') ||
+          !(is_within(source, known) || is_within(known, source)))
+        continue;
+      return refuse("'" + specs_[use.service].name + "' mounts " + source +
+                    ", which would be an empty folder and not show the files that " + known +
+                    " has; mount " + known + " itself");
+    }
+    return {};
+  }
+
   Result<void> place_new_folder(DataUse& use) {
     DataPlace place{owner_for(use), use.written->folder};
     const Service* const holder = holder_for(place.owner);
@@ -367,7 +396,8 @@ class DataPlanner {
       const Service* const holder = holder_for(owner);
       if (!use->written && holder != nullptr) task.role = holder->target.task.role;
       if (!use->written && !(volume.read_only && !volume.source.starts_with('.')))
-        note(spec.name, volume.target + " stays a volume, so the local files are not sent");
+        note(spec.name, volume.target + " stays a volume, and does not show the files of " +
+                            (volume.source.empty() ? "the local folder" : volume.source));
       clear_target(task, volume.target);
       if (folder.empty() && (owner != spec.name || !task.data.empty())) {
         return refuse("'" + spec.name + "' cannot mount the volume of '" + owner + "' at " +
@@ -455,6 +485,17 @@ class DataPlanner {
     std::set<DataPlace> used;
     for (const DataUse& use : uses_) {
       if (use.found) used.insert(*use.found);
+    }
+    for (const DataUse* const use : fresh_) {
+      const std::string& name = specs_[use->service].name;
+      if (is_new(name)) continue;
+      for (const DataMount& mount : mounts_of(name, state_.find(name)->target.task)) {
+        if (mount.target != use->volume.target && is_within(use->volume.target, mount.target) &&
+            used.contains(mount.place))
+          plan_.left_behind.push_back(
+              "'" + name + "' gets an empty volume at " + use->volume.target +
+              ", which hides the files that its volume at " + mount.target + " has there");
+      }
     }
     for (const auto& [place, source] : catalog_) {
       const Service& owner = *state_.find(place.owner);

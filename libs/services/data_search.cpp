@@ -88,8 +88,10 @@ class DataSearch {
 
   // A conversion gives a volume its own name as a folder. So a path does not get the only folder of
   // that name, unless the container has it at the same target.
-  [[nodiscard]] bool may_have(const std::string& folder, const std::string& source,
-                              bool shows_it) const {
+  [[nodiscard]] bool may_have(const std::string& folder, const DataUse& use, bool shows_it) const {
+    const std::string& source = use.volume.source;
+    // The folder of a volume with a `name` is called after its key.
+    if (use.written && use.written->folder == folder && !source.starts_with('.')) return true;
     if (!may_be_folder_of(folder, source)) return false;
     const auto is_named = [&](const DataUse& one) { return one.volume.source == folder; };
     const auto is_alike = [&](const auto& one) { return one.first.folder == folder; };
@@ -108,7 +110,7 @@ class DataSearch {
       if (same_target && mount.target != use.volume.target) continue;
       const std::string& known = catalog_.at(mount.place);
       const std::string& folder = mount.place.folder;
-      const bool may_be_it = !folder.empty() ? may_have(folder, source, same_target)
+      const bool may_be_it = !folder.empty() ? may_have(folder, use, same_target)
                                              : same_target || use.written.has_value();
       if (source.empty() ? same_target : known.empty() ? may_be_it : known == source)
         return mount.place;
@@ -169,14 +171,14 @@ class DataSearch {
     for (const auto& entry : catalog_) {
       const DataPlace& place = entry.first;
       if (!entry.second.empty() || use.volume.source.empty() ||
-          (!place.folder.empty() && !may_be_folder_of(place.folder, use.volume.source)))
+          (!place.folder.empty() && !may_have(place.folder, use, true)))
         continue;
       const Service& owner = *state_.find(place.owner);
       const auto is_there = [&](const DataMount& one) {
         return one.place == place && one.target == use.volume.target;
       };
       const bool shows_it = std::ranges::any_of(mounts_of(owner.name, owner.target.task), is_there);
-      if (!place.folder.empty() && !may_have(place.folder, use.volume.source, shows_it)) continue;
+      if (!place.folder.empty() && !may_have(place.folder, use, shows_it)) continue;
       if (match_.members.contains(owner.name) && !place.folder.empty()) return place;
       if (!owner.project.empty()) continue;
       const bool is_new = present == nullptr || present->removed;

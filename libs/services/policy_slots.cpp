@@ -97,8 +97,10 @@ std::string wait_of(Service& service, const std::vector<InstanceSlot>& empty,
   }
   if (const Binding* const binding = binding_of(service, empty.front().index)) {
     std::string absence = agents.absence(binding->agent);
-    if (absence.empty() && has_lost_one(service, empty.front()))
-      absence = "is away; if it is lost, see " + forget_command(service, binding->index);
+    if (has_lost_one(service, empty.front()))
+      absence = (absence.empty() ? "is away" : absence) +
+                "; if it is lost or has joined anew, see " +
+                forget_command(service, binding->index);
     return "waits for its folder on " + binding->hostname +
            (absence.empty() ? "" : ", which " + absence) + more;
   }

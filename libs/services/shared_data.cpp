@@ -36,7 +36,7 @@ bool has_folders_of(const TaskSpec& task, const std::string& owner) {
 std::set<std::string> written_folders(const std::string& service, const TaskSpec& task) {
   std::set<std::string> all;
   const auto add = [&](const std::string& prefix, const Volume& one) {
-    if (!one.read_only) all.insert(prefix + one.host);
+    if (!one.read_only) all.insert(prefix + one.host.substr(0, one.host.find_last_not_of('/') + 1));
   };
   const std::string& owner = task.container.data_of.empty() ? service : task.container.data_of;
   for (const Volume& one : task.volumes) add("", one);
@@ -168,6 +168,26 @@ Result<void> check_sharers_may_stop(const State& state, const Change::Subject& s
   return {};
 }
 
+std::string beyond_transfer(const State& state, const Service& service, Change::Kind kind) {
+  std::set<std::string> others;
+  for (const Service& user : state.services) {
+    const bool is_moved_along =
+        kind == Change::Kind::MoveData && !user.removed && shares_with(user, service.name);
+    if (&user != &service && !is_moved_along) continue;
+    if (user.has_data()) others.insert(user.name);
+    for (const std::string& owner : owners_of(user.target.task)) others.insert(owner);
+  }
+  others.erase(service.name);
+  std::string text;
+  for (const std::string& other : others) {
+    text += kind == Change::Kind::MoveData
+                ? "; warning: a service that also mounts the volume of " + other +
+                      " waits until that is on the same machine"
+                : "; warning: this leaves out its folders in the volume of " + other;
+  }
+  return text;
+}
+
 Result<void> check_unshared(const State& state, Change::Kind kind, const Change::Subject& subject) {
   if (subject.index.value_or(0) != 0 || subject.old) return {};
   const auto may_run = [](const Instance& one) {
@@ -179,7 +199,8 @@ Result<void> check_unshared(const State& state, Change::Kind kind, const Change:
         !(wants || std::ranges::any_of(other.instances, may_run)))
       continue;
     return refuse("'" + other.name + "' has data of '" + subject.name +
-                  "'; stop it first with `meseta down " + other.name + "`");
+                  "', which would end too; if they are not needed, first run `meseta down " +
+                  other.name + "`");
   }
   return {};
 }

@@ -41,6 +41,9 @@ namespace meseta::services {
 // Before a transfer.
 [[nodiscard]] Result<void> check_sharers_may_stop(const State& state,
                                                   const Change::Subject& subject);
+// Returns warnings about the other volumes that a transfer does not include, each after "; ".
+[[nodiscard]] std::string beyond_transfer(const State& state, const Service& service,
+                                          Change::Kind kind);
 // Before DeleteData and ForgetData.
 [[nodiscard]] Result<void> check_unshared(const State& state, Change::Kind kind,
                                           const Change::Subject& subject);

@@ -53,7 +53,7 @@ class ComposeCase(NamespaceCase):
         file.write_text(json.dumps({"services": {name: {**usual, **one} for name, one in services.items()}, **more}))
         return str(file)
 
-    def deploy(self, file: str, *flags: str, status: int = 0) -> str:
+    def deploy(self, file: str, *flags: str, status: int | None = 0) -> str:
         return self.meseta("up", file, "--pull", "missing", *(() if "--wait" in flags else ("--wait", "200s")), *flags, status=status)
 
     def inside(self, name: str, script: str) -> str:

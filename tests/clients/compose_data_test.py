@@ -30,6 +30,18 @@ class ComposeData(ComposeCase):
         self.assertEqual(self.inside("backup", "cat /a/f /b/f"), "row\ninvoice")
         self.assertEqual(self.instances("app"), before)
         self.assertRegex(self.meseta("data", "list", "-n", "shop"), r"postgres +0 +used +20MB")
+        self.assertIn("which has rows", self.meseta("data", "delete", "postgres", "-n", "shop", "--yes", status=2))
+
+    def test_data_are_found_under_other_spellings_or_up_says_where_they_are(self) -> None:
+        self.add_machine("a")
+        first = {"db": {"volumes": ["rows:/db", "./files:/files"]}}
+        self.deploy(self.compose("shop", first, volumes={"rows": {"name": "shop_rows"}}))
+        self.inside("db", "echo row > /db/f; echo file > /files/f")
+        copy = self.compose("copy", first, volumes={"rows": {"name": "shop_rows"}})
+        self.assertIn("if that is this project, add -n shop", self.deploy(copy, "--dry-run", status=None))
+        second = {"db": {"volumes": ["data:/db", f"{self.folder}/shop/files:/files"]}}
+        self.deploy(self.compose("shop", second, volumes={"data": {"name": "shop_rows"}}))
+        self.assertEqual(self.inside("db", "cat /db/f /files/f"), "row\nfile")
 
     def test_a_file_of_another_project_neither_replaces_nor_stops_the_services(self) -> None:
         self.add_machine("a")

@@ -46,7 +46,7 @@ void ComposeData::describe(const Use& use, ServiceDraft& to, bool is_file) const
                                  ? use.source.substr(0, use.source.find_last_not_of('/') + 1)
                                  : use.source;
   to.append("compose_volumes",
-            map_node({{"source", source},
+            map_node({{"source", use.name.empty() ? source : use.name},
                       {"target", use.target},
                       {"read_only", use.read_only && !is_file ? "true" : ""},
                       {"size", use.size},
@@ -151,7 +151,7 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
   for (const Use* const use : uses) {
     if (use->source.starts_with('.') && use->copy.empty())
       use->from.note(use->source + " has no files here, so it is a folder in a volume");
-    if (names.at(use->source) != use->source || !use->size.empty())
+    if (names.at(use->source) != use->source || !use->size.empty() || !use->name.empty())
       describe(*use, *stack.find(use->service));
   }
 }

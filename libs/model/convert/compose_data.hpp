@@ -25,6 +25,7 @@ class ComposeData {
     // For a local folder that has only placeholders: the item of `mounts` that sends them, which
     // is used if the folder cannot be a volume.
     std::string copy = {};
+    std::string name = {};  // The `name` of a volume, which identifies it in place of its key.
   };
 
   explicit ComposeData(bool with_project) : with_project_(with_project) {}

@@ -248,11 +248,14 @@ class ComposeProject {
     const std::string path = path_in_result(use.source);
     to.append("volumes", text_node(path + ":" + use.target + (use.read_only ? ":ro" : "")),
               use.from);
-    if (const std::string relative = as_relative(path); !relative.empty())
+    const std::string relative = as_relative(path);
+    if (!relative.empty())
       use.from.note("is a path of the agents; " + relative +
                     " would be sent along, or be a volume");
-    use.source = std::filesystem::path(path).lexically_normal();
-    if (file_.is_file && file_.is_file(use.source)) data_.describe(use, to, /*is_file=*/true);
+    const bool is_file = file_.is_file && file_.is_file(path);
+    // If the same folder has been a volume under its relative path, it stays one.
+    use.source = is_file ? std::filesystem::path(path).lexically_normal().string() : relative;
+    if (!use.source.empty()) data_.describe(use, to, is_file);
   }
 
   // Docker makes a folder that is missing, so that is one for data.
@@ -322,6 +325,9 @@ class ComposeProject {
     if (parts.size() > 3 || !parts[1].starts_with('/'))
       return from.obstruct("expected SOURCE:/TARGET");
     ComposeData::Use use{service.key(), parts[0], parts[1], false, from};
+    if (const std::string name = root_["volumes"][parts[0]]["name"].text();
+        !name.empty() && std::isalnum(static_cast<unsigned char>(name.front())) != 0)
+      use.name = name;
     use.size =
         size_under_extension(from["x-meseta"].otherwise(root_["volumes"][parts[0]]["x-meseta"]));
     for (const std::string& option : parts_between(',', parts.size() == 3 ? parts[2] : "rw")) {

@@ -296,6 +296,15 @@ TEST_F(DataRuleTest, ARenamedServiceKeepsItsScale) {
   EXPECT_EQ(service("postgres").terms.instances, 3U);
 }
 
+TEST_F(DataRuleTest, ANewMountDoesNotHideAPartOfAFolderUnnoticed) {
+  ASSERT_EQ(up(shop_), "");
+  shop_.services[1].mounts.push_back({"./uploads/new", "/new"});
+  EXPECT_TRUE(has(up(shop_), "mount ./uploads itself"));
+  shop_.services[1].mounts.back() = {"new", "/uploads/new"};
+  ASSERT_EQ(up(shop_), "");
+  EXPECT_TRUE(has(outcome_.left_behind.at(0), "hides the files that its volume at /uploads has"));
+}
+
 TEST_F(DataRuleTest, ASizeThatTheFileDoesNotNameStays) {
   shop_.gigabytes["rows"] = 5;
   ASSERT_EQ(up(shop_), "");

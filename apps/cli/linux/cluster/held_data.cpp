@@ -16,14 +16,20 @@ std::string HeldData::line() const {
   const std::string owner = (space.empty() ? "" : space + "/") + service + ": ";
   if (is_folder()) return owner + "its host folder" + place;
   return owner + (volume.state == "old" ? "an old copy of " : "") + "volume " +
-         std::to_string(volume.index) + place + size;
+         std::to_string(volume.index) + place + size +
+         (folders.empty() ? "" : ", which has " + folders);
 }
 
 std::vector<HeldData> volumes_of(const std::string& space, const services::ServiceStatus& service) {
   std::vector<HeldData> all;
   all.reserve(service.volumes.size());
+  std::string folders;
+  for (const services::FolderStatus& one : service.folders) {
+    const std::string& name = one.source.empty() ? one.name : one.source;
+    if (!name.empty()) folders += (folders.empty() ? "" : ", ") + name;
+  }
   for (const services::VolumeStatus& volume : service.volumes)
-    all.push_back({space, service.name, volume, service.volumes.size() > 1});
+    all.push_back({space, service.name, volume, service.volumes.size() > 1, folders});
   return all;
 }
 

@@ -16,7 +16,8 @@ struct HeldData {
   std::string service;  // Empty for a volume that belongs to no service.
   // A host folder has only an index and a hostname here.
   services::VolumeStatus volume;
-  bool has_others = false;  // True if the service has further volumes or copies.
+  bool has_others = false;   // True if the service has further volumes or copies.
+  std::string folders = {};  // The names of the volume's folders, such as `rows, ./uploads`.
 
   [[nodiscard]] bool is_folder() const { return volume.id.empty(); }
   // Returns true for the volume on which an instance runs, or would run.

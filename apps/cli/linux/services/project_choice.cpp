@@ -126,6 +126,31 @@ Result<void> fit_to_cluster(const Flags& flags, StackFile& file) {
   return {};
 }
 
+std::vector<std::string> data_under_other_names(SchedulerLink& link, const services::Stack& stack,
+                                                const ChangePreview& preview) {
+  const services::Project& own = stack.project;
+  std::vector<std::string> lines;
+  if (own.empty() || own.names_namespace || !preview.before || !preview.before->services.empty())
+    return lines;
+  for (const ServicesView& view :
+       all_namespaces(*link.own_masters(), Detail::Brief).value_or(std::vector<ServicesView>())) {
+    const auto is_there = [&](const services::ServiceSpec& spec) {
+      return view.find(spec.name) != nullptr;
+    };
+    const auto has_data = [&](const services::ServiceStatus& one) {
+      return !one.volumes.empty() && one.project.from_folder &&
+             (!own.from_folder || one.project.outline == own.outline);
+    };
+    if (view.space == stack.space || !std::ranges::all_of(stack.services, is_there) ||
+        std::ranges::none_of(view.services, has_data))
+      continue;
+    lines.push_back("the namespace " + stack.space + " gets empty volumes, while " + view.space +
+                    " has the same services with data; if that is this project, add -n " +
+                    view.space);
+  }
+  return lines;
+}
+
 Result<void> check_cures(const StackFile& file, const std::optional<services::State>& after) {
   std::set<std::string> obstacles;
   for (const auto& [obstacle, cure] : file.cures) {

@@ -15,6 +15,11 @@ namespace meseta::cli {
 // Adds what the flags say about the project, and chooses the namespace in which it is deployed. For
 // a master that knows no projects, it converts the file again.
 [[nodiscard]] Result<void> fit_to_cluster(const Flags& flags, StackFile& file);
+// Returns a sentence for each other namespace that seems to have the data of a project that is new
+// in its own, as after its folder was renamed.
+[[nodiscard]] std::vector<std::string> data_under_other_names(SchedulerLink& link,
+                                                              const services::Stack& stack,
+                                                              const ChangePreview& preview);
 // Refuses a Compose file whose obstacles still hold in the state after the change.
 [[nodiscard]] Result<void> check_cures(const StackFile& file,
                                        const std::optional<services::State>& after);

@@ -201,8 +201,10 @@ Result<void> announce_data(const Flags& flags, SchedulerLink& link, const StackF
     return !one.task.data.empty() || !one.task.container.data_of.empty();
   };
   if (file.cures.empty() && std::ranges::none_of(file.stack.services, has_data)) return {};
-  const auto preview = link.preview(asked);
+  auto preview = link.preview(asked);
   TRY(preview);
+  for (std::string& line : data_under_other_names(link, file.stack, *preview))
+    preview->left_behind.push_back(std::move(line));
   TRY(check_cures(file, preview->after));
   if (!flags.has("dry-run")) {
     return guard_loss(
