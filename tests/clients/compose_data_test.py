@@ -64,6 +64,7 @@ class ComposeData(ComposeCase):
         (self.srv / "wiki/page").write_text("welcome")
         services = {"app": {"volumes": [f"{self.srv}/wiki:/wiki"]}, "one": {"volumes": [f"{self.srv}/new:/new"]},
                     "two": {"volumes": [f"{self.srv}/new:/new:ro"]}}
+        self.assertIn("Not checked: which agents have", self.deploy(self.compose("shop", services), "--dry-run", status=None))
         said = self.deploy(self.compose("shop", services))
         self.assertEqual(self.inside("app", "cat /wiki/page"), "welcome")
         (_, hostname), = self.instances("one")

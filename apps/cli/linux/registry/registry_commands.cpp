@@ -176,7 +176,7 @@ std::string pass_key_on(const RegistryPlace& from, const RegistryPlace& to,
   if (!has_secrets) return "";
   const std::string need = "\nServices have secrets, so the masters need ";
   if (from.key_file().empty()) return need + "the same --secrets-key as before";
-  const std::string advice = need + "a copy of " + from.key_file() + " as --secrets-key";
+  std::string advice = need + "a copy of " + from.key_file() + " as --secrets-key";
   if (!to.is_folder()) return advice;
   const auto copied = to.take_key_of(from);
   return copied ? "\nCopied the key for the secrets of services to " + to.key_file()

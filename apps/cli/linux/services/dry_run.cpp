@@ -159,6 +159,10 @@ Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& 
     change.named.insert(spec.name);
   auto report = simulate_change(flags, link, *preview, std::move(change));
   if (!report) report = DryRunReport{report_line("Not simulated: " + report.error().message)};
+  const auto has_paths = [](const services::ServiceSpec& one) { return !one.task.volumes.empty(); };
+  if (!asked.change.stack.project.empty() &&
+      std::ranges::any_of(asked.change.stack.services, has_paths))
+    report->text += report_line("Not checked: which agents have the absolute paths of the file.");
   auto worst = DryRunReport::Answer::Yes;
   for (const RequiredAnswer answer : *required) worst = std::max(worst, (*report).*answer);
   constexpr std::array kStatuses{Met, Uncovered, Missed};

@@ -70,7 +70,7 @@ Result<void> copy_other_folders(const Descriptor kept, const std::string& replac
 // Gives the entry its path in the volume. Returns false if the entry is outside of `from`.
 Result<bool> relocate(TreeEntry& entry, const std::string& from, const std::string& into) {
   const auto in_volume = [&](const std::string& path) -> std::optional<std::string> {
-    const auto inner = path_below(path, from);
+    auto inner = path_below(path, from);
     if (!inner || into.empty()) return inner;
     return into + "/data" + (inner->empty() ? "" : "/") + *inner;
   };
