@@ -149,7 +149,9 @@ class DataPlanner {
       if (earlier.removed && use.found->owner == earlier.name && !use.volume.read_only) return true;
       for (const DataMount& mount : mounts) {
         const bool is_there = mount.target == use.volume.target;
-        if (mount.place == *use.found && mount.read_only == use.volume.read_only &&
+        // A volume without folders is writable whatever the file says.
+        if (mount.place == *use.found &&
+            (mount.read_only == use.volume.read_only || mount.place.folder.empty()) &&
             (mount.read_only ? is_there && is_alike
                              : is_there || (is_alike && mount.place.owner == earlier.name)))
           return true;

@@ -32,19 +32,21 @@ class DataSearch {
                     " volumes and folders; expected at most " + std::to_string(kUsesMax) +
                     " in a project");
     }
-    // What a service shows now comes first, and then what it shows at another path.
+    // A place that a container has at the same path comes first, and the service's own before
+    // others.
     for (const bool same_target : {true, false}) {
       for (DataUse& use : uses_) {
+        if (!use.found && !same_target) TRY(check_unambiguous(use));
         if (!use.found) take(use, present_place(use, same_target));
       }
-    }
-    for (DataUse& use : uses_) {
-      if (!use.found) use.found = named_place(use);
-      if (use.found) continue;
-      TRY(check_neighbours(use));
-      const auto place = unnamed_place(use);
-      TRY(place);
-      take(use, *place);
+      for (DataUse& use : uses_) {
+        if (!use.found) use.found = named_place(use);
+        if (use.found) continue;
+        TRY(check_neighbours(use));
+        const auto place = unnamed_place(use, same_target);
+        TRY(place);
+        take(use, *place);
+      }
     }
     // A service that comes later in the file can have given a place its name.
     for (DataUse& use : uses_) {
@@ -86,6 +88,14 @@ class DataSearch {
     return all;
   }
 
+  [[nodiscard]] bool is_shared_folder(const std::string& folder) const {
+    return std::ranges::any_of(state_.services, [&](const Service& one) {
+      const ContainerSettings& container = one.target.task.container;
+      return !container.data_of.empty() &&
+             std::ranges::count(container.data_folders, folder, &Volume::host) > 0;
+    });
+  }
+
   // A conversion gives a volume its own name as a folder. So a path does not get the only folder of
   // that name, unless the container has it at the same target.
   [[nodiscard]] bool may_have(const std::string& folder, const DataUse& use, bool shows_it) const {
@@ -93,7 +103,9 @@ class DataSearch {
     // The folder of a volume with a `name` is called after its key.
     if (use.written && use.written->folder == folder && !source.starts_with('.')) return true;
     if (!may_be_folder_of(folder, source)) return false;
-    const auto is_named = [&](const DataUse& one) { return one.volume.source == folder; };
+    const auto is_named = [&](const DataUse& one) {
+      return one.volume.source == folder && (one.written || is_shared_folder(folder));
+    };
     const auto is_alike = [&](const auto& one) { return one.first.folder == folder; };
     return shows_it || source == folder || std::ranges::none_of(uses_, is_named) ||
            std::ranges::count_if(catalog_, is_alike) > 1;
@@ -110,12 +122,26 @@ class DataSearch {
       if (same_target && mount.target != use.volume.target) continue;
       const std::string& known = catalog_.at(mount.place);
       const std::string& folder = mount.place.folder;
+      // A folder without a name only resembles the source, so a stored name comes first.
+      const auto named = known.empty() && !folder.empty() ? named_place(use) : std::nullopt;
+      if (named && !state_.find(named->owner)->project.empty()) continue;
       const bool may_be_it = !folder.empty() ? may_have(folder, use, same_target)
                                              : same_target || use.written.has_value();
       if (source.empty() ? same_target : known.empty() ? may_be_it : known == source)
         return mount.place;
     }
     return std::nullopt;
+  }
+
+  // Two paths such as ./a-b and ./a/b can have folders that only their targets tell apart.
+  [[nodiscard]] Result<void> check_unambiguous(const DataUse& use) const {
+    const auto may_be_it = [&](const DataMount& one) {
+      return catalog_.at(one.place).empty() &&
+             may_be_folder_of(one.place.folder, use.volume.source);
+    };
+    if (std::ranges::count_if(present_mounts(use), may_be_it) < 2) return {};
+    return refuse("'" + spec_of(use).name + "' has two folders that may be " + use.volume.source +
+                  "; first deploy it at its earlier path in the container, and then change that");
   }
 
   // The service's own volumes come first, and those of a removed service last.
@@ -165,7 +191,8 @@ class DataSearch {
     return nullptr;
   }
 
-  [[nodiscard]] Result<std::optional<DataPlace>> unnamed_place(const DataUse& use) const {
+  [[nodiscard]] Result<std::optional<DataPlace>> unnamed_place(const DataUse& use,
+                                                               bool same_target) const {
     std::optional<DataPlace> best;
     const Service* const present = state_.find(spec_of(use).name);
     for (const auto& entry : catalog_) {
@@ -177,7 +204,10 @@ class DataSearch {
       const auto is_there = [&](const DataMount& one) {
         return one.place == place && one.target == use.volume.target;
       };
-      const bool shows_it = std::ranges::any_of(mounts_of(owner.name, owner.target.task), is_there);
+      const bool shows_it = std::ranges::any_of(state_.services, [&](const Service& one) {
+        return std::ranges::any_of(mounts_of(one.name, one.target.task), is_there);
+      });
+      if (same_target && !shows_it) continue;
       if (!place.folder.empty() && !may_have(place.folder, use, shows_it)) continue;
       if (match_.members.contains(owner.name) && !place.folder.empty()) return place;
       if (!owner.project.empty()) continue;

@@ -119,7 +119,13 @@ std::string ComposeWorld::audit(const std::string& space, const DrawnProject& pr
   for (std::uint32_t index = 0; index < static_cast<std::uint32_t>(service.replicas); ++index) {
     const std::string what = service.name + "." + std::to_string(index) + " at " + mount.target;
     const Identity identity{space, project.name, mount.source, index};
-    const auto entry = ledger_.find(identity);
+    auto entry = ledger_.find(identity);
+    // Nothing tells the source of a volume that 0.3.0 made without folders for another service.
+    if (entry != ledger_.end() && entry->second.service != service.id &&
+        entry->second.folder.second.empty() && unnamed_.contains(entry->second.folder)) {
+      ledger_.erase(entry);
+      entry = ledger_.end();
+    }
     const bool had_data =
         entry != ledger_.end() && (index == 0 || entry->second.service == service.id);
     if (!place) return had_data ? what + " has lost the data of " + mount.source : "";
@@ -130,12 +136,13 @@ std::string ComposeWorld::audit(const std::string& space, const DrawnProject& pr
     if (had_data && entry->second.folder != folder)
       return what + " shows other data than " + mount.source + " had";
     if (index > 0 && !is_own) continue;
-    // 0.3.0 has stored no sources, so a similar source of the project can take such a folder once.
+    // 0.3.0 has stored no sources and no project, so the first file that matches takes such a
+    // folder.
     if (const auto old = contents_.find(folder);
         old != contents_.end() && old->second != identity && unnamed_.contains(folder) &&
-        std::get<1>(old->second) == project.name) {
+        !state.find(service.name)->project.empty()) {
       for (std::uint32_t each = 0; each < 2; ++each)
-        ledger_.erase({space, project.name, std::get<2>(old->second), each});
+        ledger_.erase({space, std::get<1>(old->second), std::get<2>(old->second), each});
       contents_.erase(old);
     }
     if (state.find(service.name)->project.empty()) {

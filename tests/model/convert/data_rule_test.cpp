@@ -157,7 +157,8 @@ class Users {
       service.mounts.pop_back();
     } else if (edit == 13 && !service.mounts.empty()) {
       DrawnMount& mount = one_of(service.mounts);
-      below(2) == 0 ? void(mount.read_only = !mount.read_only) : void(mount.target += "x");
+      below(2) == 0 ? void(mount.read_only = !mount.read_only)
+                    : void(mount.target += "-" + std::to_string(++ids_));
     }
   }
 
