@@ -364,6 +364,12 @@ class DataPlanner {
                   second + " --to " + here + "`");
   }
 
+  [[nodiscard]] bool is_used_by_owner(const DataPlace& place) const {
+    return std::ranges::any_of(uses_, [&](const DataUse& one) {
+      return one.found == place && specs_[one.service].name == place.owner;
+    });
+  }
+
   // Another order of the same folders would be a new version, and restart the service.
   [[nodiscard]] std::vector<const DataUse*> uses_in_present_order(std::size_t index) const {
     std::vector<const DataUse*> uses;
@@ -408,7 +414,7 @@ class DataPlanner {
                       "service and a volume with new names");
       }
       if (holder != nullptr && holder->volumes.size() > 1 && spec.terms.instances > 1 &&
-          !index_.contains(owner) && is_new(spec.name)) {
+          !is_used_by_owner(*use->found) && is_new(spec.name)) {
         return refuse("each instance of '" + spec.name + "' would see only the first volume of '" +
                       owner + "'; to rename that service, change nothing but its name");
       }

@@ -118,7 +118,7 @@ def all_checks(tree: Tree) -> list[Check]:
     return [
         step("mutants", "./dev mutants --by-hand", 150, ("engine", "libs/services", "tools/mutants"), (*PROGRAM, *SIMULATOR_TESTS)),
         step("sanitizers", SANITIZERS, 600, (*SIMULATOR, *SIMULATOR_TESTS)),
-        step("second-compiler", "CI=true ./dev build second rerun && ./dev determinism", 270,
+        step("second-compiler", "CI=true ./dev build second rerun && ./dev determinism build build-second", 270,
              (*SIMULATOR, "tests/determinism", "tools/determinism.sh")),
         step("fuzzers", "./dev fuzz 20", 240, (*readers, "tests/fuzz", "tools/fuzz.sh"),
              ("engine", "libs/placement", "backends/linux/io/os", "scenarios", "tests/clients/sacct")),
