@@ -305,9 +305,11 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
     return service;
   }
   if (status.state == OperationState::Finished && status.agent == volume->agent) {
-    if (is(".create.") || is(".destroy.")) volume->proven = true;
+    if (is(".create.")) volume->proven = true;
     if (is(".destroy.")) {
+      // Otherwise it is a late answer about an earlier volume with this index.
       volume->erased = volume->phase == DataVolume::Phase::Deleting;
+      volume->proven = volume->proven || volume->erased;
       service->asked = false;
     }
   }
