@@ -144,7 +144,8 @@ class DataSearch {
                   "; first deploy it at its earlier path in the container, and then change that");
   }
 
-  // The service's own volumes come first, and those of a removed service last.
+  // Returns the place that the project has stored for the use's source. If there are several, it
+  // prefers the service's own volume, and then the volume of a service that is up.
   [[nodiscard]] std::optional<DataPlace> named_place(const DataUse& use) const {
     std::optional<DataPlace> best;
     const auto rank = [&](const DataPlace& one) {

@@ -51,7 +51,7 @@ class HostPaths {
     std::map<std::string, Sighting> paths;
   };
   struct Judged {
-    std::uint64_t revision = 0;  // That of the service, which is new in each step.
+    std::uint64_t revision = 0;  // The service's revision, which changes in each step.
     const TaskSpec* task = nullptr;
     bool moves = false;
     Time at;

@@ -72,7 +72,8 @@ struct Instance {
   bool first_on_volume = false;  // Its volume was unused, and no task of it was heard to run.
   Ip private_address = 0;
   std::string folders_volume = {};  // For its launch: the id of the volume with its data folders.
-  std::vector<std::string> other_volumes = {};  // For its launch: an id for each of `other_data`.
+  // The id of the volume for each item of the task's `other_data`. Only the launch uses it.
+  std::vector<std::string> other_volumes = {};
 
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }

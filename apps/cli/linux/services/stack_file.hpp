@@ -32,7 +32,7 @@ struct ComposeChoice {
   bool with_project = true;  // False for a master before 0.4.0.
 };
 
-// Replaces the text of a Compose file by that of a services file.
+// If `file.text` is a Compose file, converts it and puts the services file in its place.
 [[nodiscard]] Result<convert::Conversion> convert_if_compose(ServicesFile& file,
                                                              const ComposeChoice& choice);
 // Prints the obstacles of a Compose file, and returns the error that follows them.

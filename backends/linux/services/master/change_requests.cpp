@@ -101,7 +101,7 @@ std::set<std::string> services_to_copy(const ServicesRequest& request) {
 }
 
 // Checks what the change does once its data are found: it can stop services that the file does not
-// name, and give other roles and volumes to those that it does.
+// name, and give other roles and volumes to the services in the file.
 std::optional<HttpResponse> refusal_of_plan(const services::Change& change, services::State state,
                                             const NamespaceAccess& access, const Master& master) {
   auto plan = services::plan_data(change.stack, state);

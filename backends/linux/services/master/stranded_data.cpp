@@ -11,7 +11,7 @@ namespace meseta {
 
 namespace {
 
-// A machine that has registered anew has another id, and the scheduler learns that id only when it
+// A machine that has registered again has another id, and the scheduler learns that id only when it
 // is offered the volume.
 bool holds_place(const Master& master, AgentId agent, const DataPlace& place) {
   if (place.volume.empty() || api::FrameworkCodec::agent_id_of(to_string(agent)) == place.agent)
@@ -53,7 +53,7 @@ std::string way_back_to_data(bool has_accounts) {
 
 bool StrandedData::is_stranded(const DataPlace& place) {
   const Registry& registry = master_.registry();
-  // The agent of a machine that is down registers anew by itself when the maintenance ends. A
+  // The agent of a machine that is down registers again by itself when the maintenance ends. A
   // machine that is known only by its IP address can be any one.
   const auto is_its_machine = [&](const Machine& one) {
     return one.hostname.empty() || same_name(one.hostname.view(), place.hostname);
