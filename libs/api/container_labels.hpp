@@ -1,5 +1,5 @@
 // Container labels say what the API of Mesos has no field for. Docker has parameters for all but
-// the first and the last. Those for paths and capabilities can be repeated.
+// the first and the last two. Those for paths and capabilities can be repeated.
 #pragma once
 
 namespace meseta::api {
@@ -14,6 +14,9 @@ inline constexpr const char* kCapabilityLabel = "meseta.capability";  // It is n
 // `VOLUME/NAME:PATH`, and then `:ro` or `:rw`. The volume is one of the task's role on the root
 // disk.
 inline constexpr const char* kDataFolderLabel = "meseta.data_folder";
+// With the value `true`, a volume that a Docker image declares does not cover a part of a
+// persistent volume or of a host path.
+inline constexpr const char* kLastingMountsLabel = "meseta.lasting_mounts";
 
 // As in group_labels.hpp.
 inline constexpr const char* kContainerLabelsUri = "/meseta/these-keys-need-a-newer-agent";

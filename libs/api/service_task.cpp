@@ -277,6 +277,9 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
     add_folder(instance.folders_volume, folder);
   for (std::size_t i = 0; i < instance.other_volumes.size(); ++i)
     add_folder(instance.other_volumes[i], task.container.other_data.at(i).folder);
+  if (instance.docker &&
+      (!task.volumes.empty() || !task.data.empty() || !task.container.data_folders.empty()))
+    set_label(kLastingMountsLabel);
   if (instance.private_address != 0) set_label(kPrivateAddressLabel, instance.address);
   if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker)
     set_label(kIgnoreImageUserLabel);

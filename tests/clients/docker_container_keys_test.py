@@ -65,9 +65,10 @@ class ContainerKeys(JoinedCase):
         cls.engine = start_engine(*NO_BRIDGE)
         admin = cls.admin = Host(cls.addClassCleanup, "first")
         image = Image(shell(), layer(("etc/app/old.conf", b""), ("shipped/file", b"shipped\n"),
+                                     ("pg/deep/data", None, {"uid": 1234}), ("pg/deep/data/seed", b""),
                                      *((name, None, {"mode": 0o777}) for name in ("kept", "open"))),
                       Env=["PATH=/bin"], Cmd=["unused"],
-                      Volumes={"/kept": {}})
+                      Volumes={"/kept": {}, "/pg/deep/data": {}})
         cls.engine.load({"box": image})
         image.save(str(admin.home / "box.tar"))
         admin.agent_settings(containerizers="docker,mesos", docker_socket=cls.engine.socket, images_dir=str(admin.home),
@@ -124,6 +125,27 @@ class ContainerKeys(JoinedCase):
                 self.admin.run("down", file)
         whole = ("--role", "keys", "--persistent-volume", "keys.mesos-app.0-meseta-folders:data", "--command", "true")
         self.assertIn("it has folders", self.admin.refusal("execute", *whole))
+
+    def test_a_volume_of_the_image_below_a_mount_keeps_its_files_there(self) -> None:
+        host = self.admin.home / "host"
+        mounts: dict[str, dict[str, object]] = {"folder": {"data": {"size": "1MB", "folders": ["rows:/pg"]}},
+                                                "whole": {"data": {"size": "1MB", "path": "/pg"}}, "host": {"volumes": [f"{host}:/pg"]}}
+        keys = {"image": "box", "containerizer": "docker", "image_user": "web", "update": {"order": "stop_first", "healthy_for": "10ms"}}
+        rows = "seed"
+        for row in ("one", "two"):
+            rows += f" {row}"
+            command = f"touch /pg/deep/data/seed-{row} && echo $(ls /pg/deep/data | busybox sed s/seed-//); exec sleep 600"
+            self.up(*(service(f"pg-{name}", **keys, **more, command=command) for name, more in mounts.items()))
+            for name in mounts:
+                wait_until(lambda: any(row in line for line in self.said(f"pg-{name}")))
+                self.assertEqual(self.said(f"pg-{name}")[-1], rows, name)
+        self.assertTrue((host / "deep/data/seed-two").exists())
+        self.admin.run("down", "-n", "keys", "pg-host")
+        (host / "deep").rename(host / "real")
+        (host / "deep").symlink_to("real")
+        linked = self.admin.file({"namespace": "keys", "services": [service("pg-link", **keys, **mounts["host"])]})
+        self.admin.run("up", linked, "--pull", "missing", "--wait", "0s")
+        wait_until(lambda: "deep/data is a link" in self.admin.attempt("ps", "-n", "keys", "pg-link").stdout)
 
     def test_too_much_to_mount_is_refused(self) -> None:
         self.admin.file("x" * (2 ** 20 + 1), "large")

@@ -29,6 +29,8 @@ inline constexpr const char* kRefusal = "refusal";  // Why there is no request.
 inline constexpr const char* kVariables = "variables";
 // The program of the container starts only when that has a default route.
 inline constexpr const char* kAwaitsNetwork = "awaits-network";
+// The path in the container of a mount whose files must last. See keeper/image_volumes.hpp.
+inline constexpr const char* kLastingMount = "lasting-mount";
 // These have the value of the parameter.
 inline constexpr const char* kEnvFile = "env-file";
 inline constexpr const char* kLabelFile = "label-file";

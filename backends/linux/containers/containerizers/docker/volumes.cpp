@@ -1,8 +1,10 @@
 #include "backends/linux/containers/containerizers/docker/volumes.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <map>
 
+#include "api/container_labels.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/containerizers/docker/parameter_values.hpp"
 #include "engine/base/try.hpp"
@@ -154,9 +156,15 @@ struct MountOptions {
 Result<void> set_volumes(const ContainerConfig& container, const std::string& inside,
                          DockerBody& body) {
   add_mount(container.sandbox, inside, false, body.host);
+  const bool has_lasting_mounts = std::ranges::any_of(container.labels, [](const auto& label) {
+    return label.first == api::kLastingMountsLabel && label.second == "true";
+  });
   std::string driver;
   for (const Volume& volume : container.wants.volumes) {
     TRY(add_volume(volume, container, inside, body));
+    if (has_lasting_mounts && volume.secret.kind == api::Secret::Kind::None &&
+        (volume.from == Volume::From::Host || volume.from == Volume::From::Provided))
+      body.order(keeper_protocol::kLastingMount, volume.target);
     if (volume.driver.empty() || !volume.driver_options.empty()) continue;
     if (!driver.empty() && driver != volume.driver) {
       return refuse("volumes: drivers '" + driver + "' and '" + volume.driver +

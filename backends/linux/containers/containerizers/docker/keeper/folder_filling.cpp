@@ -9,7 +9,6 @@
 #include <cstdio>
 #include <cstring>
 
-#include "backends/linux/containers/containerizers/docker/json_object.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
 #include "backends/linux/containers/init/folder_copy.hpp"
 #include "backends/linux/containers/init/persistent_volumes.hpp"
@@ -24,35 +23,8 @@ namespace {
 
 constexpr Duration kFillingMax = minutes(10);
 
-// The engine copies when it creates a container. This one never starts. It has the name and the
-// labels of the real one, so it is removed as that one if this process is killed.
-Result<void> copy_by_engine(const ContainerPlan& plan, const JsonValue& request,
-                            const std::string& from, const std::string& to, DockerEngine& engine) {
-  const std::string bind =
-      json_object({{"type", R"("none")"}, {"o", R"("bind")"}, {"device", json_quoted(to)}});
-  const std::string driver = json_object({{"Name", R"("local")"}, {"Options", bind}});
-  const std::string mount =
-      json_object({{"Type", R"("volume")"},
-                   {"Target", json_quoted(from)},
-                   {"VolumeOptions", json_object({{"DriverConfig", driver}})}});
-  const JsonValue* const labels = request.find("Labels");
-  const std::string body = json_object(
-      {{"Image", json_quoted(value_at(request, "Image"))},
-       {"Entrypoint", R"(["none"])"},
-       {"Labels", labels == nullptr ? "{}" : compact(*labels)},
-       {"HostConfig", json_object({{"NetworkMode", R"("none")"}, {"Mounts", "[" + mount + "]"}})}});
-  const auto made = engine.with({.timeout = kFillingMax, .cancel = engine.wait_limit().cancel})
-                        .ask("POST", "/containers/create?name=" + plan.docker.name, body);
-  TRY(made);
-  if (made->status == 404) return {};
-  if (!made->good()) return refuse(made->message());
-  const auto removed = engine.remove(made->value("Id"));
-  TRY(removed);
-  return removed->good() ? Result<void>() : refuse(removed->message());
-}
-
 // The copy goes to a folder that no container sees, as the engine would follow links.
-Result<void> fill_data_folder(const ContainerPlan& plan, const JsonValue& request,
+Result<void> fill_data_folder(const ContainerPlan& plan, const std::string& request,
                               const PlannedVolume& volume, DockerEngine& engine) {
   const std::string path = volume.source().substr(0, volume.source().rfind('/'));
   const Descriptor locked(open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
@@ -75,15 +47,47 @@ Result<void> fill_data_folder(const ContainerPlan& plan, const JsonValue& reques
 
 }  // namespace
 
+JsonObject bound_volume(const std::string& source, const std::string& target) {
+  const std::string bind =
+      json_object({{"type", R"("none")"}, {"o", R"("bind")"}, {"device", json_quoted(source)}});
+  JsonObject mount;
+  mount.set_text("Type", "volume");
+  mount.set_text("Target", target);
+  mount.put("VolumeOptions", "DriverConfig",
+            json_object({{"Name", R"("local")"}, {"Options", bind}}));
+  return mount;
+}
+
+// The engine copies when it creates a container. This one never starts. It has the name and the
+// labels of the real one, so it is removed as that one if this process is killed.
+Result<void> copy_by_engine(const ContainerPlan& plan, const std::string& request,
+                            const std::string& from, const std::string& to, DockerEngine& engine) {
+  const auto real = parse_json(request);
+  TRY(real);
+  const std::string mount = bound_volume(to, from).text();
+  const JsonValue* const labels = real->find("Labels");
+  const std::string body = json_object(
+      {{"Image", json_quoted(value_at(*real, "Image"))},
+       {"Entrypoint", R"(["none"])"},
+       {"Labels", labels == nullptr ? "{}" : compact(*labels)},
+       {"HostConfig", json_object({{"NetworkMode", R"("none")"}, {"Mounts", "[" + mount + "]"}})}});
+  const auto made = engine.with({.timeout = kFillingMax, .cancel = engine.wait_limit().cancel})
+                        .ask("POST", "/containers/create?name=" + plan.docker.name, body);
+  TRY(made);
+  if (made->status == 404) return {};
+  if (!made->good()) return refuse(made->message());
+  const auto removed = engine.remove(made->value("Id"));
+  TRY(removed);
+  return removed->good() ? Result<void>() : refuse(removed->message());
+}
+
 Result<void> fill_data_folders(const ContainerPlan& plan, const std::string& request,
                                DockerEngine& engine) {
   for (const PlannedVolume& volume : plan.volumes) {
     if (!init::is_data_folder(plan, volume)) continue;
     if (geteuid() != 0) return refuse(volume.error("data folders need an agent that is root"));
     if (volume.read_only) continue;  // A reader would keep out the files of the writer's image.
-    const auto body = parse_json(request);
-    TRY(body);
-    if (const auto filled = fill_data_folder(plan, *body, volume, engine); !filled)
+    if (const auto filled = fill_data_folder(plan, request, volume, engine); !filled)
       return refuse(volume.error("cannot copy the image's files: " + filled.error().message));
   }
   return {};

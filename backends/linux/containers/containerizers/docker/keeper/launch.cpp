@@ -280,6 +280,9 @@ Result<void> Launch::create() {
   const bool pulls = orders_.last(keeper_protocol::kPull) != "never";
   if (missing && pulls && !std::exchange(missing_, true)) return {};
   if (!made || !made->good()) return failure_of(made);
+  const auto is_removed = uncover_data();
+  TRY(is_removed);
+  if (*is_removed) return create();
   container_.id = made->value("Id");
   // It is not synced: no process survives a crash of the computer.
   std::ofstream(docker.record + keeper_protocol::kIdFile) << container_.id;
@@ -290,6 +293,23 @@ Result<void> Launch::create() {
   show_warnings(*made);
   TRY(join_networks());
   return admit_user();
+}
+
+// Only the created container shows for certain which volumes its image declares. Returns true if
+// one of them covers data. The container is then removed, and the request is corrected.
+Result<bool> Launch::uncover_data() {
+  const std::vector<std::string> targets = orders_.all(keeper_protocol::kLastingMount);
+  if (targets.empty() || !image_volumes_.empty()) return false;
+  const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
+  if (!state || !state->good()) return failure_of(state);
+  TRY(image_volumes_.find(state->body, request_, targets));
+  if (image_volumes_.empty()) return false;
+  const auto removed = engine_.remove(plan_.docker.name);
+  if (!removed || !removed->good()) return failure_of(removed);
+  auto request = image_volumes_.add_to(request_, plan_, engine_);
+  TRY(request);
+  request_ = *std::move(request);
+  return true;
 }
 
 // Before version 1.44 of the API, a container is created with one network.
@@ -344,6 +364,7 @@ Result<void> Launch::inspect() {
   const auto state = engine_.ask("GET", "/containers/" + container_.id + "/json");
   if (!state || !state->good()) return failure_of(state);
   container_.pid = std::atoi(state->value("State.Pid").c_str());
+  TRY(image_volumes_.check(container_.pid));
   container_.terminal = state->value("Config.Tty") == "true";
   container_.stop_signal = state->value("Config.StopSignal");
   const std::string record = std::to_string(container_.pid) + " " + address_of(*state);

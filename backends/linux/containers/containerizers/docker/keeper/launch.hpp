@@ -15,6 +15,7 @@
 
 #include "backends/linux/containers/common/plan.hpp"
 #include "backends/linux/containers/containerizers/docker/engine.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/image_volumes.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/orders.hpp"
 #include "backends/linux/containers/init/privileges.hpp"
 
@@ -56,6 +57,7 @@ class Launch {
   Result<void> pull();
   Result<void> prepare();
   Result<void> create();
+  Result<bool> uncover_data();
   Result<void> join_networks();
   Result<void> admit_user();
   Result<void> start();
@@ -75,6 +77,7 @@ class Launch {
   bool ended_ = false;
   bool created_ = false;
   bool missing_ = false;  // The engine did not have the image.
+  ImageVolumes image_volumes_;
   Launched container_;
 };
 

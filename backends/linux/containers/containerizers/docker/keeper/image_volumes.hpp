@@ -1,0 +1,52 @@
+// ImageVolumes keep the files of a service in its mount where its image declares a volume below it.
+//
+// The engine covers such a path with an anonymous volume, which ends with the container. It does
+// not if the request mounts something at that very path, so the request gets the mount's own folder
+// there.
+//
+// Other containers can replace that folder by a link at any time. So the engine does not get its
+// path, but that of a descriptor of this process, which was opened without following links.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/containerizers/docker/engine.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+
+namespace meseta::docker {
+
+class ImageVolumes {
+ public:
+  // Opens the folders that the engine has covered in a container which has not started. `state` is
+  // its inspection, and `targets` are the paths of the mounts whose files must last.
+  [[nodiscard]] Result<void> find(const std::string& state, const std::string& request,
+                                  const std::vector<std::string>& targets);
+  [[nodiscard]] bool empty() const { return folders_.empty(); }
+  // Gives new folders the image's files, and returns the request with a mount for each folder. The
+  // container must not exist. This object must last until the new one has started.
+  [[nodiscard]] Result<std::string> add_to(const std::string& request, const ContainerPlan& plan,
+                                           DockerEngine& engine);
+  // Refuses if the running process has another folder at one of the paths, as an engine may ignore
+  // the options of a volume.
+  [[nodiscard]] Result<void> check(int pid) const;
+
+ private:
+  struct Folder {
+    std::string target;        // Its path in the container.
+    std::string mount_target;  // The path of the mount that contains it.
+    bool read_only = false;
+    Descriptor mount = Descriptor();  // The source of that mount.
+    Descriptor own = Descriptor();
+
+    [[nodiscard]] tl::unexpected<Refusal> refusal(const std::string& why) const;
+    [[nodiscard]] Result<void> fill(const std::string& request, const ContainerPlan& plan,
+                                    const std::string& draft, DockerEngine& engine) const;
+  };
+
+  std::vector<Folder> folders_;
+  Descriptor links_;  // A folder with a link to each descriptor.
+};
+
+}  // namespace meseta::docker
