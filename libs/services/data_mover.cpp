@@ -179,6 +179,13 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
     if (step.is_late(kPreparationPatience)) step.drop(why);
     return;
   }
+  // The disk that an agent offers can be more than its file system has left.
+  if (const std::uint32_t needed = step.transfer.archive.megabytes;
+      copy != nullptr && progress.copy->bytes != 0 && progress.copy->bytes >> 20U < needed) {
+    return step.drop("the import needs " + std::to_string(needed) + " MB, and the file system of " +
+                     copy->hostname + " has " + std::to_string(progress.copy->bytes >> 20U) +
+                     " MB free");
+  }
   // A run is not cut short, and the service is not down while it lasts.
   const Instance* const run = user_of(step.state, step.service, volume.index, true);
   if (run != nullptr && step.transfer.kind != DataTransfer::Kind::LiveExport) {

@@ -105,7 +105,9 @@ struct DataAnswer {
   std::string secret;  // With which another agent can read it. Only if it is Sealed and not in use.
   std::string address;  // IP:PORT of the agent.
   Work work = Work::None;
-  std::uint64_t bytes = 0;  // That the work has copied.
+  // The bytes that the work has copied. For a copy whose work has not begun, the answer to Ask has
+  // the free bytes of its disk here, or 0 if the agent does not tell them.
+  std::uint64_t bytes = 0;
   std::string failure;
 
   template <class Self, class V>

@@ -97,6 +97,18 @@ class Commands(DataCase):
         self.assertEqual(self.volumes(), ["used large 500"])
         self.assertEqual(os.listdir(Path(self.agents["small"].folder.name, "volumes/roles/shop")), [])
 
+    def test_an_import_that_the_file_system_cannot_hold_stops_nothing(self) -> None:
+        alone()
+        disk = Disk(megabytes=16)
+        self.addCleanup(disk.close)
+        self.start_cluster()
+        self.add_agent("a", disk=disk.folder)
+        self.up(counter("1MB"))
+        archive = self.folder / "large.tar"
+        archive.write_bytes(layer(("large", b"x" * (20 << 20))))
+        self.assertIn("the file system of a has", self.meseta("data", "import", "db", "--file", str(archive), status=1))
+        self.assertEqual(self.starts(), "1")
+
     def test_a_plain_drain_names_what_stays_down_and_its_data_can_still_move(self) -> None:
         self.start_cluster("a")
         self.up(counter())

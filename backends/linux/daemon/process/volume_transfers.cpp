@@ -9,6 +9,7 @@
 #include "backends/linux/containers/volumes/guard_file.hpp"
 #include "backends/linux/containers/volumes/volume_store.hpp"
 #include "backends/linux/io/net/secret_hash.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/secret.hpp"
@@ -79,6 +80,8 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
     }
     fault_point(kPoints.at(static_cast<std::size_t>(answer.guard.phase)));
   }
+  if (order.kind == Ordered::Ask && answer.guard.may_be_filled(0))
+    answer.bytes = std::max<std::uint64_t>(DiskRoom::of(volume.folder(work)).bytes_free, 1);
   answer.in_use = answer.guard.phase == GuardState::Sealed && has_container_with(work, volume);
   return {};
 }
