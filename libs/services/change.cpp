@@ -18,6 +18,7 @@
 #include "services/journal_notes.hpp"
 #include "services/listing_merge.hpp"
 #include "services/network_entry.hpp"
+#include "services/path_memory.hpp"
 #include "services/recovery.hpp"
 #include "services/rollout.hpp"
 #include "services/shared_data.hpp"
@@ -186,6 +187,7 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
   }
   TRY(check_same_data(*service, spec.task));
   TRY(check_no_shrinking(*service, spec.task));
+  review_remembered_folders(*service, spec.task);
   service->removed = false;
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
@@ -251,10 +253,12 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   std::set<std::string> named;
   const std::set<std::string> followers = followers_with(state, stack);
   for (const ServiceSpec& spec : stack.services) {
-    const auto done = update(state, spec, facts, followers);
+    auto done = update(state, spec, facts, followers);
     TRY(done);
-    if (spec.keeps_scale && scales.contains(spec.name))
+    if (spec.keeps_scale && scales.contains(spec.name)) {
       TRY(scale(*state.find(spec.name), scales[spec.name]));
+      *done += "; keeps " + std::to_string(scales[spec.name]) + " instances";
+    }
     lines += spec.name + ": " + *done + plan->notes[spec.name] + "\n";
     note_change(state, spec.name, *done, facts);
     named.insert(spec.name);
@@ -354,17 +358,23 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
   if (service != nullptr && kind >= Change::Kind::MoveData) {
     TRY(check_sharers_may_stop(state, subject));
     const auto begun = begin_transfer(*service, kind, subject);
-    return begun ? *begun + beyond_transfer(state, *service, kind) : begun;
+    return begun ? *begun + beyond_transfer(state, *service, subject, kind) : begun;
   }
   if (service != nullptr && kind == Change::Kind::ForgetData && !subject.old &&
       !service->path_home.hostname.empty()) {
     const std::string hostname = service->path_home.hostname;
     TRY(check_unshared(state, kind, subject));
-    const auto dropped =
-        service->has_slots() ? drop_data(*service, kind, subject) : "forgets its folders";
+    const bool has_more = !service->bindings.empty() || !service->volumes.empty();
+    const auto dropped = has_more ? drop_data(*service, kind, subject) : "forgets its folders";
     TRY(dropped);
     service->path_home.hostname.clear();
     return *dropped + ", and no longer stays on " + hostname;
+  }
+  if (service != nullptr && of_data && remembers_folders(*service)) {
+    return refuse("'" + service->name + "' has its data in a folder of " +
+                  service->path_home.hostname +
+                  ", which only you can delete; `meseta data forget " + service->name +
+                  "` ends the record of it");
   }
   if (service != nullptr && of_data) {
     TRY(check_unshared(state, kind, subject));
@@ -385,8 +395,10 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
                   "`meseta up` with its file");
   }
   switch (kind) {
-    case Change::Kind::Scale:
-      return scale(*service, subject.instances);
+    case Change::Kind::Scale: {
+      const auto done = scale(*service, subject.instances);
+      return done ? *done + unshared_volumes_text(state, *service) : done;
+    }
     case Change::Kind::Restart:
       return restart(state, *service, subject.simulated, facts);
     case Change::Kind::Rollback:
@@ -394,6 +406,7 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
     case Change::Kind::Promote:
       return promote(*service);
     default:
+      remember_folders(*service);
       return take_down(*service);
   }
 }

@@ -13,11 +13,11 @@ Result<void> check_same_data(const Service& service, const TaskSpec& task) {
     return refuse(name + " runs without data; remove it first with " + down);
   const auto refusal = [&](const std::string& what) {
     return refuse(name + " has " + what +
-                  "; keep that, or use a new name for the service, so that " + name +
-                  " keeps its data. To start again without them, run " + down +
-                  " and `meseta data delete " + service.name + "`");
+                  "; keep that, or give the service a new name in the file, which keeps the data. "
+                  "To start again without them, run " +
+                  down + " and `meseta data delete " + service.name + "`");
   };
-  if (task.data.empty()) return refusal("data");
+  if (task.data.empty()) return refusal("data, so it must mount at least one folder of its volume");
   if (!has_volumes && !service.stable) return {};
   if (task.role != present.role) return refusal("its data in the role " + present.role);
   const bool has_folders = !present.container.data_folders.empty();

@@ -55,7 +55,7 @@ void hand_over_data(const DataPlan& plan, State& state) {
     }
     Service& from = *state.find(earlier);
     Service& to = *state.find(later);
-    to.path_home = from.path_home;
+    to.path_home = std::exchange(from.path_home, {});
     to.bindings = from.bindings;
     if (!holds_data(from)) continue;
     move_volumes(from, to);

@@ -1,18 +1,15 @@
 #include "services/data_plan.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "engine/base/try.hpp"
-#include "services/data_copies.hpp"
-#include "services/data_search.hpp"
+#include "services/data_planner.hpp"
+#include "services/path_memory.hpp"
 
 namespace meseta::services {
 
 namespace {
-
-constexpr std::uint32_t kUsualMegabytes = 1024;
 
 bool has_folders(const Service& service) {
   return !service.target.task.container.data_folders.empty();
@@ -26,513 +23,311 @@ bool ends_with_source(const std::string& path, std::string_view source) {
          path.ends_with("/" + std::string(source));
 }
 
-bool is_within(const std::string& path, const std::string& folder) {
-  return (path + "/").starts_with(folder.substr(0, folder.find_last_not_of('/') + 1) + "/");
+void clear_target(TaskSpec& task, const std::string& target) {
+  std::erase_if(task.container.mounts, [&](const auto& one) { return one.target == target; });
+  std::erase_if(task.volumes, [&](const Volume& one) { return one.inner == target; });
 }
 
-// Unrelated services mount the sockets, devices and settings of a machine in the same way.
-bool may_hold_data(const std::string& path) {
-  constexpr std::array kSystemFolders{"/dev/", "/etc/", "/proc/", "/run/", "/sys/", "/var/run/"};
-  return !path.ends_with(".sock") && std::ranges::none_of(kSystemFolders, [&](const char* one) {
-    return (path + "/").starts_with(one);
+}  // namespace
+
+Result<void> DataPlanner::run() {
+  if (of_project_) {
+    std::erase_if(uses_, [&](const DataUse& use) { return keeps_present_mount(use); });
+    TRY(find_successors());
+  }
+  const bool is_literal = !of_project_ && std::ranges::all_of(uses_, [](const DataUse& use) {
+    return !use.found || use.found == use.written;
+  });
+  std::erase_if(uses_, [](const DataUse& use) { return !use.found && !use.written; });
+  for (DataUse& use : uses_) {
+    if (use.found) use.found->owner = heir_of(use.found->owner);
+    if (!use.found) fresh_.push_back(&use);
+  }
+  for (DataUse* const use : fresh_) {
+    if (is_literal) use->found = use->written;
+    if (!use->found && of_project_) TRY(check_not_nested(*use));
+    if (!use->found) TRY(place_new_folder(*use));
+  }
+  const std::vector<std::uint32_t> sizes = named_sizes();
+  for (std::size_t i = 0; i < specs_.size() && !is_literal; ++i) {
+    TRY(check_replicas(i));
+    TRY(write_mounts(i));
+  }
+  for (std::size_t i = 0; i < specs_.size(); ++i) write_size(specs_[i], sizes[i]);
+  if (of_project_) name_places();
+  report_left_behind();
+  return {};
+}
+
+void DataPlanner::note(const std::string& service, const std::string& text) {
+  plan_.notes[service] += "; " + text;
+}
+
+const std::string& DataPlanner::heir_of(const std::string& service) const {
+  const auto found = plan_.successors.find(service);
+  return found == plan_.successors.end() ? service : found->second;
+}
+
+const Service* DataPlanner::holder_for(const std::string& name) const {
+  for (const auto& [earlier, later] : plan_.successors) {
+    if (later == name && holds_data(*state_.find(earlier))) return state_.find(earlier);
+  }
+  const Service* const service = state_.find(name);
+  return service != nullptr && holds_data(*service) ? service : nullptr;
+}
+
+bool DataPlanner::is_new(const std::string& name) const {
+  const Service* const service = state_.find(name);
+  return service == nullptr || service->removed;
+}
+
+// Earlier releases made a path of the agent, or a copy of placeholders, of some relative paths.
+bool DataPlanner::keeps_present_mount(const DataUse& use) {
+  ServiceSpec& spec = specs_[use.service];
+  const std::string& source = use.volume.source;
+  const std::string& target = use.volume.target;
+  if (use.found || is_new(spec.name) || !source.starts_with('.')) return false;
+  const TaskSpec& present = state_.find(spec.name)->target.task;
+  const auto path = std::ranges::find(present.volumes, target, &Volume::inner);
+  const auto copy =
+      std::ranges::find(present.container.mounts, target, &ContainerSettings::Mount::target);
+  if (path != present.volumes.end() && std::ranges::count(spec.task.volumes, *path) > 0)
+    return true;
+  if (path != present.volumes.end() && ends_with_source(path->host, source)) {
+    clear_target(spec.task, target);
+    const auto position = std::min(path - present.volumes.begin(), std::ssize(spec.task.volumes));
+    spec.task.volumes.insert(spec.task.volumes.begin() + position,
+                             {path->host, target, use.volume.read_only});
+    note(spec.name, source + " stays the path " + path->host + " of its agent");
+    return true;
+  }
+  if (!use.written || copy == present.container.mounts.end()) return false;
+  auto& mounts = spec.task.container.mounts;
+  const auto position = std::min(copy - present.container.mounts.begin(), std::ssize(mounts));
+  mounts.insert(mounts.begin() + position, *copy);
+  note(spec.name, source +
+                      " has no files here, and stays the read-only copy that was deployed, until "
+                      "`meseta down " +
+                      spec.name + "`");
+  return true;
+}
+
+bool DataPlanner::shares_among_replicas(std::size_t index) const {
+  const ServiceSpec& spec = specs_[index];
+  return spec.terms.instances > 1 && std::ranges::any_of(uses_, [&](const DataUse& use) {
+           return use.service == index && use.written && use.written->owner != spec.name;
+         });
+}
+
+// Each instance of an owner has a volume of its own, so a further one would start empty.
+Result<void> DataPlanner::check_replicas(std::size_t index) const {
+  const ServiceSpec& spec = specs_[index];
+  const Service* const holder = holder_for(spec.name);
+  if (holder == nullptr || !shares_among_replicas(index) ||
+      spec.terms.instances <=
+          std::max<std::size_t>(holder->volumes.size(), holder->terms.instances))
+    return {};
+  return refuse("'" + spec.name +
+                "' holds the volume that it shares, so its new instances would get empty ones; "
+                "give it a new name in the file, and all its instances share that volume");
+}
+
+bool DataPlanner::is_same_folder(const DataUse& a, const DataUse& b) const {
+  return of_project_ && !a.volume.source.empty() ? a.volume.source == b.volume.source
+                                                 : a.written == b.written;
+}
+
+std::string DataPlanner::owner_for(const DataUse& use) const {
+  std::set<std::size_t> users;
+  for (const DataUse& other : uses_) {
+    if (is_same_folder(use, other)) users.insert(other.service);
+  }
+  for (const std::size_t user : users) {
+    const Service* const holder = holder_for(specs_[user].name);
+    if (holder != nullptr && has_folders(*holder) &&
+        (users.size() == 1 || specs_[user].terms.instances == 1))
+      return specs_[user].name;
+  }
+  if (users.size() == 1 && holder_for(specs_[use.service].name) != nullptr)
+    return specs_[use.service].name;
+  for (const bool of_users : {true, false}) {
+    for (const DataUse& other : uses_) {
+      const bool is_near = of_users ? users.contains(other.service)
+                                    : other.written && other.written->owner == use.written->owner;
+      if (is_near && other.found && !other.found->folder.empty()) return other.found->owner;
+    }
+  }
+  // The service that the file names may have kept a path of the agent instead.
+  const auto is_owner = [&](const DataUse& one) {
+    return specs_[one.service].name == use.written->owner;
+  };
+  return !index_.contains(use.written->owner) || std::ranges::any_of(uses_, is_owner)
+             ? use.written->owner
+             : specs_[use.service].name;
+}
+
+// The conversion of 0.2.0 stored only the first volume of a service, which has no folders.
+Result<void> DataPlanner::leave_unstored(DataUse& use, const Service& holder) {
+  const std::string& name = specs_[use.service].name;
+  const std::string& source = use.volume.source;
+  const bool is_known = std::ranges::count(holder.data_names, source, &DataName::source) > 0;
+  if (!is_known && (!of_project_ || !holder.project.empty())) {
+    return refuse(
+        "'" + name + "' has a volume without folders, which cannot also hold '" + source +
+        "'; keep only its volume at " + holder.target.task.data.path +
+        ", or export its data, and import them into a service and a volume with new names");
+  }
+  if (!is_known) plan_.names[name].push_back({.source = source, .stored = false});
+  note(name, "warning: its volume has no folders, so the files in " + use.volume.target +
+                 " are lost with each instance");
+  return {};
+}
+
+// Each source is a folder of its own, so a new one would not show the files of one that it
+// overlaps.
+Result<void> DataPlanner::check_not_nested(const DataUse& use) const {
+  const std::string& source = use.volume.source;
+  for (const DataUse& other : uses_) {
+    const std::string& known = other.volume.source;
+    const Service* const holder = other.found ? holder_for(other.found->owner) : nullptr;
+    if (holder == nullptr || !catalog_.contains({holder->name, other.found->folder}) ||
+        !source.starts_with('.') || !known.starts_with('.') ||
+        !(contains_path(known, source) || contains_path(source, known)))
+      continue;
+    return refuse("'" + specs_[use.service].name + "' mounts " + source +
+                  ", which would be an empty folder and not show the files that " + known +
+                  " has; mount " + known + " itself");
+  }
+  return {};
+}
+
+Result<void> DataPlanner::place_new_folder(DataUse& use) {
+  DataPlace place{owner_for(use), use.written->folder};
+  const Service* const holder = holder_for(place.owner);
+  if (holder != nullptr && !has_folders(*holder)) return leave_unstored(use, *holder);
+  if (place.folder.empty() && (holder != nullptr || place.owner != specs_[use.service].name))
+    place.folder = "data";
+  const auto is_taken = [&] {
+    return (holder != nullptr && catalog_.contains({holder->name, place.folder})) ||
+           std::ranges::any_of(uses_, [&](const DataUse& one) { return one.found == place; });
+  };
+  while (!place.folder.empty() && is_taken()) place.folder += "_";
+  for (DataUse& other : uses_) {
+    if (!other.found && is_same_folder(use, other)) other.found = place;
+  }
+  return {};
+}
+
+Result<void> DataPlanner::check_same_machine(const std::string& name,
+                                             const std::set<std::string>& owners) const {
+  std::map<std::string, std::pair<const Service*, std::uint32_t>> machines;  // A volume on each.
+  for (const std::string& owner : owners) {
+    const Service* const holder = holder_for(owner);
+    if (holder == nullptr) continue;
+    for (const DataVolume& volume : holder->volumes) {
+      const bool is_used = owner == name && volume.index < specs_[index_.at(name)].terms.instances;
+      if (volume.index == 0 || is_used) machines.try_emplace(volume.hostname, holder, volume.index);
+    }
+  }
+  const Service* const present = state_.find(name);
+  std::set<std::string> before;
+  if (present != nullptr && !present->removed) {
+    for (const DataMount& mount : mounts_of(name, present->target.task))
+      before.insert(heir_of(mount.place.owner));
+  }
+  if (owners.size() < 2 || machines.size() < 2 || before == owners) return {};
+  const auto& [here, first] = *machines.begin();
+  const auto& [there, second] = *machines.rbegin();
+  const auto& [moved, index] = second;
+  return refuse("'" + name + "' mounts data of '" + first.first->name + "' on " + here +
+                " and of '" + moved->name + "' on " + there +
+                "; first bring them together with `meseta data move " + moved->name +
+                (moved->volumes.size() > 1 ? " --index " + std::to_string(index) : "") + " --to " +
+                here + "`");
+}
+
+bool DataPlanner::is_used_by_owner(const DataPlace& place) const {
+  return std::ranges::any_of(uses_, [&](const DataUse& one) {
+    return one.found == place && specs_[one.service].name == place.owner;
   });
 }
 
-class DataPlanner {
- public:
-  DataPlanner(const State& state, DataCatalog catalog, std::vector<DataUse> uses, DataPlan& plan)
-      : state_(state),
-        catalog_(std::move(catalog)),
-        uses_(std::move(uses)),
-        plan_(plan),
-        specs_(plan.stack.services),
-        of_project_(!plan.stack.project.empty()) {
-    for (std::size_t i = 0; i < specs_.size(); ++i) index_[specs_[i].name] = i;
+// Another order of the same folders would be a new version, and restart the service.
+std::vector<const DataUse*> DataPlanner::uses_in_present_order(std::size_t index) const {
+  std::vector<const DataUse*> uses;
+  for (const DataUse& use : uses_) {
+    if (use.service == index && use.found) uses.push_back(&use);
   }
+  const Service* const service = state_.find(specs_[index].name);
+  if (service == nullptr) return uses;
+  const std::vector<DataMount> present = mounts_of(service->name, service->target.task);
+  std::ranges::stable_sort(uses, {}, [&](const DataUse* use) {
+    return std::ranges::find(present, use->volume.target, &DataMount::target) - present.begin();
+  });
+  return uses;
+}
 
-  Result<void> run() {
-    if (of_project_) {
-      std::erase_if(uses_, [&](const DataUse& use) { return keeps_present_mount(use); });
-      TRY(find_successors());
+Result<void> DataPlanner::write_mounts(std::size_t index) {
+  ServiceSpec& spec = specs_[index];
+  TaskSpec& task = spec.task;
+  const std::vector<const DataUse*> uses = uses_in_present_order(index);
+  std::set<std::string> owners;
+  for (const DataUse* const use : uses) owners.insert(use->found->owner);
+  const std::uint32_t megabytes = task.data.megabytes;
+  if (uses.empty() && !is_new(spec.name) && !mounts_of(spec.name, task).empty())
+    task.role = state_.find(spec.name)->target.task.role;
+  task.data = {};
+  task.container.data_folders.clear();
+  task.container.data_of =
+      uses.empty() || owners.contains(spec.name) ? "" : uses.front()->found->owner;
+  for (const DataUse* const use : uses) {
+    const auto& [owner, folder] = *use->found;
+    const ComposeVolume& volume = use->volume;
+    const Service* const holder = holder_for(owner);
+    if (!use->written && holder != nullptr) task.role = holder->target.task.role;
+    if (!use->written && !(volume.read_only && !volume.source.starts_with('.')))
+      note(spec.name, volume.target + " stays a volume, and does not show the files of " +
+                          (volume.source.empty() ? "the local folder" : volume.source));
+    clear_target(task, volume.target);
+    if (folder.empty() && (owner != spec.name || !task.data.empty())) {
+      return refuse("'" + spec.name + "' cannot mount the volume of '" + owner + "' at " +
+                    volume.target +
+                    ", as it was made without folders; export its data, and import them into a "
+                    "service and a volume with new names");
     }
-    const bool is_literal = !of_project_ && std::ranges::all_of(uses_, [](const DataUse& use) {
-      return !use.found || use.found == use.written;
-    });
-    std::erase_if(uses_, [](const DataUse& use) { return !use.found && !use.written; });
-    for (DataUse& use : uses_) {
-      if (use.found) use.found->owner = heir_of(use.found->owner);
-      if (!use.found) fresh_.push_back(&use);
+    if (holder != nullptr && holder->volumes.size() > 1 && spec.terms.instances > 1 &&
+        !is_used_by_owner(*use->found) && is_new(spec.name)) {
+      return refuse("each instance of '" + spec.name + "' would see only the first volume of '" +
+                    owner + "'; to rename that service, change nothing but its name");
     }
-    for (DataUse* const use : fresh_) {
-      if (is_literal) use->found = use->written;
-      if (!use->found && of_project_) TRY(check_not_nested(*use));
-      if (!use->found) TRY(place_new_folder(*use));
-    }
-    const std::vector<std::uint32_t> sizes = named_sizes();
-    for (std::size_t i = 0; i < specs_.size() && !is_literal; ++i) {
-      TRY(check_replicas(i));
-      TRY(write_mounts(i));
-    }
-    for (std::size_t i = 0; i < specs_.size(); ++i) write_size(specs_[i], sizes[i]);
-    if (of_project_) name_places();
-    report_left_behind();
-    return {};
-  }
-
- private:
-  void note(const std::string& service, const std::string& text) {
-    plan_.notes[service] += "; " + text;
-  }
-
-  [[nodiscard]] const std::string& heir_of(const std::string& service) const {
-    const auto found = plan_.successors.find(service);
-    return found == plan_.successors.end() ? service : found->second;
-  }
-
-  // Returns the deployed service whose volumes the service of this name has in the plan, or null.
-  [[nodiscard]] const Service* holder_for(const std::string& name) const {
-    for (const auto& [earlier, later] : plan_.successors) {
-      if (later == name && holds_data(*state_.find(earlier))) return state_.find(earlier);
-    }
-    const Service* const service = state_.find(name);
-    return service != nullptr && holds_data(*service) ? service : nullptr;
-  }
-
-  [[nodiscard]] bool is_new(const std::string& name) const {
-    const Service* const service = state_.find(name);
-    return service == nullptr || service->removed;
-  }
-
-  static void clear_target(TaskSpec& task, const std::string& target) {
-    std::erase_if(task.container.mounts, [&](const auto& one) { return one.target == target; });
-    std::erase_if(task.volumes, [&](const Volume& one) { return one.inner == target; });
-  }
-
-  // Earlier releases made a path of the agent, or a copy of placeholders, of some relative paths.
-  bool keeps_present_mount(const DataUse& use) {
-    ServiceSpec& spec = specs_[use.service];
-    const std::string& source = use.volume.source;
-    const std::string& target = use.volume.target;
-    if (use.found || is_new(spec.name) || !source.starts_with('.')) return false;
-    const TaskSpec& present = state_.find(spec.name)->target.task;
-    const auto path = std::ranges::find(present.volumes, target, &Volume::inner);
-    const auto copy =
-        std::ranges::find(present.container.mounts, target, &ContainerSettings::Mount::target);
-    if (path != present.volumes.end() && std::ranges::count(spec.task.volumes, *path) > 0)
-      return true;
-    if (path != present.volumes.end() && ends_with_source(path->host, source)) {
-      clear_target(spec.task, target);
-      const auto position = std::min(path - present.volumes.begin(), std::ssize(spec.task.volumes));
-      spec.task.volumes.insert(spec.task.volumes.begin() + position,
-                               {path->host, target, use.volume.read_only});
-      note(spec.name, source + " stays the path " + path->host + " of its agent");
-      return true;
-    }
-    if (!use.written || copy == present.container.mounts.end()) return false;
-    auto& mounts = spec.task.container.mounts;
-    const auto position = std::min(copy - present.container.mounts.begin(), std::ssize(mounts));
-    mounts.insert(mounts.begin() + position, *copy);
-    note(spec.name, source +
-                        " has no files here, and stays the read-only copy that was deployed, until "
-                        "`meseta down " +
-                        spec.name + "`");
-    return true;
-  }
-
-  // Returns true if the new service writes where the deployed one does, and in the same way.
-  [[nodiscard]] bool continues(std::size_t index, const Service& earlier) const {
-    const TaskSpec& task = specs_[index].task;
-    const bool is_alike = have_same_program(earlier.target.task, task);
-    const std::vector<DataMount> mounts = mounts_of(earlier.name, earlier.target.task);
-    for (const DataUse& use : uses_) {
-      if (use.service != index || !use.found) continue;
-      if (earlier.removed && use.found->owner == earlier.name && !use.volume.read_only) return true;
-      for (const DataMount& mount : mounts) {
-        const bool is_there = mount.target == use.volume.target;
-        // A volume without folders is writable whatever the file says.
-        if (mount.place == *use.found &&
-            (mount.read_only == use.volume.read_only || mount.place.folder.empty()) &&
-            (mount.read_only ? is_there && is_alike
-                             : is_there || (is_alike && mount.place.owner == earlier.name)))
-          return true;
-      }
-    }
-    return std::ranges::any_of(task.volumes, [&](const Volume& one) {
-      const auto is_same = [&](const Volume& other) {
-        return !other.read_only && is_within(one.host, other.host) &&
-               is_within(other.host, one.host);
-      };
-      return !one.read_only && std::ranges::any_of(earlier.target.task.volumes, is_same) &&
-             (is_alike || may_hold_data(one.host));
-    });
-  }
-
-  // Returns true if the file means all instances of the service to share a volume with another one.
-  [[nodiscard]] bool shares_among_replicas(std::size_t index) const {
-    const ServiceSpec& spec = specs_[index];
-    return spec.terms.instances > 1 && std::ranges::any_of(uses_, [&](const DataUse& use) {
-             return use.service == index && use.written && use.written->owner != spec.name;
-           });
-  }
-
-  // Each instance of an owner has a volume of its own, so a further one would start empty.
-  [[nodiscard]] Result<void> check_replicas(std::size_t index) const {
-    const ServiceSpec& spec = specs_[index];
-    const Service* const holder = holder_for(spec.name);
-    if (holder == nullptr || !shares_among_replicas(index) ||
-        spec.terms.instances <=
-            std::max<std::size_t>(holder->volumes.size(), holder->terms.instances))
-      return {};
-    return refuse("'" + spec.name +
-                  "' holds the volume that it shares, so its new instances would get empty ones; "
-                  "give it a new name in the file, and all its instances share that volume");
-  }
-
-  [[nodiscard]] std::optional<std::size_t> successor_of(const Service& earlier) const {
-    std::optional<std::size_t> best;
-    for (std::size_t i = 0; i < specs_.size(); ++i) {
-      const ServiceSpec& spec = specs_[i];
-      const auto is_taken = [&](const auto& one) { return one.second == spec.name; };
-      if (!is_new(spec.name) || spec.terms.job != earlier.terms.job ||
-          holder_for(spec.name) != nullptr || std::ranges::any_of(plan_.successors, is_taken) ||
-          !continues(i, earlier) ||
-          (holds_data(earlier) && earlier.volumes.size() <= 1 && shares_among_replicas(i)))
-        continue;
-      if (have_same_program(earlier.target.task, spec.task)) return i;
-      best = best.value_or(i);
-    }
-    return best;
-  }
-
-  Result<void> find_successors() {
-    const Stack& stack = plan_.stack;
-    for (const bool removed : {false, true}) {
-      for (const Service& earlier : state_.services) {
-        const bool is_ours = earlier.project.empty() ? plan_.match.may_rename_older
-                                                     : plan_.match.members.contains(earlier.name);
-        if (earlier.removed != removed || index_.contains(earlier.name) || !is_ours ||
-            (removed && !holds_data(earlier)))
-          continue;
-        const auto later = successor_of(earlier);
-        if (!later) continue;
-        const std::string& name = specs_[*later].name;
-        const bool has_left =
-            std::ranges::count(stack.left_out, earlier.name) == 0 &&
-            (earlier.project.empty() || earlier.project.file == stack.project.file);
-        if (!has_left && !removed && have_same_program(earlier.target.task, specs_[*later].task)) {
-          return refuse("'" + name + "' would run on the data of '" + earlier.name +
-                        "', which is from another file or profile; if it replaces that service, "
-                        "first run `meseta down " +
-                        earlier.name + "`");
-        }
-        if (!has_left && !removed) continue;
-        if (has_transfers(earlier))
-          return refuse("the data of '" + earlier.name +
-                        "' are being copied; wait for that, and then rename it");
-        plan_.successors[earlier.name] = name;
-      }
-    }
-    return {};
-  }
-
-  [[nodiscard]] bool is_same_folder(const DataUse& a, const DataUse& b) const {
-    return of_project_ && !a.volume.source.empty() ? a.volume.source == b.volume.source
-                                                   : a.written == b.written;
-  }
-
-  // Returns the service whose volume gets the new folder.
-  [[nodiscard]] std::string owner_for(const DataUse& use) const {
-    std::set<std::size_t> users;
-    for (const DataUse& other : uses_) {
-      if (is_same_folder(use, other)) users.insert(other.service);
-    }
-    for (const std::size_t user : users) {
-      const Service* const holder = holder_for(specs_[user].name);
-      if (holder != nullptr && has_folders(*holder) &&
-          (users.size() == 1 || specs_[user].terms.instances == 1))
-        return specs_[user].name;
-    }
-    if (users.size() == 1 && holder_for(specs_[use.service].name) != nullptr)
-      return specs_[use.service].name;
-    for (const bool of_users : {true, false}) {
-      for (const DataUse& other : uses_) {
-        const bool is_near = of_users ? users.contains(other.service)
-                                      : other.written && other.written->owner == use.written->owner;
-        if (is_near && other.found && !other.found->folder.empty()) return other.found->owner;
-      }
-    }
-    // The service that the file names may have kept a path of the agent instead.
-    const auto is_owner = [&](const DataUse& one) {
-      return specs_[one.service].name == use.written->owner;
-    };
-    return !index_.contains(use.written->owner) || std::ranges::any_of(uses_, is_owner)
-               ? use.written->owner
-               : specs_[use.service].name;
-  }
-
-  // The conversion of 0.2.0 stored only the first volume of a service, which has no folders.
-  Result<void> leave_unstored(DataUse& use, const Service& holder) {
-    const std::string& name = specs_[use.service].name;
-    const std::string& source = use.volume.source;
-    const bool is_known = std::ranges::count(holder.data_names, source, &DataName::source) > 0;
-    if (!is_known && (!of_project_ || !holder.project.empty())) {
-      return refuse(
-          "'" + name + "' has a volume without folders, which cannot also hold '" + source +
-          "'; keep only its volume at " + holder.target.task.data.path +
-          ", or export its data, and import them into a service and a volume with new names");
-    }
-    if (!is_known) plan_.names[name].push_back({.source = source, .stored = false});
-    note(name, "warning: its volume has no folders, so the files in " + use.volume.target +
-                   " are lost with each instance");
-    return {};
-  }
-
-  // Each source is a folder of its own, so a new one would not show the files of one that it
-  // overlaps.
-  [[nodiscard]] Result<void> check_not_nested(const DataUse& use) const {
-    const std::string& source = use.volume.source;
-    for (const DataUse& other : uses_) {
-      const std::string& known = other.volume.source;
-      const Service* const holder = other.found ? holder_for(other.found->owner) : nullptr;
-      if (holder == nullptr || !catalog_.contains({holder->name, other.found->folder}) ||
-          !source.starts_with('.') || !known.starts_with('.') ||
-          !(is_within(source, known) || is_within(known, source)))
-        continue;
-      return refuse("'" + specs_[use.service].name + "' mounts " + source +
-                    ", which would be an empty folder and not show the files that " + known +
-                    " has; mount " + known + " itself");
-    }
-    return {};
-  }
-
-  Result<void> place_new_folder(DataUse& use) {
-    DataPlace place{owner_for(use), use.written->folder};
-    const Service* const holder = holder_for(place.owner);
-    if (holder != nullptr && !has_folders(*holder)) return leave_unstored(use, *holder);
-    if (place.folder.empty() && (holder != nullptr || place.owner != specs_[use.service].name))
-      place.folder = "data";
-    const auto is_taken = [&] {
-      return (holder != nullptr && catalog_.contains({holder->name, place.folder})) ||
-             std::ranges::any_of(uses_, [&](const DataUse& one) { return one.found == place; });
-    };
-    while (!place.folder.empty() && is_taken()) place.folder += "_";
-    for (DataUse& other : uses_) {
-      if (!other.found && is_same_folder(use, other)) other.found = place;
-    }
-    return {};
-  }
-
-  // Returns the size that the file gives to the volumes of each service as `data.size`, or 0.
-  [[nodiscard]] std::vector<std::uint32_t> named_sizes() const {
-    std::vector<std::uint32_t> sizes(specs_.size());
-    for (std::size_t i = 0; i < specs_.size(); ++i) {
-      if (specs_[i].task.data.empty() || specs_[i].keeps_size) continue;
-      std::string owner;
-      for (const DataUse& use : uses_) {
-        if (use.service == i && use.found && (owner.empty() || use.found->owner == specs_[i].name))
-          owner = use.found->owner;
-      }
-      if (const auto found = index_.find(owner); found != index_.end())
-        sizes[found->second] = std::max(sizes[found->second], specs_[i].task.data.megabytes);
-    }
-    return sizes;
-  }
-
-  Result<void> check_same_machine(const std::string& name,
-                                  const std::set<std::string>& owners) const {
-    std::map<std::string, std::string> machines;
-    for (const std::string& owner : owners) {
-      const Service* const holder = holder_for(owner);
-      if (holder == nullptr) continue;
-      for (const DataVolume& volume : holder->volumes) {
-        const bool is_used =
-            owner == name && volume.index < specs_[index_.at(name)].terms.instances;
-        if (volume.index == 0 || is_used) machines.emplace(volume.hostname, holder->name);
-      }
-    }
-    const Service* const present = state_.find(name);
-    std::set<std::string> before;
-    if (present != nullptr && !present->removed) {
-      for (const DataMount& mount : mounts_of(name, present->target.task))
-        before.insert(heir_of(mount.place.owner));
-    }
-    if (owners.size() < 2 || machines.size() < 2 || before == owners) return {};
-    const auto& [here, first] = *machines.begin();
-    const auto& [there, second] = *machines.rbegin();
-    return refuse("'" + name + "' mounts data of '" + first + "' on " + here + " and of '" +
-                  second + "' on " + there + "; first bring them together with `meseta data move " +
-                  second + " --to " + here + "`");
-  }
-
-  [[nodiscard]] bool is_used_by_owner(const DataPlace& place) const {
-    return std::ranges::any_of(uses_, [&](const DataUse& one) {
-      return one.found == place && specs_[one.service].name == place.owner;
-    });
-  }
-
-  // Another order of the same folders would be a new version, and restart the service.
-  [[nodiscard]] std::vector<const DataUse*> uses_in_present_order(std::size_t index) const {
-    std::vector<const DataUse*> uses;
-    for (const DataUse& use : uses_) {
-      if (use.service == index && use.found) uses.push_back(&use);
-    }
-    const Service* const service = state_.find(specs_[index].name);
-    if (service == nullptr) return uses;
-    const std::vector<DataMount> present = mounts_of(service->name, service->target.task);
-    std::ranges::stable_sort(uses, {}, [&](const DataUse* use) {
-      return std::ranges::find(present, use->volume.target, &DataMount::target) - present.begin();
-    });
-    return uses;
-  }
-
-  Result<void> write_mounts(std::size_t index) {
-    ServiceSpec& spec = specs_[index];
-    TaskSpec& task = spec.task;
-    const std::vector<const DataUse*> uses = uses_in_present_order(index);
-    std::set<std::string> owners;
-    for (const DataUse* const use : uses) owners.insert(use->found->owner);
-    const std::uint32_t megabytes = task.data.megabytes;
-    if (uses.empty() && !is_new(spec.name) && !mounts_of(spec.name, task).empty())
-      task.role = state_.find(spec.name)->target.task.role;
-    task.data = {};
-    task.container.data_folders.clear();
-    task.container.data_of =
-        uses.empty() || owners.contains(spec.name) ? "" : uses.front()->found->owner;
-    for (const DataUse* const use : uses) {
-      const auto& [owner, folder] = *use->found;
-      const ComposeVolume& volume = use->volume;
-      const Service* const holder = holder_for(owner);
-      if (!use->written && holder != nullptr) task.role = holder->target.task.role;
-      if (!use->written && !(volume.read_only && !volume.source.starts_with('.')))
-        note(spec.name, volume.target + " stays a volume, and does not show the files of " +
-                            (volume.source.empty() ? "the local folder" : volume.source));
-      clear_target(task, volume.target);
-      if (folder.empty() && (owner != spec.name || !task.data.empty())) {
-        return refuse("'" + spec.name + "' cannot mount the volume of '" + owner + "' at " +
-                      volume.target +
-                      ", as it was made without folders; export its data, and import them into a "
-                      "service and a volume with new names");
-      }
-      if (holder != nullptr && holder->volumes.size() > 1 && spec.terms.instances > 1 &&
-          !is_used_by_owner(*use->found) && is_new(spec.name)) {
-        return refuse("each instance of '" + spec.name + "' would see only the first volume of '" +
-                      owner + "'; to rename that service, change nothing but its name");
-      }
-      if (folder.empty() && volume.read_only)
-        note(spec.name, volume.target + " stays writable, as its volume has no folders");
-      if (owner == spec.name)
-        task.data = {folder.empty() ? volume.target : "data",
-                     megabytes == 0 ? kUsualMegabytes : megabytes};
-      const Volume mount{folder, volume.target, volume.read_only};
-      if (owner != spec.name && owner != task.container.data_of) {
-        task.container.other_data.push_back({owner, mount});
-      } else if (!folder.empty()) {
-        task.container.data_folders.push_back(mount);
-      }
-    }
-    return check_same_machine(spec.name, owners);
-  }
-
-  // Returns the sum of the sizes that Compose volumes have in this service's volume, or 0.
-  [[nodiscard]] std::uint64_t size_of_sources(const std::string& owner) const {
-    std::map<std::string, std::uint32_t> sizes;
-    for (const DataUse& use : uses_) {
-      if (use.found && use.found->owner == owner)
-        sizes[use.found->folder] = std::max(sizes[use.found->folder], use.volume.megabytes);
-    }
-    std::uint64_t sum = 0;
-    bool has_others = false;
-    for (const auto& [folder, megabytes] : sizes) {
-      sum += megabytes;
-      has_others = has_others || megabytes == 0;
-    }
-    return sum == 0 ? 0 : sum + (has_others ? kUsualMegabytes : 0);
-  }
-
-  void write_size(ServiceSpec& spec, std::uint32_t named) {
-    if (spec.task.data.empty()) return;
-    const Service* const holder = holder_for(spec.name);
-    const std::uint32_t present = holder == nullptr ? 0 : holder->target.task.data.megabytes;
-    const auto summed =
-        static_cast<std::uint32_t>(std::min<std::uint64_t>(size_of_sources(spec.name), UINT32_MAX));
-    if (named == 0 && summed != 0 && summed < present)
-      note(spec.name, "its volume keeps " + std::to_string(present) + " MB, as it cannot shrink");
-    if (const std::uint32_t size = named != 0 ? named : std::max(summed, present); size != 0)
-      spec.task.data.megabytes = size;
-  }
-
-  void name_places() {
-    std::set<DataPlace> named;
-    for (const DataUse& use : uses_) {
-      if (use.found && !use.volume.source.empty() && named.insert(*use.found).second)
-        plan_.names[use.found->owner].push_back({use.volume.source, use.found->folder});
-    }
-    // Only the stored versions tell of a folder without a name, and they do not last.
-    for (const auto& [place, source] : catalog_) {
-      const std::string& owner = heir_of(place.owner);
-      if (source.empty() && index_.contains(owner) && !named.contains({owner, place.folder}))
-        plan_.names[owner].push_back({"", place.folder});
+    if (folder.empty() && volume.read_only)
+      note(spec.name, volume.target + " stays writable, as its volume has no folders");
+    if (owner == spec.name)
+      task.data = {folder.empty() ? volume.target : "data",
+                   megabytes == 0 ? kUsualMegabytes : megabytes};
+    const Volume mount{folder, volume.target, volume.read_only};
+    if (owner != spec.name && owner != task.container.data_of) {
+      task.container.other_data.push_back({owner, mount});
+    } else if (!folder.empty()) {
+      task.container.data_folders.push_back(mount);
     }
   }
+  return check_same_machine(spec.name, owners);
+}
 
-  // Returns true if a user could expect the new folder to have the data of the unused place.
-  [[nodiscard]] bool may_have_meant(const DataUse& use, const Service& owner) const {
-    const ServiceSpec& spec = specs_[use.service];
-    const TaskSpec& earlier = owner.target.task;
-    if (index_.contains(heir_of(owner.name))) return true;
-    if (of_project_ && !owner.project.empty())
-      return plan_.match.members.contains(owner.name) &&
-             (owner.removed || owner.project.file == plan_.stack.project.file);
-    const auto is_there = [&](const DataMount& one) { return one.target == use.volume.target; };
-    return owner.removed || have_same_program(earlier, spec.task) ||
-           (!earlier.command.empty() && earlier.command == spec.task.command) ||
-           std::ranges::any_of(mounts_of(owner.name, earlier), is_there);
+void DataPlanner::name_places() {
+  std::set<DataPlace> named;
+  for (const DataUse& use : uses_) {
+    if (use.found && !use.volume.source.empty() && named.insert(*use.found).second)
+      plan_.names[use.found->owner].push_back({use.volume.source, use.found->folder});
   }
-
-  void report_left_behind() {
-    std::set<DataPlace> used;
-    for (const DataUse& use : uses_) {
-      if (use.found) used.insert(*use.found);
-    }
-    for (const DataUse* const use : fresh_) {
-      const std::string& name = specs_[use->service].name;
-      if (is_new(name)) continue;
-      for (const DataMount& mount : mounts_of(name, state_.find(name)->target.task)) {
-        if (mount.target != use->volume.target && is_within(use->volume.target, mount.target) &&
-            used.contains(mount.place))
-          plan_.left_behind.push_back(
-              "'" + name + "' gets an empty volume at " + use->volume.target +
-              ", which hides the files that its volume at " + mount.target + " has there");
-      }
-    }
-    for (const auto& [place, source] : catalog_) {
-      const Service& owner = *state_.find(place.owner);
-      if (owner.volumes.empty() || used.contains({heir_of(place.owner), place.folder}) ||
-          std::ranges::count(plan_.stack.left_out, owner.name) > 0)
-        continue;
-      const auto empty = std::ranges::find_if(
-          fresh_, [&](const DataUse* one) { return may_have_meant(*one, owner); });
-      if (empty == fresh_.end()) continue;
-      const std::string& name = source.empty() ? place.folder : source;
-      plan_.left_behind.push_back("'" + specs_[(*empty)->service].name +
-                                  "' gets an empty volume at " + (*empty)->volume.target +
-                                  ", while the file does not name the data " +
-                                  (name.empty() ? "" : "'" + name + "' ") + "of '" + owner.name +
-                                  "', which stay on " + owner.volumes.front().hostname);
-    }
+  // Only the stored versions tell of a folder without a name, and they do not last.
+  for (const auto& [place, source] : catalog_) {
+    const std::string& owner = heir_of(place.owner);
+    if (source.empty() && index_.contains(owner) && !named.contains({owner, place.folder}))
+      plan_.names[owner].push_back({"", place.folder});
   }
-
-  const State& state_;
-  DataCatalog catalog_;
-  std::vector<DataUse> uses_;
-  DataPlan& plan_;
-  std::vector<ServiceSpec>& specs_;
-  bool of_project_;
-  std::map<std::string, std::size_t> index_;  // The position of each service in specs_.
-  std::vector<DataUse*> fresh_;               // The uses that get an empty folder.
-};
-
-}  // namespace
+}
 
 Result<DataPlan> plan_data(const Stack& stack, const State& state) {
   DataPlan plan{.stack = stack};

@@ -32,6 +32,7 @@ class DataSearch {
                     " volumes and folders; expected at most " + std::to_string(kUsesMax) +
                     " in a project");
     }
+    use_stored_names();
     // A place that a container has at the same path comes first, and the service's own before
     // others.
     for (const bool same_target : {true, false}) {
@@ -74,6 +75,26 @@ class DataSearch {
     if (!stack_.project.empty()) return;
     for (const ContainerSettings::Mount& copy : spec.task.container.mounts)
       uses_.push_back({index, {.target = copy.target}});
+  }
+
+  // Docker calls the volume `rows` of the project shop `shop_rows`, and a file can give it that
+  // name.
+  void use_stored_names() {
+    std::set<std::string> stored;
+    for (const auto& [place, source] : catalog_) {
+      if (match_.members.contains(place.owner)) stored.insert(source);
+    }
+    std::set<std::string> named;
+    for (const DataUse& use : uses_) named.insert(use.volume.source);
+    for (DataUse& use : uses_) {
+      std::string& source = use.volume.source;
+      for (const std::string& prefix : {match_.project.name + "_", stack_.space + "_"}) {
+        if (source.empty() || source == prefix || stored.contains(source)) continue;
+        std::string other =
+            source.starts_with(prefix) ? source.substr(prefix.size()) : prefix + source;
+        if (stored.contains(other) && !named.contains(other)) source = std::move(other);
+      }
+    }
   }
 
   [[nodiscard]] const ServiceSpec& spec_of(const DataUse& use) const {

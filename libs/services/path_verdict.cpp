@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/path_memory.hpp"
 #include "services/shared_data.hpp"
 
 namespace meseta::services {
@@ -10,11 +11,6 @@ namespace {
 
 using Standing = PathFindings::Standing;
 using Hostnames = std::set<std::string>;
-
-bool contains_path(const std::string& folder, const std::string& path) {
-  const std::size_t size = folder.find_last_not_of('/') + 1;
-  return path.compare(0, size, folder, 0, size) == 0 && (path.size() == size || path[size] == '/');
-}
 
 bool share_a_folder(const TaskSpec& a, const TaskSpec& b,
                     const std::function<bool(const std::string&)>& is_folder) {
@@ -129,7 +125,11 @@ class PathJudge {
     for (const auto hosts_of : {bound_hosts, present_hosts}) {
       for (const Service* const other : group_.others) {
         const Hostnames hosts = homes_.empty() ? hosts_of(*other, other->target.task) : Hostnames();
-        if (!hosts.empty()) homes_ = {*hosts.begin()};
+        if (hosts.empty()) continue;
+        // A service that is down does not overrule the constraints of this one.
+        if (!remembers_folders(*other) ||
+            std::ranges::count(agents_, *hosts.begin(), &PathFindings::hostname) > 0)
+          homes_ = {*hosts.begin()};
       }
     }
   }
@@ -220,8 +220,14 @@ class PathJudge {
     if (agent->standing == Standing::Absent) return stays + "is away";
     if (closed_.contains(hostname)) return stays + "is drained or deactivated";
     for (const std::string& path : names_) {
-      if (agent->standing == Standing::Answered && !has(*agent, path))
-        return stays + "lacks " + path + "; " + why_missing(path);
+      if (agent->standing != Standing::Answered || has(*agent, path)) continue;
+      const bool may_have_moved = service_.instances.empty() && !service_.has_data() &&
+                                  std::ranges::count(service_.path_home.paths, path) > 0 &&
+                                  !hosts_with(path, PathKind::Folder).empty();
+      return stays + "lacks " + path + "; " + why_missing(path) +
+             (may_have_moved
+                  ? "; if you have moved it there, use `meseta data forget " + service_.name + "`"
+                  : "");
     }
     return "";
   }

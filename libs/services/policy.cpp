@@ -17,6 +17,7 @@
 #include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
 #include "services/journal_notes.hpp"
+#include "services/path_memory.hpp"
 #include "services/room_shapes.hpp"
 #include "services/shared_data.hpp"
 #include "services/status.hpp"
@@ -529,7 +530,8 @@ void ServicesPolicy::woken(Time now, Calls& calls) {
   const Time next = std::min(next_change_, calls.subscribed() ? step(now, calls) : kTimeMax);
   std::erase_if(state_.services, [&](const Service& one) {
     const bool gone = one.removed && one.instances.empty() && one.volumes.empty() &&
-                      one.copies.empty() && one.transfers.empty() && !state_.held;
+                      one.copies.empty() && one.transfers.empty() && !remembers_folders(one) &&
+                      !state_.held;
     if (gone && rules_) rules_->recount(one);
     return gone;
   });

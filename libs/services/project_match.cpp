@@ -81,8 +81,10 @@ std::string refusal_of_other(const Stack& stack, const Service& service) {
   std::string text = "'" + service.name + "' in the namespace " + stack.space +
                      " belongs to the project '" + other + "', and this file is the project '" +
                      shown_name(stack.project, stack.space) + "'; " + kProjectAdvice;
-  if (stack.project.from_folder) text += "; if it is that project, add `name: " + other + "` to it";
-  return text;
+  if (!stack.project.from_folder) return text;
+  // A name in the file comes before the namespace of a login.
+  return text + "; if it is that project, add `name: " + other + "` to it" +
+         (other == stack.space ? "" : ", and from then on deploy it with -n " + stack.space);
 }
 
 }  // namespace

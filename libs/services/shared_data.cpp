@@ -168,7 +168,8 @@ Result<void> check_sharers_may_stop(const State& state, const Change::Subject& s
   return {};
 }
 
-std::string beyond_transfer(const State& state, const Service& service, Change::Kind kind) {
+std::string beyond_transfer(const State& state, const Service& service,
+                            const Change::Subject& subject, Change::Kind kind) {
   std::set<std::string> others;
   for (const Service& user : state.services) {
     const bool is_moved_along =
@@ -185,7 +186,25 @@ std::string beyond_transfer(const State& state, const Service& service, Change::
                       " waits until that is on the same machine"
                 : "; warning: this leaves out its folders in the volume of " + other;
   }
+  if (kind != Change::Kind::ImportData || !subject.archive.part.folder.empty() ||
+      subject.index.value_or(0) != 0)
+    return text;
+  for (const Service& user : state.services) {
+    if (!user.removed && shares_with(user, service.name))
+      text += "; warning: this also replaces the data of " + user.name +
+              ", which are in that volume (--volume replaces only one folder)";
+  }
   return text;
+}
+
+std::string unshared_volumes_text(const State& state, const Service& service) {
+  if (service.terms.instances <= std::max<std::size_t>(service.volumes.size(), 1)) return "";
+  const auto sharer = std::ranges::find_if(state.services, [&](const Service& one) {
+    return !one.removed && shares_with(one, service.name);
+  });
+  if (sharer == state.services.end()) return "";
+  return "; warning: each new instance gets an empty volume, and not the one that it shares with " +
+         sharer->name;
 }
 
 Result<void> check_unshared(const State& state, Change::Kind kind, const Change::Subject& subject) {

@@ -43,7 +43,10 @@ namespace meseta::services {
                                                   const Change::Subject& subject);
 // Returns warnings about the other volumes that a transfer does not include, each after "; ".
 [[nodiscard]] std::string beyond_transfer(const State& state, const Service& service,
-                                          Change::Kind kind);
+                                          const Change::Subject& subject, Change::Kind kind);
+// Returns a warning if the service will get further volumes while others share its first one.
+[[nodiscard]] std::string unshared_volumes_text(const State& state, const Service& service);
+
 // Before DeleteData and ForgetData.
 [[nodiscard]] Result<void> check_unshared(const State& state, Change::Kind kind,
                                           const Change::Subject& subject);

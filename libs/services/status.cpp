@@ -9,6 +9,7 @@
 #include "services/job_runs.hpp"
 #include "services/journal_notes.hpp"
 #include "services/misfits.hpp"
+#include "services/path_memory.hpp"
 #include "services/port_check.hpp"
 #include "services/rollout.hpp"
 #include "services/suspicion.hpp"
@@ -63,11 +64,11 @@ const char* service_state(const Service& service) {
   return service.target.number <= service.stable->number ? "reverting" : "updating";
 }
 
-// It is down, and only its volumes are left.
+// It is down, and only its volumes or its folders are left.
 bool keeps_data(const Service& service) {
   const auto is_kept = [](const DataVolume& one) { return one.phase == DataVolume::Phase::Ready; };
   return service.removed && service.instances.empty() &&
-         !(service.volumes.empty() && service.copies.empty()) &&
+         (!service.volumes.empty() || !service.copies.empty() || remembers_folders(service)) &&
          std::all_of(service.volumes.begin(), service.volumes.end(), is_kept) &&
          (!service.transfers.empty() || std::ranges::all_of(service.copies, is_kept));
 }
@@ -213,6 +214,10 @@ std::string unconfirmed_text(const Service& service) {
 std::string detail_of(const State& state, const Service& service) {
   if (state.held) return service.hindrance.empty() ? "as stored" : service.hindrance;
   if (service.adopted) return "keeps what ran at a restore, and launches nothing until `meseta up`";
+  if (keeps_data(service) && remembers_folders(service)) {
+    return "its folder is on " + service.path_home.hostname +
+           ", and it returns there until `meseta data forget " + service.name + "`";
+  }
   if (keeps_data(service) && !has_transfers(service))
     return "its data stay until `meseta data delete " + service.name + "`";
   if (service.removed) return service.hindrance;

@@ -81,6 +81,25 @@ class ComposeData(ComposeCase):
         self.assertIn("its folders are on b, which does not meet its constraints", said)
         self.assertEqual(self.instances("app"), before)
 
+    def test_a_service_returns_to_its_host_path_after_down(self) -> None:
+        self.add_machine("a", has_srv=False)
+        self.add_machine("b")
+        (self.srv / "wiki").mkdir()
+        (self.srv / "wiki/page").write_text("welcome")
+        app = {"volumes": [f"{self.srv}/wiki:/wiki"]}
+        self.deploy(self.compose("shop", {"app": app}))
+        self.meseta("down", "app", "-n", "shop")
+        self.assertIn("its folder is on b", self.meseta("ps", "-n", "shop"))
+        other = {"volumes": [f"{self.srv}/wiki/files:/files"], "deploy": {"placement": {"constraints": ["node.hostname == a"]}}}
+        self.deploy(self.compose("shop", {"other": other}))
+        self.meseta("down", "other", "-n", "shop")
+        self.meseta("data", "forget", "other", "-n", "shop", "--yes")
+        for name in ("app", "wiki"):
+            self.assertNotIn("has files on", self.deploy(self.compose("shop", {name: app})))
+            self.assertEqual(self.inside(name, "cat /wiki/page"), "welcome")
+            self.meseta("down", name, "-n", "shop")
+        self.assertNotIn("app", self.meseta("ps", "-n", "shop"))
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -141,7 +141,7 @@ TEST_F(DataService, DoesNotGoOnWritingToAVolumeThatIsBeingDeleted) {
 }
 
 TEST_F(DataService, RefusesAFileThatWouldLoseSightOfTheData) {
-  EXPECT_THAT(bring_up(state_, {spec_of("db", 3)}), HasSubstr("refused: 'db' has data;"));
+  EXPECT_THAT(bring_up(state_, {spec_of("db", 3)}), HasSubstr("refused: 'db' has data,"));
   spec_.task.data.megabytes = 5;
   EXPECT_THAT(bring_up(state_, {spec_}), HasSubstr("has volumes of 10 MB"));
   spec_.task.role = "other";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
@@ -135,7 +136,13 @@ std::string ComposeWorld::audit(const std::string& space, const DrawnProject& pr
     const Folder folder{owner->volumes.at(is_own ? index : 0).mark, place->folder};
     if (had_data && entry->second.folder != folder)
       return what + " shows other data than " + mount.source + " had";
-    if (index > 0 && !is_own) continue;
+    if (const auto shown = shared_.find({identity, service.id});
+        shown != shared_.end() && shown->second != folder)
+      return what + " no longer shows the data that it shared with the first instance";
+    if (index > 0 && !is_own) {
+      shared_.emplace(std::pair(identity, service.id), folder);
+      continue;
+    }
     // 0.3.0 has stored no sources and no project, so the first file that matches takes such a
     // folder.
     if (const auto old = contents_.find(folder);
@@ -179,6 +186,13 @@ ComposeWorld::Outcome ComposeWorld::up(const DrawnProject& project, const Deploy
   }
   state = std::move(next);
   outcome.violation = settle(stack->space);
+  std::erase_if(shared_, [&](const auto& one) {
+    const auto& [space, name, source, index] = one.first.first;
+    const auto service = std::ranges::find(project.services, one.first.second, &DrawnService::id);
+    return space == stack->space && name == project.name &&
+           (service == project.services.end() || std::cmp_less_equal(service->replicas, index) ||
+            std::ranges::count(service->mounts, source, &DrawnMount::source) == 0);
+  });
   for (const DrawnService& service : project.services) {
     for (const DrawnMount& mount : service.mounts) {
       // The conversion of 0.3.0 leaves out a volume to which no service writes.

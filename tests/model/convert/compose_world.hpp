@@ -82,6 +82,8 @@ class ComposeWorld {
                                   const DrawnService& service, const DrawnMount& mount);
 
   std::map<Identity, Entry> ledger_;
+  // What the further replicas of a service show of another service's volume, by its id.
+  std::map<std::pair<Identity, int>, Folder> shared_;
   std::map<Folder, Identity> contents_;
   std::set<Folder> unnamed_;  // The folders that only files without a project have mounted.
   std::size_t volumes_made_ = 0;

@@ -287,6 +287,36 @@ TEST_F(DataRuleTest, MoreReplicasOfAServiceNeverSplitTheVolumeThatItShares) {
   EXPECT_EQ(service("web").target.task.container.data_of, "app");
 }
 
+TEST_F(DataRuleTest, ReplicasGoOnSharingAVolumeWhoseServiceHasLeftTheFile) {
+  shop_.services = {{1, "cron", {{"rows", "/a"}}}, {2, "web", {{"rows", "/a"}}, 2}};
+  ASSERT_EQ(up(shop_), "");
+  shop_.services = {{2, "worker", {{"rows", "/a"}}, 2}};
+  ASSERT_EQ(up(shop_), "");
+  world_.change(shop_, {}, ChangeKind::Down, "");
+  EXPECT_EQ(up(shop_), "");
+}
+
+TEST_F(DataRuleTest, TheVolumesOfReplicasGoToTheNewServiceThatHasReplicas) {
+  shop_.services = {{1, "kv", {{"rows", "/a"}}, 2}};
+  ASSERT_EQ(up(shop_), "");
+  shop_.services = {{1, "backup", {{"rows", "/a"}}}, {1, "redis", {{"rows", "/a"}}, 2}};
+  EXPECT_EQ(up(shop_), "");
+}
+
+TEST_F(DataRuleTest, AVolumeIsAlsoFoundByTheNameThatDockerGivesIt) {
+  ASSERT_EQ(up(shop_), "");
+  shop_.services[0].mounts[0].source = "shop_rows";
+  static_cast<void>(up(shop_));  // The ledger takes it for another source.
+  EXPECT_TRUE(outcome_.refusal.empty() && outcome_.restarted.empty());
+}
+
+TEST_F(DataRuleTest, ARenameAmongOlderServicesDoesNotRunTwoOfThemOnOneHostPath) {
+  shop_.services = {{1, "db", {{"/srv/rows", "/db"}}}, {2, "gone"}};
+  ASSERT_EQ(up(shop_, released_), "");
+  shop_.services = {{1, "postgres", {{"/srv/rows", "/db"}}}};
+  EXPECT_TRUE(has(up(shop_), "first run `meseta down db`"));
+}
+
 TEST_F(DataRuleTest, ARenamedServiceKeepsItsScale) {
   for (DrawnService& one : shop_.services) one.replicas = 0;
   ASSERT_EQ(up(shop_), "");

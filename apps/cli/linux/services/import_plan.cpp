@@ -16,7 +16,12 @@ const FolderStatus* folder_called(const services::ServiceStatus& service, const 
     const auto found = std::ranges::find(service.folders, name, field);
     if (found != service.folders.end() && !name.empty()) return &*found;
   }
-  return nullptr;
+  // Docker puts the name of the project before that of a volume.
+  const std::string prefix = service.project.name + "_";
+  if (service.project.empty() || !name.starts_with(prefix)) return nullptr;
+  const auto found =
+      std::ranges::find(service.folders, name.substr(prefix.size()), &FolderStatus::source);
+  return found == service.folders.end() || name == prefix ? nullptr : &*found;
 }
 
 std::string folder_names_of(const services::ServiceStatus& service) {

@@ -32,6 +32,17 @@ bool is_unchanged(const ChangePreview& preview, const services::Stack& stack) {
          });
 }
 
+// Returns true if the file mounts a volume that the service has.
+bool names_data_of(const services::Stack& stack, const services::ServiceStatus& service) {
+  const auto is_its = [&](const std::string& source) {
+    return std::ranges::count(service.folders, source, &services::FolderStatus::source) > 0;
+  };
+  return std::ranges::any_of(stack.services, [&](const services::ServiceSpec& spec) {
+    return std::ranges::any_of(spec.task.container.data_folders, is_its, &services::Volume::host) ||
+           std::ranges::any_of(spec.compose_volumes, is_its, &services::ComposeVolume::source);
+  });
+}
+
 // 0.3.0 chose another namespace for some files. `runs_in` returns true if this very file is
 // deployed in the namespace of the link.
 Result<std::string> namespace_of_project(const Flags& flags, const services::Stack& stack,
@@ -139,7 +150,7 @@ std::vector<std::string> data_under_other_names(SchedulerLink& link, const servi
     };
     const auto has_data = [&](const services::ServiceStatus& one) {
       return !one.volumes.empty() && one.project.from_folder &&
-             (!own.from_folder || one.project.outline == own.outline);
+             (own.from_folder ? one.project.outline == own.outline : names_data_of(stack, one));
     };
     if (view.space == stack.space || !std::ranges::all_of(stack.services, is_there) ||
         std::ranges::none_of(view.services, has_data))

@@ -83,5 +83,11 @@ TEST_F(ImportPlans, AServiceWithDataComesBeforeAVolumeOfItsName) {
   EXPECT_FALSE(keeper_of_volume({db, other}, "rows"));
 }
 
+TEST_F(ImportPlans, AVolumeAlsoHasTheNameThatDockerGivesIt) {
+  db.project.name = "shop";
+  EXPECT_EQ(keeper_of_volume({db}, "shop_rows"), "db");
+  EXPECT_EQ(keeper_of_volume({db}, "wiki_rows"), "");
+}
+
 }  // namespace
 }  // namespace meseta::cli::import_plan_test

@@ -1,0 +1,51 @@
+#include "services/path_memory.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace meseta::services {
+
+bool contains_path(const std::string& folder, const std::string& path) {
+  const std::size_t size = folder.find_last_not_of('/') + 1;
+  return path.compare(0, size, folder, 0, size) == 0 && (path.size() == size || path[size] == '/');
+}
+
+bool may_hold_data(const std::string& host_path) {
+  constexpr std::array kSystemFolders{"/dev/", "/etc/", "/proc/", "/run/", "/sys/", "/var/run/"};
+  return !host_path.ends_with(".sock") &&
+         std::ranges::none_of(kSystemFolders,
+                              [&](const char* one) { return (host_path + "/").starts_with(one); });
+}
+
+// The volume of a service keeps it on its machine anyway.
+bool remembers_folders(const Service& service) {
+  const PathHome& home = service.path_home;
+  return service.removed && !service.has_data() && home.used && !home.hostname.empty();
+}
+
+void remember_folders(Service& service) {
+  PathHome& home = service.path_home;
+  if (service.project.empty() || service.bindings.empty() || !home.hostname.empty()) return;
+  const std::string& hostname = service.bindings.front().hostname;
+  const auto is_there = [&](const Binding& one) { return one.used && one.hostname == hostname; };
+  if (!std::ranges::all_of(service.bindings, is_there)) return;
+  home.paths.clear();
+  for (const Volume& one : service.target.task.volumes) {
+    if (!one.read_only && may_hold_data(one.host)) home.paths.push_back(one.host);
+  }
+  if (home.paths.empty()) return;
+  home.hostname = hostname;
+  home.used = true;
+}
+
+void review_remembered_folders(Service& service, const TaskSpec& next) {
+  PathHome& home = service.path_home;
+  const auto is_remembered = [&](const Volume& one) {
+    return std::ranges::count(home.paths, one.host) > 0;
+  };
+  if (remembers_folders(service) && (next.constraints != service.target.task.constraints ||
+                                     std::ranges::none_of(next.volumes, is_remembered)))
+    home = {};
+}
+
+}  // namespace meseta::services
