@@ -181,20 +181,23 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
                              [&](const Service& other) { return other.name < spec.name; });
     service = &*state.services.insert(place, {.name = spec.name, .terms = spec.terms});
   }
+  return_to_folders(*service, spec);
   if (service->terms.job != spec.terms.job) {
     return refuse("'" + spec.name + "' is a " + (service->terms.job ? "job" : "service") +
                   " already; remove it first with `meseta down " + spec.name + "`");
   }
   TRY(check_same_data(*service, spec.task));
   TRY(check_no_shrinking(*service, spec.task));
-  review_remembered_folders(*service, spec.task);
   service->removed = false;
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
   const std::string done =
       spec.terms.job ? update_job(*service, spec, image, is_new, followers.contains(spec.name))
                      : update_service(*service, spec, image, is_new);
-  if (service->versions != versions) note_version(*service, facts);
+  if (service->versions != versions) {
+    note_version(*service, facts);
+    service->notices.clear();
+  }
   if (is_new && service->has_data()) drop_stable(*service);
   const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
   return done + image_text(*service, image, service->versions != versions) +
@@ -269,6 +272,9 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
     if (other.removed || named.contains(other.name)) continue;
     other.job.follows = followers.contains(other.name);
     if (other.job.unrun && !recurs(other)) other.aim_at(other.target);
+    if (!stack.project.empty() && !other.project.empty() &&
+        !plan->match.members.contains(other.name))
+      continue;
     lines += other.name + ": not in the file; it stays until `meseta down " + other.name +
              (stack.space.empty() ? "" : " --namespace " + stack.space) + "`\n";
   }
@@ -374,7 +380,7 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
     return refuse("'" + service->name + "' has its data in a folder of " +
                   service->path_home.hostname +
                   ", which only you can delete; `meseta data forget " + service->name +
-                  "` ends the record of it");
+                  "` removes the record of that folder");
   }
   if (service != nullptr && of_data) {
     TRY(check_unshared(state, kind, subject));

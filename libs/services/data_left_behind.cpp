@@ -27,6 +27,12 @@ void DataPlanner::report_left_behind() {
   for (const DataUse* const use : fresh_) {
     const std::string& name = specs_[use->service].name;
     if (is_new(name)) continue;
+    for (const Volume& path : state_.find(name)->target.task.volumes) {
+      if (path.inner == use->volume.target && !path.read_only) {
+        plan_.left_behind.push_back("'" + name + "' gets an empty volume at " + path.inner +
+                                    ", while its files stay in " + path.host + " of its agent");
+      }
+    }
     for (const DataMount& mount : mounts_of(name, state_.find(name)->target.task)) {
       if (mount.target != use->volume.target && contains_path(mount.target, use->volume.target) &&
           used.contains(mount.place))

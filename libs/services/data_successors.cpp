@@ -36,7 +36,8 @@ bool DataPlanner::continues(std::size_t index, const Service& earlier) const {
   });
 }
 
-// A service that is down and had no volume is forgotten, so its replicas may have shared this one.
+// The state keeps nothing of a service that only shared a volume once it is down. So the replicas
+// of a new service may have shared the volume of any service that is down.
 bool DataPlanner::would_split(std::size_t index, const Service& earlier) const {
   const ServiceSpec& spec = specs_[index];
   if (!holds_data(earlier) || spec.terms.instances <= 1) return false;

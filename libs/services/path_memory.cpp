@@ -5,6 +5,14 @@
 
 namespace meseta::services {
 
+namespace {
+
+bool mounts_any(const TaskSpec& task, const std::vector<std::string>& paths) {
+  return std::ranges::find_first_of(task.volumes, paths, {}, &Volume::host) != task.volumes.end();
+}
+
+}  // namespace
+
 bool contains_path(const std::string& folder, const std::string& path) {
   const std::size_t size = folder.find_last_not_of('/') + 1;
   return path.compare(0, size, folder, 0, size) == 0 && (path.size() == size || path[size] == '/');
@@ -25,6 +33,7 @@ bool remembers_folders(const Service& service) {
 
 void remember_folders(Service& service) {
   PathHome& home = service.path_home;
+  if (!mounts_any(service.target.task, home.paths)) home.hostname.clear();
   if (service.project.empty() || service.bindings.empty() || !home.hostname.empty()) return;
   const std::string& hostname = service.bindings.front().hostname;
   const auto is_there = [&](const Binding& one) { return one.used && one.hostname == hostname; };
@@ -38,14 +47,19 @@ void remember_folders(Service& service) {
   home.used = true;
 }
 
-void review_remembered_folders(Service& service, const TaskSpec& next) {
-  PathHome& home = service.path_home;
-  const auto is_remembered = [&](const Volume& one) {
-    return std::ranges::count(home.paths, one.host) > 0;
-  };
-  if (remembers_folders(service) && (next.constraints != service.target.task.constraints ||
-                                     std::ranges::none_of(next.volumes, is_remembered)))
-    home = {};
+void return_to_folders(Service& service, const ServiceSpec& spec) {
+  if (!remembers_folders(service)) return;
+  if (spec.task.constraints != service.target.task.constraints ||
+      !mounts_any(spec.task, service.path_home.paths))
+    service.path_home = {};
+  if (!service.instances.empty()) return;
+  service = {.name = service.name,
+             .terms = spec.terms,
+             .revision = service.revision,
+             .bindings = service.bindings,
+             .address = service.address,
+             .volume_name = service.volume_name,
+             .path_home = service.path_home};
 }
 
 }  // namespace meseta::services

@@ -17,8 +17,8 @@ namespace meseta::services {
 [[nodiscard]] bool remembers_folders(const Service& service);
 // Stores where the folders of a service are that is about to go down.
 void remember_folders(Service& service);
-// Frees a service that is down from its machine if the task of its next `up` has other constraints
-// or none of its folders. That is how a user moves it.
-void review_remembered_folders(Service& service, const TaskSpec& next);
+// Prepares a service that only remembers its folders for its next `up`, which starts it like a new
+// one. Other constraints or other folders free it from its machine. That is how a user moves it.
+void return_to_folders(Service& service, const ServiceSpec& spec);
 
 }  // namespace meseta::services

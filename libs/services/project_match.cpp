@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "services/path_memory.hpp"
+
 namespace meseta::services {
 
 namespace {
@@ -25,7 +27,8 @@ std::string letters_of(std::string_view text) {
 }
 
 bool holds_anything(const Service& service) {
-  return !service.removed || !service.volumes.empty() || !service.copies.empty();
+  return !service.removed || !service.volumes.empty() || !service.copies.empty() ||
+         remembers_folders(service);
 }
 
 // A volume without folders has no name, so the path in the container must tell.

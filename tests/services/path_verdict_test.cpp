@@ -66,6 +66,23 @@ RC_GTEST_PROP(PathVerdicts, NeverLetAServiceStartBesideAFolderThatItsDataAreNotI
   }
 }
 
+TEST(PathVerdicts, AServiceThatWasDownReturnsToItsFolderUnlessItsConstraintsChange) {
+  const std::map<std::string, PathKind> filled{{"/srv/app", PathKind::Folder}};
+  for (const bool is_moved : {false, true}) {
+    State state;
+    add_mounting(state, "app", {{"/srv/app", "/a"}}).bindings = {{.hostname = "n2", .used = true}};
+    ASSERT_TRUE(make_change({.kind = Change::Kind::Down}, state));
+    ServiceSpec spec = spec_of("app", 1);
+    spec.task.volumes = {{"/srv/app", "/a"}};
+    spec.task.data = {"/data", 1};
+    if (is_moved) spec.task.constraints = {{"hostname", Constraint::Kind::In, false, "n1,n2"}};
+    state.find("app")->bindings.clear();
+    ASSERT_TRUE(make_change({.stack = {.services = {spec}}}, state));
+    EXPECT_EQ(verdict_on(state, "app", {agent_with(1, filled), agent_with(2, filled)}).hostnames,
+              (is_moved ? Names{"n1", "n2"} : Names{"n2"}));
+  }
+}
+
 TEST(PathVerdicts, AServiceFollowsTheOneWithWhichItSharesAFolderButNotASocket) {
   State state;
   add_mounting(state, "backup", {{"/srv", "/a", true}});

@@ -317,6 +317,14 @@ TEST_F(DataRuleTest, ARenameAmongOlderServicesDoesNotRunTwoOfThemOnOneHostPath) 
   EXPECT_TRUE(has(up(shop_), "first run `meseta down db`"));
 }
 
+TEST_F(DataRuleTest, AVolumeDoesNotReplaceAHostPathUnnoticed) {
+  shop_.services[0].mounts.push_back({"/srv/files", "/files"});
+  ASSERT_EQ(up(shop_), "");
+  shop_.services[0].mounts.back().source = "./other";
+  ASSERT_EQ(up(shop_), "");
+  EXPECT_TRUE(has(outcome_.left_behind.at(0), "its files stay in /srv/files"));
+}
+
 TEST_F(DataRuleTest, ARenamedServiceKeepsItsScale) {
   for (DrawnService& one : shop_.services) one.replicas = 0;
   ASSERT_EQ(up(shop_), "");

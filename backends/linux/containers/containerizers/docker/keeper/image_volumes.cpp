@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <map>
@@ -39,18 +40,36 @@ bool has_entries(const Descriptor& folder) {
   return names && !names->empty();
 }
 
+// A folder with files appears as a whole or not at all. Another container may have been faster.
+bool copy_at_once(const Descriptor& from, const std::string& to) {
+  const std::string draft = has_entries(from) ? to + ".draft-" + std::to_string(getpid()) : to;
+  if (draft != to && mkdir(draft.c_str(), 0700) != 0) return false;
+  const Descriptor folder(open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  const bool is_copied = init::copy_folder(from.get(), folder.get(), {.uid = 0});
+  if (draft == to) return is_copied;
+  if (is_copied && rename(draft.c_str(), to.c_str()) == 0) return true;
+  const int reason = errno;
+  remove_tree(draft);
+  errno = reason;
+  return reason == ENOTEMPTY;
+}
+
 // A child process copies with `root` as its root, so a link that another container plants meanwhile
 // cannot lead out of the mount. Returns the error number, or 0.
-int copy_within(const Descriptor& root, const Descriptor& from, const Descriptor& to) {
+int copy_within(const Descriptor& root, const Descriptor& from, const std::string& to) {
   const pid_t child = fork();
   if (child == 0) {
-    const bool is_copied = fchdir(root.get()) == 0 && chroot(".") == 0 &&
-                           init::copy_folder(from.get(), to.get(), {.uid = 0});
+    const bool is_copied = fchdir(root.get()) == 0 && chroot(".") == 0 && copy_at_once(from, to);
     _exit(is_copied ? 0 : std::max(errno, 1));
   }
   int status = 0;
   if (child < 0 || waitpid(child, &status, 0) != child) return errno;
   return WIFEXITED(status) ? WEXITSTATUS(status) : EINTR;
+}
+
+Descriptor open_without_links(const Descriptor& mount, const std::string& inner) {
+  return Descriptor(
+      init::open_beneath(mount.get(), inner.c_str(), O_RDONLY | O_DIRECTORY, RESOLVE_NO_SYMLINKS));
 }
 
 }  // namespace
@@ -89,14 +108,13 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
                   .mount_target = value_at(*innermost->second, "Destination"),
                   .read_only = value_at(*innermost->second, "RW") != "true"};
     if (geteuid() != 0 && !folder.read_only) return folder.refusal("the agent is not root");
-    const std::string inner = folder.target.substr(innermost->first.size());
+    const std::string& inner = folder.inner = folder.target.substr(innermost->first.size());
     std::error_code ignored;  // The next call reports the reason.
     std::filesystem::create_directories(source, ignored);
     folder.mount = Descriptor(open(source.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
     if (folder.mount.get() < 0) return folder.refusal(strerror(errno));
     if (!folder.read_only) Descriptor(init::make_beneath(folder.mount.get(), inner, true, 0755));
-    folder.own = Descriptor(init::open_beneath(folder.mount.get(), inner.c_str(),
-                                               O_RDONLY | O_DIRECTORY, RESOLVE_NO_SYMLINKS));
+    folder.own = open_without_links(folder.mount, inner);
     if (folder.own.get() < 0 && errno == ELOOP) return folder.refusal(inner + " is a link");
     if (folder.own.get() < 0 && !(folder.read_only && errno == ENOENT))
       return folder.refusal(strerror(errno));
@@ -108,17 +126,19 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
 
 // A folder that another user than root owns was prepared by someone, and stays as it is.
 Result<void> ImageVolumes::Folder::fill(const std::string& request, const ContainerPlan& plan,
-                                        const std::string& draft, DockerEngine& engine) const {
+                                        const std::string& draft, DockerEngine& engine) {
   struct stat about {};
   if (read_only || fstat(own.get(), &about) != 0 || about.st_uid != 0 || has_entries(own))
     return {};
   if (mkdir(draft.c_str(), 0755) != 0 || chmod(draft.c_str(), 0755) != 0)
     return refusal(strerror(errno));
   TRY(copy_by_engine(plan, request, target, draft, engine));
-  const int error =
-      copy_within(mount, Descriptor(open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)), own);
+  const int error = copy_within(
+      mount, Descriptor(open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)), inner);
   remove_tree(draft);
   if (error != 0) return refusal(strerror(error));
+  own = open_without_links(mount, inner);
+  if (own.get() < 0) return refusal(strerror(errno));
   return {};
 }
 
@@ -132,7 +152,7 @@ Result<std::string> ImageVolumes::add_to(const std::string& request, const Conta
   mkdir(path.c_str(), 0700);
   links_ = Descriptor(open(path.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
   JsonValue& host = member_of(*body, "HostConfig", JsonValue::Kind::Object);
-  for (const Folder& folder : folders_) {
+  for (Folder& folder : folders_) {
     TRY(folder.fill(request, plan, path + "/draft", engine));
     const std::string link = plan.docker.name + "." + std::to_string(folder.own.get());
     if (symlinkat(path_of_descriptor(folder.own).c_str(), links_.get(), link.c_str()) != 0)

@@ -36,13 +36,14 @@ class ImageVolumes {
   struct Folder {
     std::string target;        // Its path in the container.
     std::string mount_target;  // The path of the mount that contains it.
+    std::string inner = {};    // Its path in that mount.
     bool read_only = false;
     Descriptor mount = Descriptor();  // The source of that mount.
     Descriptor own = Descriptor();
 
     [[nodiscard]] tl::unexpected<Refusal> refusal(const std::string& why) const;
     [[nodiscard]] Result<void> fill(const std::string& request, const ContainerPlan& plan,
-                                    const std::string& draft, DockerEngine& engine) const;
+                                    const std::string& draft, DockerEngine& engine);
   };
 
   std::vector<Folder> folders_;
