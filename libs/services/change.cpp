@@ -384,6 +384,8 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
   }
   if (service != nullptr && of_data) {
     TRY(check_unshared(state, kind, subject));
+    if (kind == Change::Kind::DeleteData && service->removed && !subject.old)
+      remember_folders(*service);
     return drop_data(*service, kind, subject);
   }
   if (service == nullptr || (service->removed && kind != Change::Kind::Down)) {
@@ -412,7 +414,7 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
     case Change::Kind::Promote:
       return promote(*service);
     default:
-      remember_folders(*service);
+      if (!service->has_data()) remember_folders(*service);
       return take_down(*service);
   }
 }

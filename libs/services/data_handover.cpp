@@ -57,7 +57,6 @@ void hand_over_data(const DataPlan& plan, State& state) {
     Service& to = *state.find(later);
     to.path_home = std::exchange(from.path_home, {});
     to.bindings = from.bindings;
-    to.target.task.constraints = from.target.task.constraints;  // See return_to_folders().
     if (!holds_data(from)) continue;
     move_volumes(from, to);
     // The checks of the update compare the file with the task that has made the volumes.

@@ -218,6 +218,17 @@ Result<void> DataPlanner::place_new_folder(DataUse& use) {
   return {};
 }
 
+std::string DataPlanner::host_of_paths(const std::string& name) const {
+  const Service* const present = state_.find(name);
+  if (present == nullptr || !present->volumes.empty()) return "";
+  const auto is_kept = [&](const Volume& one) {
+    return !one.read_only && may_hold_data(one.host) &&
+           std::ranges::count(specs_[index_.at(name)].task.volumes, one.host, &Volume::host) > 0;
+  };
+  if (std::ranges::none_of(present->target.task.volumes, is_kept)) return "";
+  return present->path_home.used ? present->path_home.hostname : host_of_folders(*present);
+}
+
 Result<void> DataPlanner::check_same_machine(const std::string& name,
                                              const std::set<std::string>& owners) const {
   std::map<std::string, std::pair<const Service*, std::uint32_t>> machines;  // A volume on each.
@@ -235,15 +246,24 @@ Result<void> DataPlanner::check_same_machine(const std::string& name,
     for (const DataMount& mount : mounts_of(name, present->target.task))
       before.insert(heir_of(mount.place.owner));
   }
-  if (owners.size() < 2 || machines.size() < 2 || before == owners) return {};
+  if (before == owners) return {};
+  const auto advice = [](const auto& volume, const std::string& hostname) {
+    const auto& [holder, index] = volume;
+    return "; first bring them together with `meseta data move " + holder->name +
+           (holder->volumes.size() > 1 ? " --index " + std::to_string(index) : "") + " --to " +
+           hostname + "`";
+  };
+  const std::string home = of_project_ ? host_of_paths(name) : "";
+  for (const auto& [hostname, volume] : machines) {
+    if (home.empty() || hostname == home) continue;
+    return refuse("'" + name + "' has a folder on " + home + ", and mounts data of '" +
+                  volume.first->name + "' on " + hostname + advice(volume, home));
+  }
+  if (owners.size() < 2 || machines.size() < 2) return {};
   const auto& [here, first] = *machines.begin();
   const auto& [there, second] = *machines.rbegin();
-  const auto& [moved, index] = second;
   return refuse("'" + name + "' mounts data of '" + first.first->name + "' on " + here +
-                " and of '" + moved->name + "' on " + there +
-                "; first bring them together with `meseta data move " + moved->name +
-                (moved->volumes.size() > 1 ? " --index " + std::to_string(index) : "") + " --to " +
-                here + "`");
+                " and of '" + second.first->name + "' on " + there + advice(second, here));
 }
 
 bool DataPlanner::is_used_by_owner(const DataPlace& place) const {

@@ -47,6 +47,8 @@ class DataPlanner {
   [[nodiscard]] Result<void> leave_unstored(DataUse& use, const Service& holder);
   [[nodiscard]] Result<void> check_not_nested(const DataUse& use) const;
   [[nodiscard]] Result<void> place_new_folder(DataUse& use);
+  // Returns the machine on which the service must stay because of its host paths, or an empty text.
+  [[nodiscard]] std::string host_of_paths(const std::string& name) const;
   [[nodiscard]] Result<void> check_same_machine(const std::string& name,
                                                 const std::set<std::string>& owners) const;
   [[nodiscard]] bool is_used_by_owner(const DataPlace& place) const;

@@ -88,12 +88,16 @@ class DataSearch {
     for (const DataUse& use : uses_) named.insert(use.volume.source);
     for (DataUse& use : uses_) {
       std::string& source = use.volume.source;
-      for (const std::string& prefix : {match_.project.name + "_", stack_.space + "_"}) {
-        if (source.empty() || source == prefix || stored.contains(source)) continue;
-        std::string other =
-            source.starts_with(prefix) ? source.substr(prefix.size()) : prefix + source;
-        if (stored.contains(other) && !named.contains(other)) source = std::move(other);
-      }
+      const auto is_same = [&](const std::string& other) {
+        const auto in_project = [&](const std::string& project) {
+          return is_docker_name(source, project, other) || is_docker_name(other, project, source);
+        };
+        return (in_project(match_.project.name) || in_project(stack_.space)) &&
+               !named.contains(other);
+      };
+      if (stored.contains(source)) continue;
+      if (const auto other = std::ranges::find_if(stored, is_same); other != stored.end())
+        source = *other;
     }
   }
 

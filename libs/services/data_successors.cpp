@@ -57,13 +57,17 @@ std::optional<std::size_t> DataPlanner::successor_of(const Service& earlier) con
                       (earlier.volumes.size() > 1) == (spec.terms.instances > 1),
                       task.command == spec.task.command && task.arguments == spec.task.arguments);
   };
+  const auto has_own_folders = [&](const std::string& name) {
+    return state_.find(name) != nullptr && remembers_folders(*state_.find(name));
+  };
   std::optional<std::size_t> best;
   for (std::size_t i = 0; i < specs_.size(); ++i) {
     const ServiceSpec& spec = specs_[i];
     const auto is_taken = [&](const auto& one) { return one.second == spec.name; };
     if (!is_new(spec.name) || spec.terms.job != earlier.terms.job ||
-        holder_for(spec.name) != nullptr || std::ranges::any_of(plan_.successors, is_taken) ||
-        !continues(i, earlier) || would_split(i, earlier))
+        holder_for(spec.name) != nullptr || has_own_folders(spec.name) ||
+        std::ranges::any_of(plan_.successors, is_taken) || !continues(i, earlier) ||
+        would_split(i, earlier))
       continue;
     if (!best || likeness(spec) > likeness(specs_[*best])) best = i;
   }
@@ -91,10 +95,13 @@ Result<void> DataPlanner::find_successors() {
       const bool has_left = is_ours && std::ranges::count(stack.left_out, earlier.name) == 0 &&
                             (earlier.project.empty() || earlier.project.file == stack.project.file);
       if (!has_left && !removed && have_same_program(earlier.target.task, specs_[*later].task)) {
-        return refuse("'" + name + "' would run on the data of '" + earlier.name +
-                      "', which may be from another file or profile; if it replaces that service, "
-                      "first run `meseta down " +
-                      earlier.name + "`");
+        return refuse(
+            "'" + name + "' would run on the data of '" + earlier.name +
+            (is_ours
+                 ? "', which is from another file or profile; if it replaces that service, first "
+                   "run `meseta down " +
+                       earlier.name + "`"
+                 : "', which has no project yet; if it replaces that service, add --take-over"));
       }
       if (!has_left && !removed) continue;
       if (has_transfers(earlier))

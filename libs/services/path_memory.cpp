@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace meseta::services {
 
@@ -25,19 +26,27 @@ bool may_hold_data(const std::string& host_path) {
                               [&](const char* one) { return (host_path + "/").starts_with(one); });
 }
 
-// The volume of a service keeps it on its machine anyway.
+std::string host_of_folders(const Service& service) {
+  std::set<std::string> all;
+  for (const Binding& one : service.bindings) {
+    if (one.used) all.insert(one.hostname);
+  }
+  for (const DataVolume& one : service.volumes) all.insert(one.hostname);
+  return all.size() == 1 ? *all.begin() : "";
+}
+
+// The volumes of a service keep it on its machine anyway.
 bool remembers_folders(const Service& service) {
   const PathHome& home = service.path_home;
-  return service.removed && !service.has_data() && home.used && !home.hostname.empty();
+  return service.removed && service.volumes.empty() && service.copies.empty() && home.used &&
+         !home.hostname.empty();
 }
 
 void remember_folders(Service& service) {
   PathHome& home = service.path_home;
   if (!mounts_any(service.target.task, home.paths)) home.hostname.clear();
-  if (service.project.empty() || service.bindings.empty() || !home.hostname.empty()) return;
-  const std::string& hostname = service.bindings.front().hostname;
-  const auto is_there = [&](const Binding& one) { return one.used && one.hostname == hostname; };
-  if (!std::ranges::all_of(service.bindings, is_there)) return;
+  const std::string hostname = host_of_folders(service);
+  if (service.project.empty() || hostname.empty() || !home.hostname.empty()) return;
   home.paths.clear();
   for (const Volume& one : service.target.task.volumes) {
     if (!one.read_only && may_hold_data(one.host)) home.paths.push_back(one.host);
@@ -49,9 +58,7 @@ void remember_folders(Service& service) {
 
 void return_to_folders(Service& service, const ServiceSpec& spec) {
   if (!remembers_folders(service)) return;
-  if (spec.task.constraints != service.target.task.constraints ||
-      !mounts_any(spec.task, service.path_home.paths))
-    service.path_home = {};
+  if (!mounts_any(spec.task, service.path_home.paths)) service.path_home = {};
   if (!service.instances.empty()) return;
   service = {.name = service.name,
              .terms = spec.terms,

@@ -13,12 +13,14 @@ namespace meseta::services {
 // Returns false for the sockets, devices and settings of a machine, which hold no service's data.
 [[nodiscard]] bool may_hold_data(const std::string& host_path);
 
+// Returns the machine to which its folders or volumes bind the service. Empty: none, or several.
+[[nodiscard]] std::string host_of_folders(const Service& service);
 // Returns true if the service is down, and stays in the state only because of its folders.
 [[nodiscard]] bool remembers_folders(const Service& service);
-// Stores where the folders of a service are that is about to go down.
+// Stores where the folders of a service are, before it loses its bindings or its volumes.
 void remember_folders(Service& service);
 // Prepares a service that only remembers its folders for its next `up`, which starts it like a new
-// one. Other constraints or other folders free it from its machine. That is how a user moves it.
+// one. It stays on its machine unless it mounts none of those folders any more.
 void return_to_folders(Service& service, const ServiceSpec& spec);
 
 }  // namespace meseta::services

@@ -61,6 +61,20 @@ Hostnames present_hosts(const Service& service, const TaskSpec& task) {
   return all;
 }
 
+// Returns true if a deployed version of the service mounts the path, and not only its next one.
+bool runs_with(const Service& service, const std::string& path) {
+  const auto mounts_it = [&](const Version* version) {
+    return version != nullptr && std::ranges::count(version->task.volumes, path, &Volume::host) > 0;
+  };
+  const bool has_started =
+      service.failures > 0 || std::ranges::any_of(service.bindings, &Binding::used);
+  return (service.versions == 1 && has_started && mounts_it(&service.target)) ||
+         (service.stable && mounts_it(&*service.stable)) ||
+         std::ranges::any_of(service.instances, [&](const Instance& one) {
+           return mounts_it(service.version(one.version));
+         });
+}
+
 // Such as `a, b and 3 more`.
 std::string some_of(const std::set<std::string>& names) {
   constexpr std::size_t kNamedMax = 3;
@@ -172,12 +186,28 @@ class PathJudge {
     return homes_.empty() || homes_.contains(agent.hostname);
   }
 
+  // Returns the machines on which other services of the group use this very folder, if it is
+  // written.
+  [[nodiscard]] Hostnames hosts_of_sharers(const std::string& path) const {
+    Hostnames all;
+    for (const Service* const other : group_.others) {
+      if (!other->removed && runs_with(*other, path) && group_paths_.at(path))
+        all.merge(present_hosts(*other, other->target.task));
+    }
+    return all;
+  }
+
   [[nodiscard]] bool has(const PathFindings& agent, const std::string& path) const {
     const PathKind kind = agent.kinds.at(path);
     const bool is_there = own_.contains(agent.hostname) || homes_.contains(agent.hostname);
     if (kind == PathKind::Missing)
       return verdict_.created.contains(path) && (is_there || own_.empty());
-    return kind != PathKind::EmptyFolder || is_there || !filled_.contains(path);
+    if (kind == PathKind::Other || service_.terms.everywhere) return true;
+    if (own_.contains(agent.hostname) && runs_with(service_, path)) return true;
+    if (const Hostnames users = hosts_of_sharers(path); !users.empty())
+      return users.contains(agent.hostname);
+    if (kind == PathKind::Folder || !filled_.contains(path)) return true;
+    return is_there && hosts_with(path, PathKind::Folder).empty();
   }
 
   [[nodiscard]] bool suits(const PathFindings& agent) const {
@@ -208,26 +238,36 @@ class PathJudge {
            "; if it is not, name the right agent in a constraint";
   }
 
+  // For the machine on which the service stays.
+  [[nodiscard]] std::string why_unfit(const PathFindings& agent, const std::string& path) const {
+    const bool is_missing = agent.kinds.at(path) == PathKind::Missing;
+    if (const Hostnames users = hosts_of_sharers(path); !users.empty() && !is_missing)
+      return "is not " + some_of(users) + ", where another service uses " + path;
+    std::string text =
+        (is_missing ? "lacks " : "has no files in ") + path + "; " + why_missing(path);
+    if (service_.instances.empty() && !service_.has_data() &&
+        std::ranges::count(service_.path_home.paths, path) > 0 &&
+        !hosts_with(path, PathKind::Folder).empty())
+      text += "; if you have moved it there, use `meseta data forget " + service_.name + "`";
+    return is_missing
+               ? text
+               : text + "; to use the empty folder, name " + agent.hostname + " in a constraint";
+  }
+
   [[nodiscard]] std::string why_not_on(const std::string& hostname) const {
     const auto agent = std::ranges::find(agents_, hostname, &PathFindings::hostname);
     const std::string stays = "its folders are on " + hostname + ", which ";
     if (agent == agents_.end()) {
       return stays +
-             "does not meet its constraints, or is gone; correct the constraints, and only if that "
-             "machine is lost, use `meseta data forget " +
+             "does not meet its constraints, or is gone; correct the constraints, and only if the "
+             "folders are lost or you have moved them, use `meseta data forget " +
              service_.name + "`";
     }
     if (agent->standing == Standing::Absent) return stays + "is away";
     if (closed_.contains(hostname)) return stays + "is drained or deactivated";
     for (const std::string& path : names_) {
       if (agent->standing != Standing::Answered || has(*agent, path)) continue;
-      const bool may_have_moved = service_.instances.empty() && !service_.has_data() &&
-                                  std::ranges::count(service_.path_home.paths, path) > 0 &&
-                                  !hosts_with(path, PathKind::Folder).empty();
-      return stays + "lacks " + path + "; " + why_missing(path) +
-             (may_have_moved
-                  ? "; if you have moved it there, use `meseta data forget " + service_.name + "`"
-                  : "");
+      return stays + why_unfit(*agent, path);
     }
     return "";
   }
@@ -287,6 +327,7 @@ class PathJudge {
   Hostnames own_;    // The machines on which the service is deployed.
   Hostnames homes_;  // The only machines on which it may run. Empty: any.
   std::map<std::string, bool> paths_;
+  std::map<std::string, bool> group_paths_ = group_.paths();
   std::set<std::string> names_;   // The keys of paths_.
   std::set<std::string> filled_;  // The written paths that have files on some agent, or may have.
   Hostnames allowed_;

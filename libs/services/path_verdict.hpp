@@ -3,7 +3,7 @@
 // data.
 //
 //  1. A service starts only where its paths exist. If a folder to which it writes has files on some
-//     agents, or an agent is away, an empty one does not count, unless the service is there
+//     agents, or an agent is away, an empty one does not count, unless a service runs with it
 //     already.
 //  2. Services that share a folder to which one of them writes, or a volume, form a group. The
 //     group starts on one agent, which has the paths of all. A service on all agents joins none.

@@ -106,6 +106,14 @@ bool may_be_folder_of(std::string_view folder, std::string_view source) {
   return folder == source;
 }
 
+// Docker and the conversion replace different characters in the name of a project.
+bool is_docker_name(std::string_view name, std::string_view project, std::string_view key) {
+  if (key.empty() || project.empty() || name.size() <= key.size() + 1 || !name.ends_with(key))
+    return false;
+  name.remove_suffix(key.size());
+  return name.ends_with('_') && !name.starts_with('.') && letters_of(name) == letters_of(project);
+}
+
 std::string_view repository_of(std::string_view image) {
   image = image.substr(0, image.find('@'));
   const std::size_t colon = image.rfind(':');

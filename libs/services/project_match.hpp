@@ -36,6 +36,9 @@ struct ProjectMatch {
 
 // Returns true if a conversion can have given this folder of a volume to the source.
 [[nodiscard]] bool may_be_folder_of(std::string_view folder, std::string_view source);
+// Returns true if Docker gives this name to the volume with this key in the project.
+[[nodiscard]] bool is_docker_name(std::string_view name, std::string_view project,
+                                  std::string_view key);
 // Returns the name of the image without its tag and digest.
 [[nodiscard]] std::string_view repository_of(std::string_view image);
 // Returns true if both tasks have an image, and only its tag or digest differs.

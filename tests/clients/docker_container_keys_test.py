@@ -140,6 +140,10 @@ class ContainerKeys(JoinedCase):
                 wait_until(lambda: any(row in line for line in self.said(f"pg-{name}")))
                 self.assertEqual(self.said(f"pg-{name}")[-1], rows, name)
         self.assertTrue((host / "deep/data/seed-two").exists())
+        self.up(service("pg-reader", **keys, data={"of": "pg-folder", "folders": ["rows:/pg:ro"]},
+                        command="touch /pg/deep/data/new 2> /dev/null; echo $(ls /pg/deep/data); exec sleep 600"))
+        wait_until(lambda: self.said("pg-reader"))
+        self.assertEqual(self.said("pg-reader"), ["seed seed-one seed-two"])
         self.admin.run("down", "-n", "keys", "pg-host")
         (host / "deep").rename(host / "real")
         (host / "deep").symlink_to("real")

@@ -66,21 +66,36 @@ RC_GTEST_PROP(PathVerdicts, NeverLetAServiceStartBesideAFolderThatItsDataAreNotI
   }
 }
 
-TEST(PathVerdicts, AServiceThatWasDownReturnsToItsFolderUnlessItsConstraintsChange) {
-  const std::map<std::string, PathKind> filled{{"/srv/app", PathKind::Folder}};
-  for (const bool is_moved : {false, true}) {
-    State state;
-    add_mounting(state, "app", {{"/srv/app", "/a"}}).bindings = {{.hostname = "n2", .used = true}};
-    ASSERT_TRUE(make_change({.kind = Change::Kind::Down}, state));
-    ServiceSpec spec = spec_of("app", 1);
-    spec.task.volumes = {{"/srv/app", "/a"}};
-    spec.task.data = {"/data", 1};
-    if (is_moved) spec.task.constraints = {{"hostname", Constraint::Kind::In, false, "n1,n2"}};
-    state.find("app")->bindings.clear();
-    ASSERT_TRUE(make_change({.stack = {.services = {spec}}}, state));
-    EXPECT_EQ(verdict_on(state, "app", {agent_with(1, filled), agent_with(2, filled)}).hostnames,
-              (is_moved ? Names{"n1", "n2"} : Names{"n2"}));
-  }
+TEST(PathVerdicts, AServiceThatWasDownReturnsToItsFolderOrWaits) {
+  State state;
+  add_mounting(state, "app", {{"/srv/app", "/a"}}).bindings = {{.hostname = "n2", .used = true}};
+  ASSERT_TRUE(make_change({.kind = Change::Kind::Down}, state));
+  state.find("app")->bindings.clear();
+  add_mounting(state, "app", {{"/srv/app", "/b"}});
+  const auto with = [](std::uint32_t number, PathKind kind) {
+    return agent_with(number, {{"/srv/app", kind}});
+  };
+  const PathFindings other = with(1, PathKind::Folder);
+  EXPECT_EQ(verdict_on(state, "app", {other, with(2, PathKind::Folder)}).hostnames, Names{"n2"});
+  for (const std::vector<PathFindings>& agents : {std::vector{other},
+                                                  {other, with(2, PathKind::EmptyFolder)},
+                                                  {other, with(2, PathKind::Missing)}})
+    EXPECT_NE(verdict_on(state, "app", agents).wait.find("data forget app"), std::string::npos);
+  ASSERT_TRUE(make_change({.kind = Change::Kind::ForgetData, .subjects = {{"app"}}}, state));
+  EXPECT_EQ(verdict_on(state, "app", {other}).hostnames, Names{"n1"});
+}
+
+TEST(PathVerdicts, AnUpdateDoesNotAddAFolderThatAnotherServiceUsesElsewhere) {
+  State state;
+  add_instance(add_mounting(state, "db", {{"/srv/db", "/a"}}), 1, "n2");
+  add_instance(add_mounting(state, "web", {{"/srv/web", "/b"}}), 1, "n1");
+  add_mounting(state, "web", {{"/srv/web", "/b"}, {"/srv/db", "/a"}});
+  const std::map<std::string, PathKind> all{{"/srv/db", PathKind::Folder},
+                                            {"/srv/web", PathKind::Folder}};
+  const std::vector agents{agent_with(1, all), agent_with(2, all)};
+  EXPECT_EQ(verdict_on(state, "web", agents).wait,
+            "its folders are on n1, which is not n2, where another service uses /srv/db");
+  EXPECT_EQ(verdict_on(state, "db", agents).hostnames, Names{"n2"});
 }
 
 TEST(PathVerdicts, AServiceFollowsTheOneWithWhichItSharesAFolderButNotASocket) {
@@ -172,6 +187,7 @@ TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServic
             "no agent had /a, so it creates that folder on n2, and stays there");
   static_cast<void>(review_path_home(app(), Time{}));
   app().instances.clear();
+  ++app().failures;
   static_cast<void>(review_path_home(app(), Time{}));
   answer(1, PathKind::Folder);
   EXPECT_EQ(judge(seconds(2)).hostnames, Names{"n2"});

@@ -314,7 +314,7 @@ TEST_F(DataRuleTest, ARenameAmongOlderServicesDoesNotRunTwoOfThemOnOneHostPath) 
   shop_.services = {{1, "db", {{"/srv/rows", "/db"}}}, {2, "gone"}};
   ASSERT_EQ(up(shop_, released_), "");
   shop_.services = {{1, "postgres", {{"/srv/rows", "/db"}}}};
-  EXPECT_TRUE(has(up(shop_), "first run `meseta down db`"));
+  EXPECT_TRUE(has(up(shop_), "if it replaces that service, add --take-over"));
 }
 
 TEST_F(DataRuleTest, AVolumeDoesNotReplaceAHostPathUnnoticed) {
@@ -323,6 +323,14 @@ TEST_F(DataRuleTest, AVolumeDoesNotReplaceAHostPathUnnoticed) {
   shop_.services[0].mounts.back().source = "./other";
   ASSERT_EQ(up(shop_), "");
   EXPECT_TRUE(has(outcome_.left_behind.at(0), "its files stay in /srv/files"));
+}
+
+TEST_F(DataRuleTest, AServiceOnAHostPathDoesNotMountAVolumeOfAnotherMachine) {
+  shop_.services[1].mounts = {{"/srv/files", "/files"}};
+  ASSERT_EQ(up(shop_), "");
+  world_.states["shop"].find("app")->bindings = {{.hostname = "two", .used = true}};
+  shop_.services[1].mounts.push_back({"rows", "/db"});
+  EXPECT_TRUE(has(up(shop_), "`meseta data move db --to two`"));
 }
 
 TEST_F(DataRuleTest, ARenamedServiceKeepsItsScale) {

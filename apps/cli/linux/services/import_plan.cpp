@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/try.hpp"
+#include "services/project_match.hpp"
 #include "text/page_values.hpp"
 
 namespace meseta::cli {
@@ -16,12 +17,10 @@ const FolderStatus* folder_called(const services::ServiceStatus& service, const 
     const auto found = std::ranges::find(service.folders, name, field);
     if (found != service.folders.end() && !name.empty()) return &*found;
   }
-  // Docker puts the name of the project before that of a volume.
-  const std::string prefix = service.project.name + "_";
-  if (service.project.empty() || !name.starts_with(prefix)) return nullptr;
-  const auto found =
-      std::ranges::find(service.folders, name.substr(prefix.size()), &FolderStatus::source);
-  return found == service.folders.end() || name == prefix ? nullptr : &*found;
+  const auto found = std::ranges::find_if(service.folders, [&](const FolderStatus& one) {
+    return services::is_docker_name(name, service.project.name, one.source);
+  });
+  return found == service.folders.end() ? nullptr : &*found;
 }
 
 std::string folder_names_of(const services::ServiceStatus& service) {

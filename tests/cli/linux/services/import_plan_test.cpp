@@ -84,8 +84,8 @@ TEST_F(ImportPlans, AServiceWithDataComesBeforeAVolumeOfItsName) {
 }
 
 TEST_F(ImportPlans, AVolumeAlsoHasTheNameThatDockerGivesIt) {
-  db.project.name = "shop";
-  EXPECT_EQ(keeper_of_volume({db}, "shop_rows"), "db");
+  db.project.name = "my-shop";
+  EXPECT_EQ(keeper_of_volume({db}, "my_shop_rows"), "db");
   EXPECT_EQ(keeper_of_volume({db}, "wiki_rows"), "");
 }
 

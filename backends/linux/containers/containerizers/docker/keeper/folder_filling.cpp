@@ -47,9 +47,11 @@ Result<void> fill_data_folder(const ContainerPlan& plan, const std::string& requ
 
 }  // namespace
 
-JsonObject bound_volume(const std::string& source, const std::string& target) {
-  const std::string bind =
-      json_object({{"type", R"("none")"}, {"o", R"("bind")"}, {"device", json_quoted(source)}});
+// The engine refuses the field ReadOnly for an anonymous volume.
+JsonObject bound_volume(const std::string& source, const std::string& target, bool read_only) {
+  const std::string bind = json_object({{"type", R"("none")"},
+                                        {"o", json_quoted(read_only ? "bind,ro" : "bind")},
+                                        {"device", json_quoted(source)}});
   JsonObject mount;
   mount.set_text("Type", "volume");
   mount.set_text("Target", target);

@@ -11,7 +11,8 @@
 namespace meseta::docker {
 
 // Returns an entry for HostConfig.Mounts: an anonymous volume that is the folder `source`.
-[[nodiscard]] JsonObject bound_volume(const std::string& source, const std::string& target);
+[[nodiscard]] JsonObject bound_volume(const std::string& source, const std::string& target,
+                                      bool read_only = false);
 // Copies the files that the image of the request has at `from` into the empty folder `to`, which no
 // container may see. The container of the request must not exist.
 [[nodiscard]] Result<void> copy_by_engine(const ContainerPlan& plan, const std::string& request,

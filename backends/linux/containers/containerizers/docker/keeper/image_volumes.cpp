@@ -80,7 +80,8 @@ tl::unexpected<Refusal> ImageVolumes::Folder::refusal(const std::string& why) co
 }
 
 Result<void> ImageVolumes::find(const std::string& state, const std::string& request,
-                                const std::vector<std::string>& targets) {
+                                const std::vector<std::string>& targets,
+                                const ContainerPlan& plan) {
   const auto parsed = parse_json(state);
   TRY(parsed);
   const JsonValue* const mounts = parsed->find("Mounts");
@@ -116,10 +117,13 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
     if (!folder.read_only) Descriptor(init::make_beneath(folder.mount.get(), inner, true, 0755));
     folder.own = open_without_links(folder.mount, inner);
     if (folder.own.get() < 0 && errno == ELOOP) return folder.refusal(inner + " is a link");
-    if (folder.own.get() < 0 && !(folder.read_only && errno == ENOENT))
-      return folder.refusal(strerror(errno));
-    // A read-only mount without files there hides nothing, and the program may want to write there.
-    if (!folder.read_only || has_entries(folder.own)) folders_.push_back(std::move(folder));
+    const int reason = errno;
+    // In an empty part of a read-only host path, the program probably wants its own volume.
+    if (folder.read_only && !has_entries(folder.own) &&
+        std::ranges::count(plan.volumes, source, &PlannedVolume::source) == 0)
+      continue;
+    if (folder.own.get() < 0) return folder.refusal(strerror(reason));
+    folders_.push_back(std::move(folder));
   }
   return {};
 }
@@ -157,9 +161,9 @@ Result<std::string> ImageVolumes::add_to(const std::string& request, const Conta
     const std::string link = plan.docker.name + "." + std::to_string(folder.own.get());
     if (symlinkat(path_of_descriptor(folder.own).c_str(), links_.get(), link.c_str()) != 0)
       return folder.refusal(strerror(errno));
-    JsonObject mount = bound_volume(path_of_descriptor(links_) + "/" + link, folder.target);
+    JsonObject mount =
+        bound_volume(path_of_descriptor(links_) + "/" + link, folder.target, folder.read_only);
     mount.put("VolumeOptions", "NoCopy", "true");
-    if (folder.read_only) mount.set("ReadOnly", "true");
     member_of(host, "Mounts", JsonValue::Kind::Array).items.push_back(*parse_json(mount.text()));
   }
   return compact(*body);
@@ -167,7 +171,8 @@ Result<std::string> ImageVolumes::add_to(const std::string& request, const Conta
 
 Result<void> ImageVolumes::check(int pid) const {
   for (const Folder& folder : folders_) {
-    const std::string path = "/proc/" + std::to_string(pid) + "/root" + folder.target;
+    const std::string path =
+        (std::filesystem::path("/proc") / std::to_string(pid) / "root").string() + folder.target;
     struct stat wanted {};
     struct stat mounted {};
     if (fstat(folder.own.get(), &wanted) == 0 && stat(path.c_str(), &mounted) == 0 &&

@@ -22,7 +22,8 @@ class ImageVolumes {
   // Opens the folders that the engine has covered in a container which has not started. `state` is
   // its inspection, and `targets` are the paths of the mounts whose files must last.
   [[nodiscard]] Result<void> find(const std::string& state, const std::string& request,
-                                  const std::vector<std::string>& targets);
+                                  const std::vector<std::string>& targets,
+                                  const ContainerPlan& plan);
   [[nodiscard]] bool empty() const { return folders_.empty(); }
   // Gives new folders the image's files, and returns the request with a mount for each folder. The
   // container must not exist. This object must last until the new one has started.
