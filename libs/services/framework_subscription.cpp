@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "services/path_memory.hpp"
 
 namespace meseta::services {
 
@@ -88,12 +89,14 @@ void FrameworkSubscription::forget() {
 State FrameworkSubscription::after_removal(State state) {
   for (Service& service : state.services) service.instances.clear();
   if (removal_holds_) {
-    std::erase_if(state.services,
-                  [](const Service& one) { return one.volumes.empty() && one.copies.empty(); });
-    for (Service& with_data : state.services) {
-      with_data.removed = true;
-      with_data.terms.instances = 0;
+    for (Service& service : state.services) {
+      if (!service.has_data()) remember_folders(service);
+      service.removed = true;
+      service.terms.instances = 0;
     }
+    std::erase_if(state.services, [](const Service& one) {
+      return one.volumes.empty() && one.copies.empty() && !remembers_folders(one);
+    });
   }
   state.strays.clear();
   state.gaps.clear();

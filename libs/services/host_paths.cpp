@@ -108,6 +108,24 @@ std::vector<PathFindings> HostPaths::survey(const PathGroup& group, Time now) {
   return all;
 }
 
+// A user may have changed the folders just before an `up`, so its version needs new answers.
+void HostPaths::forget_earlier_answers(const State& state, const PathGroup& group, Time now) {
+  const Service& service = *group.service;
+  const std::pair version(service.versions,
+                          service.history.empty() ? Time() : service.history.back().at);
+  if (versions_.size() > state.services.size())
+    std::erase_if(versions_, [&](const auto& one) { return state.find(one.first) == nullptr; });
+  if (std::exchange(versions_[service.name], version) == version) return;
+  for (const auto& [path, written] : group.paths()) {
+    for (auto& [id, agent] : agents_) {
+      const auto seen = agent.paths.find(path);
+      if (seen != agent.paths.end() && seen->second.kind != PathKind::Unknown &&
+          seen->second.answered < now)
+        agent.paths.erase(seen);
+    }
+  }
+}
+
 const PathVerdict* HostPaths::judge(const State& state, Service& service, const TaskSpec& task,
                                     Time now, bool moves) {
   if (service.project.empty() || !host_.has_paths()) return nullptr;
@@ -119,6 +137,7 @@ const PathVerdict* HostPaths::judge(const State& state, Service& service, const 
   const PathGroup group =
       path_group_of(state, service, task, [&](const std::string& path) { return is_folder(path); });
   if (group.paths().empty()) return nullptr;
+  forget_earlier_answers(state, group, now);
   const PathVerdict& verdict =
       latest_.verdict.emplace(judge_paths(group, survey(group, now), moves));
   if (!verdict.warning.empty() && !moves)

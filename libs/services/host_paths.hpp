@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "services/path_verdict.hpp"
 #include "services/policy.hpp"
@@ -60,6 +61,7 @@ class HostPaths {
 
   [[nodiscard]] const PathVerdict* verdict_of(const Service& service) const;
   [[nodiscard]] bool is_folder(const std::string& path) const;
+  void forget_earlier_answers(const State& state, const PathGroup& group, Time now);
   [[nodiscard]] std::vector<PathFindings> survey(const PathGroup& group, Time now);
   [[nodiscard]] PathFindings findings_of(Agent& agent, const std::map<std::string, bool>& paths,
                                          Time now);
@@ -67,6 +69,8 @@ class HostPaths {
   Host& host_;
   AgentFilter filter_;
   std::map<AgentId, Agent> agents_;
+  // For each service, the number and the time of the latest version that was judged.
+  std::map<std::string, std::pair<std::uint32_t, Time>> versions_;
   Judged latest_;
 };
 

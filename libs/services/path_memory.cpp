@@ -49,7 +49,8 @@ void remember_folders(Service& service) {
   if (service.project.empty() || hostname.empty() || !home.hostname.empty()) return;
   home.paths.clear();
   for (const Volume& one : service.target.task.volumes) {
-    if (!one.read_only && may_hold_data(one.host)) home.paths.push_back(one.host);
+    if (!one.read_only && may_hold_data(one.host) && std::ranges::count(home.files, one.host) == 0)
+      home.paths.push_back(one.host);
   }
   if (home.paths.empty()) return;
   home.hostname = hostname;

@@ -134,7 +134,8 @@ class PathJudge {
     if (moves_ && !is_pinned && !group_.shares_folder) return;
     own_ = present_hosts(service_, *group_.task);
     if (!is_pinned && group_.others.empty()) return;
-    homes_ = group_.shares_folder ? own_ : bound_hosts(service_, *group_.task);
+    if (!moves_ || is_pinned)
+      homes_ = group_.shares_folder ? own_ : bound_hosts(service_, *group_.task);
     // A service that only shares a volume follows it, wherever its instances are now.
     for (const auto hosts_of : {bound_hosts, present_hosts}) {
       for (const Service* const other : group_.others) {
@@ -241,8 +242,12 @@ class PathJudge {
   // For the machine on which the service stays.
   [[nodiscard]] std::string why_unfit(const PathFindings& agent, const std::string& path) const {
     const bool is_missing = agent.kinds.at(path) == PathKind::Missing;
-    if (const Hostnames users = hosts_of_sharers(path); !users.empty() && !is_missing)
-      return "is not " + some_of(users) + ", where another service uses " + path;
+    if (const Hostnames users = hosts_of_sharers(path); !users.empty() && !is_missing) {
+      return "is not " + some_of(users) + ", where another service uses " + path +
+             (service_.has_data()
+                  ? "; use `meseta data move " + service_.name + " --to " + *users.begin() + "`"
+                  : "");
+    }
     std::string text =
         (is_missing ? "lacks " : "has no files in ") + path + "; " + why_missing(path);
     if (service_.instances.empty() && !service_.has_data() &&
@@ -263,7 +268,15 @@ class PathJudge {
              "folders are lost or you have moved them, use `meseta data forget " +
              service_.name + "`";
     }
-    if (agent->standing == Standing::Absent) return stays + "is away";
+    if (agent->standing == Standing::Absent) {
+      const bool returns =
+          service_.instances.empty() && service_.bindings.empty() && !service_.has_data();
+      return stays + "is away" +
+             (returns ? "; bring it back, and only if its folders are not needed, use `meseta data "
+                        "forget " +
+                            service_.name + "`"
+                      : "");
+    }
     if (closed_.contains(hostname)) return stays + "is drained or deactivated";
     for (const std::string& path : names_) {
       if (agent->standing != Standing::Answered || has(*agent, path)) continue;

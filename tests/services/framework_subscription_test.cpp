@@ -186,6 +186,13 @@ TEST_F(ServicesSubscription, AnEarlierRemovalHoldsOnlyOnRequestAndIfTheServicesH
   add("web", "a");
   add_instance(*state.find("web"), 1);
   EXPECT_TRUE(stored("id", {Text("a")}, true).after_removal(state).services.empty());
+  State on_folder = state;
+  on_folder.services.front().project.name = "shop";
+  on_folder.services.front().target.task.volumes = {{"/srv/a", "/a"}};
+  on_folder.services.front().bindings = {{.hostname = "n1", .used = true}};
+  EXPECT_EQ(
+      stored("id", {Text("a")}, true).after_removal(on_folder).services.at(0).path_home.hostname,
+      "n1");
   for (FrameworkSubscription other : {stored("id", {Text("a")}, false), stored("id", {}, true)}) {
     const State left = other.after_removal(state);
     ASSERT_EQ(left.services.size(), 1);

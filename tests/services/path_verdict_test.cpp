@@ -193,6 +193,15 @@ TEST_F(HostPathsTest, AFolderIsCreatedOnlyAfterAllAgentsHaveAnsweredAndTheServic
   EXPECT_EQ(judge(seconds(2)).hostnames, Names{"n2"});
 }
 
+TEST_F(HostPathsTest, ANewVersionDoesNotRelyOnEarlierAnswers) {
+  static_cast<void>(judge(seconds(0)));
+  answer(1, PathKind::Folder);
+  answer(2, PathKind::Missing);
+  EXPECT_EQ(judge(seconds(1)).hostnames, Names{"n1"});
+  add_mounting(state_, "app", {{"/a", "/b"}});
+  EXPECT_EQ(judge(seconds(2)).wait, "asks the agents for /a");
+}
+
 TEST_F(HostPathsTest, AnAgentThatNeverAnswersIsUsedWithAWarningAndOneThatStopsIsWaitedFor) {
   static_cast<void>(judge(seconds(0)));
   answer(1, PathKind::Missing);
