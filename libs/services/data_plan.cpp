@@ -6,6 +6,7 @@
 #include "engine/base/try.hpp"
 #include "services/data_planner.hpp"
 #include "services/path_memory.hpp"
+#include "services/shared_data.hpp"
 
 namespace meseta::services {
 
@@ -123,7 +124,13 @@ bool DataPlanner::shares_among_replicas(std::size_t index) const {
 Result<void> DataPlanner::check_replicas(std::size_t index) const {
   const ServiceSpec& spec = specs_[index];
   const Service* const holder = holder_for(spec.name);
-  if (holder == nullptr || !shares_among_replicas(index) ||
+  // The file can have given the owner's name to a service whose replicas share the volume.
+  const auto is_replaced = [&](const Service& one) {
+    return of_project_ && one.terms.instances > 1 && !index_.contains(one.name) &&
+           shares_with(one, spec.name) && have_same_program(one.target.task, spec.task);
+  };
+  if (holder == nullptr ||
+      !(shares_among_replicas(index) || std::ranges::any_of(state_.services, is_replaced)) ||
       spec.terms.instances <=
           std::max<std::size_t>(holder->volumes.size(), holder->terms.instances))
     return {};

@@ -240,8 +240,9 @@ class DataSearch {
       const bool is_new = present == nullptr || present->removed;
       const bool is_renamed = is_new && earlier_user(use, place) != nullptr;
       // An unchanged file can have copies and unused volumes whose names another project has too.
-      const bool wants_data = use.written || (!use.volume.source.starts_with('.') &&
-                                              (is_new || !present->project.empty()));
+      const bool is_edited = is_new || (!present->project.empty() &&
+                                        present->project.outline != stack_.project.outline);
+      const bool wants_data = use.written || (!use.volume.source.starts_with('.') && is_edited);
       if (!is_renamed && (place.folder.empty() || !wants_data)) continue;
       if (!stack_.takes_over && !(is_renamed && match_.may_rename_older)) {
         return refuse("'" + spec_of(use).name + "' mounts '" + use.volume.source + "', and '" +

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "services/path_memory.hpp"
+#include "services/shared_data.hpp"
 
 namespace meseta::services {
 
@@ -79,8 +80,18 @@ std::string mismatch_of(const Stack& stack, const State& state) {
   return "'" + replaced + "' runs beside '" + missing.front()->name + "', which the file lacks";
 }
 
-std::string refusal_of_other(const Stack& stack, const Service& service) {
-  const std::string& other = shown_name(service.project, stack.space);
+// A service without a project belongs to the project that has adopted the data which it shares.
+const Project& project_of(const State& state, const Service& service) {
+  if (!service.project.empty()) return service.project;
+  for (const std::string& name : owners_of(service.target.task)) {
+    const Service* const owner = state.find(name);
+    if (owner != nullptr && !owner->project.empty()) return owner->project;
+  }
+  return service.project;
+}
+
+std::string refusal_of_other(const Stack& stack, const Service& service, const Project& its) {
+  const std::string& other = shown_name(its, stack.space);
   std::string text = "'" + service.name + "' in the namespace " + stack.space +
                      " belongs to the project '" + other + "', and this file is the project '" +
                      shown_name(stack.project, stack.space) + "'; " + kProjectAdvice;
@@ -142,10 +153,11 @@ Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
     const Service* const service = state.find(spec.name);
     if (service == nullptr || !holds_anything(*service)) continue;
     match.members.insert(spec.name);
-    met.insert(service->project.name);
-    if (service->project.empty() || are_same_project(own, service->project, stack.space)) continue;
-    if (!stack.takes_over) return refuse(refusal_of_other(stack, *service));
-    taken.push_back(&service->project);
+    const Project& its = project_of(state, *service);
+    met.insert(its.name);
+    if (its.empty() || are_same_project(own, its, stack.space)) continue;
+    if (!stack.takes_over) return refuse(refusal_of_other(stack, *service, its));
+    taken.push_back(&its);
   }
   if (own.from_folder && !own.names_namespace && !stack.takes_over) {
     if (const std::string why = mismatch_of(stack, state); !why.empty()) {

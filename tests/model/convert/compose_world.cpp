@@ -134,13 +134,25 @@ std::string ComposeWorld::audit(const std::string& space, const DrawnProject& pr
     const Service* const owner = state.find(place->owner);
     if (owner == nullptr || owner->volumes.empty()) return what + " has no volume";
     const Folder folder{owner->volumes.at(is_own ? index : 0).mark, place->folder};
-    if (had_data && entry->second.folder != folder)
+    // 0.3.0 gave similar folders to several sources, which only its service's task tells apart.
+    if (had_data && entry->second.folder != folder && unnamed_.contains(entry->second.folder) &&
+        entry->second.folder.second.starts_with("a-b") &&
+        (entry->second.service != service.id ||
+         (!known_.contains(service.name) && unnamed_.contains(folder)))) {
+      contents_.erase(entry->second.folder);
+      ledger_.erase(entry);
+    } else if (had_data && entry->second.folder != folder) {
       return what + " shows other data than " + mount.source + " had";
-    if (const auto shown = shared_.find({identity, service.id});
-        shown != shared_.end() && shown->second != folder)
-      return what + " no longer shows the data that it shared with the first instance";
+    }
+    // A service that was down and returns under the owner's name looks like more replicas of that.
+    if (const auto shown = shared_.find({identity, service.id}); shown != shared_.end()) {
+      const auto [earlier, earlier_owner] = shown->second;
+      shared_.erase(shown);
+      if (earlier != folder && earlier_owner != service.name)
+        return what + " no longer shows the data that it shared with the first instance";
+    }
     if (index > 0 && !is_own) {
-      shared_.emplace(std::pair(identity, service.id), folder);
+      shared_[{identity, service.id}] = {folder, place->owner};
       continue;
     }
     // 0.3.0 has stored no sources and no project, so the first file that matches takes such a
@@ -180,7 +192,9 @@ ComposeWorld::Outcome ComposeWorld::up(const DrawnProject& project, const Deploy
     if (!place_at(*next.find(cure.service), cure.target)) return {obstacle};
   }
   Outcome outcome{.left_behind = services::plan_data(*stack, state)->left_behind};
+  known_.clear();
   for (const Service& service : state.services) {
+    known_.insert(service.name);
     if (!service.removed && next.find(service.name)->target.number != service.target.number)
       outcome.restarted.push_back(service.name);
   }

@@ -82,10 +82,12 @@ class ComposeWorld {
                                   const DrawnService& service, const DrawnMount& mount);
 
   std::map<Identity, Entry> ledger_;
-  // What the further replicas of a service show of another service's volume, by its id.
-  std::map<std::pair<Identity, int>, Folder> shared_;
+  // For each further replica of the service with this id: the folder of another service that it
+  // shows, and the name of that service.
+  std::map<std::pair<Identity, int>, std::pair<Folder, std::string>> shared_;
   std::map<Folder, Identity> contents_;
-  std::set<Folder> unnamed_;  // The folders that only files without a project have mounted.
+  std::set<Folder> unnamed_;     // The folders that only files without a project have mounted.
+  std::set<std::string> known_;  // The services that the state had before the latest `up`.
   std::size_t volumes_made_ = 0;
 };
 

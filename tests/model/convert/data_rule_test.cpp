@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "tests/model/convert/compose_world.hpp"
 
@@ -73,9 +74,9 @@ class Users {
                         "GB"}});
       is_quiet_ = false;
     } else if (action == 13) {
-      world_.change(project(), how_, ChangeKind::Down, below(2) == 0 ? "" : one_of(kNames));
+      change(ChangeKind::Down, below(2) == 0 ? "" : one_of(kNames));
     } else if (action == 14) {
-      world_.change(project(), how_, ChangeKind::Rollback, one_of(project().services).name);
+      change(ChangeKind::Rollback, one_of(project().services).name);
     } else if (action == 15 && may_switch_) {
       current_ = below(2);
       how_.login = below(2) == 0 ? "team" : "";
@@ -99,6 +100,11 @@ class Users {
 
  private:
   DrawnProject& project() { return projects_.at(current_); }
+
+  void change(ChangeKind kind, const std::string& service) {
+    RC_LOG() << (kind == ChangeKind::Down ? "down " : "rollback ") << service << "\n";
+    world_.change(project(), how_, kind, service);
+  }
 
   static std::string free_name(const DrawnProject& project) {
     const std::string name = one_of(kNames);
@@ -132,9 +138,17 @@ class Users {
       project().laptop[source] = content;
       if (!world_.has_data(project(), how_, source)) is_accepted_ = is_quiet_ = false;
     } else if (const std::string name = free_name(project()); !name.empty()) {
-      service.name = name;
-      const auto is_deployed = [&](const auto& one) { return one.second.find(name) != nullptr; };
-      is_accepted_ = is_accepted_ && is_quiet_ && std::ranges::none_of(world_.states, is_deployed);
+      const std::string earlier = std::exchange(service.name, name);
+      // A service that has left the file before it got a project can have a volume of any name.
+      const auto is_in_the_way = [&](const services::Service& one) {
+        return one.name == name ||
+               (one.project.empty() &&
+                std::ranges::count(project().services, one.name, &DrawnService::name) == 0 &&
+                one.name != earlier);
+      };
+      for (const auto& [space, state] : world_.states)
+        is_accepted_ =
+            is_accepted_ && is_quiet_ && std::ranges::none_of(state.services, is_in_the_way);
       is_quiet_ = false;
     }
   }
@@ -294,6 +308,22 @@ TEST_F(DataRuleTest, ReplicasGoOnSharingAVolumeWhoseServiceHasLeftTheFile) {
   ASSERT_EQ(up(shop_), "");
   world_.change(shop_, {}, ChangeKind::Down, "");
   EXPECT_EQ(up(shop_), "");
+}
+
+TEST_F(DataRuleTest, ReplicasThatShareAVolumeCannotTakeTheNameOfItsOwner) {
+  shop_.services = {{1, "cron", {{"rows", "/a"}}}, {2, "web", {{"rows", "/a"}}, 2}};
+  ASSERT_EQ(up(shop_), "");
+  shop_.services = {{2, "cron", {{"rows", "/a"}}, 2}};
+  EXPECT_TRUE(has(up(shop_), "give it a new name"));
+}
+
+TEST_F(DataRuleTest, AnOlderServiceThatSharesTheDataOfAProjectIsNotAdoptedByAnother) {
+  shop_.services = {{1, "db", {{"rows", "/a"}}}, {2, "web", {{"rows", "/b"}}}};
+  ASSERT_EQ(up(shop_, {.login = "team", .is_released = true}), "");
+  shop_.services.pop_back();
+  ASSERT_EQ(up(shop_, {.login = "team"}), "");
+  wiki_.services[0].name = "web";
+  EXPECT_TRUE(has(up(wiki_, {.login = "team"}), "belongs to the project 'shop'"));
 }
 
 TEST_F(DataRuleTest, TheVolumesOfReplicasGoToTheNewServiceThatHasReplicas) {
