@@ -129,7 +129,7 @@ class DataSearch {
     if (use.written && use.written->folder == folder && !source.starts_with('.')) return true;
     if (!may_be_folder_of(folder, source)) return false;
     const auto is_named = [&](const DataUse& one) {
-      return one.volume.source == folder && (one.written || is_shared_folder(folder));
+      return one.volume.source == folder && !one.found && (one.written || is_shared_folder(folder));
     };
     const auto is_alike = [&](const auto& one) { return one.first.folder == folder; };
     return shows_it || source == folder || std::ranges::none_of(uses_, is_named) ||
