@@ -113,6 +113,13 @@ std::string ComposeWorld::settle(const std::string& space) {
   return "";
 }
 
+// 0.3.0 stored a folder only in the task of its service, and gave similar names to several sources.
+bool ComposeWorld::is_untraceable(const Entry& entry, const DrawnService& service) const {
+  return unnamed_.contains(entry.folder) &&
+         (!known_.contains(entry.folder) ||
+          (entry.folder.second.starts_with("a-b") && entry.service != service.id));
+}
+
 std::string ComposeWorld::audit(const std::string& space, const DrawnProject& project,
                                 const DrawnService& service, const DrawnMount& mount) {
   const State& state = states[space];
@@ -134,11 +141,7 @@ std::string ComposeWorld::audit(const std::string& space, const DrawnProject& pr
     const Service* const owner = state.find(place->owner);
     if (owner == nullptr || owner->volumes.empty()) return what + " has no volume";
     const Folder folder{owner->volumes.at(is_own ? index : 0).mark, place->folder};
-    // 0.3.0 gave similar folders to several sources, which only its service's task tells apart.
-    if (had_data && entry->second.folder != folder && unnamed_.contains(entry->second.folder) &&
-        entry->second.folder.second.starts_with("a-b") &&
-        (entry->second.service != service.id ||
-         (!known_.contains(service.name) && unnamed_.contains(folder)))) {
+    if (had_data && entry->second.folder != folder && is_untraceable(entry->second, service)) {
       contents_.erase(entry->second.folder);
       ledger_.erase(entry);
     } else if (had_data && entry->second.folder != folder) {
@@ -193,8 +196,11 @@ ComposeWorld::Outcome ComposeWorld::up(const DrawnProject& project, const Deploy
   }
   Outcome outcome{.left_behind = services::plan_data(*stack, state)->left_behind};
   known_.clear();
+  for (const auto& [place, source] : services::catalog_of(state)) {
+    for (const services::DataVolume& volume : state.find(place.owner)->volumes)
+      known_.emplace(volume.mark, place.folder);
+  }
   for (const Service& service : state.services) {
-    known_.insert(service.name);
     if (!service.removed && next.find(service.name)->target.number != service.target.number)
       outcome.restarted.push_back(service.name);
   }

@@ -78,6 +78,7 @@ class ComposeWorld {
   };
 
   [[nodiscard]] std::string settle(const std::string& space);
+  [[nodiscard]] bool is_untraceable(const Entry& entry, const DrawnService& service) const;
   [[nodiscard]] std::string audit(const std::string& space, const DrawnProject& project,
                                   const DrawnService& service, const DrawnMount& mount);
 
@@ -86,8 +87,8 @@ class ComposeWorld {
   // shows, and the name of that service.
   std::map<std::pair<Identity, int>, std::pair<Folder, std::string>> shared_;
   std::map<Folder, Identity> contents_;
-  std::set<Folder> unnamed_;     // The folders that only files without a project have mounted.
-  std::set<std::string> known_;  // The services that the state had before the latest `up`.
+  std::set<Folder> unnamed_;  // The folders that only files without a project have mounted.
+  std::set<Folder> known_;    // The folders that the state told of before the latest `up`.
   std::size_t volumes_made_ = 0;
 };
 

@@ -326,6 +326,15 @@ TEST_F(DataRuleTest, AnOlderServiceThatSharesTheDataOfAProjectIsNotAdoptedByAnot
   EXPECT_TRUE(has(up(wiki_, {.login = "team"}), "belongs to the project 'shop'"));
 }
 
+TEST_F(DataRuleTest, AnUnchangedFileFindsTheFolderOfAnOlderSharerThatIsDown) {
+  shop_.services = {{1, "app", {{"cache", "/a"}}}, {2, "db", {{"cache", "/a"}, {"rows", "/b"}}}};
+  ASSERT_EQ(up(shop_, released_), "");
+  const services::TaskSpec before = service("db").target.task;
+  world_.change(shop_, {}, ChangeKind::Down, "");
+  ASSERT_EQ(up(shop_), "");
+  EXPECT_TRUE(service("db").target.task.container == before.container);
+}
+
 TEST_F(DataRuleTest, TheVolumesOfReplicasGoToTheNewServiceThatHasReplicas) {
   shop_.services = {{1, "kv", {{"rows", "/a"}}, 2}};
   ASSERT_EQ(up(shop_), "");
