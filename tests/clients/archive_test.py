@@ -143,7 +143,8 @@ def tar_of(*entries: tuple[tarfile.TarInfo, bytes]) -> bytes:
 
 
 def run(*words: Any, data: bytes = b"", **options: Any) -> "subprocess.CompletedProcess[bytes]":
-    return subprocess.run([str(word) for word in words], input=data, capture_output=True, timeout=PATIENCE, check=False, **options)
+    # With sanitizers, the deepest tree takes a quarter of a minute of a processor that other tests share.
+    return subprocess.run([str(word) for word in words], input=data, capture_output=True, timeout=4 * PATIENCE, check=False, **options)
 
 
 class Case(unittest.TestCase):
