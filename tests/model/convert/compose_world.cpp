@@ -148,14 +148,15 @@ std::string ComposeWorld::audit(const std::string& space, const DrawnProject& pr
       return what + " shows other data than " + mount.source + " had";
     }
     // A service that was down and returns under the owner's name looks like more replicas of that.
+    // A replica that has only read the data may get a volume of its own once it writes.
     if (const auto shown = shared_.find({identity, service.id}); shown != shared_.end()) {
-      const auto [earlier, earlier_owner] = shown->second;
+      const auto [earlier, earlier_owner, was_read_only] = shown->second;
       shared_.erase(shown);
-      if (earlier != folder && earlier_owner != service.name)
+      if (earlier != folder && earlier_owner != service.name && (mount.read_only || !was_read_only))
         return what + " no longer shows the data that it shared with the first instance";
     }
     if (index > 0 && !is_own) {
-      shared_[{identity, service.id}] = {folder, place->owner};
+      shared_[{identity, service.id}] = {folder, place->owner, mount.read_only};
       continue;
     }
     // 0.3.0 has stored no sources and no project, so the first file that matches takes such a

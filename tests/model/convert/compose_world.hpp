@@ -84,8 +84,8 @@ class ComposeWorld {
 
   std::map<Identity, Entry> ledger_;
   // For each further replica of the service with this id: the folder of another service that it
-  // shows, and the name of that service.
-  std::map<std::pair<Identity, int>, std::pair<Folder, std::string>> shared_;
+  // shows, the name of that service, and whether the mount is read-only.
+  std::map<std::pair<Identity, int>, std::tuple<Folder, std::string, bool>> shared_;
   std::map<Folder, Identity> contents_;
   std::set<Folder> unnamed_;  // The folders that only files without a project have mounted.
   std::set<Folder> known_;    // The folders that the state told of before the latest `up`.
