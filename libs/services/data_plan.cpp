@@ -82,7 +82,9 @@ bool DataPlanner::is_new(const std::string& name) const {
   return service == nullptr || service->removed;
 }
 
-// Earlier releases made a path of the agent, or a copy of placeholders, of some relative paths.
+// Earlier releases deployed some relative sources as a host path, or as a read-only copy of a
+// folder that had only files such as .gitkeep. Such a mount stays as it is. Returns true if the
+// deployed mount is kept.
 bool DataPlanner::keeps_present_mount(const DataUse& use) {
   ServiceSpec& spec = specs_[use.service];
   const std::string& source = use.volume.source;
@@ -190,8 +192,8 @@ Result<void> DataPlanner::leave_unstored(DataUse& use, const Service& holder) {
   return {};
 }
 
-// Each source is a folder of its own, so a new one would not show the files of one that it
-// overlaps.
+// Refuses a new relative source that contains a deployed one or lies inside it, such as ./data/up
+// beside ./data. Each source gets a separate folder, so the new mount would be empty.
 Result<void> DataPlanner::check_not_nested(const DataUse& use) const {
   const std::string& source = use.volume.source;
   for (const DataUse& other : uses_) {

@@ -35,7 +35,7 @@ std::string host_of_folders(const Service& service) {
   return all.size() == 1 ? *all.begin() : "";
 }
 
-// The volumes of a service keep it on its machine anyway.
+// A service that still has volumes stays in the state because of those volumes.
 bool remembers_folders(const Service& service) {
   const PathHome& home = service.path_home;
   return service.removed && service.volumes.empty() && service.copies.empty() && home.used &&

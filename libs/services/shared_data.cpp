@@ -203,7 +203,8 @@ std::string unshared_volumes_text(const State& state, const Service& service) {
     return !one.removed && shares_with(one, service.name);
   });
   if (sharer == state.services.end()) return "";
-  return "; warning: each new instance gets an empty volume, and not the one that it shares with " +
+  return "; warning: each new instance starts with an empty volume, and only the first instance "
+         "shares its data with " +
          sharer->name;
 }
 

@@ -4,8 +4,8 @@
 // not if the request mounts something at that very path, so the request gets the mount's own folder
 // there.
 //
-// Other containers can replace that folder by a link at any time. So the engine does not get its
-// path, but that of a descriptor of this process, which was opened without following links.
+// Another container can replace that folder by a symbolic link at any time. So this process opens
+// the folder without following links, and gives the engine a path below /proc/PID/fd to mount.
 #pragma once
 
 #include <string>
