@@ -360,34 +360,7 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
                                const ChangeFacts& facts, State& state) {
   Service* const service = state.find(subject.name);
   if (kind == Change::Kind::Down && stop_stray(state, subject.name)) return "stops";
-  const bool of_data = kind == Change::Kind::DeleteData || kind == Change::Kind::ForgetData;
-  if (service != nullptr && kind >= Change::Kind::MoveData) {
-    TRY(check_sharers_may_stop(state, subject));
-    const auto begun = begin_transfer(*service, kind, subject);
-    return begun ? *begun + beyond_transfer(state, *service, subject, kind) : begun;
-  }
-  if (service != nullptr && kind == Change::Kind::ForgetData && !subject.old &&
-      !service->path_home.hostname.empty()) {
-    const std::string hostname = service->path_home.hostname;
-    TRY(check_unshared(state, kind, subject));
-    const bool has_more = !service->bindings.empty() || !service->volumes.empty();
-    const auto dropped = has_more ? drop_data(*service, kind, subject) : "forgets its folders";
-    TRY(dropped);
-    service->path_home.hostname.clear();
-    return *dropped + ", and no longer stays on " + hostname;
-  }
-  if (service != nullptr && of_data && remembers_folders(*service)) {
-    return refuse("'" + service->name + "' has its data in a folder of " +
-                  service->path_home.hostname +
-                  ", which only you can delete; `meseta data forget " + service->name +
-                  "` removes the record of that folder");
-  }
-  if (service != nullptr && of_data) {
-    TRY(check_unshared(state, kind, subject));
-    if (kind == Change::Kind::DeleteData && service->removed && !subject.old)
-      remember_folders(*service);
-    return drop_data(*service, kind, subject);
-  }
+  if (service != nullptr && is_about_data(kind)) return change_data(state, *service, kind, subject);
   if (service == nullptr || (service->removed && kind != Change::Kind::Down)) {
     std::vector<std::string> names;
     for (const Service& other : state.services) {

@@ -4,6 +4,8 @@
 
 #include "engine/base/try.hpp"
 #include "services/data_copies.hpp"
+#include "services/path_memory.hpp"
+#include "services/shared_data.hpp"
 
 namespace meseta::services {
 
@@ -95,8 +97,6 @@ Result<std::size_t> drop_copies(Service& service, bool forgets, const Change::Su
   }
   return count;
 }
-
-}  // namespace
 
 Result<std::string> begin_transfer(Service& service, Change::Kind kind,
                                    const Change::Subject& subject) {
@@ -209,6 +209,38 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
   service.asked = false;
   return (forgets ? "forgets " : "deletes ") + std::to_string(count) + (subject.old ? " old" : "") +
          (count == 1 ? " volume" : " volumes");
+}
+
+}  // namespace
+
+bool is_about_data(Change::Kind kind) {
+  return kind == Change::Kind::DeleteData || kind == Change::Kind::ForgetData ||
+         kind >= Change::Kind::MoveData;
+}
+
+Result<std::string> change_data(const State& state, Service& service, Change::Kind kind,
+                                const Change::Subject& subject) {
+  if (kind >= Change::Kind::MoveData) {
+    TRY(check_sharers_may_stop(state, subject));
+    const auto begun = begin_transfer(service, kind, subject);
+    return begun ? *begun + beyond_transfer(state, service, subject, kind) : begun;
+  }
+  const std::string hostname = service.path_home.hostname;
+  const bool leaves_folders = kind == Change::Kind::ForgetData && !subject.old && !hostname.empty();
+  if (!leaves_folders && remembers_folders(service)) {
+    return refuse("'" + service.name + "' has its data in a folder of " + hostname +
+                  ", which only you can delete; `meseta data forget " + service.name +
+                  "` removes the record of that folder");
+  }
+  TRY(check_unshared(state, kind, subject));
+  if (kind == Change::Kind::DeleteData && service.removed && !subject.old)
+    remember_folders(service);
+  if (!leaves_folders) return drop_data(service, kind, subject);
+  const bool has_more = !service.bindings.empty() || !service.volumes.empty();
+  const auto dropped = has_more ? drop_data(service, kind, subject) : "forgets its folders";
+  TRY(dropped);
+  service.path_home.hostname.clear();
+  return *dropped + ", and no longer stays on " + hostname;
 }
 
 }  // namespace meseta::services

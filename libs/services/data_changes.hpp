@@ -8,11 +8,9 @@
 
 namespace meseta::services {
 
-// For MoveData, ImportData and ExportData.
-[[nodiscard]] Result<std::string> begin_transfer(Service& service, Change::Kind kind,
-                                                 const Change::Subject& subject);
-// For DeleteData and ForgetData.
-[[nodiscard]] Result<std::string> drop_data(Service& service, Change::Kind kind,
-                                            const Change::Subject& subject);
+[[nodiscard]] bool is_about_data(Change::Kind kind);
+// Makes a change for which is_about_data() holds, and returns what it tells the user.
+[[nodiscard]] Result<std::string> change_data(const State& state, Service& service,
+                                              Change::Kind kind, const Change::Subject& subject);
 
 }  // namespace meseta::services

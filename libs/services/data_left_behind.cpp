@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "services/data_planner.hpp"
-#include "services/path_memory.hpp"
+#include "services/path_kinds.hpp"
 
 namespace meseta::services {
 

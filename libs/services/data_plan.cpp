@@ -5,6 +5,7 @@
 
 #include "engine/base/try.hpp"
 #include "services/data_planner.hpp"
+#include "services/path_kinds.hpp"
 #include "services/path_memory.hpp"
 #include "services/shared_data.hpp"
 

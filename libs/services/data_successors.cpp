@@ -4,6 +4,7 @@
 
 #include "services/data_copies.hpp"
 #include "services/data_planner.hpp"
+#include "services/path_kinds.hpp"
 #include "services/path_memory.hpp"
 #include "services/shared_data.hpp"
 
@@ -36,17 +37,18 @@ bool DataPlanner::continues(std::size_t index, const Service& earlier) const {
   });
 }
 
-// The state keeps nothing of a service that only shared a volume once it is down. So the replicas
-// of a new service may have shared the volume of any service that is down.
+// A successor gives each of its replicas a volume of its own. So a service with replicas succeeds
+// only where those replicas cannot have shared one volume so far.
 bool DataPlanner::would_split(std::size_t index, const Service& earlier) const {
   const ServiceSpec& spec = specs_[index];
   if (!holds_data(earlier) || spec.terms.instances <= 1) return false;
-  if (earlier.volumes.size() > 1) return !have_same_program(earlier.target.task, spec.task);
-  if (shares_among_replicas(index)) return true;
+  const bool is_other_program = !have_same_program(earlier.target.task, spec.task);
+  if (earlier.volumes.size() > 1) return is_other_program;
   const auto shares_it = [&](const Service& one) { return shares_with(one, earlier.name); };
-  return !earlier.target.task.container.data_folders.empty() &&
-         (earlier.removed || !have_same_program(earlier.target.task, spec.task) ||
-          std::ranges::any_of(state_.services, shares_it));
+  // The state keeps nothing of a service that only shared a volume once that service is down.
+  const bool may_have_sharers = earlier.removed || std::ranges::any_of(state_.services, shares_it);
+  const bool can_be_shared = !earlier.target.task.container.data_folders.empty();
+  return shares_among_replicas(index) || (can_be_shared && (may_have_sharers || is_other_program));
 }
 
 std::optional<std::size_t> DataPlanner::successor_of(const Service& earlier) const {

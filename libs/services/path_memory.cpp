@@ -1,8 +1,9 @@
 #include "services/path_memory.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
+
+#include "services/path_kinds.hpp"
 
 namespace meseta::services {
 
@@ -13,18 +14,6 @@ bool mounts_any(const TaskSpec& task, const std::vector<std::string>& paths) {
 }
 
 }  // namespace
-
-bool contains_path(const std::string& folder, const std::string& path) {
-  const std::size_t size = folder.find_last_not_of('/') + 1;
-  return path.compare(0, size, folder, 0, size) == 0 && (path.size() == size || path[size] == '/');
-}
-
-bool may_hold_data(const std::string& host_path) {
-  constexpr std::array kSystemFolders{"/dev/", "/etc/", "/proc/", "/run/", "/sys/", "/var/run/"};
-  return !host_path.ends_with(".sock") &&
-         std::ranges::none_of(kSystemFolders,
-                              [&](const char* one) { return (host_path + "/").starts_with(one); });
-}
 
 std::string host_of_folders(const Service& service) {
   std::set<std::string> all;

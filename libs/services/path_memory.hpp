@@ -8,11 +8,6 @@
 
 namespace meseta::services {
 
-// Returns true if the path is the folder, or lies below it.
-[[nodiscard]] bool contains_path(const std::string& folder, const std::string& path);
-// Returns false for the sockets, devices and settings of a machine, which hold no service's data.
-[[nodiscard]] bool may_hold_data(const std::string& host_path);
-
 // Returns the machine to which its folders or volumes bind the service. Empty: none, or several.
 [[nodiscard]] std::string host_of_folders(const Service& service);
 // Returns true if the service is down, and stays in the state only because of its folders.

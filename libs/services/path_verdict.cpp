@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/path_kinds.hpp"
 #include "services/path_memory.hpp"
 #include "services/shared_data.hpp"
 
