@@ -19,9 +19,9 @@ from pathlib import Path
 from typing import Any
 
 from cluster import MESETA
-from docker_engine import NO_SECCOMP, Engine, need_engine
+from docker_engine import NO_BRIDGE, NO_SECCOMP, Engine, need_engine
 from images import Image, layer, shell
-from joined import NO_REGISTRY, Host, Person
+from joined import NO_REGISTRY, Host, Person, service
 from releases import Has, Release, for_each_release
 from routed_machines import Machine, become_router
 from two_computers import need
@@ -302,6 +302,52 @@ class Upgrade(unittest.TestCase):
         self.team.run("data", "delete", "db", "--old", "--yes")
         self.assertEqual(list((self.admin.agent_work / "volumes/roles/shop").iterdir()), [])
         self.assertIn("(4 agents, 1 framework)", self.admin.run("registry", "restore", "registry.backup", "restored"))
+
+
+class ImageVolumes(unittest.TestCase):
+    """The image declares a volume below the mount of a service, so a release has kept the service's files in an anonymous volume."""
+
+    def up(self, node: Node, row: str, *flags: str, **mounts: dict[str, object]) -> "subprocess.CompletedProcess[str]":
+        """Each instance adds a file, and then prints the names of all files."""
+        command = f"touch /pg/data/{row} && echo $(ls /pg/data); exec sleep 600"
+        keys = {"image": "box", "containerizer": "docker", "command": command, "update": {"order": "stop_first", "healthy_for": "10ms"}}
+        services = [service(name, **keys | more) for name, more in mounts.items()]
+        return node.attempt("up", node.file({"namespace": "shop", "services": services}), "--pull", "missing", *flags)
+
+    @for_each_release(having=Has.MACHINES)
+    def test_the_files_move_into_the_mount_when_the_instance_ends(self, release: Release) -> None:
+        engine = Engine(*NO_BRIDGE)
+        self.addCleanup(engine.close)
+        engine.load({"box": Image(shell(), layer(("pg/data/0-seed", b"")), Env=["PATH=/bin"], Volumes={"/pg/data": {}})})
+        node = Node(self.addCleanup, "node")
+        node.install(release.program)
+        node.agent_settings(containerizers="docker,mesos", docker_socket=engine.socket, docker_registry=NO_REGISTRY)
+        node.start("init")
+        mounts: dict[str, dict[str, object]] = {name: {"volumes": [f"{node.home / name}:/pg"]} for name in ("host", "occupied", "early")}
+        mounts["folder"] = {"data": {"size": "1MB", "folders": ["rows:/pg"]}}
+        (node.home / "host/data").mkdir(parents=True)
+        (node.home / "host/data/unseen").touch()
+        self.assertEqual(self.up(node, "1-old", **mounts).returncode, 0)
+        (node.home / "occupied/data/other").touch()
+        node.install(MESETA)
+        for _ in range(2):  # The second agent finds the holders of the first agent.
+            node.stop()
+            node.start("init")
+
+        # A new instance does not start on an empty folder while the old instance still has the files.
+        self.up(node, "2-new", "--wait", "0s", early=mounts["early"] | {"update": {"order": "start_first"}})
+        wait_until(lambda: "stop that instance first" in node.attempt("ps", "-n", "shop", "early").stdout)
+        node.run("down", "-n", "shop", "early")
+
+        self.assertEqual(self.up(node, "2-new", **mounts).returncode, 0)
+        for name in mounts:
+            wait_until(lambda: "2-new" in node.run("logs", "-n", "shop", name))
+            files = node.run("logs", "-n", "shop", name).splitlines()[-1].partition("| ")[2]
+            self.assertEqual(files, "2-new other" if name == "occupied" else "0-seed 1-old 2-new", name)
+        self.assertEqual(len(list((node.home / "occupied").glob("data.from-*/1-old"))), 1)
+        self.assertEqual(len(list((node.home / "host").glob("data.hidden-*/unseen"))), 1)
+        node.run("down", "-n", "shop", "--yes")
+        wait_until(lambda: not engine.containers() and not engine.client("volume", "ls", "--quiet").stdout)
 
 
 if __name__ == "__main__":

@@ -15,7 +15,8 @@ DockerContainerizer::DockerContainerizer(Reactor& reactor, std::string keeper,
                                          const DockerOptions& options)
     : InitContainerizer(reactor, "docker", std::move(keeper),
                         Isolation::of("engine", std::make_unique<EngineIsolator>(options))),
-      options_(options) {}
+      options_(options),
+      rescues_(reactor, init_program()) {}
 
 Preparation DockerContainerizer::prepare(const ContainerConfig& container) const {
   using Answer = Preparation::Answer;
@@ -52,6 +53,29 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   InitContainerizer::launch(std::move(launch), std::move(its), std::move(callbacks));
 }
 
+// The keeper can still be starting the container, and a rescue needs a container that exists.
+void DockerContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
+  if (InitFolder(folder.path()).runs()) {
+    rescues_.begin(folder);
+  } else {
+    callbacks.started = [this, folder, started = std::move(callbacks.started)] {
+      rescues_.begin(folder);
+      started();
+    };
+  }
+  InitContainerizer::recover(folder, std::move(callbacks));
+}
+
+void DockerContainerizer::wait(const std::string& id, Callback<const ContainerEnd&> ended) {
+  InitContainerizer::wait(id, [this, id, ended = std::move(ended)](const ContainerEnd& end) {
+    rescues_.when_saved(id, [ended, end] { ended(end); });
+  });
+}
+
+void DockerContainerizer::kill(const std::string& id, Duration grace) {
+  rescues_.when_held(id, [this, id, grace] { InitContainerizer::kill(id, grace); });
+}
+
 void DockerContainerizer::update(const std::string& id, const ContainerConfig& resources) {
   if (options_.gpus) update_cards(id, resources);
   worker_.update(docker_name(id), resources);
@@ -72,6 +96,7 @@ void DockerContainerizer::destroy(const TaskFolder& folder, Callback<const Conta
 void DockerContainerizer::destroy_now(const TaskFolder& folder) const {
   const InitFolder its(folder.path());
   const ContainerPlan::Docker container = its.plan().docker;
+  rescues_.hold_now(folder);
   if (!its.attended() && !its.status()) docker::kill_processes(its.path());
   InitContainerizer::destroy_now(folder);
   if (!container.socket.empty()) worker_.remove(container.name, container.socket);

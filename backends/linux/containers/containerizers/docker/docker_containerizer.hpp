@@ -9,6 +9,7 @@
 
 #include "backends/linux/containers/containerizers/docker/engine_worker.hpp"
 #include "backends/linux/containers/containerizers/docker/request.hpp"
+#include "backends/linux/containers/containerizers/docker/rescue_processes.hpp"
 #include "backends/linux/containers/containerizers/init_containerizer.hpp"
 
 namespace meseta {
@@ -20,6 +21,9 @@ class DockerContainerizer final : public InitContainerizer {
 
   [[nodiscard]] Preparation prepare(const ContainerConfig& container) const override;
   void launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) override;
+  void recover(const TaskFolder& folder, Callbacks callbacks) override;
+  void wait(const std::string& id, Callback<const ContainerEnd&> ended) override;
+  void kill(const std::string& id, Duration grace) override;
   void update(const std::string& id, const ContainerConfig& resources) override;
   void destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) override;
   void destroy_now(const TaskFolder& folder) const override;
@@ -30,6 +34,7 @@ class DockerContainerizer final : public InitContainerizer {
 
   DockerOptions options_;
   mutable EngineWorker worker_{options_};
+  RescueProcesses rescues_;
 };
 
 }  // namespace meseta

@@ -17,6 +17,12 @@ inline constexpr const char* kInspectionFile = ".inspect";
 inline constexpr const char* kOomFile = ".oom";
 // The step `destroy`, as on the report pipe. Written after the status.
 inline constexpr const char* kDestroyFile = ".destroy";
+// A folder that exists if the keeper has mounted the covered folders. See keeper/image_volumes.hpp.
+inline constexpr const char* kVolumesFolder = ".volumes";
+
+// `meseta-docker --rescue FOLDER` runs a volume rescue: see keeper/volume_rescue.hpp. It closes its
+// standard output when the volumes are held, and exits when it has saved them or cannot do so.
+inline constexpr const char* kRescue = "--rescue";
 
 // An ORDER is `NAME=VALUE`, and says what the request in the plan cannot say. These are the names.
 inline constexpr const char* kFolder = "folder";  // A volume's source, relative to the sandbox.

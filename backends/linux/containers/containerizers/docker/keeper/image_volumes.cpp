@@ -1,23 +1,20 @@
 #include "backends/linux/containers/containerizers/docker/keeper/image_volumes.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
 #include <filesystem>
-#include <map>
 
 #include "backends/linux/containers/containerizers/docker/json_object.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/confined_copy.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/folder_filling.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
-#include "backends/linux/containers/init/folder_copy.hpp"
-#include "backends/linux/containers/init/mount_calls.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/volume_rescue.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/init/mount_points.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "engine/base/try.hpp"
@@ -26,50 +23,8 @@ namespace meseta::docker {
 
 namespace {
 
-// Returns the path in its normal form, with a slash at its end.
-std::string as_folder(const std::string& path) {
-  return std::filesystem::path("/" + path + "/").lexically_normal();
-}
-
 std::string path_of_descriptor(const Descriptor& file) {
   return "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(file.get());
-}
-
-bool has_entries(const Descriptor& folder) {
-  const auto names = init::names_in(folder.get(), ".", 1);
-  return names && !names->empty();
-}
-
-// A folder with files appears as a whole or not at all. Another container may have been faster.
-bool copy_at_once(const Descriptor& from, const std::string& to) {
-  const std::string draft = has_entries(from) ? to + ".draft-" + std::to_string(getpid()) : to;
-  if (draft != to && mkdir(draft.c_str(), 0700) != 0) return false;
-  const Descriptor folder(open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  const bool is_copied = init::copy_folder(from.get(), folder.get(), {.uid = 0});
-  if (draft == to) return is_copied;
-  if (is_copied && rename(draft.c_str(), to.c_str()) == 0) return true;
-  const int reason = errno;
-  remove_tree(draft);
-  errno = reason;
-  return reason == ENOTEMPTY;
-}
-
-// A child process copies with `root` as its root, so a link that another container plants meanwhile
-// cannot lead out of the mount. Returns the error number, or 0.
-int copy_within(const Descriptor& root, const Descriptor& from, const std::string& to) {
-  const pid_t child = fork();
-  if (child == 0) {
-    const bool is_copied = fchdir(root.get()) == 0 && chroot(".") == 0 && copy_at_once(from, to);
-    _exit(is_copied ? 0 : std::max(errno, 1));
-  }
-  int status = 0;
-  if (child < 0 || waitpid(child, &status, 0) != child) return errno;
-  return WIFEXITED(status) ? WEXITSTATUS(status) : EINTR;
-}
-
-Descriptor open_without_links(const Descriptor& mount, const std::string& inner) {
-  return Descriptor(
-      init::open_beneath(mount.get(), inner.c_str(), O_RDONLY | O_DIRECTORY, RESOLVE_NO_SYMLINKS));
 }
 
 }  // namespace
@@ -80,36 +35,17 @@ tl::unexpected<Refusal> ImageVolumes::Folder::refusal(const std::string& why) co
 }
 
 Result<void> ImageVolumes::find(const std::string& state, const std::string& request,
-                                const std::vector<std::string>& targets,
-                                const ContainerPlan& plan) {
+                                const std::vector<std::string>& targets, const ContainerPlan& plan,
+                                DockerEngine& engine) {
   const auto parsed = parse_json(state);
   TRY(parsed);
-  const JsonValue* const mounts = parsed->find("Mounts");
-  if (mounts == nullptr) return {};
-  std::map<std::string, const JsonValue*> requested;
-  std::vector<std::string> anonymous;
-  for (const JsonValue& mount : mounts->items) {
-    const std::string target = as_folder(value_at(mount, "Destination"));
-    if (value_at(mount, "Type") == "volume" &&
-        request.find(value_at(mount, "Name")) == std::string::npos) {
-      anonymous.push_back(target);
-    } else {
-      requested[target] = &mount;
-    }
-  }
-  for (const std::string& path : anonymous) {
-    const auto innermost = std::find_if(requested.rbegin(), requested.rend(), [&](const auto& one) {
-      return path.starts_with(one.first);
-    });
-    if (innermost == requested.rend() || path == innermost->first ||
-        std::ranges::count(targets, innermost->first, as_folder) == 0)
-      continue;
-    const std::string source = value_at(*innermost->second, "Source");
-    Folder folder{.target = path.substr(0, path.size() - 1),
-                  .mount_target = value_at(*innermost->second, "Destination"),
-                  .read_only = value_at(*innermost->second, "RW") != "true"};
+  for (const CoveredFolder& covered : covered_folders(*parsed, request)) {
+    if (std::ranges::count(targets, as_folder(covered.mount_target), as_folder) == 0) continue;
+    Folder folder{covered};
+    const std::string& source = folder.mount_source;
+    const std::string& inner = folder.inner;
     if (geteuid() != 0 && !folder.read_only) return folder.refusal("the agent is not root");
-    const std::string& inner = folder.inner = folder.target.substr(innermost->first.size());
+    TRY(check_nothing_held(folder.host_path(), engine));
     std::error_code ignored;  // The next call reports the reason.
     std::filesystem::create_directories(source, ignored);
     folder.mount = Descriptor(open(source.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
@@ -137,10 +73,10 @@ Result<void> ImageVolumes::Folder::fill(const std::string& request, const Contai
   if (mkdir(draft.c_str(), 0755) != 0 || chmod(draft.c_str(), 0755) != 0)
     return refusal(strerror(errno));
   TRY(copy_by_engine(plan, request, target, draft, engine));
-  const int error = copy_within(
-      mount, Descriptor(open(draft.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)), inner);
+  const int error = copy_into_mount(draft, mount, inner);
   remove_tree(draft);
-  if (error != 0) return refusal(strerror(error));
+  // Another container may have been faster.
+  if (error != 0 && error != ENOTEMPTY) return refusal(strerror(error));
   own = open_without_links(mount, inner);
   if (own.get() < 0) return refusal(strerror(errno));
   return {};
@@ -152,7 +88,7 @@ Result<std::string> ImageVolumes::add_to(const std::string& request, const Conta
                                          DockerEngine& engine) {
   auto body = parse_json(request);
   TRY(body);
-  const std::string path = plan.docker.record + ".volumes";
+  const std::string path = plan.docker.record + keeper_protocol::kVolumesFolder;
   mkdir(path.c_str(), 0700);
   links_ = Descriptor(open(path.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
   JsonValue& host = member_of(*body, "HostConfig", JsonValue::Kind::Object);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/containerizers/docker/covered_folders.hpp"
 #include "backends/linux/containers/containerizers/docker/engine.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 
@@ -23,7 +24,7 @@ class ImageVolumes {
   // its inspection, and `targets` are the paths of the mounts whose files must last.
   [[nodiscard]] Result<void> find(const std::string& state, const std::string& request,
                                   const std::vector<std::string>& targets,
-                                  const ContainerPlan& plan);
+                                  const ContainerPlan& plan, DockerEngine& engine);
   [[nodiscard]] bool empty() const { return folders_.empty(); }
   // Gives new folders the image's files, and returns the request with a mount for each folder. The
   // container must not exist. This object must last until the new one has started.
@@ -34,12 +35,8 @@ class ImageVolumes {
   [[nodiscard]] Result<void> check(int pid) const;
 
  private:
-  struct Folder {
-    std::string target;        // Its path in the container.
-    std::string mount_target;  // The path of the mount that contains it.
-    std::string inner = {};    // Its path in that mount.
-    bool read_only = false;
-    Descriptor mount = Descriptor();  // The source of that mount.
+  struct Folder : CoveredFolder {
+    Descriptor mount = Descriptor();  // The source of the mount.
     Descriptor own = Descriptor();
 
     [[nodiscard]] tl::unexpected<Refusal> refusal(const std::string& why) const;

@@ -302,7 +302,7 @@ Result<bool> Launch::uncover_data() {
   if (targets.empty() || !image_volumes_.empty()) return false;
   const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
   if (!state || !state->good()) return failure_of(state);
-  TRY(image_volumes_.find(state->body, request_, targets, plan_));
+  TRY(image_volumes_.find(state->body, request_, targets, plan_, engine_));
   if (image_volumes_.empty()) return false;
   const auto removed = engine_.remove(plan_.docker.name);
   if (!removed || !removed->good()) return failure_of(removed);

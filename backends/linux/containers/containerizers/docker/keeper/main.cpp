@@ -22,6 +22,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/launch.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/network_wait.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/sandbox_return.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/volume_rescue.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/watch.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/init/duty.hpp"
@@ -136,6 +137,8 @@ int main(int argc, char** argv) {
   if (argc == 2 && std::string_view(argv[1]) == meseta::docker::kReturnFolders) {
     return meseta::docker::return_folders();
   }
+  if (argc == 3 && std::string_view(argv[1]) == meseta::keeper_protocol::kRescue)
+    return meseta::docker::rescue_volumes(argv[2]);
   if (argc > 1 && std::string_view(argv[1]) == meseta::docker::kAwaitNetwork)
     return meseta::docker::await_network(argv + 2);
   const std::string_view first = argc > 4 ? argv[1] : "";

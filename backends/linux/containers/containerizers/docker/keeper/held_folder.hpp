@@ -1,0 +1,31 @@
+// A HeldFolder is a covered folder whose volume a rescue keeps. See volume_rescue.hpp.
+//
+// The mount can have files at that path which the instance has never seen, such as those of the
+// image. The instance's files take their place, unless someone has written there while the instance
+// ran. No file is ever deleted: the files that do not get the place are kept beside the folder.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "backends/linux/containers/containerizers/docker/covered_folders.hpp"
+#include "engine/base/result.hpp"
+
+namespace meseta::docker {
+
+// Returns when the file was last changed in nanoseconds since 1970, or 0 if it does not exist.
+[[nodiscard]] std::int64_t change_time(const std::string& path);
+
+struct HeldFolder : CoveredFolder {
+  std::int64_t created_ns = 0;  // When the instance's container was created, since 1970.
+
+  [[nodiscard]] std::string short_id() const;
+  // Returns false only if the instance has certainly written nothing into the volume.
+  [[nodiscard]] bool has_data() const;
+  [[nodiscard]] bool takes_the_place() const;
+  // Copies the volume into the mount, and returns the path that has its files now. The instance
+  // must have ended. The call can be repeated after an interruption.
+  [[nodiscard]] Result<std::string> copy_home() const;
+};
+
+}  // namespace meseta::docker
