@@ -339,12 +339,19 @@ class ImageVolumes(unittest.TestCase):
         wait_until(lambda: "stop that instance first" in node.attempt("ps", "-n", "shop", "early").stdout)
         node.run("down", "-n", "shop", "early")
 
+        self.assertIn("without --live", node.refusal("data", "export", "folder", "-n", "shop", "--live", "--file", "live.tar"))
+
+        # Someone else has written to this folder, so only a user can say which files count.
+        self.up(node, "2-new", "--wait", "0s", occupied=mounts["occupied"])
+        wait_until(lambda: "rename the copy" in node.attempt("ps", "-n", "shop", "occupied").stdout)
+        node.run("down", "-n", "shop", "occupied")
+        (node.home / "occupied/data").rename(node.home / "occupied/unwanted")
+        next((node.home / "occupied").glob("data.from-*")).rename(node.home / "occupied/data")
+
         self.assertEqual(self.up(node, "2-new", **mounts).returncode, 0)
         for name in mounts:
             wait_until(lambda: "2-new" in node.run("logs", "-n", "shop", name))
-            files = node.run("logs", "-n", "shop", name).splitlines()[-1].partition("| ")[2]
-            self.assertEqual(files, "2-new other" if name == "occupied" else "0-seed 1-old 2-new", name)
-        self.assertEqual(len(list((node.home / "occupied").glob("data.from-*/1-old"))), 1)
+            self.assertEqual(node.run("logs", "-n", "shop", name).splitlines()[-1].partition("| ")[2], "0-seed 1-old 2-new", name)
         self.assertEqual(len(list((node.home / "host").glob("data.hidden-*/unseen"))), 1)
         node.run("down", "-n", "shop", "--yes")
         wait_until(lambda: not engine.containers() and not engine.client("volume", "ls", "--quiet").stdout)

@@ -5,6 +5,7 @@
 #include "backends/linux/accounts/accounts.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
 #include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/containers/containerizers/docker/rescue_processes.hpp"
 #include "backends/linux/containers/volumes/data_folders.hpp"
 #include "backends/linux/containers/volumes/guard_file.hpp"
 #include "backends/linux/containers/volumes/volume_store.hpp"
@@ -82,6 +83,11 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
   }
   if (order.kind == Ordered::Ask && answer.guard.may_be_filled(0))
     answer.bytes = std::max<std::uint64_t>(DiskRoom::of(volume.folder(work)).bytes_free, 1);
+  if (order.kind == Ordered::Send && order.live && awaits_rescue(work, volume.folder(work))) {
+    answer.failure =
+        "an instance of an earlier release has a part of these files in a Docker volume; export "
+        "without --live, or restart the service first";
+  }
   answer.in_use = answer.guard.phase == GuardState::Sealed && has_container_with(work, volume);
   return {};
 }
@@ -166,6 +172,10 @@ void VolumeTransfers::go_on(const Asked& asked, services::DataAnswer made) {
                      guard.may_be_filled(order.seal);
   if (!fills && !(order.kind == Ordered::Send && (is_readable || order.live)))
     return answer(asked, std::move(made));
+  if (!made.failure.empty()) {
+    made.work = WorkState::Failed;
+    return answer(asked, std::move(made));
+  }
   Work& work = work_for(asked, guard);
   if (order.kind != Ordered::Fetch) work.key = order.key;
   if (order.kind == Ordered::Fetch &&

@@ -4,10 +4,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <filesystem>
 #include <optional>
 #include <thread>
 
@@ -28,22 +30,26 @@ struct RescueProcess {
   Descriptor held;  // A pipe that the process closes when the volumes are held.
 };
 
-// The files of the task folder answer this, so the agent does not wait for the engine.
-bool may_need_rescue(const TaskFolder& folder) {
+// The files of the task folder answer this, so the agent does not wait for the engine. Returns no
+// value if only the engine knows, because the keeper has stored no inspection.
+std::optional<std::vector<docker::CoveredFolder>> covered_data_of(const TaskFolder& folder) {
   const std::string record = folder.path() + init_protocol::kDockerFile;
+  const std::vector<docker::CoveredFolder> none;
   if (access(record.c_str(), F_OK) != 0 ||
       access((record + keeper_protocol::kVolumesFolder).c_str(), F_OK) == 0)
-    return false;
+    return none;
   const std::string request = InitFolder(folder.path()).plan().docker.request;
   const auto inspection =
       parse_json(read_file(record + keeper_protocol::kInspectionFile).value_or(""));
-  if (!inspection || inspection->items.empty())
-    return request.find("\"Binds\"") != std::string::npos;
-  return !docker::covered_data(inspection->items.front(), request).empty();
+  if (inspection && !inspection->items.empty())
+    return docker::covered_data(inspection->items.front(), request);
+  if (request.find("\"Binds\"") == std::string::npos) return none;
+  return std::nullopt;
 }
 
 std::optional<RescueProcess> start_rescue(const std::string& keeper, const TaskFolder& folder) {
-  if (!may_need_rescue(folder)) return std::nullopt;
+  if (const auto covered = covered_data_of(folder); covered && covered->empty())
+    return std::nullopt;
   std::array ends{-1, -1};
   Result<int> pid = pipe2(ends.data(), O_CLOEXEC) == 0 ? Result<int>() : refuse(strerror(errno));
   Descriptor reader(ends[0]);
@@ -69,6 +75,18 @@ void run_waiting(Waiting& all, const std::string& id) {
 }
 
 }  // namespace
+
+bool awaits_rescue(const std::string& work, const std::string& folder) {
+  std::error_code ignored;
+  const std::string outer = docker::as_folder(std::filesystem::weakly_canonical(folder, ignored));
+  const auto is_inside = [&](const docker::CoveredFolder& one) {
+    return one.host_path().starts_with(outer);
+  };
+  return std::ranges::any_of(TaskFolder::leftovers(work, true), [&](const TaskFolder& task) {
+    const auto covered = covered_data_of(task);
+    return covered && std::ranges::any_of(*covered, is_inside);
+  });
+}
 
 void RescueProcesses::begin(const TaskFolder& folder) {
   const std::string id = folder.container();

@@ -16,6 +16,10 @@
 
 namespace meseta {
 
+// Returns true if a container of the agent in `work` has files in a Docker volume that belong below
+// this folder of the host.
+[[nodiscard]] bool awaits_rescue(const std::string& work, const std::string& folder);
+
 class RescueProcesses {
  public:
   using Work = std::function<void()>;

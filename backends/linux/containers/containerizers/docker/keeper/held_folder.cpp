@@ -19,6 +19,9 @@ namespace meseta::docker {
 
 namespace {
 
+constexpr const char* kCopyMark = ".from-";
+constexpr std::size_t kShortIdSize = 12;
+
 std::int64_t changed_ns(const struct stat& about) {
   return seconds(about.st_ctim.tv_sec).ns + about.st_ctim.tv_nsec;
 }
@@ -41,7 +44,20 @@ std::int64_t change_time(const std::string& path) {
   return stat(path.c_str(), &about) == 0 ? changed_ns(about) : 0;
 }
 
-std::string HeldFolder::short_id() const { return volume.substr(0, 12); }
+std::string displaced_copy(const Descriptor& mount, const std::string& inner) {
+  const std::filesystem::path path = "./" + inner;
+  const std::string start = path.filename().string() + kCopyMark;
+  const Descriptor parent = open_without_links(mount, path.parent_path());
+  for (const std::string& name :
+       init::names_in(parent.get(), ".").value_or(std::vector<std::string>())) {
+    if (name.starts_with(start) && name.size() == start.size() + kShortIdSize &&
+        name.find_first_not_of("0123456789abcdef", start.size()) == std::string::npos)
+      return name;
+  }
+  return "";
+}
+
+std::string HeldFolder::short_id() const { return volume.substr(0, kShortIdSize); }
 
 bool HeldFolder::has_data() const {
   return !init::names_in(AT_FDCWD, volume_path, 1) ||
@@ -58,7 +74,7 @@ Result<std::string> HeldFolder::copy_home() const {
   const Descriptor mount =
       open_without_links(Descriptor(open("/", O_PATH | O_CLOEXEC)), "." + mount_source);
   if (mount.get() < 0) return refuse(mount_source + ": " + strerror(errno));
-  const std::string ending = ".from-" + short_id();
+  const std::string ending = kCopyMark + short_id();
   const int error = copy_into_mount(volume_path, mount, inner + ending);
   if (error != 0 && error != ENOTEMPTY) return refuse(strerror(error));
   if (!takes_the_place()) return host_path() + ending;

@@ -3,18 +3,23 @@
 // The mount can have files at that path which the instance has never seen, such as those of the
 // image. The instance's files take their place, unless someone has written there while the instance
 // ran. No file is ever deleted: the files that do not get the place are kept beside the folder.
+// If those are the instance's, no new instance starts there until a user has chosen between them.
 #pragma once
 
 #include <cstdint>
 #include <string>
 
 #include "backends/linux/containers/containerizers/docker/covered_folders.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta::docker {
 
 // Returns when the file was last changed in nanoseconds since 1970, or 0 if it does not exist.
 [[nodiscard]] std::int64_t change_time(const std::string& path);
+
+// Returns the name of a copy beside the folder `inner` that has not got its place, or "".
+[[nodiscard]] std::string displaced_copy(const Descriptor& mount, const std::string& inner);
 
 struct HeldFolder : CoveredFolder {
   std::int64_t created_ns = 0;  // When the instance's container was created, since 1970.

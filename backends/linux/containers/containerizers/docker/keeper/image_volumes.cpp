@@ -12,6 +12,7 @@
 #include "backends/linux/containers/containerizers/docker/json_object.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/confined_copy.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/folder_filling.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/held_folder.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/volume_rescue.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
@@ -50,6 +51,11 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
     std::filesystem::create_directories(source, ignored);
     folder.mount = Descriptor(open(source.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
     if (folder.mount.get() < 0) return folder.refusal(strerror(errno));
+    if (const std::string copy = displaced_copy(folder.mount, inner); !copy.empty()) {
+      return refuse("an earlier instance had other files at " + folder.target + ", which are in " +
+                    copy + " beside " + folder.host_path() +
+                    "; put the files that you want there, and rename the copy");
+    }
     if (!folder.read_only) Descriptor(init::make_beneath(folder.mount.get(), inner, true, 0755));
     folder.own = open_without_links(folder.mount, inner);
     if (folder.own.get() < 0 && errno == ELOOP) return folder.refusal(inner + " is a link");
