@@ -19,10 +19,29 @@ bool DataPlanner::may_have_meant(const DataUse& use, const Service& owner) const
          std::ranges::any_of(mounts_of(owner.name, earlier), is_there);
 }
 
+// The program still has a folder at the old path, so it may start empty there without an error.
+void DataPlanner::report_shifted(const DataUse& use) {
+  const std::string& name = specs_[use.service].name;
+  if (!use.found || is_new(name)) return;
+  const std::string& target = use.volume.target;
+  for (const DataMount& old : mounts_of(name, state_.find(name)->target.task)) {
+    const auto is_still_there = [&](const DataUse& one) {
+      return one.service == use.service && one.volume.target == old.target;
+    };
+    if (old.place == *use.found &&
+        contains_path(target, old.target) != contains_path(old.target, target) &&
+        std::ranges::none_of(uses_, is_still_there)) {
+      plan_.left_behind.push_back("'" + name + "' no longer has its files at " + old.target +
+                                  ", because their volume is now mounted at " + target);
+    }
+  }
+}
+
 void DataPlanner::report_left_behind() {
   std::set<DataPlace> used;
   for (const DataUse& use : uses_) {
     if (use.found) used.insert(*use.found);
+    report_shifted(use);
   }
   for (const DataUse* const use : fresh_) {
     const std::string& name = specs_[use->service].name;

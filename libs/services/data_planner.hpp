@@ -78,6 +78,7 @@ class DataPlanner {
 
   // Returns true if a user could expect the new folder to have the data of the unused place.
   [[nodiscard]] bool may_have_meant(const DataUse& use, const Service& owner) const;
+  void report_shifted(const DataUse& use);
   void report_left_behind();
 
   const State& state_;

@@ -391,6 +391,19 @@ TEST_F(DataRuleTest, ANewMountDoesNotHideAPartOfAFolderUnnoticed) {
   EXPECT_TRUE(has(outcome_.left_behind.at(0), "hides the files that its volume at /uploads has"));
 }
 
+TEST_F(DataRuleTest, AMountDoesNotMoveToAnOuterOrInnerFolderUnnoticed) {
+  shop_.services[0].mounts = {{"rows", "/pg/data"}};
+  ASSERT_EQ(up(shop_), "");
+  for (const char* const target : {"/pg", "/pg/data"}) {
+    shop_.services[0].mounts = {{"rows", target}};
+    ASSERT_EQ(up(shop_), "");
+    EXPECT_TRUE(has(outcome_.left_behind.at(0), std::string("is now mounted at ") + target));
+  }
+  shop_.services[0].mounts = {{"rows", "/elsewhere"}};
+  ASSERT_EQ(up(shop_), "");
+  EXPECT_TRUE(outcome_.left_behind.empty());
+}
+
 TEST_F(DataRuleTest, ASizeThatTheFileDoesNotNameStays) {
   shop_.gigabytes["rows"] = 5;
   ASSERT_EQ(up(shop_), "");
