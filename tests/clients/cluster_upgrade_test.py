@@ -339,7 +339,7 @@ class ImageVolumes(unittest.TestCase):
         wait_until(lambda: "stop that instance first" in node.attempt("ps", "-n", "shop", "early").stdout)
         node.run("down", "-n", "shop", "early")
 
-        self.assertIn("without --live", node.refusal("data", "export", "folder", "-n", "shop", "--live", "--file", "live.tar"))
+        self.assertIn("restart the service first", node.refusal("data", "export", "folder", "-n", "shop", "--live", "--file", "live.tar"))
 
         # Someone else has written to this folder, so only a user can say which files count.
         self.up(node, "2-new", "--wait", "0s", occupied=mounts["occupied"])
@@ -353,6 +353,7 @@ class ImageVolumes(unittest.TestCase):
             wait_until(lambda: "2-new" in node.run("logs", "-n", "shop", name))
             self.assertEqual(node.run("logs", "-n", "shop", name).splitlines()[-1].partition("| ")[2], "0-seed 1-old 2-new", name)
         self.assertEqual(len(list((node.home / "host").glob("data.hidden-*/unseen"))), 1)
+        node.run("data", "export", "folder", "-n", "shop", "--live", "--file", "live.tar")
         node.run("down", "-n", "shop", "--yes")
         wait_until(lambda: not engine.containers() and not engine.client("volume", "ls", "--quiet").stdout)
 

@@ -9,6 +9,7 @@
 #include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
 #include "backends/linux/containers/volumes/volume_note.hpp"
 #include "backends/linux/io/os/file_lock.hpp"
+#include "backends/linux/io/os/programs.hpp"
 #include "backends/linux/io/store/record_log.hpp"
 #include "engine/agent/checkpoint.hpp"
 #include "engine/agent/volume_work.hpp"
@@ -61,7 +62,9 @@ Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOpti
   for (const auto& [name, its] : modules.isolators) isolation.append(name).append(",");
   const auto make = Containerizers::make(names, isolation, modules);
   TRY(make);
-  const auto containerizers = (*make)(reactor, "");
+  // The keeper of Docker is beside the init, and saves the files that would end with a container.
+  const auto containerizers =
+      (*make)(reactor, fs::path(own_program()).replace_filename("meseta-init"));
   std::size_t ended = 0;
   for (const auto& agent : fs::directory_iterator(work + "/agents", error)) {
     TaskFolder::drop_copies(agent.path().string());

@@ -83,11 +83,6 @@ Result<void> obey_on_disk(const services::DataOrder& order, const std::string& w
   }
   if (order.kind == Ordered::Ask && answer.guard.may_be_filled(0))
     answer.bytes = std::max<std::uint64_t>(DiskRoom::of(volume.folder(work)).bytes_free, 1);
-  if (order.kind == Ordered::Send && order.live && awaits_rescue(work, volume.folder(work))) {
-    answer.failure =
-        "an instance of an earlier release has a part of these files in a Docker volume; export "
-        "without --live, or restart the service first";
-  }
   answer.in_use = answer.guard.phase == GuardState::Sealed && has_container_with(work, volume);
   return {};
 }
@@ -163,6 +158,16 @@ void VolumeTransfers::go_on(const Asked& asked, services::DataAnswer made) {
     return one.first.first == order.mark && is_over;
   });
   const bool is_readable = is_sealed && !made.in_use;
+  if ((order.kind == Ordered::Seal && is_readable) || order.kind == Ordered::Send) {
+    if (const auto whole = check_has_all_files(asked.work, asked.volume.folder(asked.work));
+        !whole) {
+      // The scheduler gives up a seal whose volume is not found, and an export whose work fails.
+      made.found = order.kind == Ordered::Send;
+      made.work = WorkState::Failed;
+      made.failure = whole.error().message;
+      return answer(asked, std::move(made));
+    }
+  }
   if (order.kind == Ordered::Seal && is_readable && !order.successor.empty()) {
     Work& work = work_for(asked, guard);
     if (work.secret.empty()) work.key = accounts::hash_of(work.secret = new_secret());
@@ -172,10 +177,6 @@ void VolumeTransfers::go_on(const Asked& asked, services::DataAnswer made) {
                      guard.may_be_filled(order.seal);
   if (!fills && !(order.kind == Ordered::Send && (is_readable || order.live)))
     return answer(asked, std::move(made));
-  if (!made.failure.empty()) {
-    made.work = WorkState::Failed;
-    return answer(asked, std::move(made));
-  }
   Work& work = work_for(asked, guard);
   if (order.kind != Ordered::Fetch) work.key = order.key;
   if (order.kind == Ordered::Fetch &&

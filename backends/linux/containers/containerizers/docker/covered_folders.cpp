@@ -20,7 +20,8 @@ bool has_service_variables(const JsonValue& inspection) {
                                [&](const JsonValue& one) { return one.text.starts_with(start); });
   };
   return variables != nullptr &&
-         std::ranges::all_of(std::array{"SERVICE_NAME=", "SERVICE_VERSION="}, is_set);
+         std::ranges::all_of(std::array{"SERVICE_NAME=", "SERVICE_VERSION=", "SERVICE_HOST="},
+                             is_set);
 }
 
 }  // namespace

@@ -20,8 +20,9 @@ inline constexpr const char* kDestroyFile = ".destroy";
 // A folder that exists if the keeper has mounted the covered folders. See keeper/image_volumes.hpp.
 inline constexpr const char* kVolumesFolder = ".volumes";
 
-// `meseta-docker --rescue FOLDER` runs a volume rescue: see keeper/volume_rescue.hpp. It closes its
-// standard output when the volumes are held, and exits when it has saved them or cannot do so.
+// `meseta-docker --rescue FOLDER NOTES` runs a volume rescue: see keeper/volume_rescue.hpp. It
+// closes its standard output when the volumes are held, and exits when it has saved them or cannot
+// do so. Until a volume is saved, the folder NOTES has a file with the path at which it belongs.
 inline constexpr const char* kRescue = "--rescue";
 
 // An ORDER is `NAME=VALUE`, and says what the request in the plan cannot say. These are the names.

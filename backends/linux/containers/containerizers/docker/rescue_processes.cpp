@@ -4,7 +4,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdio>
@@ -30,26 +29,33 @@ struct RescueProcess {
   Descriptor held;  // A pipe that the process closes when the volumes are held.
 };
 
-// The files of the task folder answer this, so the agent does not wait for the engine. Returns no
-// value if only the engine knows, because the keeper has stored no inspection.
-std::optional<std::vector<docker::CoveredFolder>> covered_data_of(const TaskFolder& folder) {
+std::string notes_of(const std::string& work) { return work + "/held-volumes"; }
+
+// An instance of a service has a name such as `web.17`.
+bool has_name_of_instance(const TaskFolder& folder) {
+  const std::string name = std::filesystem::path(folder.path()).filename();
+  const std::size_t dot = name.find('.');
+  return dot != std::string::npos &&
+         name.find_first_not_of("0123456789", dot + 1) == std::string::npos;
+}
+
+// It reads only the task's folder, so that the agent does not wait for the engine. The keepers of
+// the first releases have stored no inspection.
+bool may_need_rescue(const TaskFolder& folder) {
   const std::string record = folder.path() + init_protocol::kDockerFile;
-  const std::vector<docker::CoveredFolder> none;
-  if (access(record.c_str(), F_OK) != 0 ||
+  if (!has_name_of_instance(folder) || access(record.c_str(), F_OK) != 0 ||
       access((record + keeper_protocol::kVolumesFolder).c_str(), F_OK) == 0)
-    return none;
+    return false;
   const std::string request = InitFolder(folder.path()).plan().docker.request;
   const auto inspection =
       parse_json(read_file(record + keeper_protocol::kInspectionFile).value_or(""));
-  if (inspection && !inspection->items.empty())
-    return docker::covered_data(inspection->items.front(), request);
-  if (request.find("\"Binds\"") == std::string::npos) return none;
-  return std::nullopt;
+  if (!inspection || inspection->items.empty())
+    return request.find("\"Binds\"") != std::string::npos;
+  return !docker::covered_data(inspection->items.front(), request).empty();
 }
 
 std::optional<RescueProcess> start_rescue(const std::string& keeper, const TaskFolder& folder) {
-  if (const auto covered = covered_data_of(folder); covered && covered->empty())
-    return std::nullopt;
+  if (!may_need_rescue(folder)) return std::nullopt;
   std::array ends{-1, -1};
   Result<int> pid = pipe2(ends.data(), O_CLOEXEC) == 0 ? Result<int>() : refuse(strerror(errno));
   Descriptor reader(ends[0]);
@@ -59,7 +65,7 @@ std::optional<RescueProcess> start_rescue(const std::string& keeper, const TaskF
     spawn.use_default_signals();
     posix_spawn_file_actions_adddup2(spawn.actions(), writer.get(), STDOUT_FILENO);
     posix_spawn_file_actions_addclosefrom_np(spawn.actions(), STDERR_FILENO + 1);
-    pid = spawn.run({keeper, keeper_protocol::kRescue, folder.path()}, {});
+    pid = spawn.run({keeper, keeper_protocol::kRescue, folder.path(), notes_of(folder.work())}, {});
   }
   if (pid) return RescueProcess{*pid, std::move(reader)};
   std::fprintf(stderr, "meseta: cannot save the Docker volumes of container %s: %s\n",
@@ -76,16 +82,17 @@ void run_waiting(Waiting& all, const std::string& id) {
 
 }  // namespace
 
-bool awaits_rescue(const std::string& work, const std::string& folder) {
+Result<void> check_has_all_files(const std::string& work, const std::string& folder) {
   std::error_code ignored;
-  const std::string outer = docker::as_folder(std::filesystem::weakly_canonical(folder, ignored));
-  const auto is_inside = [&](const docker::CoveredFolder& one) {
-    return one.host_path().starts_with(outer);
-  };
-  return std::ranges::any_of(TaskFolder::leftovers(work, true), [&](const TaskFolder& task) {
-    const auto covered = covered_data_of(task);
-    return covered && std::ranges::any_of(*covered, is_inside);
-  });
+  for (const auto& note : std::filesystem::directory_iterator(notes_of(work), ignored)) {
+    const std::string outer = docker::as_folder(std::filesystem::weakly_canonical(folder, ignored));
+    if (!read_file(note.path()).value_or("").starts_with(outer)) continue;
+    return refuse(
+        "an instance of an earlier release has kept a part of these files in a Docker volume; "
+        "restart the service first. If it has ended, copy them from the container " +
+        note.path().filename().string() + ", and delete " + note.path().string());
+  }
+  return {};
 }
 
 void RescueProcesses::begin(const TaskFolder& folder) {

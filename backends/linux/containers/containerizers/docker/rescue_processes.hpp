@@ -16,9 +16,8 @@
 
 namespace meseta {
 
-// Returns true if a container of the agent in `work` has files in a Docker volume that belong below
-// this folder of the host.
-[[nodiscard]] bool awaits_rescue(const std::string& work, const std::string& folder);
+// Refuses if a rescue of the agent in `work` has not yet saved files that belong below this folder.
+[[nodiscard]] Result<void> check_has_all_files(const std::string& work, const std::string& folder);
 
 class RescueProcesses {
  public:
@@ -34,8 +33,9 @@ class RescueProcesses {
   // call this function.
   void hold_now(const TaskFolder& folder) const;
 
-  // These two call `work` at once if the container has no rescue.
+  // Calls `work` when the container's volumes are held, or at once if it has no rescue.
   void when_held(const std::string& id, Work work);
+  // Calls `work` when the container's rescue has ended, or at once if it has none.
   void when_saved(const std::string& id, Work work);
 
  private:

@@ -64,7 +64,7 @@ bool HeldFolder::has_data() const {
          has_files_written_since(volume_path, created_ns);
 }
 
-bool HeldFolder::takes_the_place() const {
+bool HeldFolder::may_replace_folder() const {
   return !has_files_written_since(host_path(), created_ns);
 }
 
@@ -77,7 +77,7 @@ Result<std::string> HeldFolder::copy_home() const {
   const std::string ending = kCopyMark + short_id();
   const int error = copy_into_mount(volume_path, mount, inner + ending);
   if (error != 0 && error != ENOTEMPTY) return refuse(strerror(error));
-  if (!takes_the_place()) return host_path() + ending;
+  if (!may_replace_folder()) return host_path() + ending;
   const std::filesystem::path path = "./" + inner;
   const Descriptor parent = open_without_links(mount, path.parent_path());
   const std::string name = path.filename();

@@ -137,8 +137,8 @@ int main(int argc, char** argv) {
   if (argc == 2 && std::string_view(argv[1]) == meseta::docker::kReturnFolders) {
     return meseta::docker::return_folders();
   }
-  if (argc == 3 && std::string_view(argv[1]) == meseta::keeper_protocol::kRescue)
-    return meseta::docker::rescue_volumes(argv[2]);
+  if (argc == 4 && std::string_view(argv[1]) == meseta::keeper_protocol::kRescue)
+    return meseta::docker::rescue_volumes(argv[2], argv[3]);
   if (argc > 1 && std::string_view(argv[1]) == meseta::docker::kAwaitNetwork)
     return meseta::docker::await_network(argv + 2);
   const std::string_view first = argc > 4 ? argv[1] : "";

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <thread>
 #include <vector>
 
@@ -15,6 +16,7 @@
 #include "backends/linux/containers/containerizers/docker/json_object.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/held_folder.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/containers/init/duty.hpp"
 #include "backends/linux/containers/init/program.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/percent.hpp"
@@ -92,18 +94,19 @@ void report_rescue(const CoveredFolder& folder, const std::string& what) {
                folder.volume.c_str(), folder.host_path().c_str(), what.c_str());
 }
 
-// Returns the folders that have a holder. It refuses only if the engine does not answer.
+// Returns the folders that have a holder. After a refusal the caller must try again.
 Result<std::vector<HeldFolder>> hold(const ContainerPlan::Docker& container, DockerEngine& engine) {
   const auto state = engine.ask("GET", "/containers/" + container.name + "/json");
   TRY(state);
+  if (!state->good() && state->status != 404) return refuse(state->message());
   const JsonValue inspection = parse_json(state->body).value_or(JsonValue());
   for (const CoveredFolder& covered : covered_data(inspection, container.request)) {
     const HeldFolder folder{covered, change_time(container.record + keeper_protocol::kIdFile)};
     const auto made = engine.ask("POST", "/containers/create?name=" + holder_of(folder),
                                  holder_request(folder, container.name, state->value("Image")));
     TRY(made);
-    if (!made->good() && made->status != 409)  // The status 409 means that the holder exists.
-      report_rescue(folder, "will end with the instance: " + made->message());
+    // The status 409 means that the holder exists.
+    if (!made->good() && made->status != 409) return refuse(made->message());
   }
   return held_folders(kHeldFor + ("=" + container.name), engine);
 }
@@ -117,7 +120,15 @@ Result<void> await_end(const std::string& container, DockerEngine& engine) {
   return refuse("the container still runs");
 }
 
-Result<void> save(const std::string& container, DockerEngine& engine) {
+void write_note(const std::string& notes, const HeldFolder& folder) {
+  std::error_code ignored;
+  std::filesystem::create_directories(notes, ignored);
+  const std::string path = std::filesystem::weakly_canonical(folder.host_path(), ignored);
+  if (!init::write_file(notes + "/" + holder_of(folder), path))
+    report_rescue(folder, "will be missing in a copy of that folder until the instance has ended");
+}
+
+Result<void> save(const std::string& container, const std::string& notes, DockerEngine& engine) {
   const auto folders = held_folders(kHeldFor + ("=" + container), engine);
   TRY(folders);
   for (const HeldFolder& folder : *folders) {
@@ -126,6 +137,7 @@ Result<void> save(const std::string& container, DockerEngine& engine) {
       report_rescue(folder, path ? "are in " + *path : "stay there: " + path.error().message);
       if (!path) continue;
     }
+    unlink((notes + "/" + holder_of(folder)).c_str());
     TRY(engine.remove(holder_of(folder)));
     // If the instance's container still exists, the volume is removed with that container instead.
     TRY(engine.ask("DELETE", "/volumes/" + folder.volume));
@@ -135,7 +147,7 @@ Result<void> save(const std::string& container, DockerEngine& engine) {
 
 }  // namespace
 
-int rescue_volumes(const std::string& folder) {
+int rescue_volumes(const std::string& folder, const std::string& notes) {
   const auto plan = init::read_plan(folder);
   if (!plan) return 1;
   const ContainerPlan::Docker& container = plan->docker;
@@ -153,11 +165,15 @@ int rescue_volumes(const std::string& folder) {
   };
   auto held = hold(container, engine);
   while (!held && should_retry()) held = hold(container, engine);
-  agent = Descriptor();
   if (!held) return 1;
   if (held->empty()) return 0;
+  // Only the rescue that has the lock writes notes, so no note appears after its volume is saved.
+  if (flock(lock.get(), LOCK_EX | LOCK_NB) == 0) {
+    for (const HeldFolder& one : *held) write_note(notes, one);
+  }
+  agent = Descriptor();
   flock(lock.get(), LOCK_EX);
-  while (!await_end(container.name, engine) || !save(container.name, engine)) {
+  while (!await_end(container.name, engine) || !save(container.name, notes, engine)) {
     if (!should_retry()) return 1;
   }
   return 0;
@@ -167,7 +183,7 @@ Result<void> check_nothing_held(const std::string& host_path, DockerEngine& engi
   const auto folders = held_folders(kHeldTo + ("=" + host_path), engine);
   TRY(folders);
   const auto held = std::ranges::find_if(
-      *folders, [](const HeldFolder& one) { return one.has_data() && one.takes_the_place(); });
+      *folders, [](const HeldFolder& one) { return one.has_data() && one.may_replace_folder(); });
   if (held == folders->end()) return {};
   return refuse("an instance of an earlier release has files for " + host_path +
                 " in a Docker volume; stop that instance first. If it has ended, copy them from " +

@@ -14,9 +14,9 @@ namespace meseta::docker {
 
 // Runs the rescue for the container of this task folder, and returns the exit status. See
 // keeper_protocol::kRescue. Several rescues of one container can run at the same time.
-[[nodiscard]] int rescue_volumes(const std::string& folder);
+[[nodiscard]] int rescue_volumes(const std::string& folder, const std::string& notes);
 
-// Refuses if a holder still has files that will take the place of this folder of the host.
+// Refuses if a holder still has files that will replace this folder of the host.
 [[nodiscard]] Result<void> check_nothing_held(const std::string& host_path, DockerEngine& engine);
 
 }  // namespace meseta::docker
