@@ -6,6 +6,20 @@ if(TARGET backends_sim)
   set_target_properties(rerun PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 endif()
 
+# build/services-digests shows whether a change of the scheduler of services changes what it does.
+if(TARGET backends_sim AND TARGET model_reader)
+  add_executable(services_digests services_digests.cpp)
+  meseta_compile_options(services_digests)
+  meseta_link(services_digests PRIVATE backends_sim model_reader)
+  set_target_properties(services_digests PROPERTIES OUTPUT_NAME services-digests
+                        RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+  add_test(NAME services_digests.prints_a_line_for_each_seed
+           COMMAND services_digests scenarios/shop.yaml 1 2 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set(digests "calls [0-9a-f]+ states [0-9a-f]+\n")
+  set_tests_properties(services_digests.prints_a_line_for_each_seed PROPERTIES
+    TIMEOUT 60 PASS_REGULAR_EXPRESSION "^1 ${digests}2 ${digests}$")
+endif()
+
 # Checks the messages about seeds that crash and seeds that differ between processes.
 if(TARGET cli)
   add_executable(faulty faulty.cpp)
