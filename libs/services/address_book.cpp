@@ -181,7 +181,7 @@ Time AddressBook::refill(const InstanceFacts& facts, Instance& instance, Host& h
   return instance.refilled == wanted ? now : instance.refill_at;
 }
 
-Time AddressBook::follow(Service& service, Host& host, Time now) const {
+Time AddressBook::follow(Service& service, Host& host, Time now, std::set<Text>& stale) const {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
     const TaskSpec* const task = following_task(service, instance);
@@ -195,7 +195,7 @@ Time AddressBook::follow(Service& service, Host& host, Time now) const {
       restarts = restarts || now >= instance.stale_since + kRefillPatience;
       next = std::min(next, refill({service, *task, instance, addresses_}, instance, host, now));
     }
-    if (restarts) instance.move = std::max(instance.move, Instance::Move::Stale);
+    if (restarts) stale.insert(instance.task);
   }
   return next;
 }

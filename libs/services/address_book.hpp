@@ -38,8 +38,9 @@ class AddressBook {
   [[nodiscard]] std::string lacking(const TaskSpec& task) const;
   // Before its launch. No address may be lacking.
   void equip(const TaskSpec& task, Instance& instance) const;
-  // Refills stale instances, or marks them for replacement. Returns when it must be called again.
-  [[nodiscard]] Time follow(Service& service, Host& host, Time now) const;
+  // Refills the instances that have old addresses, and adds those that need a restart to `stale`.
+  // Returns when it must be called again.
+  [[nodiscard]] Time follow(Service& service, Host& host, Time now, std::set<Text>& stale) const;
 
   struct Laggard {
     std::string service;  // Empty: there is none.

@@ -40,7 +40,7 @@ std::vector<AgentId> AgentRoster::matching(const Service& service, Time now) {
   if (service.removed) return {};
   std::set<AgentId> all;
   for (const Instance& instance : service.instances) {
-    if (instance.phase == Instance::Phase::Lost || instance.version == 0) continue;
+    if (instance.phase == Instance::Phase::Lost || instance.given_up()) continue;
     all.insert(instance.agent);
     if (!told_) agents_[instance.agent].seen = now;
   }
@@ -102,33 +102,9 @@ void AgentRoster::note_staying(std::span<const OfferId> offers) {
   std::erase_if(leaving_, [&](const auto& one) { return ids.contains(one.second.id); });
 }
 
-Time AgentRoster::mark_moves(Service& service, Time wall, bool ends_drains) const {
-  Time next = kTimeMax;
-  for (Instance& instance : service.instances) {
-    instance.move = Instance::Move::None;
-    instance.forced = instance.overdue = false;
-    const auto found = leaving_.find(instance.agent);
-    if (found == leaving_.end()) continue;
-    const Time start = found->second.unavailability.start;
-    if (drains(instance.agent)) {
-      instance.move = Instance::Move::Drain;
-      const InverseOffer& drain = *drain_of(instance.agent);
-      instance.forced = drain.forced();
-      // Whoever forces a drain that `at_least` holds up has waited for a replacement already.
-      instance.overdue = instance.forced && service.terms.at_least > 0 &&
-                         (service.has_slots() || !service.obstacle.empty());
-      if (!ends_drains || instance.forced) continue;
-      instance.overdue = drain.unavailability.start <= wall;
-      if (!instance.overdue) next = std::min(next, drain.unavailability.start);
-    } else if (service.stops_first()) {
-      continue;  // It would be down for nothing if no other agent has room.
-    } else if (start <= wall + kMaintenanceLead) {
-      instance.move = Instance::Move::Maintenance;
-    } else {
-      next = std::min(next, start - kMaintenanceLead);
-    }
-  }
-  return next;
+Time AgentRoster::maintenance_of(AgentId agent) const {
+  const auto found = leaving_.find(agent);
+  return found == leaving_.end() ? kTimeMax : found->second.unavailability.start;
 }
 
 void AgentRoster::release(const State& state, Calls& calls) {

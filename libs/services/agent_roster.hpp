@@ -41,9 +41,10 @@ class AgentRoster {
 
   void note_leaving(std::span<const InverseOffer> offers);
   void note_staying(std::span<const OfferId> offers);
-  // Sets the `move` of each instance. Returns when one changes, by the wall clock.
-  // `ends_drains`: the master may leave it to the scheduler to end instances in time.
-  [[nodiscard]] Time mark_moves(Service& service, Time wall, bool ends_drains = false) const;
+  // Returns the latest request to drain the agent, or null.
+  [[nodiscard]] const InverseOffer* drain_of(AgentId agent) const;
+  // Returns when the agent becomes unavailable by the wall clock, or kTimeMax.
+  [[nodiscard]] Time maintenance_of(AgentId agent) const;
   // Accepts the inverse offers of agents that have no instance left.
   void release(const State& state, Calls& calls);
 
@@ -54,7 +55,6 @@ class AgentRoster {
     Time seen;
   };
 
-  [[nodiscard]] const InverseOffer* drain_of(AgentId agent) const;  // Null: there is none.
   [[nodiscard]] bool drains(AgentId agent) const { return drain_of(agent) != nullptr; }
 
   AgentFilter filter_;

@@ -53,7 +53,7 @@ void review_bindings(Service& service) {
   std::set<std::uint32_t> taken;
   std::vector<Instance*> unbound;
   for (Instance& one : service.instances) {
-    if (one.version == 0) continue;  // It was given up, and is being killed.
+    if (one.given_up()) continue;  // It was given up, and is being killed.
     Binding* const binding = binding_of(service, one.index);
     if (binding != nullptr && binding->hostname == one.hostname && taken.insert(one.index).second) {
       binding->used = binding->used || may_have_started(one);

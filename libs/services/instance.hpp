@@ -20,10 +20,28 @@
 
 namespace meseta::services {
 
+// A StopReason says why an instance is replaced although its version is right. A later reason is
+// more urgent. reconcile/stop_reasons.hpp says how to add one.
+enum class StopReason : std::uint8_t {
+  None,
+  Maintenance,  // Its agent will be down soon. The instance waits for a replacement.
+  Stale,        // It has old addresses of other services.
+  Drain,
+  Transfer,  // Its data are copied.
+};
+
+// The scheduler derives the departure of an instance anew in each step.
+struct Departure {
+  StopReason reason = StopReason::None;
+  bool forced = false;   // True if its agent is drained whatever `at_least` says.
+  bool overdue = false;  // True if the time of that drain is over.
+
+  // Returns true if the instance must stop even if no replacement can start before.
+  [[nodiscard]] bool is_urgent() const { return reason > StopReason::Maintenance; }
+};
+
 struct Instance {
   enum class Phase : std::uint8_t { Launched, Running, Stopping, Lost };
-  // Why it is replaced although its version is right. A later one is more urgent.
-  enum class Move : std::uint8_t { None, Maintenance, Stale, Drain, Transfer };
 
   Text task;
   std::uint32_t version = 0;
@@ -53,7 +71,7 @@ struct Instance {
   std::vector<Text> members;        // Of a group: its tasks that have not ended.
   std::optional<StatusUpdate> end;  // Of a group that ends unasked: why.
   bool replaced = false;            // It is Lost, and its service has been complete without it.
-  Move move = Move::None;
+  Departure departure = {};
   Time stale_since = kTimeMax;      // Since when it has had addresses that are not current.
   Time refill_at{INT64_MIN};        // When its agent is asked again to refill its templates.
   std::uint64_t refill_ticket = 0;  // Of the latest such request,
@@ -65,9 +83,7 @@ struct Instance {
   bool unhealthy = false;           // It is stopped for its health, and that will be a failure.
   bool unknown = false;  // No agent has confirmed it for a while. See policy_silence.cpp.
   Time lost_since = kTimeMax;
-  bool forced = false;           // Its agent is drained whatever `at_least` says.
-  bool overdue = false;          // The time of that drain is over.
-  bool stays = false;            // It is to go, but `at_least` does not allow that now.
+  bool stop_blocked = false;     // True if it should stop, but that would violate `at_least`.
   bool ended = false;            // Only while the state is held. See recovery.hpp.
   bool first_on_volume = false;  // Its volume was unused, and no task of it was heard to run.
   Ip private_address = 0;
@@ -75,6 +91,8 @@ struct Instance {
   // The id of the volume for each item of the task's `other_data`. Only the launch uses it.
   std::vector<std::string> other_volumes = {};
 
+  // Returns true if it only stands for a task that the state had given up, and that is killed.
+  [[nodiscard]] bool given_up() const { return version == 0; }
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }
   // Clients are sent to it.

@@ -40,8 +40,8 @@ struct InstanceCounts {
     for (const Instance& instance : service.instances) {
       if (instance.phase == Instance::Phase::Lost || has_own_places) continue;
       const bool acceptable = is_acceptable(service, instance);
-      if (acceptable && instance.move <= Instance::Move::Maintenance) ++serving;
-      const bool stays = acceptable && instance.move == Instance::Move::None;
+      if (acceptable && !instance.departure.is_urgent()) ++serving;
+      const bool stays = acceptable && instance.departure.reason == StopReason::None;
       places.add(places.number(instance.place), stays);
       hosts.add(hosts.number(instance.hostname), stays);
     }

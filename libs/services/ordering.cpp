@@ -49,7 +49,7 @@ std::vector<OfferPool::Prerequisite> prerequisites_of(const State& state, const 
 }
 
 std::set<AgentId> agents_with_users(const State& state, const Service& service) {
-  const auto leaves = [](const Instance& one) { return one.move == Instance::Move::Drain; };
+  const auto leaves = [](const Instance& one) { return one.departure.reason == StopReason::Drain; };
   if (std::none_of(service.instances.begin(), service.instances.end(), leaves)) return {};
   std::set<AgentId> agents;
   for (const Service& other : state.services) {

@@ -93,7 +93,7 @@ void revive(Instance& instance) {
 bool must_be_seen_to_end(const Service& service, const Instance& instance,
                          const StatusUpdate& status) {
   return !is_terminal(status.state) && instance.phase == Instance::Phase::Stopping &&
-         instance.version != 0 && service.stops_first() && !service.has_data() && !service.removed;
+         !instance.given_up() && service.stops_first() && !service.has_data() && !service.removed;
 }
 
 StatusUpdate as_failed_check(StatusUpdate status) {
@@ -332,7 +332,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     }
   } else if (instance == nullptr) {
     on_given_up(service, status, now, calls);
-  } else if (instance->task == status.task && instance->version != 0) {
+  } else if (instance->task == status.task && !instance->given_up()) {
     const bool was_starting = instance->phase == Instance::Phase::Launched;
     const std::uint32_t failed_checks = instance->failed_checks;
     instance->hear(status, now);
@@ -347,7 +347,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
       note_pulled(*service, *instance);
       if (DataVolume* const volume = volume_of(*service, instance->index)) volume->proven = true;
     }
-  } else if (instance->version == 0) {
+  } else if (instance->given_up()) {
     instance->confirmed = true;  // It was given up, but its agent is not silent.
     instance->unknown = false;
   }
@@ -435,7 +435,7 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
                            .at = host_->wall_time(now)});
     }
     instance.phase = Instance::Phase::Lost;
-    instance.draining = instance.stays = false;
+    instance.draining = instance.stop_blocked = false;
     instance.kill_at = kTimeMax;
     return;
   }
@@ -448,16 +448,16 @@ void ServicesPolicy::on_end(Service& service, const Instance& ended, const Statu
                             Time now) {
   const Time wall = host_->wall_time(now);
   const bool is_preempted = status.reason == StatusReason::ContainerPreempted;
-  if (is_preempted ||
-      (ended.move == Instance::Move::Drain || ended.move == Instance::Move::Maintenance ||
-       status.reason == StatusReason::AgentDraining)) {
-    note_event(service,
-               {.kind = "move",
-                .text = "an instance has left " + ended.hostname +
-                        (is_preempted                                ? ": " + reason_in(status)
-                         : ended.move == Instance::Move::Maintenance ? " before its maintenance"
-                                                                     : ", which is drained"),
-                .at = wall});
+  if (is_preempted || (ended.departure.reason == StopReason::Drain ||
+                       ended.departure.reason == StopReason::Maintenance ||
+                       status.reason == StatusReason::AgentDraining)) {
+    note_event(service, {.kind = "move",
+                         .text = "an instance has left " + ended.hostname +
+                                 (is_preempted ? ": " + reason_in(status)
+                                  : ended.departure.reason == StopReason::Maintenance
+                                      ? " before its maintenance"
+                                      : ", which is drained"),
+                         .at = wall});
   }
   if (is_preempted || !ended.live()) return;
   if (learn_from(service, ended, status)) {
@@ -495,7 +495,7 @@ void ServicesPolicy::on_end(Service& service, const Instance& ended, const Statu
   if (service.terms.job) {
     const bool drained =
         (status.reason == StatusReason::AgentDraining && status.state != TaskState::Finished) ||
-        (ended.overdue && status.state == TaskState::Killed);
+        (ended.departure.overdue && status.state == TaskState::Killed);
     if (drained && owner_.in_cluster) return;
     note_run_end(service, ended, status.state, std::move(why), now);
   } else if (is_failure(status)) {

@@ -16,7 +16,7 @@ void ServicesPolicy::update_while_held(Instance* instance, const StatusUpdate& s
   if (is_present(status.state)) {
     deferred_.erase(status.task);
     if (instance == nullptr) return note_stray(status);
-    if (instance->task == status.task && instance->version != 0) instance->hear(status, now);
+    if (instance->task == status.task && !instance->given_up()) instance->hear(status, now);
     return;
   }
   state_.strays.erase(status.task);

@@ -9,9 +9,9 @@
 #include "services/data_copies.hpp"
 #include "services/data_offers.hpp"
 #include "services/host_paths.hpp"
-#include "services/instance_slots.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
+#include "services/reconcile/instance_slots.hpp"
 #include "services/room_shapes.hpp"
 #include "services/shared_data.hpp"
 #include "services/suspicion.hpp"
@@ -220,7 +220,7 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
   if (empty.empty()) return {};
   const auto offered = offers_by_host(service, offers_);
   // One that was given up and is being killed has no slot, but may write to the same folder.
-  const auto is_given_up = [](const Instance& one) { return one.version == 0; };
+  const auto is_given_up = [](const Instance& one) { return one.given_up(); };
   const bool is_blocked =
       ((service.has_data() || service.stops_first()) && awaits_stray(service)) ||
       (service.has_bindings() && std::ranges::any_of(service.instances, is_given_up));

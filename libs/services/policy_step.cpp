@@ -15,7 +15,6 @@
 #include "services/host_paths.hpp"
 #include "services/image_pulls.hpp"
 #include "services/instance_launch.hpp"
-#include "services/instance_slots.hpp"
 #include "services/job_runs.hpp"
 #include "services/journal_notes.hpp"
 #include "services/misfits.hpp"
@@ -23,7 +22,8 @@
 #include "services/ordering.hpp"
 #include "services/policy.hpp"
 #include "services/port_check.hpp"
-#include "services/rollout_parts.hpp"
+#include "services/reconcile/reconciler.hpp"
+#include "services/reconcile/stop_reasons.hpp"
 #include "services/room_shapes.hpp"
 #include "services/shared_data.hpp"
 #include "services/suspicion.hpp"
@@ -51,7 +51,7 @@ Time send_kills(Service& service, Time now, Calls& calls) {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
     // A run stays what it is, as it may finish before the kill arrives.
-    const bool is_late = service.terms.job && instance.overdue && instance.live();
+    const bool is_late = service.terms.job && instance.departure.overdue && instance.live();
     if (instance.phase != Instance::Phase::Stopping && !is_late) continue;
     if (instance.kill_at == kTimeMax || now >= instance.kill_at) {
       const std::vector<Text>& members = instance.members;
@@ -85,16 +85,6 @@ Time watch_stall(Service& service, Time now) {
   return progress.stalled ? kTimeMax : due;
 }
 
-void mark_transfers(Service& service) {
-  for (const DataTransfer& transfer : service.transfers) {
-    if (transfer.phase != DataTransfer::Phase::Copying || !transfer.stops_instance()) continue;
-    for (Instance& one : service.instances) {
-      if (one.index == transfer.index && one.move != Instance::Move::Drain)
-        one.move = Instance::Move::Transfer;
-    }
-  }
-}
-
 bool awaits_listings(const Service& service) {
   return std::any_of(service.instances.begin(), service.instances.end(),
                      [](const Instance& one) { return one.draining && one.kill_at == kTimeMax; });
@@ -102,7 +92,7 @@ bool awaits_listings(const Service& service) {
 
 // For listings, for those that need it, or for an unknown instance.
 bool waits_for_others(const Service& service) {
-  const auto leaves = [](const Instance& one) { return one.move == Instance::Move::Drain; };
+  const auto leaves = [](const Instance& one) { return one.departure.reason == StopReason::Drain; };
   return awaits_listings(service) || (service.removed && !service.instances.empty()) ||
          service.hindrance.starts_with(kUnknownInstance) ||
          (service.has_slots() &&
@@ -274,7 +264,7 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
 // A run is put off while jobs that follow it still work with the results of the one before.
 Time ServicesPolicy::advance_runs(Service& job, Time now) {
   const Time wall = host_->wall_time(now);
-  const Time late = ends_drains_ ? agents_->mark_moves(job, wall, true) : kTimeMax;
+  const Time late = ends_drains_ ? mark_departures(job, {*agents_, wall, true}) : kTimeMax;
   const bool rests = job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped;
   if (rests && !job.removed && next_run(job) <= wall) {
     const std::vector<Service*> followers = followers_of(state_, job);
@@ -312,10 +302,10 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
     return kTimeMax;
   }
   if (service.stops_first() || !service.bindings.empty()) review_bindings(service);
-  const Time moves = agents_->mark_moves(service, wall, ends_drains_);
-  mark_transfers(service);
-  Time next = moves == kTimeMax ? kTimeMax : now + std::min(moves - wall, days(1));
-  next = std::min(next, addresses_->follow(service, *host_, now));
+  StopFacts facts{.agents = *agents_, .wall = wall, .ends_drains = ends_drains_};
+  Time next = addresses_->follow(service, *host_, now, facts.stale);
+  if (const Time change = mark_departures(service, facts); change != kTimeMax)
+    next = std::min(next, now + std::min(change - wall, days(1)));
   const Publication publication = publication_of(service, now, next);
   for (const std::string& name : owners_of(service.target.task)) {
     const Service* const owner = state_.find(name);
@@ -323,22 +313,18 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
   }
   if (const Service* const owner = paused_owner(state_, service)) {
     service.hindrance = "waits while the data of " + owner->name + " are copied";
-    for (Instance& one : service.instances) {
-      if (one.live()) next = std::min(next, dismiss(one, service.terms, publication, now));
-    }
-    return std::min(next, now + kFollowersCheck);
+    return std::min({next, stop_all(service, publication, now), now + kFollowersCheck});
   }
-  if (!service.has_slots())
-    return std::min(next, advance_rollout(service, publication, now, owner_.in_cluster));
-  if (!service.terms.everywhere)
-    return std::min(
-        next, advance_slots(service, {}, publication, now, agents_with_users(state_, service)));
-  if (now < agents_->complete_at() && !service.removed) {
+  if (service.terms.everywhere && now < agents_->complete_at() && !service.removed) {
     service.hindrance = "looks for agents";
     next = std::min(next, agents_->complete_at());
   }
-  return std::min(next, advance_slots(service, agents_->matching(service, now), publication, now,
-                                      agents_with_users(state_, service)));
+  const auto agents =
+      service.terms.everywhere ? agents_->matching(service, now) : std::vector<AgentId>();
+  Surroundings around{
+      .now = now, .publication = publication, .agents = agents, .may_move = owner_.in_cluster};
+  if (service.has_slots()) around.in_use = agents_with_users(state_, service);
+  return std::min(next, reconcile(service, around));
 }
 
 // It may use a volume that this state does not know, and a new one would start the service empty.

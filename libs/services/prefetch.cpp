@@ -33,7 +33,7 @@ std::vector<std::string> new_images(const Version* present, const Version& next)
 
 bool awaits_images(Service& service, const Instance& instance, const Version& next, Time now) {
   if (!instance.healthy || instance.draining || instance.version == next.number ||
-      instance.move == Instance::Move::Drain)
+      instance.departure.reason == StopReason::Drain)
     return false;
   auto& all = service.progress.prefetches;
   const auto found = all.find(instance.agent);

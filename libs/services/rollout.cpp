@@ -1,13 +1,10 @@
 #include "services/rollout.hpp"
 
 #include <algorithm>
-#include <array>
-#include <map>
-#include <tuple>
 #include <utility>
 
-#include "services/prefetch.hpp"
-#include "services/rollout_parts.hpp"
+#include "services/reconcile/reconciler.hpp"
+#include "services/reconcile/replicas.hpp"
 #include "services/version_history.hpp"
 
 namespace meseta::services {
@@ -19,125 +16,16 @@ bool keeps_stable(const Service& service) {
          (service.stage == Service::Stage::Waiting || service.stage == Service::Stage::Stopped);
 }
 
-// The live instances, the one to keep longest first.
-std::vector<Instance*> by_worth(Service& service) {
-  std::vector<Instance*> live;
-  for (Instance& instance : service.instances) {
-    if (instance.live()) live.push_back(&instance);
-  }
-  const auto worth = [&](const Instance* one) {
-    return std::tuple(!is_acceptable(service, *one), one->move, !one->healthy, !one->proven,
-                      one->draining);
-  };
-  std::stable_sort(live.begin(), live.end(),
-                   [&](const Instance* a, const Instance* b) { return worth(a) < worth(b); });
-  // Among equals, the nth instance of each place comes before the next one of any place.
-  std::map<std::string_view, std::uint32_t> in_place;
-  std::map<std::string_view, std::uint32_t> on_host;
-  std::vector<std::tuple<decltype(worth(nullptr)), std::uint32_t, std::uint32_t, std::size_t>> keys;
-  keys.reserve(live.size());
-  for (const Instance* const one : live) {
-    const std::uint32_t in_same_place = one->place.empty() ? 0 : in_place[one->place]++;
-    keys.emplace_back(worth(one), in_same_place, on_host[one->hostname]++, keys.size());
-  }
-  std::sort(keys.begin(), keys.end());
-  std::vector<Instance*> ordered;
-  ordered.reserve(keys.size());
-  for (const auto& key : keys) ordered.push_back(live[std::get<3>(key)]);
-  return ordered;
-}
-
-bool is_canary(const Service& service, const Instance& instance) {
-  return instance.version == service.target.number && service.canaries() > 0;
-}
-
-// Of the canary, or of the other instances.
-std::int64_t missing_of(const Service& service, bool canary) {
-  const auto stays = [&](const Instance& one) {
-    return is_acceptable(service, one) && one.move == Instance::Move::None &&
-           is_canary(service, one) == canary;
-  };
-  return std::int64_t{canary ? service.canaries() : service.terms.instances} -
-         std::count_if(service.instances.begin(), service.instances.end(), stays);
-}
-
-// If both versions lack instances they take turns, so that one without room does not stop the
-// other.
-Time choose_version(Service& service, Time now) {
-  constexpr Duration kTurn = seconds(2);
-  const bool lacks_stable = service.canaries() > 0 && missing_of(service, false) > 0;
-  const bool lacks_both = lacks_stable && missing_of(service, true) > 0;
-  const std::int64_t turn = now.ns / kTurn.ns;
-  const bool repairs = lacks_both ? turn % 2 == 0 : lacks_stable;
-  if (std::exchange(service.repairs, repairs) != repairs) service.asked = false;
-  return lacks_both ? Time{(turn + 1) * kTurn.ns} : kTimeMax;
-}
-
-// It does not wait for a replacement.
-bool must_go(const Service& service, const Instance& one) {
-  return one.move == Instance::Move::Stale ||
-         (one.move == Instance::Move::Drain &&
-          (!service.obstacle.empty() || service.stops_first() || one.overdue));
-}
-
-// For each of `live`: whether it stays, even if `unavailable` would let it go.
-std::vector<bool> wanted_among(const Service& service, const std::vector<Instance*>& live,
-                               bool may_move) {
-  std::array<std::int64_t, 2> left{service.terms.instances, service.canaries()};
-  std::vector<bool> wanted;
-  std::uint32_t spare = may_move ? service.terms.update.at_once : 0;
-  for (const Instance* const one : live) {
-    wanted.push_back(is_acceptable(service, *one) && !must_go(service, *one) &&
-                     left[is_canary(service, *one) ? 1 : 0]-- > 0);
-    // A new master tells of a drain only when the agent is back. Until then a replacement stays.
-    if (wanted.back() && !one->confirmed && spare > 0) {
-      --spare;
-      ++left[is_canary(service, *one) ? 1 : 0];
-    }
-  }
-  return wanted;
-}
-
-// The choice is made again in each step.
-Time retire(Service& service, Publication publication, Time now, bool may_move) {
-  const Terms& terms = service.terms;
-  const std::vector<Instance*> live = by_worth(service);
-  const std::vector<bool> wanted = wanted_among(service, live, may_move);
-  const std::int64_t least =
-      std::int64_t{terms.instances} -
-      std::max(terms.update.unavailable, service.stops_first() ? terms.update.at_once : 0);
-  std::int64_t reliable =
-      std::count_if(live.begin(), live.end(), [](const auto* one) { return one->reliable(); });
-  const Version* const successor = service.stops_first() ? launched_version(service) : nullptr;
-  Time next = kTimeMax;
-  for (std::size_t rank = live.size(); rank-- > 0;) {
-    Instance& instance = *live[rank];
-    const std::int64_t others = reliable - (instance.reliable() ? 1 : 0);
-    const bool is_needed = others < least && !instance.overdue;
-    const bool is_the_least = others < at_least_for(service, instance);
-    instance.stays = instance.healthy && is_the_least && instance.move == Instance::Move::Drain;
-    if (wanted[rank] || (instance.healthy && (is_needed || is_the_least))) {
-      retain(instance);
-    } else if (!instance.healthy && instance.proven && is_needed &&
-               !is_acceptable(service, instance) && !take_health_turn(service, now)) {
-      next = std::min(next, next_health_turn(service, now));
-    } else {
-      reliable = others;
-      if (successor != nullptr && !is_acceptable(service, instance) && terms.instances > 0 &&
-          awaits_images(service, instance, *successor, now))
-        continue;
-      next = std::min(next, dismiss(instance, terms, publication, now));
-    }
-  }
-  return next;
-}
-
 }  // namespace
 
 const Version* launched_version(const Service& service) {
   if (service.adopted) return nullptr;
   if (keeps_stable(service) || (service.repairs && service.canaries() > 0)) return &*service.stable;
   return service.stage == Service::Stage::Waiting ? nullptr : &service.target;
+}
+
+bool is_canary(const Service& service, const Instance& instance) {
+  return instance.version == service.target.number && service.canaries() > 0;
 }
 
 bool is_acceptable(const Service& service, const Instance& instance) {
@@ -171,7 +59,7 @@ bool is_complete(const Service& service) {
     if (instance.phase == Instance::Phase::Lost) continue;
     if (!is_acceptable(service, instance) || !instance.reliable() || instance.draining)
       return false;
-    if (instance.move >= Instance::Move::Stale || instance.stale_since != kTimeMax) return false;
+    if (instance.departure.is_urgent() || instance.stale_since != kTimeMax) return false;
     if (is_canary(service, instance)) ++canaries;
     ++good;
   }
@@ -225,11 +113,7 @@ void restore_count(Service& service) {
 }
 
 Time advance_rollout(Service& service, Publication publication, Time now, bool may_move) {
-  forget_lost(service);
-  const Time watched = watch_health(service, now);
-  const Time retired = retire(service, publication, now, may_move);
-  finish_if_complete(service);
-  return std::min({watched, retired, choose_version(service, now)});
+  return reconcile(service, {.now = now, .publication = publication, .may_move = may_move});
 }
 
 }  // namespace meseta::services

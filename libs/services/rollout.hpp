@@ -30,6 +30,8 @@ enum class Publication : std::uint8_t { Current, Pending, Failed };
 
 // The version of which instances are launched. Null: none may be.
 [[nodiscard]] const Version* launched_version(const Service& service);
+// Returns true if the instance is of a version that waits for its promotion.
+[[nodiscard]] bool is_canary(const Service& service, const Instance& instance);
 // Whether the instance is live, and of a version that need not be replaced.
 [[nodiscard]] bool is_acceptable(const Service& service, const Instance& instance);
 // The number of instances to launch as soon as offers and the backoff allow it.

@@ -55,7 +55,7 @@ std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& ta
   if (!counts.only_moves(service, 0)) return all;
   std::set<std::string> leaving;
   for (const Instance& instance : service.instances) {
-    if (instance.move == Instance::Move::Maintenance) leaving.insert(instance.hostname);
+    if (instance.departure.reason == StopReason::Maintenance) leaving.insert(instance.hostname);
   }
   for (const auto& [host, reason] : service.misfits) {
     if (reason == kHasMaintenance) leaving.insert(host);

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "services/instance_slots.hpp"
 #include "services/policy.hpp"
+#include "services/reconcile/instance_slots.hpp"
 
 namespace meseta::services {
 

@@ -98,7 +98,7 @@ std::string lack_of_room(const Service& service) {
 
 std::string moves_of(const Service& service) {
   for (const Instance& one : service.instances) {
-    if (one.live() && one.stays) {
+    if (one.live() && one.stop_blocked) {
       return one.task.str() + " stays on " + one.hostname + ", as at_least is " +
              std::to_string(service.terms.at_least);
     }
@@ -106,10 +106,10 @@ std::string moves_of(const Service& service) {
         one.phase == Instance::Phase::Lost ? service.terms.job : one.lost_since != kTimeMax;
     if (is_awaited)
       return "waits for " + one.task.str() + " on " + one.hostname + ", which is away";
-    if (!one.live() || one.move == Instance::Move::None || service.terms.job) continue;
-    if (one.move == Instance::Move::Transfer) continue;
-    if (one.move == Instance::Move::Stale) return "restarts for new addresses";
-    if (one.move == Instance::Move::Drain)
+    if (!one.live() || one.departure.reason == StopReason::None || service.terms.job) continue;
+    if (one.departure.reason == StopReason::Transfer) continue;
+    if (one.departure.reason == StopReason::Stale) return "restarts for new addresses";
+    if (one.departure.reason == StopReason::Drain)
       return "leaves " + one.hostname + ", which is being drained";
     if (!service.has_slots()) return "leaves " + one.hostname + " before its maintenance";
   }
@@ -182,7 +182,7 @@ InstanceStatus instance_status(const Service& service, const Instance& instance)
                         .hostname = instance.hostname,
                         .address = instance.address,
                         .ports = instance.ports,
-                        .stays = instance.live() && instance.stays};
+                        .stays = instance.live() && instance.stop_blocked};
   const Version* const version = service.version(instance.version);
   if (version == nullptr) return status;
   if (service.has_data() || service.has_bindings() || service.terms.job)

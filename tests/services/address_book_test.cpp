@@ -24,7 +24,8 @@ class AddressBookTest : public testing::Test {
   // The service for which `web` waits then.
   std::string follow(Duration after = {}) {
     static_cast<void>(book_.update(web()));
-    static_cast<void>(book_.follow(*state_.find("user"), host_, Time{} + after));
+    stale_.clear();
+    static_cast<void>(book_.follow(*state_.find("user"), host_, Time{} + after, stale_));
     return book_.laggard(state_, web(), Time{} + after).service;
   }
 
@@ -32,6 +33,7 @@ class AddressBookTest : public testing::Test {
   State state_;
   AddressBook book_;
   SilentHost host_;
+  std::set<Text> stale_;
 };
 
 TEST_F(AddressBookTest, AnInstanceFollowsItsAgentToAnotherAddressAndItsUserIsReplaced) {
@@ -47,7 +49,7 @@ TEST_F(AddressBookTest, AnInstanceFollowsItsAgentToAnotherAddressAndItsUserIsRep
   EXPECT_TRUE(follow_agents(web(), {{first.agent, Text("c")}}));
   EXPECT_EQ(first.address + second.address, "cb");
   follow();
-  EXPECT_EQ(user().move, Instance::Move::Stale);
+  EXPECT_TRUE(stale_.contains(user().task));
 }
 
 TEST_F(AddressBookTest, ACanaryGetsOnlyItsShareOfNewUsers) {
@@ -75,10 +77,10 @@ TEST_F(AddressBookTest, AUserRestartsOnlyIfItsOwnPeerGoesAndAnotherIsThere) {
   EXPECT_EQ(follow(), "");
   web().instances[1].draining = true;
   EXPECT_EQ(follow(), "");
-  EXPECT_EQ(user().move, Instance::Move::None);
+  EXPECT_TRUE(stale_.empty());
   web().instances[0].draining = false;
   EXPECT_EQ(follow(), "user");
-  EXPECT_EQ(user().move, Instance::Move::Stale);
+  EXPECT_TRUE(stale_.contains(user().task));
   EXPECT_EQ(follow(web().terms.update.timeout), "");
 }
 
@@ -87,9 +89,9 @@ TEST_F(AddressBookTest, AnInstanceWhoseAgentDoesNotRefillIsReplaced) {
   begin();
   web().instances[0].draining = true;
   EXPECT_EQ(follow(), "user");
-  EXPECT_EQ(user().move, Instance::Move::None);
+  EXPECT_TRUE(stale_.empty());
   EXPECT_EQ(follow(AddressBook::kRefillPatience), "user");
-  EXPECT_EQ(user().move, Instance::Move::Stale);
+  EXPECT_TRUE(stale_.contains(user().task));
 }
 
 TEST_F(AddressBookTest, UnreachableAgentsAloneEmptyNoListing) {

@@ -1,6 +1,6 @@
 #include "services/bindings.hpp"
 
-#include "services/rollout_parts.hpp"
+#include "services/reconcile/reconciler.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services {
@@ -29,7 +29,7 @@ TEST_F(Bindings, AnInstanceThatNeverStartedBindsNothing) {
 TEST_F(Bindings, ALostInstanceIsRememberedAlsoIfItIsNotWanted) {
   db_.instances.front().phase = Instance::Phase::Lost;
   db_.terms.instances = 0;
-  forget_lost(db_);
+  static_cast<void>(reconcile(db_, {}));
   EXPECT_EQ(db_.instances.size(), 1);
 }
 

@@ -1,7 +1,8 @@
-#include "services/instance_slots.hpp"
+#include "services/reconcile/instance_slots.hpp"
 
 #include <gmock/gmock.h>
 
+#include "services/reconcile/reconciler.hpp"
 #include "services/status.hpp"
 #include "tests/services/service_builders.hpp"
 
@@ -29,7 +30,7 @@ class DataService : public testing::Test {
   std::string stopping() {
     if (db().stage == Service::Stage::Waiting) db().stage = Service::Stage::Rolling;
     for (int i = 0; i < 3; ++i) {
-      static_cast<void>(advance_slots(db(), {}, Publication::Current, Time{} + seconds(i)));
+      static_cast<void>(reconcile(db(), {.now = Time{} + seconds(i)}));
     }
     std::string all;
     for (const Instance& one : db().instances) {
@@ -53,7 +54,7 @@ TEST_F(DataService, StopsItsLastInstanceBeforeItStartsTheSuccessor) {
 }
 
 TEST_F(DataService, LeavesADrainedAgentOnlyWhileTheOthersAreHealthy) {
-  db().instances[0].move = Instance::Move::Drain;
+  db().instances[0].departure.reason = StopReason::Drain;
   db().instances[1].healthy = false;
   EXPECT_EQ(stopping(), "");
   db().instances[1].healthy = true;
@@ -127,9 +128,9 @@ TEST(Canary, IsNotPromotedByALackOfInstances) {
   Service& web = *state.find("web");
   web.terms.everywhere = true;
   for (Instance& one : web.instances) one.phase = Instance::Phase::Lost;
-  static_cast<void>(advance_slots(web, {}, Publication::Current, {}));
+  static_cast<void>(reconcile(web, {}));
   const std::vector<AgentId> agents(1);
-  static_cast<void>(advance_slots(web, agents, Publication::Current, {}));
+  static_cast<void>(reconcile(web, {.now = {}, .agents = agents}));
   EXPECT_EQ(web.canaries(), 1);
 }
 

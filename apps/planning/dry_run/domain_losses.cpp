@@ -85,7 +85,7 @@ std::string simulated_harm(ClusterCopy& copy, const std::set<AgentId>& agents,
     const services::Service& service = *copy.state().find(one.first);
     return healthy_instances(service) >= one.second &&
            std::none_of(service.instances.begin(), service.instances.end(), [](const auto& each) {
-             return each.live() && each.move == services::Instance::Move::Stale;
+             return each.live() && each.departure.reason == services::StopReason::Stale;
            });
   };
   copy.lose(agents);

@@ -105,7 +105,7 @@ void RouteChecker::check_kill(const Text& task, Time now) {
   if (instance == nullptr || found == members_.end()) return;
   Member& member = found->second;
   const bool is_in_order =
-      instance->healthy && instance->failed_checks == 0 && !instance->end && instance->version != 0;
+      instance->healthy && instance->failed_checks == 0 && !instance->end && !instance->given_up();
   if (std::exchange(member.killed, true) || !is_in_order || !member.runs) return;
   const std::vector<SimRouters::Router>& routers = routers_.routers();
   for (std::uint32_t agent = 0; agent < routers.size(); ++agent) {

@@ -22,8 +22,8 @@ std::int64_t fewest_healthy(const services::Service& service, const Text& task) 
   for (const services::Instance& one : service.instances) {
     if (one.task != task) continue;
     // A drain does not wait for a replacement for ever.
-    if (one.move == services::Instance::Move::Drain && one.overdue) fewest = 0;
-    if (one.forced) return fewest;
+    if (one.departure.reason == services::StopReason::Drain && one.departure.overdue) fewest = 0;
+    if (one.departure.forced) return fewest;
   }
   for (const auto& [agent, vacancy] : service.progress.vacancies) fewest -= vacancy.passed ? 1 : 0;
   return std::max(fewest, at_least);
@@ -38,7 +38,7 @@ bool is_surplus(const services::Service& service, const Text& task) {
         return true;
     }
     if (service.has_data() || service.has_bindings()) return one.index >= service.terms.instances;
-    return service.terms.everywhere && one.move == services::Instance::Move::Drain;
+    return service.terms.everywhere && one.departure.reason == services::StopReason::Drain;
   }
   return false;
 }

@@ -15,6 +15,7 @@
 #include <span>
 #include <vector>
 
+#include "services/reconcile/assignment.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
@@ -31,9 +32,16 @@ struct InstanceSlot {
 // Those that need an instance, and have none that is known to run.
 [[nodiscard]] std::vector<InstanceSlot> empty_slots(const Service& service,
                                                     std::span<const AgentId> agents);
-// As advance_rollout(). `in_use`: on these agents an instance stays although they are drained.
-[[nodiscard]] Time advance_slots(Service& service, std::span<const AgentId> agents,
-                                 Publication publication, Time now,
-                                 const std::set<AgentId>& in_use = {});
+// An instance stays on an agent of `in_use` although that agent is drained.
+[[nodiscard]] Assignments assign_slots(Service& service, std::span<const AgentId> agents,
+                                       const std::set<AgentId>& in_use);
+
+// These four are for rule 3. The first decides which agents are passed, and returns when the next
+// one will be.
+[[nodiscard]] Time review_vacancies(Service& service, std::span<const AgentId> agents, Time now);
+[[nodiscard]] bool is_passed(const Service& service, AgentId agent);
+[[nodiscard]] bool is_complete_but_for_passed(const Service& service,
+                                              std::span<const AgentId> agents);
+[[nodiscard]] bool fails_launches(const Service& service, AgentId agent);
 
 }  // namespace meseta::services

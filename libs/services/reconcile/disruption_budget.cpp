@@ -1,0 +1,95 @@
+#include "services/reconcile/disruption_budget.hpp"
+
+#include <algorithm>
+
+#include "engine/base/check.hpp"
+#include "services/reconcile/instance_slots.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr Duration kOfferWait = seconds(5);  // From the end of a backoff to the next launch.
+
+}  // namespace
+
+DisruptionBudget::DisruptionBudget(const Service& service, bool has_slots)
+    : service_(service),
+      has_slots_(has_slots),
+      reliable_(std::ranges::count_if(service.instances, &Instance::reliable)) {}
+
+// A new replica starts before an old one stops, so `at_once` allows no gap unless the order is
+// stop_first.
+DisruptionBudget DisruptionBudget::of_replicas(const Service& service) {
+  const UpdateTerms& update = service.terms.update;
+  DisruptionBudget budget(service, false);
+  budget.down_ = std::int64_t{service.terms.instances} - budget.reliable_;
+  budget.down_max_ = std::max(update.unavailable, service.stops_first() ? update.at_once : 0);
+  return budget;
+}
+
+DisruptionBudget DisruptionBudget::of_slots(const Service& service, std::int64_t down) {
+  const UpdateTerms& update = service.terms.update;
+  DisruptionBudget budget(service, true);
+  budget.down_ = down;
+  budget.down_max_ = std::max(update.unavailable, update.at_once);
+  return budget;
+}
+
+// With `instances: all` a drain lowers the number of instances, so that number is no bound there.
+bool DisruptionBudget::violates_at_least(const Instance& instance) const {
+  if (!instance.healthy || instance.departure.forced) return false;
+  const Terms& terms = service_.terms;
+  const std::int64_t least = terms.everywhere && !service_.removed
+                                 ? terms.at_least
+                                 : std::min(terms.at_least, terms.instances);
+  return reliable_ - (instance.reliable() ? 1 : 0) < least;
+}
+
+bool DisruptionBudget::is_used_up_for(const Instance& instance) const {
+  return down_without(instance) >= down_max_ && !instance.departure.overdue;
+}
+
+void DisruptionBudget::spend(const Instance& instance) {
+  down_ = down_without(instance) + 1;
+  spend_surplus(instance);
+}
+
+void DisruptionBudget::spend_surplus(const Instance& instance) {
+  reliable_ -= instance.reliable() ? 1 : 0;
+  CHECK(reliable_ >= 0);
+}
+
+// If the agent of a slot cannot pull, its instance serves on, and the other slots have their turns.
+void DisruptionBudget::reserve(const Instance& instance) {
+  if (!has_slots_) return spend(instance);
+  if (!fails_launches(service_, instance.agent)) down_ = down_without(instance) + 1;
+}
+
+std::int64_t DisruptionBudget::down_without(const Instance& instance) const {
+  const bool is_down = !instance.reliable() && !(has_slots_ && is_passed(service_, instance.agent));
+  return down_ - (is_down ? 1 : 0);
+}
+
+bool take_health_turn(Service& service, Time now) {
+  const auto is_under_way = [](const Instance& one) {
+    return one.phase == Instance::Phase::Stopping || (one.live() && !one.proven);
+  };
+  const auto live = std::count_if(service.instances.begin(), service.instances.end(),
+                                  [](const Instance& one) { return one.live(); });
+  Time& latest = service.progress.next_health_kill;
+  if (now < latest &&
+      (now < service.backoff.until() + kOfferWait || live < service.terms.instances ||
+       std::any_of(service.instances.begin(), service.instances.end(), is_under_way))) {
+    return false;
+  }
+  latest = now + service.terms.update.timeout;
+  return true;
+}
+
+Time next_health_turn(const Service& service, Time now) {
+  const Time launched = service.backoff.until() + kOfferWait;
+  return std::min(service.progress.next_health_kill, now < launched ? launched : kTimeMax);
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,151 @@
+#include "services/reconcile/reconciler.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "services/prefetch.hpp"
+#include "services/reconcile/health_watch.hpp"
+#include "services/reconcile/instance_slots.hpp"
+#include "services/reconcile/replicas.hpp"
+#include "services/version_history.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+// A healthy instance drains before it stops.
+// The drain begins in a later step, when the listings without the instance are in use.
+Time dismiss(Instance& instance, const Terms& terms, Publication publication, Time now) {
+  if (!instance.healthy) {
+    instance.stop();
+    return kTimeMax;
+  }
+  if (!std::exchange(instance.draining, true)) return now;
+  const bool unlisted = publication == Publication::Current ||
+                        (publication == Publication::Failed && terms.instances == 0);
+  if (instance.kill_at == kTimeMax && unlisted) instance.kill_at = now + terms.update.drain;
+  if (now >= instance.kill_at) instance.stop();
+  return instance.kill_at;
+}
+
+Time retain(Instance& instance) {
+  instance.draining = false;
+  instance.kill_at = kTimeMax;
+  return kTimeMax;
+}
+
+Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget& budget,
+               const Surroundings& around) {
+  Instance& instance = *assignment.instance;
+  const Intent intent = assignment.intent;
+  const Time now = around.now;
+  CHECK(instance.live());
+  const bool is_blocked = intent != Intent::Remove && budget.violates_at_least(instance);
+  instance.stop_blocked = is_blocked && assignment.shows_block;
+  if (intent == Intent::Keep || is_blocked) return retain(instance);
+  if (intent == Intent::Leave || intent == Intent::Remove) {
+    budget.spend_surplus(instance);
+    return dismiss(instance, service.terms, around.publication, now);
+  }
+  if (budget.is_used_up_for(instance)) {
+    if (instance.healthy) return retain(instance);
+    if (instance.proven && intent == Intent::Replace && !take_health_turn(service, now))
+      return next_health_turn(service, now);
+  }
+  if (assignment.successor != nullptr &&
+      awaits_images(service, instance, *assignment.successor, now)) {
+    budget.reserve(instance);
+    return kTimeMax;
+  }
+  budget.spend(instance);
+  if (service.terms.everywhere) service.progress.vacancies[instance.agent].updated = true;
+  return dismiss(instance, service.terms, around.publication, now);
+}
+
+// A lost instance that is remembered can be used again when its agent reregisters. The others are
+// killed then.
+void forget_lost(Service& service) {
+  if (service.has_bindings() && !service.removed) return;  // Each may still write to its folder.
+  const auto is_lost = [](const Instance& one) { return one.phase == Instance::Phase::Lost; };
+  constexpr std::ptrdiff_t kAgentsMax = 1'000;  // There `instances` falls with each that is lost.
+  const bool follows_agents = service.terms.everywhere && !service.removed;
+  auto surplus = std::count_if(service.instances.begin(), service.instances.end(), is_lost) -
+                 (follows_agents ? kAgentsMax : std::ptrdiff_t{service.terms.instances});
+  std::erase_if(service.instances,
+                [&](const Instance& one) { return is_lost(one) && surplus-- > 0; });
+}
+
+// The target becomes the stable version.
+void finish_update(Service& service) {
+  if (launched_version(service) != &service.target || service.canaries() > 0) return;
+  service.stage = Service::Stage::Done;
+  service.instances_before.reset();
+  // No version is proven by a `down`, or because its agents are away.
+  const bool lacks_agents = service.terms.everywhere && service.terms.instances == 0 &&
+                            service.stable &&
+                            service.stable->task.constraints == service.target.task.constraints;
+  if (lacks_agents || (service.removed && service.has_data())) return;
+  if (!service.removed) note_outcome(service, PastVersion::Outcome::Good);
+  if (service.undone == 0) service.failure.clear();
+  // A restart with the same image must not take the place of the version that a rollback returns
+  // to.
+  const bool is_restart = service.stable && service.stable->task == service.target.task &&
+                          service.stable->image.digest == service.target.image.digest;
+  if (service.stable && !is_restart) service.previous = std::move(service.stable);
+  service.stable = service.target;
+}
+
+void finish_if_complete(Service& service) {
+  if (!is_complete(service)) return;
+  for (Instance& instance : service.instances) {
+    if (instance.phase == Instance::Phase::Lost && service.terms.instances > 0)
+      instance.replaced = true;
+  }
+  finish_update(service);
+}
+
+// Returns true if the service had no agents before this step, and has some now.
+bool count_agents(Service& service, std::span<const AgentId> agents) {
+  if (!service.terms.everywhere) return false;
+  const bool gets_agents = service.terms.instances == 0 && !agents.empty();
+  if (gets_agents && service.stage == Service::Stage::Done && service.stable &&
+      service.stable->number != service.target.number) {
+    service.stage = Service::Stage::Rolling;  // The update has ended only for lack of agents.
+  }
+  service.terms.instances = static_cast<std::uint32_t>(agents.size());
+  return gets_agents;
+}
+
+}  // namespace
+
+Time reconcile(Service& service, const Surroundings& around) {
+  CHECK(!service.terms.job);
+  const Time now = around.now;
+  const bool has_slots = service.has_slots();  // A failed check can roll the target back.
+  const bool gets_agents = count_agents(service, around.agents);
+  forget_lost(service);
+  Time next = watch_health(service, now);
+  if (has_slots) next = std::min(next, review_vacancies(service, around.agents, now));
+  Assignments all = has_slots ? assign_slots(service, around.agents, around.in_use)
+                              : assign_replicas(service, around.may_move);
+  for (const Assignment& one : all.list)
+    next = std::min(next, carry_out(service, one, all.budget, around));
+  finish_if_complete(service);
+  if (!has_slots) return std::min(next, choose_version(service, now));
+  if (service.stage == Service::Stage::Rolling &&
+      is_complete_but_for_passed(service, around.agents))
+    finish_update(service);
+  // With a canary, the constraints of the stable version choose the agents.
+  return gets_agents && service.canaries() > 0 ? now : next;
+}
+
+Time stop_all(Service& service, Publication publication, Time now) {
+  Time next = kTimeMax;
+  for (Instance& one : service.instances) {
+    if (one.live()) next = std::min(next, dismiss(one, service.terms, publication, now));
+  }
+  return next;
+}
+
+}  // namespace meseta::services

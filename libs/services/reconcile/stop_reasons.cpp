@@ -1,0 +1,59 @@
+#include "services/reconcile/stop_reasons.hpp"
+
+#include <algorithm>
+
+namespace meseta::services {
+
+namespace {
+
+// An instance that stops first never leaves for maintenance, because it would be down for nothing
+// if no other agent has room.
+Time maintenance_move(const Service& service, const Instance& instance, const AgentRoster& agents) {
+  const Time start = service.stops_first() ? kTimeMax : agents.maintenance_of(instance.agent);
+  return start == kTimeMax ? kTimeMax : start - AgentRoster::kMaintenanceLead;
+}
+
+Time drain_deadline(const InverseOffer& drain, const StopFacts& facts) {
+  return facts.ends_drains && !drain.forced() ? drain.unavailability.start : kTimeMax;
+}
+
+// The copy of a job's data waits until the run has ended.
+bool is_stopped_for_copy(const Service& service, const Instance& instance) {
+  return !service.terms.job && std::ranges::any_of(service.transfers, [&](const DataTransfer& one) {
+    return one.index == instance.index && one.phase == DataTransfer::Phase::Copying &&
+           one.stops_instance();
+  });
+}
+
+// The first reason that applies is the one that counts.
+Departure departure_of(const Service& service, const Instance& instance, const StopFacts& facts) {
+  if (const InverseOffer* const drain = facts.agents.drain_of(instance.agent)) {
+    // Whoever forces a drain that `at_least` holds up has waited for a replacement already.
+    const bool has_waited = drain->forced() && service.terms.at_least > 0 &&
+                            (service.has_slots() || !service.obstacle.empty());
+    return {.reason = StopReason::Drain,
+            .forced = drain->forced(),
+            .overdue = has_waited || drain_deadline(*drain, facts) <= facts.wall};
+  }
+  if (is_stopped_for_copy(service, instance)) return {.reason = StopReason::Transfer};
+  if (facts.stale.contains(instance.task)) return {.reason = StopReason::Stale};
+  if (maintenance_move(service, instance, facts.agents) <= facts.wall)
+    return {.reason = StopReason::Maintenance};
+  return {};
+}
+
+}  // namespace
+
+Time mark_departures(Service& service, const StopFacts& facts) {
+  Time next = kTimeMax;
+  for (Instance& instance : service.instances) {
+    instance.departure = departure_of(service, instance, facts);
+    const InverseOffer* const drain = facts.agents.drain_of(instance.agent);
+    const Time change = drain != nullptr ? drain_deadline(*drain, facts)
+                                         : maintenance_move(service, instance, facts.agents);
+    if (change > facts.wall) next = std::min(next, change);
+  }
+  return next;
+}
+
+}  // namespace meseta::services

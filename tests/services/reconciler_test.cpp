@@ -1,0 +1,87 @@
+#include "services/reconcile/reconciler.hpp"
+
+#include <rapidcheck/gtest.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::services {
+namespace {
+
+std::uint32_t draw_below(std::uint32_t end) {
+  return *rc::gen::resize(100, rc::gen::inRange<std::uint32_t>(0, end));
+}
+
+// A service in an update. It has one instance in each slot, of either version and any health.
+struct DrawnUpdate {
+  enum class Slots : std::uint8_t { Replicas, Volumes, Agents };
+
+  DrawnUpdate() {
+    ServiceSpec spec = spec_of("web", 1 + draw_below(5));
+    if (slots == Slots::Volumes) spec.task.data = {"files", 10};
+    service = ready_service(state, spec);
+    Terms& terms = service.terms;
+    terms.everywhere = slots == Slots::Agents;
+    terms.at_least = draw_below(terms.instances + 1);
+    terms.update.at_once = 1 + draw_below(3);
+    terms.update.unavailable = draw_below(3);
+    if (draw_below(2) == 0) terms.update.order = UpdateTerms::Order::StopFirst;
+    service.target.number = ++service.versions;
+    service.stage = Service::Stage::Rolling;
+    for (Instance& one : service.instances) {
+      one.index = static_cast<std::uint32_t>(agents.size());
+      one.agent = agents.emplace_back(AgentId{.epoch = 1, .number = one.index});
+      one.version = 1 + draw_below(2);
+      one.healthy = draw_below(4) != 0;
+      if (slots != Slots::Agents && draw_below(6) == 0) one.departure.reason = StopReason::Stale;
+    }
+  }
+
+  void step() {
+    static_cast<void>(
+        reconcile(service, {.now = {}, .agents = std::span(agents).first(agent_count())}));
+  }
+  [[nodiscard]] std::size_t agent_count() const {
+    return slots == Slots::Agents ? agents.size() : 0;
+  }
+  [[nodiscard]] std::int64_t serving() const {
+    return std::ranges::count_if(service.instances, &Instance::listed);
+  }
+  // Returns how many instances must serve on, by the words of the manual.
+  [[nodiscard]] std::int64_t floor() const {
+    const Terms& terms = service.terms;
+    const bool leaves_gaps = slots != Slots::Replicas || service.stops_first();
+    const std::int64_t gaps =
+        std::max(terms.update.unavailable, leaves_gaps ? terms.update.at_once : 0);
+    return std::max<std::int64_t>(terms.at_least, terms.instances - gaps);
+  }
+
+  Slots slots = static_cast<Slots>(draw_below(3));
+  State state;
+  Service service;
+  std::vector<AgentId> agents;
+};
+
+RC_GTEST_PROP(Reconciler, StopsNoHealthyInstanceBelowTheFloorOfItsTerms, ()) {
+  DrawnUpdate drawn;
+  const std::int64_t before = drawn.serving();
+  drawn.step();
+  RC_ASSERT(drawn.serving() >= std::min(before, drawn.floor()));
+}
+
+RC_GTEST_PROP(Reconciler, StopsAsManyUnwantedInstancesAsItsTermsAllow, ()) {
+  DrawnUpdate drawn;
+  drawn.step();
+  const auto is_unwanted = [](const Instance& one) {
+    return one.version == 1 || one.departure.is_urgent();
+  };
+  for (const Instance& one : drawn.service.instances) {
+    if (!is_unwanted(one)) RC_ASSERT(one.live() && !one.draining);
+    if (is_unwanted(one) && one.listed()) RC_ASSERT(drawn.serving() <= drawn.floor());
+  }
+}
+
+}  // namespace
+}  // namespace meseta::services
