@@ -1,19 +1,10 @@
 #include "services/image_pulls.hpp"
 
 #include <algorithm>
-#include <array>
 
 namespace meseta::services {
 
 namespace {
-
-// A status has no reason of its own for it, and engines have their own words.
-bool is_about_a_pull(const std::string& why) {
-  constexpr std::array kWords{"pull", "manifest", "registry", "/v2/", "@sha256:"};
-  return why.starts_with("image ") ||
-         std::any_of(kWords.begin(), kWords.end(),
-                     [&](const char* word) { return why.find(word) != std::string::npos; });
-}
 
 void note_asked(Service& service, const Instance& instance) {
   std::uint32_t& version = service.pulled[instance.agent];
@@ -35,7 +26,8 @@ void note_pulled(Service& service, const Instance& instance) {
   if (instance.version == service.target.number) service.target.image.tentative = false;
 }
 
-bool pull_otherwise(Service& service, const Instance& ended, const std::string& why) {
+bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cause) {
+  const std::string& why = cause.text;
   if (ended.pulls) {
     note_asked(service, ended);
     service.pull_warning = ended.hostname + " uses the image that it has, which may be old: " + why;
@@ -43,7 +35,7 @@ bool pull_otherwise(Service& service, const Instance& ended, const std::string& 
   }
   if (ended.digest.empty() || ended.version != service.target.number) return false;
   ImageChoice& image = service.target.image;
-  if (image.tentative && is_about_a_pull(why)) {
+  if (image.tentative && cause.kind == EndCause::Kind::NoImage) {
     image = {.kind = ImageChoice::Kind::Tag, .inherited = image.inherited};
     service.pull_warning = "agents use the tag, as " + ended.hostname + " lacks the digest: " + why;
   }

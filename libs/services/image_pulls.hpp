@@ -9,6 +9,7 @@
 
 #include <string>
 
+#include "services/reconcile/end_cause.hpp"
 #include "services/state.hpp"
 
 namespace meseta::services {
@@ -19,6 +20,6 @@ void choose_pull(const Service& service, const Version& version, Instance& insta
 void note_pulled(Service& service, const Instance& instance);
 // Its container could not be made. True: the next launch is another way, and this one is no
 // failure.
-[[nodiscard]] bool pull_otherwise(Service& service, const Instance& ended, const std::string& why);
+[[nodiscard]] bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cause);
 
 }  // namespace meseta::services

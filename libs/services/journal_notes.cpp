@@ -1,7 +1,6 @@
 #include "services/journal_notes.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 namespace meseta::services {
@@ -17,20 +16,11 @@ std::string bounded_text(std::string text) {
 }
 
 // An agent also names the peak, which would make each kill look different.
-std::string cause_of_end(const Instance& ended, StatusReason reason, const std::string& why) {
-  if (reason != StatusReason::ContainerLimitationMemory) return bounded_text(why);
-  constexpr std::string_view kLimit = "Requested: ";
-  const std::size_t at = why.find(kLimit);
-  std::uint64_t megabytes = 0;
-  if (at != std::string::npos)
-    std::from_chars(why.data() + at + kLimit.size(), why.data() + why.size(), megabytes);
-  if (megabytes == 0) return "killed for memory";
-  // The reason of a sidecar or a step begins with the name of its task.
-  const std::string prefix = ended.task.str() + ".";
-  const std::string companion =
-      !why.starts_with(prefix) ? ""
-                               : ", in " + why.substr(prefix.size(), why.find(':') - prefix.size());
-  return bounded_text("killed for memory at " + std::to_string(megabytes) + " MB" + companion);
+std::string recorded_text(const EndCause& cause) {
+  if (cause.kind != EndCause::Kind::OutOfMemory) return bounded_text(cause.text);
+  if (cause.megabytes == 0) return "killed for memory";
+  return bounded_text("killed for memory at " + std::to_string(cause.megabytes) + " MB" +
+                      (cause.companion.empty() ? "" : ", in " + cause.companion));
 }
 
 const JobRun* latest_run_of(const Service& job) {
@@ -122,12 +112,12 @@ void note_launch(Service& service, const Instance& instance) {
   spans.push_back({.run = run->number, .index = instance.index, .launch = launch, .count = 1});
 }
 
-void note_end(Service& service, const Instance& ended, StatusReason reason, const std::string& why,
-              bool failed, Time wall) {
+void note_end(Service& service, const Instance& ended, const EndCause& cause, bool failed,
+              Time wall) {
   Journal& journal = service.journal;
   const JobRun* const run = service.terms.job ? latest_run_of(service) : nullptr;
   if (failed) ++journal.restarts;
-  if (reason == StatusReason::ContainerLimitationMemory) ++journal.memory_kills;
+  if (cause.kind == EndCause::Kind::OutOfMemory) ++journal.memory_kills;
   if (journal.ends.size() >= Journal::kEndsMax) {
     const auto finished = std::ranges::find(journal.ends, false, &InstanceEnd::failed);
     journal.ends.erase(finished != journal.ends.end() ? finished : journal.ends.begin());
@@ -137,7 +127,7 @@ void note_end(Service& service, const Instance& ended, StatusReason reason, cons
        .first = failed ? count_restart(service, ended) : launch_number_of(ended.task),
        .at = wall,
        .hostname = ended.hostname,
-       .cause = failed ? cause_of_end(ended, reason, why) : "finished",
+       .cause = failed ? recorded_text(cause) : "finished",
        .failed = failed,
        .run = run == nullptr ? 0 : run->number,
        .index = ended.index});

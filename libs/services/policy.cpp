@@ -18,6 +18,7 @@
 #include "services/job_runs.hpp"
 #include "services/journal_notes.hpp"
 #include "services/path_memory.hpp"
+#include "services/reconcile/end_cause.hpp"
 #include "services/room_shapes.hpp"
 #include "services/shared_data.hpp"
 #include "services/status.hpp"
@@ -28,38 +29,6 @@ namespace meseta::services {
 namespace {
 
 constexpr Duration kStepDelay = milliseconds(10);
-constexpr std::size_t kReasonSizeMax = 500;
-
-// Offers do not say which containerizers an agent has. Only a failed launch does, in the words of
-// Meseta or of Mesos.
-bool lacks_docker(const StatusUpdate& status) {
-  constexpr std::array kWords{"cannot run Docker containers", "None of the enabled containerizers"};
-  return std::any_of(kWords.begin(), kWords.end(), [&](const char* words) {
-    return status.message.view().find(words) != std::string_view::npos;
-  });
-}
-
-bool failed_its_check(const StatusUpdate& status) {
-  return status.state == TaskState::Killed && status.reason != StatusReason::AgentDraining &&
-         status.details && !status.details->healthy.value_or(true);
-}
-
-// The task is to blame, and not its agent or an operator.
-bool is_failure(const StatusUpdate& status) {
-  return status.state == TaskState::Failed || status.state == TaskState::Error ||
-         status.state == TaskState::Finished || failed_its_check(status);
-}
-
-std::string reason_in(const StatusUpdate& status) {
-  if (failed_its_check(status)) {
-    constexpr std::string_view kFailed = "the health check failed";  // Not all agents say how.
-    const std::string_view text = status.message.view();
-    const std::size_t at = text.find(kFailed);
-    return std::string(at == std::string_view::npos ? kFailed : text.substr(at, kReasonSizeMax));
-  }
-  if (status.message.empty()) return std::string(meseta::to_string(status.state));
-  return std::string(status.message.view().substr(0, kReasonSizeMax));
-}
 
 // A step of a job may have done its work before a later task of the group could not be launched.
 bool never_started(const Service& service, const Instance& ended, const StatusUpdate& status) {
@@ -77,8 +46,11 @@ bool never_started(const Service& service, const Instance& ended, const StatusUp
 
 // The other tasks of a group are killed when one cannot be launched, also those that never ran.
 // An answer of the master can skip the start.
-bool may_have_run(const StatusUpdate& status) {
-  if (status.reason == StatusReason::ContainerLaunchFailed || lacks_docker(status)) return false;
+bool may_have_run(const Instance& instance, const StatusUpdate& status) {
+  if (status.reason == StatusReason::ContainerLaunchFailed ||
+      (is_terminal(status.state) &&
+       cause_of_end(instance, status).kind == EndCause::Kind::NoDocker))
+    return false;
   if (status.state == TaskState::Killed) return status.reason == StatusReason::Reconciliation;
   return status.state != TaskState::Staging && status.state != TaskState::Starting;
 }
@@ -306,7 +278,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
   Service* const service = state_.find(service_of(status.task));
   Instance* const instance = service == nullptr ? nullptr : service->find(instance_of(status.task));
   if (service != nullptr) touch(*service);
-  if (instance != nullptr && may_have_run(status)) instance->first_on_volume = false;
+  if (instance != nullptr && may_have_run(*instance, status)) instance->first_on_volume = false;
   if (state_.held) {
     update_while_held(instance, status, now);
     return wake_soon(now, calls);
@@ -460,22 +432,22 @@ void ServicesPolicy::on_end(Service& service, const Instance& ended, const Statu
                          .at = wall});
   }
   if (is_preempted || !ended.live()) return;
-  if (learn_from(service, ended, status)) {
+  EndCause cause = cause_of_end(ended, status);
+  if (learn_from(service, ended, cause)) {
     if (DataVolume* const volume = volume_of(service, ended.index))
       volume->unused = ended.first_on_volume;
     return;
   }
-  std::string why = reason_in(status);
+  std::string& why = cause.text;
   if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
     why += ", which the user of an image needs; set `user` in the file";
   }
-  // Only earlier releases have these words. See api/group_labels.hpp.
-  if (ended.end && why.find("some files could not be fetched") != std::string::npos) {
+  if (cause.kind == EndCause::Kind::NoGroups) {
     why = "sidecars and steps need a newer agent than that of " + ended.hostname;
   }
   if (status.reason != StatusReason::AgentDraining) {
     const bool has_finished = service.terms.job && status.state == TaskState::Finished;
-    note_end(service, ended, status.reason, why, !has_finished, wall);
+    note_end(service, ended, cause, !has_finished, wall);
   }
   if (never_started(service, ended, status)) {
     if (ended.first_on_volume) {
@@ -503,21 +475,20 @@ void ServicesPolicy::on_end(Service& service, const Instance& ended, const Statu
   }
 }
 
-bool ServicesPolicy::learn_from(Service& service, const Instance& ended,
-                                const StatusUpdate& status) {
+bool ServicesPolicy::learn_from(Service& service, const Instance& ended, const EndCause& cause) {
   const Version* const version = launched_version(service);
   const TaskSpec& task = version != nullptr ? version->task : service.target.task;
-  if (lacks_docker(status)) {
+  if (cause.kind == EndCause::Kind::NoDocker) {
     if (!ended.docker || task.containerizer != TaskSpec::Containerizer::Any) return false;
     without_docker_.insert(ended.agent);
     return true;
   }
-  if (status.reason != StatusReason::ContainerLaunchFailed) return false;
-  if (ended.image_user && status.message.view().ends_with("the agent does not run as root")) {
+  if (!cause.at_launch) return false;
+  if (cause.kind == EndCause::Kind::NoRoot) {
     without_root_.insert(ended.agent);
     return true;
   }
-  return pull_otherwise(service, ended, reason_in(status));
+  return pull_otherwise(service, ended, cause);
 }
 
 void ServicesPolicy::wake_soon(Time now, Calls& calls) {

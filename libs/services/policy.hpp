@@ -29,6 +29,7 @@ class AgentRoster;
 class DataMover;
 class DataOffers;
 class HostPaths;
+struct EndCause;
 class RoomShapes;
 struct DataAnswer;
 struct InstanceSlot;
@@ -89,8 +90,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   void on_member_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   // Whether the end shows that the next launch must be another, and so is no failure.
-  [[nodiscard]] bool learn_from(Service& service, const Instance& ended,
-                                const StatusUpdate& status);
+  [[nodiscard]] bool learn_from(Service& service, const Instance& ended, const EndCause& cause);
   void on_end(Service& service, const Instance& ended, const StatusUpdate& status, Time now);
   void note_stray(const StatusUpdate& status);
 

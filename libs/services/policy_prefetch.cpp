@@ -31,11 +31,12 @@ bool ServicesPolicy::on_prefetch_update(Service& service, const StatusUpdate& st
   Prefetch& prefetch = found->second;
   const Instance ended = *std::exchange(prefetch.task, std::nullopt);
   prefetch.since = now;
-  if (has_pulled(status)) {
+  const EndCause cause = cause_of_end(ended, status);
+  if (has_pulled(status.state, cause)) {
     if (ended.pulls || !ended.digest.empty()) note_pulled(service, ended);
     prefetch.images.pop_back();
   } else if ((status.state == TaskState::Failed || status.state == TaskState::Error) &&
-             !learn_from(service, ended, status)) {
+             !learn_from(service, ended, cause)) {
     note_failed_pull(service, prefetch, ended,
                      std::string(status.message.view().substr(0, kPullFailureSizeMax)), now);
   }

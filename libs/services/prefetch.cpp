@@ -76,11 +76,9 @@ TaskSpec prefetch_task(const TaskSpec& whole, const std::string& image) {
 }
 
 // An image need not have a shell.
-bool has_pulled(const StatusUpdate& end) {
-  if (end.state == TaskState::Finished) return true;
-  return end.state == TaskState::Failed &&
-         (end.reason != StatusReason::ContainerLaunchFailed ||
-          end.message.view().find("/bin/sh") != std::string_view::npos);
+bool has_pulled(TaskState state, const EndCause& cause) {
+  if (state == TaskState::Finished) return true;
+  return state == TaskState::Failed && (!cause.at_launch || cause.kind == EndCause::Kind::NoShell);
 }
 
 }  // namespace meseta::services

@@ -6,6 +6,7 @@
 // has no room for the task within kPrefetchRoomWait goes without it.
 #pragma once
 
+#include "services/reconcile/end_cause.hpp"
 #include "services/state.hpp"
 
 namespace meseta::services {
@@ -23,6 +24,6 @@ void forget_prefetches(Service& service);
 [[nodiscard]] TaskSpec prefetch_task(const TaskSpec& whole, const std::string& image);
 
 // Whether this end of such a task shows that the agent has the image.
-[[nodiscard]] bool has_pulled(const StatusUpdate& end);
+[[nodiscard]] bool has_pulled(TaskState state, const EndCause& cause);
 
 }  // namespace meseta::services

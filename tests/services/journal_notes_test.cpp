@@ -12,8 +12,11 @@ constexpr const char* kMemory = "Memory limit exceeded: Requested: 512MB Maximum
 
 // The instance with this launch number is killed for memory, and the next one is launched.
 void kill_for_memory(Service& web, std::uint64_t launch, Time at) {
-  note_end(web, {.task = task_name("web", launch)}, StatusReason::ContainerLimitationMemory,
-           kMemory, true, at);
+  const Instance ended{.task = task_name("web", launch)};
+  const StatusUpdate status{.state = TaskState::Failed,
+                            .reason = StatusReason::ContainerLimitationMemory,
+                            .message = Text(kMemory)};
+  note_end(web, ended, cause_of_end(ended, status), true, at);
   note_launch(web, {.task = task_name("web", launch + 1)});
 }
 

@@ -1,0 +1,92 @@
+#include "services/reconcile/end_cause.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <optional>
+#include <string_view>
+
+namespace meseta::services {
+
+namespace {
+
+using CauseKind = EndCause::Kind;
+
+constexpr std::size_t kReasonSizeMax = 500;
+
+bool has_words(std::string_view text, std::string_view words) {
+  return text.find(words) != std::string_view::npos;
+}
+
+// Classifies the texts of Meseta's agents that send no cause. Released agents keep these words.
+std::optional<CauseKind> kind_in_released_text(const Instance& ended, const StatusUpdate& status,
+                                               std::string_view text) {
+  if (has_words(status.message.view(), "cannot run Docker containers")) return CauseKind::NoDocker;
+  // See api/group_labels.hpp.
+  if (ended.end && has_words(text, "some files could not be fetched")) return CauseKind::NoGroups;
+  if (status.reason != StatusReason::ContainerLaunchFailed) return std::nullopt;
+  if (ended.image_user && status.message.view().ends_with("the agent does not run as root"))
+    return CauseKind::NoRoot;
+  if (text.starts_with("image ")) return CauseKind::NoImage;
+  return std::nullopt;
+}
+
+// Classifies the texts of Mesos and of container engines.
+CauseKind kind_in_foreign_text(const StatusUpdate& status, std::string_view text) {
+  constexpr std::array kWordsOfPulls{"pull", "manifest", "registry", "/v2/", "@sha256:"};
+  if (has_words(status.message.view(), "None of the enabled containerizers"))
+    return CauseKind::NoDocker;
+  const auto is_in_text = [&](const char* word) { return has_words(text, word); };
+  if (status.reason != StatusReason::ContainerLaunchFailed) return CauseKind::Other;
+  if (has_words(status.message.view(), "/bin/sh")) return CauseKind::NoShell;
+  return std::ranges::any_of(kWordsOfPulls, is_in_text) ? CauseKind::NoImage : CauseKind::Other;
+}
+
+// Agents name the limit in the words of Mesos. The text about a sidecar or a step begins with the
+// name of its task.
+void read_memory_limit(const Instance& ended, EndCause& cause) {
+  constexpr std::string_view kLimit = "Requested: ";
+  const std::string& text = cause.text;
+  if (const std::size_t at = text.find(kLimit); at != std::string::npos)
+    std::from_chars(text.data() + at + kLimit.size(), text.data() + text.size(), cause.megabytes);
+  if (const std::string prefix = ended.task.str() + "."; text.starts_with(prefix))
+    cause.companion = text.substr(prefix.size(), text.find(':') - prefix.size());
+}
+
+}  // namespace
+
+EndCause cause_of_end(const Instance& ended, const StatusUpdate& status) {
+  EndCause cause{.at_launch = status.reason == StatusReason::ContainerLaunchFailed,
+                 .text = reason_in(status)};
+  if (status.reason == StatusReason::ContainerLimitationMemory) {
+    cause.kind = CauseKind::OutOfMemory;
+    read_memory_limit(ended, cause);
+  } else {
+    cause.kind = kind_in_released_text(ended, status, cause.text)
+                     .value_or(kind_in_foreign_text(status, cause.text));
+  }
+  return cause;
+}
+
+bool failed_its_check(const StatusUpdate& status) {
+  return status.state == TaskState::Killed && status.reason != StatusReason::AgentDraining &&
+         status.details && !status.details->healthy.value_or(true);
+}
+
+bool is_failure(const StatusUpdate& status) {
+  return status.state == TaskState::Failed || status.state == TaskState::Error ||
+         status.state == TaskState::Finished || failed_its_check(status);
+}
+
+std::string reason_in(const StatusUpdate& status) {
+  if (failed_its_check(status)) {
+    constexpr std::string_view kFailed = "the health check failed";  // Not all agents say how.
+    const std::string_view text = status.message.view();
+    const std::size_t at = text.find(kFailed);
+    return std::string(at == std::string_view::npos ? kFailed : text.substr(at, kReasonSizeMax));
+  }
+  if (status.message.empty()) return std::string(meseta::to_string(status.state));
+  return std::string(status.message.view().substr(0, kReasonSizeMax));
+}
+
+}  // namespace meseta::services
