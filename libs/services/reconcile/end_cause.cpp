@@ -27,6 +27,8 @@ std::optional<CauseKind> kind_in_released_text(const Instance& ended, const Stat
   if (status.reason != StatusReason::ContainerLaunchFailed) return std::nullopt;
   if (ended.image_user && status.message.view().ends_with("the agent does not run as root"))
     return CauseKind::NoRoot;
+  // The rest of this text is a user's URI, which can have any word.
+  if (has_words(text, "cannot fetch ")) return CauseKind::NoFiles;
   if (text.starts_with("image ")) return CauseKind::NoImage;
   return std::nullopt;
 }
@@ -38,6 +40,7 @@ CauseKind kind_in_foreign_text(const StatusUpdate& status, std::string_view text
     return CauseKind::NoDocker;
   const auto is_in_text = [&](const char* word) { return has_words(text, word); };
   if (status.reason != StatusReason::ContainerLaunchFailed) return CauseKind::Other;
+  if (has_words(text, "Failed to fetch")) return CauseKind::NoFiles;
   if (has_words(status.message.view(), "/bin/sh")) return CauseKind::NoShell;
   return std::ranges::any_of(kWordsOfPulls, is_in_text) ? CauseKind::NoImage : CauseKind::Other;
 }

@@ -15,6 +15,7 @@ struct EndCause {
     NoDocker,     // The agent has no Docker containerizer.
     NoRoot,       // The agent cannot run the task as the user of its image.
     NoGroups,     // The agent is of a release without sidecars and steps.
+    NoFiles,      // A file of `uris` could not be fetched.
     NoImage,      // The image could not be pulled.
     NoShell,      // The image has no /bin/sh.
     OutOfMemory,  // The task was killed at its limit.
