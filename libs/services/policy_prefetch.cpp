@@ -81,7 +81,7 @@ bool ServicesPolicy::advance_prefetches(Service& service, Time now, Calls& calls
       service.due = now;
       continue;
     }
-    const Time start = std::max(service.backoff.until(), retry_time(service, agent));
+    const Time start = retry_time(service, agent);
     if (!prefetch.task) prefetch.since = std::max(prefetch.since, start);
     if (prefetch.task || now < start || launch_prefetch(service, agent, prefetch, now)) {
       service.due = std::min(service.due, prefetch.task ? prefetch.since + timeout : start);

@@ -262,7 +262,8 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   const auto agents =
       service.terms.everywhere ? agents_->matching(service, now) : std::vector<AgentId>();
   std::vector<InstanceSlot> empty;
-  if (now >= service.backoff.until()) empty = empty_slots(service, agents);
+  if (service.terms.everywhere || now >= service.backoff.until())
+    empty = empty_slots(service, agents);
   const bool only_makes_volume = service.stage == Service::Stage::Waiting && !service.stable &&
                                  service.volumes.empty() && service.terms.instances > 0 &&
                                  service.has_data() && is_shared(state_, service);

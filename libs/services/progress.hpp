@@ -11,6 +11,19 @@
 
 namespace meseta::services {
 
+struct Terms;
+
+// The growing delay between a failure and the next launch.
+class Backoff {
+ public:
+  void fail(const Terms& terms, Time now);
+  [[nodiscard]] Time until() const { return until_; }
+
+ private:
+  Duration delay_;
+  Time until_{INT64_MIN};
+};
+
 // The images of a version on their way to one agent. See prefetch.hpp.
 struct Prefetch {
   std::uint32_t version = 0;
@@ -30,9 +43,10 @@ struct Vacancy {
 struct Progress {
   std::map<AgentId, Prefetch> prefetches;
   std::map<AgentId, Vacancy> vacancies;
-  Time next_health_kill{INT64_MIN};  // None waits longer for the one before.
-  Time stalled_since = kTimeMax;     // Its update has only waited for room since then,
-  bool stalled = false;              // and that is long ago.
+  std::map<AgentId, Backoff> backoffs;  // With `instances: all`: of the failures on each agent.
+  Time next_health_kill{INT64_MIN};     // None waits longer for the one before.
+  Time stalled_since = kTimeMax;        // Its update has only waited for room since then,
+  bool stalled = false;                 // and that is long ago.
 };
 
 }  // namespace meseta::services

@@ -57,17 +57,6 @@ struct PastVersion {
   }
 };
 
-// The growing delay between a failure and the next launch.
-class Backoff {
- public:
-  void fail(const Terms& terms, Time now);
-  [[nodiscard]] Time until() const { return until_; }
-
- private:
-  Duration delay_;
-  Time until_{INT64_MIN};
-};
-
 // The name that a Compose project has for a part of the volumes of a service.
 struct DataName {
   std::string source;  // As in ComposeVolume.

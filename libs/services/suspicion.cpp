@@ -71,7 +71,12 @@ bool add_suspect(Service& service, const Instance& failed, Blame blame, std::str
   return was_known;
 }
 
+void slow_down_agent(Service& service, const Instance& failed, Time now) {
+  if (service.terms.everywhere) service.progress.backoffs[failed.agent].fail(service.terms, now);
+}
+
 void count_failure(Service& service, const Instance& failed, std::string why, Time now) {
+  slow_down_agent(service, failed, now);
   if (service.terms.job) {
     note_run_end(service, failed, TaskState::Failed, std::move(why), now);
   } else {
@@ -235,13 +240,23 @@ void note_failed_volume(Service& service, const DataVolume& volume, Time now) {
   service.asked = false;  // The offers of other agents were declined.
 }
 
+// The service's own backoff is the bound, because a new version ends that one.
+Time backoff_end(const Service& service, AgentId agent) {
+  if (!service.terms.everywhere) return service.backoff.until();
+  const auto own = service.progress.backoffs.find(agent);
+  if (own == service.progress.backoffs.end()) return Time{INT64_MIN};
+  return std::min(service.backoff.until(), own->second.until());
+}
+
 Time retry_time(const Service& service, AgentId agent) {
   const Suspect* const suspect = suspect_of(service, agent);
-  return suspect == nullptr ? Time{INT64_MIN} : suspect->retry;
+  return std::max(backoff_end(service, agent),
+                  suspect == nullptr ? Time{INT64_MIN} : suspect->retry);
 }
 
 // The agent of an instance that was healthy for long is no worse than another.
 void note_failed_program(Service& service, const Instance& instance, Time now) {
+  slow_down_agent(service, instance, now);
   if (!instance.proven && !service.has_slots())
     add_suspect(service, instance, Blame::Version, "", now);
 }
@@ -261,6 +276,12 @@ Time review_failures(Service& service, Time now) {
     suspect.avoided = now < suspect.until;
     if (suspect.avoided) next = std::min(next, suspect.until);
     if (now < suspect.retry) next = std::min(next, suspect.retry);
+  }
+  std::erase_if(service.progress.backoffs, [&](const auto& one) {
+    return now > one.second.until() + service.terms.backoff_max * 2;
+  });
+  for (const auto& [agent, backoff] : service.progress.backoffs) {
+    if (now < backoff.until()) next = std::min(next, backoff.until());
   }
   return next;
 }

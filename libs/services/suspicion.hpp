@@ -13,6 +13,7 @@
 //  6. An instance with a slot cannot try another agent. Its failure counts unless the version runs
 //     elsewhere, or `instances: all` has other agents to try. Then only its agent has a backoff.
 //     But an instance gives up a folder or a volume on which nothing has ever run.
+//  7. With `instances: all`, a failure that counts delays only the next launch on its own agent.
 #pragma once
 
 #include <set>
@@ -39,6 +40,8 @@ bool note_failed_on_own_agent(Service& service, const Instance& instance, std::s
 void abandon_unused_volume(Service& service, const Instance& failed, bool has_choice);
 // The agent has not made a new volume in time.
 void note_failed_volume(Service& service, const DataVolume& volume, Time now);
+// Returns when the failures that have counted no longer delay a launch on this agent.
+[[nodiscard]] Time backoff_end(const Service& service, AgentId agent);
 // No such task is launched on the agent before this time.
 [[nodiscard]] Time retry_time(const Service& service, AgentId agent);
 // The instance has failed after its start. That only makes a suspect, and the caller counts it.

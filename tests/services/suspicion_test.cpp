@@ -51,6 +51,24 @@ class Suspicion : public testing::Test {
   std::uint64_t launches_ = 1;
 };
 
+TEST_F(Suspicion, ACrashLoopOnOneAgentDelaysNoOtherAgentOfAServiceOnAllAgents) {
+  web().terms.everywhere = true;
+  web().terms.update.failures_max = 100;
+  const auto crash = [&](std::uint32_t on) {
+    note_failed_program(web(), {.version = 2, .agent = agent(on)}, now_);
+    note_failure(web(), 2, "exited with status 1", now_);
+  };
+  for (int i = 0; i < 5; ++i) {
+    now_ = std::max(now_, retry_time(web(), agent(1)));
+    crash(1);
+  }
+  EXPECT_EQ(retry_time(web(), agent(1)), now_ + seconds(16));
+  EXPECT_LE(retry_time(web(), agent(2)), now_);
+  crash(2);
+  EXPECT_EQ(retry_time(web(), agent(2)), now_ + seconds(1));
+  EXPECT_EQ(review_failures(web(), now_), now_ + seconds(1));
+}
+
 TEST_F(Suspicion, AFailedLaunchIsTheAgentsOnceTheVersionStartsElsewhere) {
   fail(launch(1));
   fail(launch(2));

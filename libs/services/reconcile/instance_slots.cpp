@@ -131,7 +131,7 @@ Time review_vacancies(Service& service, std::span<const AgentId> agents, Time no
     const bool fails = fails_launches(service, agents[slot]);
     if (instance != nullptr && instance->listed() && instance->proven && !fails) continue;
     Vacancy& vacancy = service.progress.vacancies[agents[slot]] = before[agents[slot]];
-    const bool waits = instance == nullptr && now >= service.backoff.until();
+    const bool waits = instance == nullptr && now >= backoff_end(service, agents[slot]);
     vacancy.since = waits ? std::min(vacancy.since, now) : kTimeMax;
     const Time due =
         waits ? vacancy.since + (vacancy.updated ? kRoomWaitInUpdate : kRoomWait) : kTimeMax;
