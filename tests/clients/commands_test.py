@@ -23,7 +23,9 @@ class Commands(unittest.TestCase):
         agent = started(self, Daemon("agent", "--master", address, *RESOURCES))
         ran = run_task(master, "a b", "echo out; echo err >&2")
         self.assertEqual((ran.stdout, ran.stderr), ("out\n", "err\n"))
-        self.assertEqual(meseta("logs", "a b", "--master", address).stdout, "out\n")
+        for flags in ((), ("--since", "1h")):
+            ran = meseta("logs", "a b", "--master", address, *flags)
+            self.assertEqual((ran.stdout, ran.stderr), ("out\n", "err\n"))
         self.assertEqual(meseta("logs", "a b", "--stderr", MESOS_MASTER=address).stdout, "err\n")
         none = meseta("logs", "none", "--master", address)
         self.assertEqual(none.returncode, 2)

@@ -42,7 +42,7 @@ class SetUp(JoinedCase):
         readme = Path("README.md").read_text(encoding="utf-8").split("```yaml\n")[1].split("```")[0]
         self.assertIn("web: ready, version 1, 3/3 healthy", first.run("up", first.file(readme + "    update: {healthy_for: 10ms}\n")))
         self.assertRegex(first.run("ps"), r"shop +web +ready")
-        self.assertIn("GET / HTTP/1.1", first.run("logs", "web", "--stderr"))
+        self.assertIn("GET / HTTP/1.1", first.attempt("logs", "web").stderr)
         self.assertEqual(first.run("exec", "web", "--", "printenv", "SERVICE_NAME"), "web")
         self.assertIn("only one master", first.refusal("machine", "token", "master"))
 

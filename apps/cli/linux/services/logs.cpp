@@ -1,6 +1,7 @@
 // `meseta logs`: prints the output of a task, which the agent that ran it sends.
 #include <algorithm>
 #include <chrono>
+#include <deque>
 #include <functional>
 #include <thread>
 
@@ -29,6 +30,7 @@ const CommandLine kLogsLine{
     .argument = "TASK",
     .summary = "Print the output of a task, or of a service.",
     .about =
+        "A task's standard error goes to the standard error. "
         "If several tasks have this id, it is the output of the newest one. If none has, and a "
         "service or job of `meseta up` has this name, it is the output of its instances, with "
         "their sidecars and steps, in the order of time. SERVICE.NAME is only that sidecar or "
@@ -41,10 +43,10 @@ const CommandLine kLogsLine{
          .help = "Print new output until the task or the run of a job ends. A service is followed "
                  "until Ctrl-C.",
          .letter = "f"},
-        {.name = "stderr", .help = "Print the standard error instead of the standard output."},
+        {.name = "stderr", .help = "Print only the standard error, and to the standard output."},
         {.name = "tail",
          .value = "N",
-         .help = "Begin with the last N lines of each task.",
+         .help = "Begin with the last N lines of each stream of each task.",
          .range = "0 to 1000000",
          .standard = "all"},
         {.name = "since", .value = "TIME", .help = "Print only lines from this time on."},
@@ -63,9 +65,10 @@ constexpr std::uint64_t kTailLinesMax = 1'000'000;
 
 Result<LogOptions> log_options_in(const Flags& flags) {
   LogOptions options{
-      .file = flags.has("stderr") ? TaskOutput::File::Stderr : TaskOutput::File::Stdout,
+      .streams = {{TaskOutput::File::Stdout, stdout}, {TaskOutput::File::Stderr, stderr}},
       .follow = flags.has("follow"),
       .timestamps = flags.has("timestamps")};
+  if (flags.has("stderr")) options.streams = {{TaskOutput::File::Stderr, stdout}};
   if (const auto text = flags.get("tail"); text && text != "all") {
     const auto lines = parse_number("--tail", *text, 0, kTailLinesMax);
     TRY(lines);
@@ -106,21 +109,30 @@ bool may_have_run(const NamedService& service) {
 Result<void> print_task(TaskOutput output, const std::string& name, KnownTask task,
                         LogOptions options, const std::function<Result<void>(KnownTask&)>& hear) {
   if (!task.started) options.tail.reset();
-  std::optional<TaskLines> lines;
-  if (options.needs_times()) lines.emplace(output, options, "");
-  if (!lines && options.tail) TRY(output.skip_to_tail(options.file, *options.tail));
+  std::deque<TaskLines> lines;
+  std::vector<TaskLines*> all;
+  for (const LogStream& stream : options.streams) {
+    if (options.needs_times()) {
+      all.push_back(&lines.emplace_back(output, stream, options, ""));
+    } else if (options.tail) {
+      TRY(output.skip_to_tail(stream.file, *options.tail));
+    }
+  }
   for (bool is_told = false;;) {
     const bool last = task.ended || !options.follow || options.is_past();
-    if (lines) {
-      lines->begin({});
-      TaskLines::print_merged({&*lines});
-      if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
-        return refuse("cannot write the output");
-      if (lines->lacks_times() && options.has_window()) return refuse(no_times_text(name, options));
-      if (lines->lacks_times() && !std::exchange(is_told, true))
-        complain(no_times_text(name, options));
+    for (TaskLines& one : lines) one.begin({});
+    TaskLines::print_merged(all);
+    if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
+      return refuse("cannot write the output");
+    if (std::ranges::any_of(lines, &TaskLines::lacks_times)) {
+      if (options.has_window()) return refuse(no_times_text(name, options));
+      if (!std::exchange(is_told, true)) complain(no_times_text(name, options));
     }
-    auto printed = lines ? lines->outcome() : output.print(options.file, stdout);
+    Result<void> printed;
+    for (std::size_t i = 0; i < options.streams.size() && printed; ++i) {
+      const LogStream& stream = options.streams[i];
+      printed = lines.empty() ? output.print(stream.file, stream.to) : lines[i].outcome();
+    }
     if (last) return printed;  // Before that an error may mean that the task has not started yet.
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
     TRY(hear(task));

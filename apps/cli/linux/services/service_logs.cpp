@@ -24,8 +24,8 @@ constexpr std::size_t kAllPartsBytes = 16U << 20U;
 
 struct FollowedTask {
   ServiceTask task;
-  std::optional<TaskLines> lines;
-  std::string failure;  // Of the latest look.
+  std::vector<TaskLines> lines;  // One for each stream. Empty: the task's agent is not known yet.
+  std::string failure;           // Of the latest look.
   bool done = false;
   bool lacks_times = false;
   int quiet_looks = 0;
@@ -97,44 +97,46 @@ class ServiceLogs {
 
  private:
   void open(FollowedTask& one) {
-    if (one.lines) return;
+    if (!one.lines.empty()) return;
     const ServiceTask& task = one.task;
     const bool is_member = !task.executor.empty();
     const std::string& executor = is_member ? task.executor : task.id;
     const auto agent = search_.agent(task.agent, executor, task.ended);
     one.failure = agent ? "" : agent.error().message;
     if (!agent) return;
-    one.lines.emplace(TaskOutput(*agent, framework_, executor, is_member ? task.id : ""), options_,
-                      without_controls(task.id) + " | ");
+    const TaskOutput output(*agent, framework_, executor, is_member ? task.id : "");
+    for (const LogStream& stream : options_.streams)
+      one.lines.emplace_back(output, stream, options_, without_controls(task.id) + " | ");
   }
 
   static bool print_round(const std::vector<FollowedTask*>& active, bool is_last) {
     const std::size_t part =
-        std::clamp<std::size_t>(kAllPartsBytes / (active.size() + 1), 4'096, 65'536);
+        std::clamp<std::size_t>(kAllPartsBytes / (2 * active.size() + 1), 4'096, 65'536);
     std::vector<TaskLines*> all;
     for (FollowedTask* const one : active) {
-      if (!one->lines) continue;
       const bool is_quiet = one->quiet_looks > kQuietLooksMax;
-      one->lines->begin({.part_bytes = part,
-                         .takes_unfinished = is_last || one->task.ended || is_quiet,
-                         .is_last = is_last});
-      if (one->lines->has_grown()) one->quiet_looks = 0;
-      all.push_back(&*one->lines);
+      for (TaskLines& lines : one->lines) {
+        lines.begin({.part_bytes = part,
+                     .takes_unfinished = is_last || one->task.ended || is_quiet,
+                     .is_last = is_last});
+        if (lines.has_grown()) one->quiet_looks = 0;
+        all.push_back(&lines);
+      }
     }
     return TaskLines::print_merged(all);
   }
 
   Result<void> judge(FollowedTask& one, bool is_last) {
     unsigned status = 0;
-    if (one.lines) {
-      const Result<void>& outcome = one.lines->outcome();
+    for (const TaskLines& lines : one.lines) {
+      const Result<void>& outcome = lines.outcome();
       one.failure = outcome ? "" : outcome.error().message;
-      status = one.lines->output().status();
-      if (one.lines->lacks_times() && !std::exchange(one.lacks_times, true) &&
-          options_.needs_times()) {
+      status = lines.output().status();
+      if (lines.lacks_times() && !std::exchange(one.lacks_times, true) && options_.needs_times()) {
         problems_.push_back(no_times_text(one.task.id, options_));
         if (options_.has_window()) ++left_out_;
       }
+      if (!outcome) break;
     }
     const std::string failure = without_controls(one.task.id + ": " + one.failure);
     if (is_first_ && (status == 401 || status == 403)) return refuse(failure);
@@ -143,7 +145,7 @@ class ServiceLogs {
     if (!one.done) return {};
     // A task has no output before it has started, and none if its launch has failed.
     if (!one.failure.empty() && !(one.task.failed && status == 404)) problems_.push_back(failure);
-    one.lines.reset();
+    one.lines.clear();
     return {};
   }
 

@@ -26,14 +26,14 @@ bool LogOptions::is_past() const { return until && utc_now() > *until; }
 
 Result<void> TaskLines::find_start() {
   const auto offset_at = [&](std::int64_t time) {
-    return output_.read(options_.file, "offset=0&length=0&since=" + std::to_string(time));
+    return output_.read(stream_.file, "offset=0&length=0&since=" + std::to_string(time));
   };
   // What a task writes that had not started at the first attempt is all new.
   if (const auto tail = std::exchange(options_.tail, std::nullopt)) {
     const auto end =
-        options_.until ? offset_at(*options_.until + 1) : output_.read(options_.file, "offset=-1");
+        options_.until ? offset_at(*options_.until + 1) : output_.read(stream_.file, "offset=-1");
     TRY(end);
-    const auto from = output_.start_of_tail(options_.file, *tail, end->offset);
+    const auto from = output_.start_of_tail(stream_.file, *tail, end->offset);
     TRY(from);
     offset_ = static_cast<std::int64_t>(*from);
   }
@@ -50,8 +50,8 @@ Result<void> TaskLines::find_start() {
 Result<void> TaskLines::fetch(std::size_t length) {
   const auto kept = static_cast<std::int64_t>(buffer_.size() - at_);
   const auto ask = [&] {
-    return output_.read(options_.file, "offset=" + std::to_string(offset_ + kept) +
-                                           "&length=" + std::to_string(length) + "&since=0");
+    return output_.read(stream_.file, "offset=" + std::to_string(offset_ + kept) +
+                                          "&length=" + std::to_string(length) + "&since=0");
   };
   auto part = ask();
   for (int i = 0; i < kEmptyAnswersMax && part && length > 0 && part->data.empty() &&
@@ -84,7 +84,7 @@ Result<void> TaskLines::begin_reading() {
   const bool has_line = kept >= kLogLineMax || buffer_.find('\n', at_) != std::string::npos;
   TRY(fetch(has_line ? 0 : round_.part_bytes));
   if (!size_ && (has_line || buffer_.size() - at_ > kept)) {
-    const auto end = output_.read(options_.file, "offset=-1");
+    const auto end = output_.read(stream_.file, "offset=-1");
     TRY(end);
     size_ = end->offset;
   }
@@ -132,15 +132,18 @@ void TaskLines::pass(const Line& line, bool is_continued) {
   continued_ = is_continued && buffer_[at_ - 1] != '\n' ? std::optional(line.time) : std::nullopt;
 }
 
+// Both streams can lead to one terminal, where the lines must keep their order.
 void TaskLines::print(const Line& line) {
-  std::fputs(prefix_.c_str(), stdout);
+  std::string text = prefix_;
   if (options_.timestamps && line.time != 0 && !continued_) {
     if (stamp_.first != line.time) stamp_ = {line.time, log_time_text(line.time) + " "};
-    std::fputs(stamp_.second.c_str(), stdout);
+    text += stamp_.second;
   }
-  std::fwrite(buffer_.data() + at_, 1, line.size, stdout);
+  text.append(buffer_, at_, line.size);
   pass(line, prefix_.empty());
-  if (!prefix_.empty() && buffer_[at_ - 1] != '\n') std::fputc('\n', stdout);
+  if (!prefix_.empty() && text.back() != '\n') text += '\n';
+  if (stream_.to != stdout) std::fflush(stdout);
+  std::fwrite(text.data(), 1, text.size(), stream_.to);
 }
 
 bool TaskLines::print_merged(const std::vector<TaskLines*>& all) {

@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstdio>
 #include <optional>
 #include <string>
 #include <utility>
@@ -19,11 +20,17 @@
 
 namespace meseta::cli {
 
-struct LogOptions {
+// A LogStream says which file of a task is printed, and to which stream of this process.
+struct LogStream {
   TaskOutput::File file = TaskOutput::File::Stdout;
+  std::FILE* to = stdout;
+};
+
+struct LogOptions {
+  std::vector<LogStream> streams;
   bool follow = false;
   bool timestamps = false;
-  std::optional<std::size_t> tail;  // Lines of each task that there is at the start.
+  std::optional<std::size_t> tail;  // Lines of each file that there is at the start.
   std::optional<std::int64_t> since;
   std::optional<std::int64_t> until;
 
@@ -36,8 +43,11 @@ struct LogOptions {
 class TaskLines {
  public:
   // Without a `prefix` the bytes stay as they are. With one, each printed line gets an end.
-  TaskLines(TaskOutput output, const LogOptions& options, std::string prefix)
-      : output_(std::move(output)), options_(options), prefix_(std::move(prefix)) {}
+  TaskLines(TaskOutput output, LogStream stream, const LogOptions& options, std::string prefix)
+      : output_(std::move(output)),
+        stream_(stream),
+        options_(options),
+        prefix_(std::move(prefix)) {}
 
   struct Round {
     std::size_t part_bytes = 65'536;  // Of a request.
@@ -72,6 +82,7 @@ class TaskLines {
   void pass(const Line& line, bool is_continued);
 
   TaskOutput output_;
+  LogStream stream_;
   LogOptions options_;
   std::string prefix_;
   Round round_;
