@@ -44,6 +44,10 @@ class SetUp(JoinedCase):
         self.assertRegex(first.run("ps"), r"shop +web +ready")
         self.assertIn("GET / HTTP/1.1", first.attempt("logs", "web").stderr)
         self.assertEqual(first.run("exec", "web", "--", "printenv", "SERVICE_NAME"), "web")
+        stranger = Person(self.addCleanup)
+        self.assertIn("meseta login", stranger.refusal("ps", "--master", first.master))
+        stranger.file("services: {}", "docker-compose.yml")
+        self.assertIn("`meseta up docker-compose.yml`", stranger.refusal("up"))
         self.assertIn("only one master", first.refusal("machine", "token", "master"))
 
     def test_running_them_again_changes_nothing_and_starts_the_same_cluster(self) -> None:

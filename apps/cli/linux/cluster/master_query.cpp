@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/accounts/ticket.hpp"
 #include "backends/linux/daemon/accounts/gate.hpp"
 #include "backends/linux/io/coordination/master_finder.hpp"
@@ -76,6 +77,10 @@ bool has_accounts(const HttpResponse& answer) {
 std::string refusal_in(const HttpResponse& answer) {
   std::string text = first_line_of(answer.body);
   if (text.empty()) text = "the master answers with status " + std::to_string(answer.status);
+  if (api::classify_error(text) == ErrorKind::NeedsTls) {
+    return std::string(api::kUsesTlsText) +
+           ": log in with `meseta login TOKEN`, or add --ssl-enabled for a master without accounts";
+  }
   return answer.status == 401 && !has_accounts(answer) ? text + "; check --credential" : text;
 }
 

@@ -269,7 +269,23 @@ Result<int> up_without_scheduler(const Flags& flags, const std::string& space) {
   return Met;
 }
 
+// Users of Compose leave the file out, but here that means to resume a state folder.
+Result<void> check_no_file_is_meant(const Flags& flags) {
+  const auto folder = state_path_in(flags);
+  if (flags.has("state-dir") || flags.has("framework") ||
+      (folder && access(folder->c_str(), F_OK) == 0))
+    return {};
+  for (const std::string name :
+       {"compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"}) {
+    if (access(name.c_str(), F_OK) == 0)
+      return refuse("expected a file; to deploy the one in this folder, run `meseta up " + name +
+                    "`");
+  }
+  return {};
+}
+
 Result<int> up_without_file(const Flags& flags) {
+  if (!flags.has("standby")) TRY(check_no_file_is_meant(flags));
   for (const std::string name : {"set", "pull", "docker-registry", "dry-run", "take-over"}) {
     if (flags.has(name)) return refuse("--" + name + " needs a file");
   }
