@@ -16,6 +16,7 @@
 #include "cli/linux/daemons/detected_resources.hpp"
 #include "cli/linux/daemons/log_folder.hpp"
 #include "cli/linux/daemons/module_failures.hpp"
+#include "cli/linux/options/flag_needs.hpp"
 #include "cli/linux/options/machine_flags.hpp"
 #include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
@@ -179,6 +180,11 @@ int serve(const Flags& flags, const std::string& what, Daemon::Options options) 
   }
   if (const auto added = add_detected(flags, options); !added) {
     return refused_flag(flags, added.error());
+  }
+  for (const IdleFlag& idle : idle_flags(flags, options.containerizers, options.isolation)) {
+    EventLog(options.log_level)
+        .write(LogLevel::Warning, "flag_without_effect",
+               {{"flag", "--" + idle.flag}, {"why", "it needs " + idle.needs}});
   }
   log_module_failures(options.log_level);
   const auto anonymous = process_modules().start_anonymous();

@@ -25,6 +25,15 @@ namespace meseta {
 
 namespace {
 
+bool overrides_rate_limits(const std::vector<Record>& records, const RateLimits& configured) {
+  const RateLimits* in_force = &configured;
+  for (const Record& record : records) {
+    if (const auto* const stored = std::get_if<RateLimitsUpdated>(&record))
+      in_force = &stored->limits;
+  }
+  return configured != RateLimits() && *in_force != configured;
+}
+
 MasterCandidate::Options candidate_options(const DaemonOptions& options,
                                            const std::string& address) {
   const bool remote = !options.store.url.servers.empty();
@@ -279,6 +288,12 @@ Result<Election::Tenure> LocalMaster::lead() {
   if (content->encoding < kEncoding) {
     services_.log.write(LogLevel::Warning, "registry_of_earlier_release",
                         {{"file", registry->path()}, {"upgrade_with", "--upgrade-registry"}});
+  }
+  if (overrides_rate_limits(content->records, options_.policy.rate_limits)) {
+    services_.log.write(
+        LogLevel::Warning, "flag_without_effect",
+        {{"flag", "--rate-limits"},
+         {"why", "other limits are stored; replace them with `meseta rate-limits set`"}});
   }
   endpoints_.changes().set_registry_encoding(content->encoding);
   api::restore_priorities(content->records);
