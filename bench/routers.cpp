@@ -12,7 +12,7 @@
 #include "backends/linux/io/os/programs.hpp"
 #include "bench/container_host.hpp"
 #include "bench/private_network.hpp"
-#include "services/network_tables.hpp"
+#include "services/network/network_tables.hpp"
 
 namespace meseta::bench {
 namespace {

@@ -19,7 +19,7 @@
 #include "backends/sim/faults/troubles.hpp"
 #include "engine/base/choices.hpp"
 #include "engine/loop/loop.hpp"
-#include "services/network_tables.hpp"
+#include "services/network/network_tables.hpp"
 
 namespace meseta {
 

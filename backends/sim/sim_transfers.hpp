@@ -18,7 +18,7 @@
 #include "backends/sim/checkers/checker.hpp"
 #include "backends/sim/faults/process_control.hpp"
 #include "backends/sim/sim_volumes.hpp"
-#include "services/volume_guard.hpp"
+#include "services/data/volume_guard.hpp"
 
 namespace meseta {
 

@@ -14,7 +14,7 @@
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"
 #include "engine/resources/text_form.hpp"
-#include "services/network_messages.hpp"
+#include "services/network/network_messages.hpp"
 
 namespace meseta::bench {
 

@@ -9,9 +9,9 @@
 #include "api/refill.hpp"
 #include "api/service_container.hpp"
 #include "mesos/v1/mesos.pb.h"
-#include "services/ip_range.hpp"
+#include "services/network/ip_range.hpp"
+#include "services/network/port_check.hpp"
 #include "services/offer_share.hpp"
-#include "services/port_check.hpp"
 
 namespace meseta::api {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
-#include "services/path_memory.hpp"
+#include "services/data/path_memory.hpp"
 
 namespace meseta::services {
 

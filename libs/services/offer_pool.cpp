@@ -6,17 +6,17 @@
 
 #include "engine/event/declared_services.hpp"
 #include "engine/resources/unnamed_cards.hpp"
-#include "services/agent_fullness.hpp"
-#include "services/agent_rules.hpp"
 #include "services/host.hpp"
-#include "services/instance_counts.hpp"
-#include "services/instance_launch.hpp"
-#include "services/instance_shape.hpp"
-#include "services/misfits.hpp"
-#include "services/offer_ranking.hpp"
+#include "services/offers/agent_fullness.hpp"
+#include "services/offers/agent_rules.hpp"
+#include "services/offers/instance_counts.hpp"
+#include "services/offers/instance_shape.hpp"
+#include "services/offers/misfits.hpp"
+#include "services/offers/offer_ranking.hpp"
 #include "services/policy.hpp"
+#include "services/reconcile/instance_launch.hpp"
+#include "services/reconcile/suspicion.hpp"
 #include "services/rollout.hpp"
-#include "services/suspicion.hpp"
 
 namespace meseta::services {
 

@@ -7,7 +7,7 @@
 
 #include "engine/demand/validation.hpp"
 #include "engine/resources/text_form.hpp"
-#include "services/instance_shape.hpp"
+#include "services/offers/instance_shape.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {

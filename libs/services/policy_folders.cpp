@@ -1,10 +1,10 @@
 // How the policy keeps an instance from starting anywhere but beside its folders.
 #include <algorithm>
 
-#include "services/host_paths.hpp"
-#include "services/ordering.hpp"
+#include "services/data/host_paths.hpp"
+#include "services/data/shared_data.hpp"
 #include "services/policy.hpp"
-#include "services/shared_data.hpp"
+#include "services/reconcile/ordering.hpp"
 
 namespace meseta::services {
 

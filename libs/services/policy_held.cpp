@@ -1,6 +1,6 @@
 // What the policy does while its state is held. recovery.hpp has the rules.
 #include "services/policy.hpp"
-#include "services/recovery.hpp"
+#include "services/reconcile/recovery.hpp"
 
 namespace meseta::services {
 

@@ -1,10 +1,10 @@
 // How the policy launches and follows the tasks that pull images. prefetch.hpp has the rules.
 #include "engine/base/number_text.hpp"
-#include "services/image_pulls.hpp"
-#include "services/instance_launch.hpp"
 #include "services/policy.hpp"
-#include "services/prefetch.hpp"
-#include "services/suspicion.hpp"
+#include "services/reconcile/image_pulls.hpp"
+#include "services/reconcile/instance_launch.hpp"
+#include "services/reconcile/prefetch.hpp"
+#include "services/reconcile/suspicion.hpp"
 
 namespace meseta::services {
 

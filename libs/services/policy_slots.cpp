@@ -3,18 +3,18 @@
 #include <map>
 #include <utility>
 
-#include "services/address_book.hpp"
-#include "services/agent_roster.hpp"
-#include "services/bindings.hpp"
-#include "services/data_copies.hpp"
-#include "services/data_offers.hpp"
-#include "services/host_paths.hpp"
-#include "services/misfits.hpp"
+#include "services/data/bindings.hpp"
+#include "services/data/data_copies.hpp"
+#include "services/data/data_offers.hpp"
+#include "services/data/host_paths.hpp"
+#include "services/data/shared_data.hpp"
+#include "services/network/address_book.hpp"
+#include "services/offers/agent_roster.hpp"
+#include "services/offers/misfits.hpp"
+#include "services/offers/room_shapes.hpp"
 #include "services/policy.hpp"
 #include "services/reconcile/instance_slots.hpp"
-#include "services/room_shapes.hpp"
-#include "services/shared_data.hpp"
-#include "services/suspicion.hpp"
+#include "services/reconcile/suspicion.hpp"
 
 namespace meseta::services {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/history/version_history.hpp"
 #include "services/reconcile/reconciler.hpp"
 #include "services/reconcile/replicas.hpp"
-#include "services/version_history.hpp"
 
 namespace meseta::services {
 

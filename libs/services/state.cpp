@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
+#include "services/reconcile/instance_launch.hpp"
 
 namespace meseta::services {
 

@@ -3,17 +3,17 @@
 #include <algorithm>
 
 #include "engine/resources/text_form.hpp"
-#include "services/address_book.hpp"
-#include "services/data_copies.hpp"
-#include "services/instance_launch.hpp"
+#include "services/data/data_copies.hpp"
+#include "services/data/path_memory.hpp"
+#include "services/history/journal_notes.hpp"
+#include "services/history/version_history.hpp"
 #include "services/job_runs.hpp"
-#include "services/journal_notes.hpp"
-#include "services/misfits.hpp"
-#include "services/path_memory.hpp"
-#include "services/port_check.hpp"
+#include "services/network/address_book.hpp"
+#include "services/network/port_check.hpp"
+#include "services/offers/misfits.hpp"
+#include "services/reconcile/instance_launch.hpp"
+#include "services/reconcile/suspicion.hpp"
 #include "services/rollout.hpp"
-#include "services/suspicion.hpp"
-#include "services/version_history.hpp"
 
 namespace meseta::services {
 

@@ -1,4 +1,4 @@
-#include "services/address_book.hpp"
+#include "services/network/address_book.hpp"
 
 #include "tests/services/service_builders.hpp"
 

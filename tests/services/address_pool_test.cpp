@@ -1,4 +1,4 @@
-#include "services/address_pool.hpp"
+#include "services/network/address_pool.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "services/bindings.hpp"
+#include "services/data/bindings.hpp"
 
 #include "services/reconcile/reconciler.hpp"
 #include "tests/services/service_builders.hpp"

@@ -1,4 +1,4 @@
-#include "services/journal_notes.hpp"
+#include "services/history/journal_notes.hpp"
 
 #include <gtest/gtest.h>
 

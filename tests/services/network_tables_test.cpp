@@ -1,4 +1,4 @@
-#include "services/network_tables.hpp"
+#include "services/network/network_tables.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "services/offer_ranking.hpp"
+#include "services/offers/offer_ranking.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

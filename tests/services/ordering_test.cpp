@@ -1,4 +1,4 @@
-#include "services/ordering.hpp"
+#include "services/reconcile/ordering.hpp"
 
 #include "tests/services/service_builders.hpp"
 

@@ -1,11 +1,11 @@
-#include "services/path_verdict.hpp"
+#include "services/data/path_verdict.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
 
-#include "services/host_paths.hpp"
+#include "services/data/host_paths.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services {

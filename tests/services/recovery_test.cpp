@@ -1,6 +1,6 @@
-#include "services/recovery.hpp"
+#include "services/reconcile/recovery.hpp"
 
-#include "services/bindings.hpp"
+#include "services/data/bindings.hpp"
 #include "services/job_runs.hpp"
 #include "tests/services/service_builders.hpp"
 

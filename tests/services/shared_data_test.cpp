@@ -1,8 +1,8 @@
-#include "services/shared_data.hpp"
+#include "services/data/shared_data.hpp"
 
 #include <gtest/gtest.h>
 
-#include "services/ordering.hpp"
+#include "services/reconcile/ordering.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services {

@@ -1,4 +1,4 @@
-#include "services/suspicion.hpp"
+#include "services/reconcile/suspicion.hpp"
 
 #include "engine/scheduler/driver.hpp"
 #include "services/job_runs.hpp"

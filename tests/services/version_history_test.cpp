@@ -1,4 +1,4 @@
-#include "services/version_history.hpp"
+#include "services/history/version_history.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "services/volume_guard.hpp"
+#include "services/data/volume_guard.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

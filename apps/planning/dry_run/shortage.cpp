@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "services/instance_launch.hpp"
+#include "services/reconcile/instance_launch.hpp"
 #include "services/status.hpp"
 #include "text/readable.hpp"
 

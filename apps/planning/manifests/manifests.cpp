@@ -8,8 +8,8 @@
 #include "model/reader/services_file.hpp"
 #include "planning/import/kubernetes_stream.hpp"
 #include "planning/manifests/kubernetes_manifests.hpp"
-#include "services/instance_shape.hpp"
-#include "services/service_rules.hpp"
+#include "services/offers/instance_shape.hpp"
+#include "services/offers/service_rules.hpp"
 
 namespace meseta::planning {
 

@@ -1,7 +1,7 @@
 #include "planning/questions/launch_terms.hpp"
 
 #include "services/instance.hpp"
-#include "services/service_rules.hpp"
+#include "services/offers/service_rules.hpp"
 
 namespace meseta::planning {
 

@@ -9,7 +9,7 @@
 #include "engine/base/try.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/resources/text_cursor.hpp"
-#include "services/instance_launch.hpp"
+#include "services/reconcile/instance_launch.hpp"
 
 namespace meseta::accounts {
 

@@ -6,7 +6,7 @@
 #include "model/components/scenario_rule_index.hpp"
 #include "model/scenario/other_work.hpp"
 #include "services/agent_filter.hpp"
-#include "services/instance_launch.hpp"
+#include "services/reconcile/instance_launch.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta {

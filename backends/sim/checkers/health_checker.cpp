@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "backends/sim/world.hpp"
-#include "services/data_copies.hpp"
+#include "services/data/data_copies.hpp"
+#include "services/data/shared_data.hpp"
 #include "services/host.hpp"
-#include "services/shared_data.hpp"
 
 namespace meseta {
 

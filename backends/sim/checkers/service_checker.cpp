@@ -4,9 +4,9 @@
 
 #include "engine/event/unreachable_status.hpp"
 #include "model/components/simulated_team.hpp"
+#include "services/data/shared_data.hpp"
 #include "services/host.hpp"
 #include "services/job_runs.hpp"
-#include "services/shared_data.hpp"
 
 namespace meseta {
 

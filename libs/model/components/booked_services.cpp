@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "services/offer_requests.hpp"
-#include "services/service_rules.hpp"
+#include "services/offers/service_rules.hpp"
 
 namespace meseta {
 

@@ -5,8 +5,8 @@
 #include <span>
 
 #include "model/workload/rule_book.hpp"
-#include "services/agent_rules.hpp"
 #include "services/change.hpp"
+#include "services/offers/agent_rules.hpp"
 
 namespace meseta {
 

@@ -9,7 +9,7 @@
 
 #include "engine/event/fields.hpp"
 #include "model/scenario/scenario.hpp"
-#include "services/network_entry.hpp"
+#include "services/network/network_entry.hpp"
 
 namespace meseta {
 

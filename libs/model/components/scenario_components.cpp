@@ -15,8 +15,8 @@
 #include "model/workload/load_follower.hpp"
 #include "model/workload/rule_book.hpp"
 #include "modules/loader/modules.hpp"
+#include "services/data/volume_guard.hpp"
 #include "services/policy.hpp"
-#include "services/volume_guard.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {

@@ -6,7 +6,7 @@
 #include "engine/event/decoder.hpp"
 #include "model/components/scenario_components.hpp"
 #include "model/components/simulated_services.hpp"
-#include "services/recovery.hpp"
+#include "services/reconcile/recovery.hpp"
 
 namespace meseta {
 

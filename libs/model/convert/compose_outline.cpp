@@ -3,7 +3,7 @@
 #include <map>
 
 #include "engine/base/digest.hpp"
-#include "services/project_match.hpp"
+#include "services/data/project_match.hpp"
 
 namespace meseta::convert {
 

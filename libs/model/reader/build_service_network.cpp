@@ -6,7 +6,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/build_service_parts.hpp"
-#include "services/network_messages.hpp"
+#include "services/network/network_messages.hpp"
 
 namespace meseta {
 

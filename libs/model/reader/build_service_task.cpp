@@ -8,7 +8,7 @@
 #include "model/reader/build_services.hpp"
 #include "model/reader/scalar_reader.hpp"
 #include "services/agent_filter.hpp"
-#include "services/instance_launch.hpp"
+#include "services/reconcile/instance_launch.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {

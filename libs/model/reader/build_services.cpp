@@ -12,10 +12,10 @@
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/services_file.hpp"
 #include "model/reader/zone_rule.hpp"
+#include "services/data/shared_data.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/rollout.hpp"
 #include "services/schedule.hpp"
-#include "services/shared_data.hpp"
 #include "services/state.hpp"
 #include "text/known_names.hpp"
 

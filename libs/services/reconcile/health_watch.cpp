@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "engine/base/number_text.hpp"
-#include "services/port_check.hpp"
+#include "services/network/port_check.hpp"
 #include "services/reconcile/disruption_budget.hpp"
+#include "services/reconcile/suspicion.hpp"
 #include "services/rollout.hpp"
-#include "services/suspicion.hpp"
 
 namespace meseta::services {
 

@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "services/data_offers.hpp"
-#include "services/suspicion.hpp"
+#include "services/data/data_offers.hpp"
+#include "services/reconcile/suspicion.hpp"
 
 namespace meseta::services {
 

@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
-#include "services/prefetch.hpp"
+#include "services/history/version_history.hpp"
 #include "services/reconcile/health_watch.hpp"
 #include "services/reconcile/instance_slots.hpp"
+#include "services/reconcile/prefetch.hpp"
 #include "services/reconcile/replicas.hpp"
-#include "services/version_history.hpp"
 
 namespace meseta::services {
 

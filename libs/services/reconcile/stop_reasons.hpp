@@ -6,7 +6,7 @@
 
 #include <set>
 
-#include "services/agent_roster.hpp"
+#include "services/offers/agent_roster.hpp"
 #include "services/state.hpp"
 
 namespace meseta::services {

@@ -7,9 +7,9 @@
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
 #include "model/reader/services_file.hpp"
-#include "services/data_catalog.hpp"
-#include "services/data_plan.hpp"
-#include "services/shared_data.hpp"
+#include "services/data/data_catalog.hpp"
+#include "services/data/data_plan.hpp"
+#include "services/data/shared_data.hpp"
 
 namespace meseta::convert {
 

@@ -10,7 +10,7 @@
 #include "cli/linux/doctor/diagnosis.hpp"
 #include "cli/linux/doctor/volume_findings.hpp"
 #include "engine/base/try.hpp"
-#include "services/suspicion.hpp"
+#include "services/reconcile/suspicion.hpp"
 #include "text/json_writer.hpp"
 #include "text/readable.hpp"
 

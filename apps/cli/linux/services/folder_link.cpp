@@ -7,8 +7,8 @@
 #include "cli/linux/services/scheduler_link.hpp"
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
-#include "services/data_plan.hpp"
-#include "services/version_history.hpp"
+#include "services/data/data_plan.hpp"
+#include "services/history/version_history.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta::cli {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/try.hpp"
-#include "services/project_match.hpp"
+#include "services/data/project_match.hpp"
 #include "text/page_values.hpp"
 
 namespace meseta::cli {

@@ -8,8 +8,8 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "engine/base/try.hpp"
-#include "services/data_catalog.hpp"
-#include "services/project_match.hpp"
+#include "services/data/data_catalog.hpp"
+#include "services/data/project_match.hpp"
 #include "text/page_values.hpp"
 
 namespace meseta::cli {

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "engine/resources/ranges.hpp"
-#include "services/network_messages.hpp"
+#include "services/network/network_messages.hpp"
 
 namespace meseta {
 

@@ -17,7 +17,7 @@
 #include <string>
 #include <utility>
 
-#include "services/network_messages.hpp"
+#include "services/network/network_messages.hpp"
 
 namespace meseta::private_network {
 

@@ -8,7 +8,7 @@
 
 #include "backends/linux/containers/netlink/tcp_sockets.hpp"
 #include "backends/linux/io/os/read_file.hpp"
-#include "services/network_messages.hpp"
+#include "services/network/network_messages.hpp"
 
 namespace meseta::private_network {
 

@@ -6,7 +6,7 @@
 
 #include "backends/linux/containers/common/persistent_volume.hpp"
 #include "engine/base/result.hpp"
-#include "services/volume_guard.hpp"
+#include "services/data/volume_guard.hpp"
 
 namespace meseta {
 

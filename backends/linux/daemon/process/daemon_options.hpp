@@ -21,7 +21,7 @@
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"
 #include "modules/hook.hpp"
-#include "services/network_messages.hpp"
+#include "services/network/network_messages.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {

@@ -5,8 +5,8 @@
 #include <set>
 #include <system_error>
 
-#include "services/path_question.hpp"
-#include "services/volume_guard.hpp"
+#include "services/data/path_question.hpp"
+#include "services/data/volume_guard.hpp"
 
 namespace meseta {
 

@@ -20,7 +20,7 @@
 #include "backends/linux/daemon/process/daemon_services.hpp"
 #include "backends/linux/io/net/http_server.hpp"
 #include "engine/agent/agent.hpp"
-#include "services/volume_guard.hpp"
+#include "services/data/volume_guard.hpp"
 
 namespace meseta {
 

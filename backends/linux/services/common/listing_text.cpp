@@ -7,7 +7,7 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
-#include "services/address_book.hpp"
+#include "services/network/address_book.hpp"
 
 namespace meseta {
 

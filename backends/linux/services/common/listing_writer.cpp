@@ -10,7 +10,7 @@
 #include "backends/linux/io/os/spawn.hpp"
 #include "backends/linux/services/common/listing_text.hpp"
 #include "engine/base/try.hpp"
-#include "services/address_book.hpp"
+#include "services/network/address_book.hpp"
 
 namespace meseta {
 

@@ -9,7 +9,7 @@
 #include "engine/base/try.hpp"
 #include "engine/master/master.hpp"
 #include "engine/resources/text_cursor.hpp"
-#include "services/data_plan.hpp"
+#include "services/data/data_plan.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta {

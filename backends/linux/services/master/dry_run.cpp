@@ -5,9 +5,9 @@
 #include "backends/linux/services/common/status_json.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/encoder.hpp"
-#include "services/data_plan.hpp"
+#include "services/data/data_plan.hpp"
+#include "services/history/version_history.hpp"
 #include "services/state_encoding.hpp"
-#include "services/version_history.hpp"
 #include "text/base64.hpp"
 
 namespace meseta {

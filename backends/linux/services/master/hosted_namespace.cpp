@@ -6,10 +6,10 @@
 
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/services/common/real_host.hpp"
-#include "services/network_entry.hpp"
-#include "services/path_question.hpp"
-#include "services/recovery.hpp"
-#include "services/volume_guard.hpp"
+#include "services/data/path_question.hpp"
+#include "services/data/volume_guard.hpp"
+#include "services/network/network_entry.hpp"
+#include "services/reconcile/recovery.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {

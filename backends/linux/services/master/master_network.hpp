@@ -15,7 +15,7 @@
 #include "backends/linux/services/master/namespace_view.hpp"
 #include "backends/linux/services/master/network_news.hpp"
 #include "engine/master/master.hpp"
-#include "services/network_tables.hpp"
+#include "services/network/network_tables.hpp"
 
 namespace meseta {
 

@@ -7,7 +7,7 @@
 #include "backends/linux/accounts/task_limits.hpp"
 #include "engine/base/try.hpp"
 #include "services/dependency_graph.hpp"
-#include "services/instance_launch.hpp"
+#include "services/reconcile/instance_launch.hpp"
 
 namespace meseta {
 

@@ -7,7 +7,7 @@
 #include "backends/linux/services/master/namespace_scheduler.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/services_file.hpp"
-#include "services/network_entry.hpp"
+#include "services/network/network_entry.hpp"
 
 namespace meseta {
 

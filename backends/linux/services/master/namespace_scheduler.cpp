@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "model/reader/services_file.hpp"
-#include "services/path_question.hpp"
-#include "services/volume_guard.hpp"
+#include "services/data/path_question.hpp"
+#include "services/data/volume_guard.hpp"
 
 namespace meseta {
 

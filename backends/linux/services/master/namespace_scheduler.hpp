@@ -15,7 +15,7 @@
 
 #include "backends/linux/services/master/answer_log.hpp"
 #include "backends/linux/services/master/hosted_namespace.hpp"
-#include "services/address_pool.hpp"
+#include "services/network/address_pool.hpp"
 
 namespace meseta {
 

@@ -7,8 +7,8 @@
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
 #include "backends/linux/services/master/stranded_data.hpp"
-#include "services/address_book.hpp"
-#include "services/network_entry.hpp"
+#include "services/network/address_book.hpp"
+#include "services/network/network_entry.hpp"
 
 namespace meseta {
 

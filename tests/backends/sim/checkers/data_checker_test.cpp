@@ -7,7 +7,7 @@
 #include "backends/sim/check/trial.hpp"
 #include "backends/sim/world.hpp"
 #include "model/scenario/fault_kinds.hpp"
-#include "services/data_offers.hpp"
+#include "services/data/data_offers.hpp"
 
 namespace meseta::data_checker_test {
 namespace {

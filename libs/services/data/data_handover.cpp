@@ -1,0 +1,106 @@
+// How a DataPlan changes the state.
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "services/data/data_catalog.hpp"
+#include "services/data/data_plan.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+// Each name in the ids of volumes belongs to one service, which would take all volumes with it.
+void keep_volume_names_apart(State& state) {
+  std::set<std::string> taken;
+  for (const Service& service : state.services) {
+    if (!service.volume_name.empty()) taken.insert(service.volume_name);
+  }
+  for (Service& service : state.services) {
+    if (!service.volume_name.empty() || !taken.contains(service.name)) continue;
+    for (int number = 2; service.volume_name.empty(); ++number) {
+      std::string name = service.name + "_" + std::to_string(number);  // No service has `_`.
+      if (taken.insert(name).second) service.volume_name = std::move(name);
+    }
+  }
+}
+
+void move_volumes(Service& from, Service& to) {
+  std::string name = from.name_in_volumes();
+  from.volume_name = to.name_in_volumes();
+  to.volume_name = name == to.name ? "" : std::move(name);
+  to.volumes = std::exchange(from.volumes, {});
+  to.copies = std::exchange(from.copies, {});
+  to.data_names = std::exchange(from.data_names, {});
+  for (DataVolume& volume : to.volumes) volume.unused = false;
+  for (Instance& instance : from.instances) instance.first_on_volume = false;
+}
+
+void rename_owner(TaskSpec& task, const std::string& from, const std::string& to) {
+  if (task.container.data_of == from) task.container.data_of = to;
+  for (ContainerSettings::SharedFolder& one : task.container.other_data) {
+    if (one.owner == from) one.owner = to;
+  }
+}
+
+}  // namespace
+
+void hand_over_data(const DataPlan& plan, State& state) {
+  for (const auto& [earlier, later] : plan.successors) {
+    if (state.find(later) == nullptr) {
+      const auto position = std::ranges::lower_bound(state.services, later, {}, &Service::name);
+      state.services.insert(position,
+                            {.name = later, .terms = state.find(earlier)->terms, .removed = true});
+      keep_volume_names_apart(state);
+    }
+    Service& from = *state.find(earlier);
+    Service& to = *state.find(later);
+    to.path_home = std::exchange(from.path_home, {});
+    to.bindings = from.bindings;
+    if (!holds_data(from)) continue;
+    move_volumes(from, to);
+    // The checks of the update compare the file with the task that has made the volumes.
+    to.target.task = from.target.task;
+    to.stable.reset();
+    to.previous.reset();
+    to.history.clear();
+    // A service that shares the data is not restarted because their owner has a new name.
+    for (Service& service : state.services) {
+      for_each_task(service,
+                    [&from, &to](TaskSpec& task) { rename_owner(task, from.name, to.name); });
+    }
+  }
+}
+
+void remember_project(const DataPlan& plan, State& state) {
+  keep_volume_names_apart(state);
+  if (plan.stack.project.empty()) return;
+  const Project& project = plan.match.project;
+  for (const std::string& member : plan.match.members) {
+    Project& its = state.find(member)->project;
+    // The other files of a project keep their own outlines.
+    its = {project.name, project.from_folder, project.names_namespace, its.outline, its.file};
+  }
+  for (const ServiceSpec& spec : plan.stack.services) {
+    Service& service = *state.find(spec.name);
+    service.project = project;
+    service.path_home.files.clear();
+    for (const ComposeVolume& volume : spec.compose_volumes) {
+      if (volume.is_file) service.path_home.files.push_back(volume.source);
+    }
+  }
+  for (const auto& [owner, names] : plan.names) {
+    Service* const service = state.find(owner);
+    if (service == nullptr) continue;
+    if (service->project.empty()) service->project = project;
+    for (const DataName& name : names) {
+      std::erase_if(service->data_names, [&](const DataName& one) {
+        return (!name.source.empty() && one.source == name.source) ||
+               (name.stored && one.stored && one.folder == name.folder);
+      });
+      service->data_names.push_back(name);
+    }
+  }
+}
+
+}  // namespace meseta::services

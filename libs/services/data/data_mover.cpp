@@ -1,0 +1,459 @@
+#include "services/data/data_mover.hpp"
+
+#include <algorithm>
+
+#include "services/data/data_copies.hpp"
+#include "services/data/shared_data.hpp"
+#include "services/history/journal_notes.hpp"
+
+namespace meseta::services {
+namespace {
+
+using TransferPhase = DataTransfer::Phase;
+using GuardPhase = VolumeGuard::Phase;
+using OrderKind = DataOrder::Kind;
+using DataWork = DataAnswer::Work;
+
+constexpr Duration kOrdersPause = seconds(1);
+constexpr Duration kStopPatience = minutes(10);  // Of a client. A move can wait for other moves.
+constexpr std::uint32_t kBreaksMax = 10;
+constexpr std::size_t kProgressMax = 20'000;
+
+bool may_be_running(const Instance& one) { return one.phase != Instance::Phase::Lost; }
+
+// A task that has the volume, as far as the scheduler knows. Null: none has.
+const Instance* user_of(const State& state, const Service& service, std::uint32_t index,
+                        bool only_jobs) {
+  for (const Instance& one : service.instances) {
+    if (!only_jobs && one.index == index && may_be_running(one)) return &one;
+  }
+  for (const Service& other : state.services) {
+    if (index != 0 || !shares_with(other, service.name) || (only_jobs && !other.terms.job))
+      continue;
+    const auto found = std::ranges::find_if(other.instances, may_be_running);
+    if (found != other.instances.end()) return &*found;
+  }
+  return nullptr;
+}
+
+std::string copied_text(const std::optional<DataAnswer>& answer) {
+  const std::uint64_t megabytes = answer ? answer->bytes >> 20U : 0;
+  return megabytes == 0 ? "" : ": " + std::to_string(megabytes) + " MB so far";
+}
+
+// An answer that only tells the bytes must not set off the next order, or they would never pause.
+bool tells_the_same(const std::optional<DataAnswer>& before, const DataAnswer& answer) {
+  return before && before->found == answer.found && before->guard == answer.guard &&
+         before->in_use == answer.in_use &&
+         (before->work == answer.work || before->work == DataWork::Broken ||
+          answer.work == DataWork::Broken);
+}
+
+// Returns the sizes to try for a copy, the better one first. A volume that grows for an import gets
+// a quarter more than its files need if there is room, so that it is not full from the start.
+std::vector<std::uint32_t> sizes_of_copy(std::uint32_t present, std::uint32_t needed) {
+  if (needed <= present) return {present};
+  return {needed + std::min(needed / 4, UINT32_MAX - needed), needed};
+}
+
+}  // namespace
+
+struct DataMover::Step {
+  State& state;
+  Service& service;
+  DataTransfer& transfer;
+  Progress& progress;
+  Time now;
+  Time wall;
+  bool orders;  // It is time for the next ones.
+
+  [[nodiscard]] DataVolume& volume() const { return *volume_of(service, transfer.index); }
+  [[nodiscard]] DataVolume* copy() const { return copy_with(service, transfer.copy); }
+  [[nodiscard]] std::string name() const { return "volume " + std::to_string(transfer.index); }
+  [[nodiscard]] bool is_late(Duration patience) const { return now - progress.since >= patience; }
+  void tell(const std::string& text) const {
+    if (service.hindrance.empty()) service.hindrance = text;
+  }
+  // An empty reason ends an export.
+  void give_up(std::string why) const {
+    transfer.failure = std::move(why);
+    transfer.phase = TransferPhase::Releasing;
+  }
+  // For one that has sealed nothing. Only a state from a backup has a copy that may be in use.
+  void drop(const std::string& why) const {
+    const bool is_open = progress.source && progress.source->found &&
+                         progress.source->guard.phase == GuardPhase::Open;
+    end_transfer(service, transfer.index, why, is_open || (copy() != nullptr && copy()->unused),
+                 wall);
+  }
+};
+
+DataMover::Progress& DataMover::progress_of(const DataVolume& volume,
+                                            std::optional<TransferPhase> phase, Time now) {
+  if (progress_.size() >= kProgressMax) progress_.clear();
+  Progress& progress = progress_[volume.mark];
+  if (progress.ticket != 0 && progress.phase == phase) return progress;
+  // The clock keeps them apart from those of earlier leaders.
+  tickets_ = std::max(
+      tickets_ + 1, static_cast<std::uint64_t>(std::max<std::int64_t>(host_.wall_time(now).ns, 0)));
+  return progress = {.ticket = tickets_, .phase = phase, .since = now, .began = now};
+}
+
+void DataMover::send(const DataVolume& volume, const Progress& progress, DataOrder order) {
+  order.ticket = progress.ticket;
+  order.mark = volume.mark;
+  order.principal = principal_;
+  if (volume.agent.valid()) host_.send(volume.agent, order);
+}
+
+void DataMover::place_copy(Step& step, DataOffers& data, OfferPool& offers) const {
+  Service& service = step.service;
+  const DataVolume source = step.volume();
+  const bool moves = step.transfer.kind == DataTransfer::Kind::Move;
+  TaskSpec task = source.index == 0 ? with_sharers(step.state, service, service.target.task)
+                                    : service.target.task;
+  if (!moves || source.index >= service.terms.instances) {  // No other instance needs room.
+    task.resources.clear();
+    task.ports.clear();
+    task.sidecars.clear();
+    task.before.clear();
+  }
+  offers.confine([&](const Offer& offer) {
+    return (offer.agent != source.agent) == moves &&
+           (step.transfer.to.empty() || offer.info->hostname.view() == step.transfer.to);
+  });
+  // The place that it leaves does not count for `spread`.
+  const auto place =
+      service.volumes.erase(service.volumes.begin() + (&step.volume() - service.volumes.data()));
+  std::swap(service.misfits, step.progress.misfits);
+  std::swap(service.obstacle, step.progress.obstacle);
+  std::vector<OfferPool::Placed> placed;
+  for (const std::uint32_t size : sizes_of_copy(std::max(task.data.megabytes, source.megabytes),
+                                                step.transfer.archive.megabytes)) {
+    task.data.megabytes = size;
+    placed = offers.place(service, task, 1, 0, step.now);
+    if (!placed.empty()) break;
+  }
+  std::swap(service.misfits, step.progress.misfits);
+  std::swap(service.obstacle, step.progress.obstacle);
+  service.volumes.insert(place, source);
+  offers.confine(nullptr);
+  if (placed.empty()) return;
+  const std::string number = kCopyMark + std::to_string(++step.state.launches);
+  service.copies.push_back(data.begin_volume(service, task, source.index, number, placed.front(),
+                                             offers, step.now, step.wall));
+  step.transfer.copy = service.copies.back().mark;
+  step.progress.since = step.now;
+}
+
+void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
+  const bool fills = step.transfer.fills_copy();
+  if (fills && step.transfer.copy.empty()) place_copy(step, data, offers);
+  const Progress& progress = step.progress;
+  DataVolume& volume = step.volume();
+  const DataVolume* const copy = step.copy();
+  step.tell("prepares the copy of " + step.name());
+  if (step.orders) send(volume, progress, {});
+  const ImportedPart& part = step.transfer.archive.part;
+  if (step.orders && copy != nullptr) send(*copy, progress, {.part = part});
+  if (!step.transfer.failure.empty()) return step.drop(std::string(step.transfer.failure));
+  if (copy != nullptr && !copy->refusal.empty())
+    return step.drop(copy->hostname + ": " + copy->refusal);
+  const auto lack = [](const DataVolume& one, const std::optional<DataAnswer>& answer) {
+    if (!answer)
+      return one.hostname + " does not answer; its agent is away, or of an earlier release";
+    return answer->found ? "" : one.hostname + ": " + answer->failure;
+  };
+  std::string why = lack(volume, progress.source);
+  if (why.empty() && copy != nullptr && !progress.copy && !part.empty())
+    why = "the agent on " + copy->hostname + " can import only a whole volume; upgrade it first";
+  if (why.empty() && copy != nullptr) why = lack(*copy, progress.copy);
+  if (why.empty() && copy == nullptr && fills) {
+    const bool is_named =
+        !step.transfer.to.empty() || step.transfer.kind != DataTransfer::Kind::Move;
+    why = "no room for a copy: " + (!progress.obstacle.empty() ? progress.obstacle
+                                    : is_named                 ? "the agent is not offered"
+                                                               : "no other agent is offered");
+  }
+  if (!why.empty()) {
+    if (step.is_late(kPreparationPatience)) step.drop(why);
+    return;
+  }
+  // The disk that an agent offers can be more than its file system has left.
+  if (const std::uint32_t needed = step.transfer.archive.megabytes;
+      copy != nullptr && progress.copy->bytes != 0 && progress.copy->bytes >> 20U < needed) {
+    return step.drop("the import needs " + std::to_string(needed) + " MB, and the file system of " +
+                     copy->hostname + " has " + std::to_string(progress.copy->bytes >> 20U) +
+                     " MB free");
+  }
+  // A run is not cut short, and the service is not down while it lasts.
+  const Instance* const run = user_of(step.state, step.service, volume.index, true);
+  if (run != nullptr && step.transfer.kind != DataTransfer::Kind::LiveExport) {
+    step.service.hindrance = "copies " + step.name() + " after " + run->task.str() + " has ended";
+    return;
+  }
+  volume.unused = false;
+  for (Instance& one : step.service.instances) one.first_on_volume = false;
+  step.transfer.phase = TransferPhase::Copying;
+}
+
+// Nothing writes to an old copy, so it needs no seal. The instance and its agent take no part.
+void DataMover::export_old_copy(Step& step) {
+  const DataVolume* const old = old_copy_with(step.service, step.transfer.archive.old_copy);
+  const std::optional<DataAnswer>& answer = step.progress.copy;
+  const auto end = [&](const std::string& failure) {
+    end_transfer(step.service, step.transfer.index, failure, false, step.wall);
+  };
+  if (step.transfer.phase == TransferPhase::Releasing || !step.transfer.failure.empty())
+    return end(std::string(step.transfer.failure));
+  if (old == nullptr) return end("the old copy is gone");
+  if (answer && !answer->found) return end(old->hostname + ": " + answer->failure);
+  if (step.transfer.phase == TransferPhase::Copying) return let_client_read(step, *old);
+  step.tell("prepares the export of an old copy");
+  if (step.orders) send(*old, step.progress, {});
+  if (!answer) {
+    if (step.is_late(kPreparationPatience)) end(old->hostname + " does not answer");
+  } else if (answer->guard.phase == GuardPhase::Incomplete) {
+    end(old->id + " is what a failed copy has left, and lacks files");
+  } else {
+    step.transfer.phase = TransferPhase::Copying;
+  }
+}
+
+void DataMover::copy(Step& step) {
+  const DataVolume& volume = step.volume();
+  Progress& progress = step.progress;
+  if (step.transfer.kind == DataTransfer::Kind::LiveExport) return let_client_read(step, volume);
+  if (const Instance* const user = user_of(step.state, step.service, volume.index, false)) {
+    step.tell("stops " + user->task.str() + " to copy " + step.name());
+    progress.since = step.now;
+    if (step.transfer.kind != DataTransfer::Kind::Move &&
+        step.now - progress.began >= kStopPatience)
+      step.give_up(user->task.str() + " has not stopped");
+    progress.next_orders = {INT64_MIN};
+    return;
+  }
+  const DataVolume* const copy = step.copy();
+  if (step.transfer.fills_copy() && copy == nullptr) return step.give_up("its copy is gone");
+  const std::optional<DataAnswer> source = progress.source;
+  if (step.orders) {
+    send(volume, progress,
+         {.kind = OrderKind::Seal,
+          .successor = step.transfer.copy,
+          .hostname = copy == nullptr ? "" : copy->hostname});
+  }
+  if (source && !source->found) return step.give_up(volume.hostname + ": " + source->failure);
+  if (source && source->guard.phase == GuardPhase::Sealed && !source->in_use)
+    return copy == nullptr ? let_client_read(step, volume) : fill(step, *source);
+  step.tell("waits for " + volume.hostname + " to copy " + step.name());
+  if (!step.is_late(kSilencePatience)) return;
+  step.give_up(source ? "a task on " + volume.hostname + " uses it"
+                      : volume.hostname + " does not answer");
+}
+
+void DataMover::fill(Step& step, const DataAnswer& source) {
+  Progress& progress = step.progress;
+  const DataVolume& copy = *step.copy();
+  const bool moves = step.transfer.kind == DataTransfer::Kind::Move;
+  const std::optional<DataAnswer>& answer = progress.copy;
+  const bool is_current = answer && answer->found && answer->guard.seal == source.guard.seal;
+  step.tell((moves ? "copies " + step.name() + " to " + copy.hostname : "imports " + step.name()) +
+            copied_text(answer));
+  if (is_current && answer->guard.phase == GuardPhase::Complete) {
+    // The source is retired for good, so the agent of the copy must still be there.
+    const Duration silence = step.now - progress.copy_heard;
+    if (silence >= kSilencePatience) return step.give_up(copy.hostname + " does not answer");
+    if (step.orders) send(copy, progress, {});
+    if (step.orders && silence <= kOrdersPause * 3) {
+      send(step.volume(), progress,
+           {.kind = OrderKind::Retire, .seal = source.guard.seal, .successor = copy.mark});
+    }
+    return;
+  }
+  if (answer && (!answer->found || (is_current && answer->work == DataWork::Failed) ||
+                 progress.breaks > kBreaksMax))
+    return step.give_up(copy.hostname + ": " + answer->failure);
+  if (is_current && answer->work == DataWork::Waiting && step.is_late(kClientPatience))
+    return step.give_up("the client has sent no archive");
+  if (step.is_late(kSilencePatience)) {
+    const bool is_silent = progress.source_answers || progress.breaks == 0;
+    return step.give_up((is_silent ? copy : step.volume()).hostname + " does not answer");
+  }
+  // While the source is away, each attempt would count as a break.
+  const bool is_broken = is_current && answer->work == DataWork::Broken;
+  if (!step.orders || (!std::exchange(progress.source_answers, false) && is_broken)) return;
+  send(copy, progress,
+       {.kind = moves ? OrderKind::Fetch : OrderKind::Receive,
+        .seal = source.guard.seal,
+        .key = moves ? source.secret : step.transfer.key,
+        .source = source.address,
+        .part = step.transfer.archive.part,
+        .replaced = step.transfer.archive.part.folder.empty() ? "" : step.volume().mark});
+}
+
+// The answers to Send take the place of those of a copy.
+void DataMover::let_client_read(Step& step, const DataVolume& volume) {
+  const bool is_live = step.transfer.kind == DataTransfer::Kind::LiveExport;
+  const std::optional<DataAnswer>& answer = step.progress.copy;
+  const DataWork work = answer ? answer->work : DataWork::None;
+  step.tell("exports " + step.name() + copied_text(answer));
+  if (work == DataWork::Done) return step.give_up("");
+  if (work == DataWork::Failed || work == DataWork::Broken) return step.give_up(answer->failure);
+  if (step.is_late(work == DataWork::Waiting ? kClientPatience : kSilencePatience)) {
+    return step.give_up(work == DataWork::Waiting ? "the client has not asked for the archive"
+                                                  : volume.hostname + " does not answer");
+  }
+  if (step.orders)
+    send(volume, step.progress,
+         {.kind = OrderKind::Send, .key = step.transfer.key, .live = is_live});
+}
+
+void DataMover::release(Step& step) {
+  const DataVolume& volume = step.volume();
+  const std::optional<DataAnswer>& source = step.progress.source;
+  const DataVolume* const copy = step.copy();
+  step.tell("waits for " + volume.hostname + " to release " + step.name());
+  if (step.orders) send(volume, step.progress, {.kind = OrderKind::Release});
+  if (step.orders && copy != nullptr) send(*copy, step.progress, {.kind = OrderKind::Release});
+  if (!source || (source->found && source->guard.phase == GuardPhase::Sealed)) return;
+  // Only a source that is open shows that its copy has never been.
+  const bool is_open = source->found && source->guard.phase == GuardPhase::Open;
+  end_transfer(step.service, volume.index, std::string(step.transfer.failure), is_open, step.wall);
+}
+
+void DataMover::open(Service& service, DataVolume& volume, Time now) {
+  Progress& progress = progress_of(volume, std::nullopt, now);
+  if (service.hindrance.empty()) {
+    service.hindrance = "waits for its volume " + std::to_string(volume.index) + " on " +
+                        volume.hostname + (volume.refusal.empty() ? "" : ": " + volume.refusal);
+    if (now - progress.began >= kPreparationPatience)
+      service.hindrance +=
+          "; bring that agent back, or if it is lost for good, see `meseta data forget " +
+          service.name + " --index " + std::to_string(volume.index) + "`";
+  }
+  if (now < progress.next_orders) return;
+  progress.next_orders = now + kOrdersPause;
+  send(volume, progress, {.kind = OrderKind::Open});
+}
+
+bool DataMover::advance(State& state, Service& service, DataOffers& data, OfferPool& offers,
+                        Time now) {
+  const Time wall = host_.wall_time(now);
+  latest_ = now;
+  bool has_changed = false;
+  for (std::size_t i = service.transfers.size(); i-- > 0;) {
+    DataTransfer& transfer = service.transfers[i];
+    const DataVolume* const volume = volume_of(service, transfer.index);
+    if (volume == nullptr || volume->phase != DataVolume::Phase::Ready) {
+      end_transfer(service, transfer.index, "the volume is gone", false, wall);
+      has_changed = true;
+      continue;
+    }
+    const std::string mark = volume->mark;
+    const TransferPhase phase = transfer.phase;
+    const std::size_t count = service.transfers.size();
+    Progress& progress = progress_of(*volume, phase, now);
+    Step step{state, service, transfer, progress, now, wall, now >= progress.next_orders};
+    if (step.orders) progress.next_orders = now + kOrdersPause;
+    if (!transfer.archive.old_copy.empty()) {
+      export_old_copy(step);
+    } else if (phase == TransferPhase::Preparing) {
+      prepare(step, data, offers);
+    } else if (phase == TransferPhase::Copying) {
+      copy(step);
+    } else {
+      release(step);
+    }
+    if (service.transfers.size() == count && transfer.phase == phase) continue;
+    progress_.erase(mark);
+    has_changed = true;
+  }
+  for (DataVolume& volume : service.volumes) {
+    if (volume.closed) open(service, volume, now);
+  }
+  if (has_transfers(service)) service.due = std::min(service.due, now + kOrdersPause);
+  return has_changed;
+}
+
+void DataMover::inquire(const DataVolume& volume, Time now) {
+  latest_ = now;
+  progress_.erase(volume.mark);
+  send(volume, progress_of(volume, std::nullopt, now), {});
+}
+
+// For a volume without a transfer: it is to be opened, or a launch on it has failed.
+void DataMover::hear_of_volume(Service& service, DataVolume& volume, const DataAnswer& answer,
+                               Time now) {
+  if (!answer.found) {
+    if (volume.closed) volume.refusal = answer.failure;
+    return;
+  }
+  const GuardPhase phase = answer.guard.phase;
+  if (phase == GuardPhase::Sealed)
+    send(volume, progress_of(volume, std::nullopt, now), {.kind = OrderKind::Release});
+  if (phase >= GuardPhase::Incomplete && volume.closed) return;
+  progress_.erase(volume.mark);
+  service.asked = false;
+  if (phase < GuardPhase::Incomplete) {
+    if (std::exchange(volume.closed, false)) volume.refusal.clear();
+    return;
+  }
+  // A state that had lost its volumes has taken this copy for one.
+  service.copies.push_back(volume);
+  service.volumes.erase(service.volumes.begin() + (&volume - service.volumes.data()));
+}
+
+Service* DataMover::hear(State& state, const DataAnswer& answer) {
+  const Time now = latest_;
+  const auto is_it = [&](const DataVolume& one) { return one.mark == answer.mark; };
+  const auto service = std::ranges::find_if(state.services, [&](const Service& one) {
+    return std::ranges::any_of(one.volumes, is_it) || std::ranges::any_of(one.copies, is_it);
+  });
+  if (service == state.services.end() || state.held) return nullptr;
+  DataVolume* const copy = copy_with(*service, answer.mark);
+  DataVolume* const volume = copy != nullptr ? volume_of(*service, copy->index)
+                                             : &*std::ranges::find_if(service->volumes, is_it);
+  if (volume == nullptr || volume->phase != DataVolume::Phase::Ready) return nullptr;
+  if (copy == nullptr && answer.found && answer.guard.phase == GuardPhase::Retired) {
+    const std::string from = volume->hostname;
+    progress_.erase(volume->mark);
+    DataVolume& next = replace_volume(*service, volume->index, answer.guard.successor);
+    next.closed = true;
+    next.hostname = answer.guard.hostname;
+    const std::string name = "volume " + std::to_string(next.index);
+    note_event(*service, {.kind = "data",
+                          .text = from == next.hostname
+                                      ? name + " was replaced by a copy on " + from
+                                      : name + " has moved from " + from + " to " + next.hostname,
+                          .at = host_.wall_time(now)});
+    return &*service;
+  }
+  const auto found = progress_.find(volume->mark);
+  if (found == progress_.end() || found->second.ticket != answer.ticket) return nullptr;
+  Progress& progress = found->second;
+  if (!progress.phase) {
+    if (copy == nullptr && transfer_of(*service, volume->index) == nullptr)
+      hear_of_volume(*service, *volume, answer, now);
+    return &*service;
+  }
+  const bool is_of_work = copy != nullptr || (answer.work != DataWork::None &&
+                                              progress.phase == TransferPhase::Copying);
+  std::optional<DataAnswer>& known = is_of_work ? progress.copy : progress.source;
+  if (!tells_the_same(known, answer)) {
+    progress.next_orders = {INT64_MIN};
+    if (progress.phase != TransferPhase::Preparing) progress.since = now;
+  }
+  if (answer.work == DataWork::Running) progress.since = now;
+  if (answer.work == DataWork::Broken)
+    progress.next_orders = now + kOrdersPause * ++progress.breaks;
+  if (copy != nullptr) progress.copy_heard = now;
+  if (copy != nullptr && answer.found && copy->phase == DataVolume::Phase::Creating) {
+    copy->phase = DataVolume::Phase::Ready;
+    copy->proven = true;
+  }
+  progress.source_answers = progress.source_answers || !is_of_work;
+  known = answer;
+  return &*service;
+}
+
+}  // namespace meseta::services

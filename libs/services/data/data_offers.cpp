@@ -1,0 +1,336 @@
+#include "services/data/data_offers.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "services/data/data_copies.hpp"
+#include "services/data/shared_data.hpp"
+#include "services/reconcile/suspicion.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr Duration kDestroyRepeat = seconds(4);
+constexpr Duration kRemovalPatience = minutes(10);  // For an agent's answer, which can be lost.
+constexpr Duration kAgentPatience = minutes(3);
+constexpr std::size_t kReleasedMax = 10'000;
+constexpr std::size_t kRefusalSizeMax = 500;
+
+Resources alone(const Resource& resource) {
+  Resources all;
+  all.add(resource);
+  return all;
+}
+
+auto place_of(Service& service, std::uint32_t index) {
+  return std::partition_point(service.volumes.begin(), service.volumes.end(),
+                              [&](const DataVolume& one) { return one.index < index; });
+}
+
+void locate(DataVolume& volume, const Offer& offer) {
+  volume.agent = offer.agent;
+  volume.hostname = offer.info->hostname.str();
+  volume.address = (offer.info->ip.empty() ? offer.info->hostname : offer.info->ip).str();
+}
+
+// As the name of a task, so that the answer shows the service and the index.
+Text operation_id(const Service& service, const DataVolume& volume, const char* verb, Time now) {
+  const bool has_others = !service.copies.empty() || !service.transfers.empty();
+  return Text(task_name(service.name, volume.index).str() + "." + verb + "." +
+              std::to_string(now.ns) + (has_others ? "." + volume.id : ""));
+}
+
+DataVolume* volume_of_operation(Service& service, const Text& operation) {
+  for (DataVolume& copy : service.copies) {
+    if (operation.view().ends_with("." + copy.id)) return &copy;
+  }
+  DataVolume* const volume =
+      volume_of(service, static_cast<std::uint32_t>(launch_number_of(operation)));
+  const bool names_one = std::ranges::count(operation.view(), '.') > 3;
+  return volume != nullptr && (!names_one || operation.view().ends_with("." + volume->id))
+             ? volume
+             : nullptr;
+}
+
+// A copy that was given up before its agent had made it may never be offered.
+void forget_unmade_copies(Service& service, Time now) {
+  std::erase_if(service.copies, [&](DataVolume& copy) {
+    if (copy.phase != DataVolume::Phase::Deleting || copy.proven) return false;
+    copy.asked = std::min(copy.asked, now);
+    return now - copy.asked >= DataOffers::kCreationPatience;
+  });
+}
+
+// The record of an offered volume. Null if it is none of this state.
+DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
+                      const Resource& disk) {
+  DataVolume* volume = volume_of(service, index);
+  // Its files are not where the program would look for them.
+  const bool has_folders = disk.disk->persistence_id.view().ends_with(kFoldersSuffix);
+  if (has_folders == service.target.task.container.data_folders.empty()) return nullptr;
+  if (volume == nullptr && index < service.terms.instances) {
+    volume = &*service.volumes.insert(place_of(service, index), {.index = index});
+  }
+  if (volume == nullptr) return nullptr;
+  if (volume->phase == DataVolume::Phase::Creating) {
+    *volume = {.index = index,
+               .id = disk.disk->persistence_id.str(),
+               .mark = std::string(volume_mark(disk)),
+               .phase = DataVolume::Phase::Ready,
+               .role = offer.role.str(),
+               .place = property_of(*offer.info, service.target.task.spread).value_or(""),
+               .proven = volume->proven && volume->mark == volume_mark(disk),
+               .unused = volume->unused && volume->mark == volume_mark(disk)};
+  }
+  if (volume->mark != volume_mark(disk)) return nullptr;
+  volume->megabytes = static_cast<std::uint32_t>(disk.scalar.milli / 1'000);
+  locate(*volume, offer);
+  return volume;
+}
+
+Resources reserved_disk(const Owner& owner, const DataVolume& volume) {
+  return disk_of(volume.megabytes)
+      .push_reservation({.type = ReservationType::Dynamic,
+                         .role = Text(volume.role),
+                         .principal = Text(owner.principal),
+                         .labels = {{Text(kVolumeLabel), Text(volume.mark)}}});
+}
+
+}  // namespace
+
+Resources disk_with_volume(const Owner& owner, const TaskSpec& task, const DataVolume& volume) {
+  Resource disk = reserved_disk(owner, volume).list().front();
+  disk.disk = make_ref(Disk{.persistence_id = Text(volume.id),
+                            .persistence_principal = Text(owner.principal),
+                            .container_path = Text(task.data.folder())});
+  return alone(disk);
+}
+
+DataVolume* volume_of(Service& service, std::uint32_t index) {
+  const auto found = place_of(service, index);
+  return found != service.volumes.end() && found->index == index ? &*found : nullptr;
+}
+
+std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, OfferPool& offers,
+                                                              Time now) {
+  const std::string prefix = owner_.name + "." + service.name_in_volumes() + ".";
+  std::map<std::uint32_t, Offered> usable;
+  for (std::size_t i = 0; i < offers.size(); ++i) {
+    const Offer& offer = offers.at(i);
+    if (offer.role.view() != service.target.task.role) continue;
+    for (const Resource& disk : offer.resources.reserved_to(offer.role.view()).list()) {
+      const std::string_view mark = volume_mark(disk);
+      if (!mark.starts_with(prefix) ||
+          disk.reservations->back().principal.view() != owner_.principal)
+        continue;
+      if (!disk.persistent_volume()) {
+        release(service, offers, i, disk, now);
+        continue;
+      }
+      std::uint32_t index = UINT32_MAX;
+      std::from_chars(mark.data() + prefix.size(), mark.data() + mark.size(), index);
+      DataVolume* const copy = copy_with(service, mark);
+      if (copy != nullptr) locate(*copy, offer);
+      DataVolume* const volume = copy != nullptr ? copy : recognize(service, index, offer, disk);
+      if (volume == nullptr) continue;
+      if (volume->phase == DataVolume::Phase::Deleting) {
+        destroy(service, *volume, {i, alone(disk)}, offers, now);
+      } else if (copy == nullptr) {
+        usable[index] = {i, alone(disk)};
+      }
+    }
+  }
+  forget_unmade_copies(service, now);
+  for (DataVolume& volume : service.volumes) {
+    if (volume.phase == DataVolume::Phase::Creating) {
+      volume.asked = std::min(volume.asked, now);
+    } else if (!volume.proven && !usable.contains(volume.index)) {
+      repeat_creation(service, volume, offers, now);
+    }
+  }
+  std::erase_if(service.volumes, [&](const DataVolume& one) {
+    const bool in_vain = !one.refusal.empty() && one.index >= service.terms.instances;
+    if (one.phase != DataVolume::Phase::Creating) return false;
+    const bool has_failed = !one.refusal.empty() && !one.forbidden;
+    const bool is_over = has_failed || now - one.asked >= kCreationPatience;
+    if (is_over && !one.forbidden) note_failed_volume(service, one, now);
+    return in_vain || is_over;
+  });
+  return usable;
+}
+
+void DataOffers::destroy(const Service& service, DataVolume& volume, const Offered& offered,
+                         OfferPool& offers, Time now) const {
+  if (volume.asked != kTimeMax && now - volume.asked < kDestroyRepeat) return;
+  volume.asked = now;
+  volume.leftover.clear();
+  offers.operate(
+      offered.offer,
+      {operation_id(service, volume, "destroy", now), Operation::Destroy{offered.volume}},
+      offered.volume);
+}
+
+void DataOffers::grow(const Service& service, const DataVolume& volume, const Offered& offered,
+                      std::uint32_t megabytes, OfferPool& offers, Time now) const {
+  DataVolume addition = volume;
+  addition.megabytes = megabytes - volume.megabytes;
+  const Resources plain = disk_of(addition.megabytes);
+  const auto offer = offers.joined_with(offered.offer, plain);
+  if (!offer) return;
+  const Resources reserved = reserved_disk(owner_, addition);
+  offers.operate(
+      *offer,
+      {operation_id(service, volume, "add", now), Operation::Reserve{.resources = reserved}},
+      plain);
+  offers.operate(
+      *offer,
+      {operation_id(service, volume, "grow", now), Operation::GrowVolume{offered.volume, reserved}},
+      offered.volume);
+}
+
+void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool& offers,
+                                 Time now) const {
+  for (const Instance& instance : service.instances) {
+    if (instance.index != volume.index || instance.phase == Instance::Phase::Lost) continue;
+    volume.asked = kTimeMax;
+    return;
+  }
+  volume.asked = std::min(volume.asked, now);
+  if (now - volume.asked < kCreationPatience) return;
+  const Resources reserved = reserved_disk(owner_, volume);
+  const Resources plain = disk_of(volume.megabytes);
+  for (std::size_t i = 0; i < offers.size(); ++i) {
+    const Offer& offer = offers.at(i);
+    // An agent that has lost the creation may have lost its id with it.
+    const bool succeeds =
+        now - volume.asked >= kAgentPatience && offer.info->hostname.view() == volume.hostname;
+    if ((offer.agent != volume.agent && !succeeds) || offer.role.view() != volume.role) continue;
+    const bool is_reserved = offer.resources.contains(reserved);
+    if (!is_reserved && !offer.resources.contains(plain)) continue;
+    if (!is_reserved) offers.operate(i, {.content = Operation::Reserve{.resources = reserved}});
+    offers.operate(i,
+                   {operation_id(service, volume, "create", now),
+                    Operation::Create{disk_with_volume(owner_, service.target.task, volume)}},
+                   is_reserved ? reserved : plain);
+    volume.asked = now;
+    return;
+  }
+}
+
+// Reserved disk without a volume is left when one was destroyed, or could not be made.
+void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
+                         const Resource& disk, Time now) {
+  const std::string mark(volume_mark(disk));
+  const auto is_whole = [&](const DataVolume& one) {
+    return one.mark == mark && disk.scalar.milli / 1'000 >= one.megabytes;
+  };
+  std::vector<DataVolume>& all =
+      copy_with(service, mark) != nullptr ? service.copies : service.volumes;
+  const auto volume = std::find_if(all.begin(), all.end(), is_whole);
+  const auto has_not_grown = [&](const DataVolume& one) {
+    return one.mark == mark && !one.growth_failure.empty() && one.phase == DataVolume::Phase::Ready;
+  };
+  if (std::ranges::any_of(service.volumes, has_not_grown)) {  // This disk was to be added to it.
+    return offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
+  }
+  if (volume != all.end() && volume->phase == DataVolume::Phase::Ready) {
+    if (volume->proven) volume->refusal = "it was destroyed from outside";
+    return;
+  }
+  if (volume != all.end() && volume->phase == DataVolume::Phase::Deleting) {
+    volume->asked = std::min(volume->asked, now);
+    const bool has_failed = !volume->leftover.empty();
+    const bool was_never_made = &all == &service.copies && !volume->proven;
+    if (!volume->erased && !has_failed && !was_never_made && now - volume->asked < kRemovalPatience)
+      return;
+    if (!has_failed) all.erase(volume);
+  }
+  if (released_.size() == kReleasedMax) released_.clear();
+  if (!released_.insert(mark).second) return;
+  offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
+}
+
+void DataOffers::create(Service& service, const TaskSpec& task,
+                        std::span<const std::uint32_t> indexes, OfferPool& offers, Time now,
+                        Time wall) const {
+  const auto places =
+      offers.place(service, task, static_cast<std::uint32_t>(indexes.size()), 0, now);
+  for (std::size_t i = 0; i < places.size(); ++i) {
+    // An agent cannot have two volumes with one id.
+    const bool has_old = std::ranges::count(service.copies, indexes[i], &DataVolume::index) > 0;
+    const std::string addition = has_old ? "-" + std::to_string(wall.ns / seconds(1).ns) : "";
+    DataVolume volume =
+        begin_volume(service, task, indexes[i], addition, places[i], offers, now, wall);
+    service.volumes.insert(place_of(service, indexes[i]), std::move(volume));
+  }
+}
+
+DataVolume DataOffers::begin_volume(const Service& service, const TaskSpec& task,
+                                    std::uint32_t index, const std::string& addition,
+                                    const OfferPool::Placed& placed, OfferPool& offers, Time now,
+                                    Time wall) const {
+  const std::string id = volume_id(owner_.name, service.name_in_volumes(), task, index, addition);
+  DataVolume volume{.index = index,
+                    .id = id,
+                    .mark = id + "/" + std::to_string(wall.ns),
+                    .role = task.role,
+                    .megabytes = task.data.megabytes,
+                    .place = placed.place,
+                    .asked = now,
+                    .unused = true};
+  locate(volume, offers.offer(placed));
+  const Resources reserved = reserved_disk(owner_, volume);
+  offers.operate(placed.offer, {operation_id(service, volume, "reserve", now),
+                                Operation::Reserve{.resources = reserved}});
+  offers.operate(placed.offer, {operation_id(service, volume, "create", now),
+                                Operation::Create{disk_with_volume(owner_, task, volume)}});
+  return volume;
+}
+
+Service* DataOffers::hear(State& state, const OperationStatus& status) {
+  Service* const service = state.find(service_of(status.operation));
+  if (service == nullptr) return nullptr;
+  DataVolume* const volume = volume_of_operation(*service, status.operation);
+  if (volume == nullptr) return nullptr;
+  const std::string_view rest =
+      status.operation.view().substr(instance_of(status.operation).size());
+  const auto is = [&](const char* verb) { return rest.starts_with(verb); };
+  const bool failed =
+      status.state == OperationState::Error || status.state == OperationState::Failed;
+  if (is(".add.") || is(".grow.")) {
+    if (failed && volume->growth_failure.empty())
+      volume->growth_failure = status.message.view().substr(0, kRefusalSizeMax);
+    return service;
+  }
+  if (status.state == OperationState::Finished && status.agent == volume->agent) {
+    if (is(".create.")) volume->proven = true;
+    if (is(".destroy.")) {
+      // Otherwise it is a late answer about an earlier volume with this index.
+      volume->erased = volume->phase == DataVolume::Phase::Deleting;
+      volume->proven = volume->proven || volume->erased;
+      service->asked = false;
+    }
+  }
+  if (status.state == OperationState::Failed && is(".destroy.") &&
+      volume->phase == DataVolume::Phase::Deleting) {
+    volume->leftover = status.message.view().substr(0, kRefusalSizeMax);
+  }
+  if (status.state == OperationState::Error) {
+    // Without the right to destroy it, the instance can only try that volume again.
+    if (is(".destroy.") && std::exchange(volume->abandoned, false)) {
+      volume->phase = DataVolume::Phase::Ready;
+      service->asked = false;
+      return service;
+    }
+    if (volume->refusal.empty()) volume->forbidden = true;
+  }
+  // The first refusal is the cause of the others.
+  if (failed && volume->refusal.empty()) {
+    volume->refusal = status.message.view().substr(0, kRefusalSizeMax);
+  }
+  return service;
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,309 @@
+#include "services/data/data_search.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/base/try.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr std::size_t kUsesMax = 4'000;
+
+std::string_view without_suffix(std::string_view folder) {
+  return folder.substr(0, folder.find_last_not_of('_') + 1);
+}
+
+class DataSearch {
+ public:
+  DataSearch(const Stack& stack, const State& state, const ProjectMatch& match, DataCatalog catalog)
+      : stack_(stack), state_(state), match_(match), catalog_(std::move(catalog)) {
+    for (std::size_t i = 0; i < stack.services.size(); ++i) add_uses(i);
+  }
+
+  Result<std::vector<DataUse>> run() && {
+    if (stack_.project.empty()) {
+      search_for_services_file();
+      return std::move(uses_);
+    }
+    if (uses_.size() > kUsesMax) {
+      return refuse("the services mount " + std::to_string(uses_.size()) +
+                    " volumes and folders; expected at most " + std::to_string(kUsesMax) +
+                    " in a project");
+    }
+    use_stored_names();
+    // A place that a container has at the same path comes first, and the service's own before
+    // others.
+    for (const bool same_target : {true, false}) {
+      for (DataUse& use : uses_) {
+        if (!use.found && !same_target) TRY(check_unambiguous(use));
+        if (!use.found) take(use, present_place(use, same_target));
+      }
+      for (DataUse& use : uses_) {
+        if (!use.found) use.found = named_place(use);
+        if (use.found) continue;
+        TRY(check_neighbours(use));
+        const auto place = unnamed_place(use, same_target);
+        TRY(place);
+        take(use, *place);
+      }
+    }
+    // A service that comes later in the file can have given a place its name.
+    for (DataUse& use : uses_) {
+      if (!use.found) use.found = named_place(use);
+    }
+    return std::move(uses_);
+  }
+
+ private:
+  void add_uses(std::size_t index) {
+    const ServiceSpec& spec = stack_.services[index];
+    const std::size_t first = uses_.size();
+    for (const DataMount& mount : mounts_of(spec.name, spec.task)) {
+      uses_.push_back({index, {mount.place.folder, mount.target, mount.read_only}, mount.place});
+      if (mount.place.owner == spec.name) claimed_.insert(mount.place);
+    }
+    named_.insert(spec.name);
+    for (const ComposeVolume& volume : spec.compose_volumes) {
+      if (volume.source.starts_with('/')) continue;
+      const auto same =
+          std::find_if(uses_.begin() + static_cast<std::ptrdiff_t>(first), uses_.end(),
+                       [&](auto& one) { return one.volume.target == volume.target; });
+      (same == uses_.end() ? uses_.emplace_back(DataUse{index}) : *same).volume = volume;
+    }
+    if (!stack_.project.empty()) return;
+    for (const ContainerSettings::Mount& copy : spec.task.container.mounts)
+      uses_.push_back({index, {.target = copy.target}});
+  }
+
+  // Docker calls the volume `rows` of the project shop `shop_rows`, and a file can give it that
+  // name.
+  void use_stored_names() {
+    std::set<std::string> stored;
+    for (const auto& [place, source] : catalog_) {
+      if (match_.members.contains(place.owner)) stored.insert(source);
+    }
+    std::set<std::string> named;
+    for (const DataUse& use : uses_) named.insert(use.volume.source);
+    for (DataUse& use : uses_) {
+      std::string& source = use.volume.source;
+      const auto is_same = [&](const std::string& other) {
+        const auto in_project = [&](const std::string& project) {
+          return is_docker_name(source, project, other) || is_docker_name(other, project, source);
+        };
+        return (in_project(match_.project.name) || in_project(stack_.space)) &&
+               !named.contains(other);
+      };
+      if (stored.contains(source)) continue;
+      if (const auto other = std::ranges::find_if(stored, is_same); other != stored.end())
+        source = *other;
+    }
+  }
+
+  [[nodiscard]] const ServiceSpec& spec_of(const DataUse& use) const {
+    return stack_.services[use.service];
+  }
+
+  [[nodiscard]] std::vector<DataMount> present_mounts(const DataUse& use) const {
+    const Service* const service = state_.find(spec_of(use).name);
+    if (service == nullptr || (service->removed && !holds_data(*service))) return {};
+    std::vector<DataMount> all = mounts_of(service->name, service->target.task);
+    std::erase_if(all, [&](const DataMount& one) { return !catalog_.contains(one.place); });
+    return all;
+  }
+
+  [[nodiscard]] bool is_shared_folder(const std::string& folder) const {
+    return std::ranges::any_of(state_.services, [&](const Service& one) {
+      const ContainerSettings& container = one.target.task.container;
+      return !container.data_of.empty() &&
+             std::ranges::count(container.data_folders, folder, &Volume::host) > 0;
+    });
+  }
+
+  // A conversion gives a volume its own name as a folder. So a path does not get the only folder of
+  // that name, unless the container has it at the same target.
+  [[nodiscard]] bool may_have(const std::string& folder, const DataUse& use, bool shows_it) const {
+    const std::string& source = use.volume.source;
+    // The folder of a volume with a `name` is called after its key.
+    if (use.written && use.written->folder == folder && !source.starts_with('.')) return true;
+    if (!may_be_folder_of(folder, source)) return false;
+    const auto is_named = [&](const DataUse& one) {
+      return one.volume.source == folder && !one.found && (one.written || is_shared_folder(folder));
+    };
+    const auto is_alike = [&](const auto& one) { return one.first.folder == folder; };
+    return shows_it || source == folder || std::ranges::none_of(uses_, is_named) ||
+           std::ranges::count_if(catalog_, is_alike) > 1;
+  }
+
+  void take(DataUse& use, const std::optional<DataPlace>& place) {
+    use.found = place;
+    if (place && !use.volume.source.empty()) catalog_[*place] = use.volume.source;
+  }
+
+  [[nodiscard]] std::optional<DataPlace> present_place(const DataUse& use, bool same_target) const {
+    const std::string& source = use.volume.source;
+    for (const DataMount& mount : present_mounts(use)) {
+      if (same_target && mount.target != use.volume.target) continue;
+      const std::string& known = catalog_.at(mount.place);
+      const std::string& folder = mount.place.folder;
+      // A folder without a name only resembles the source, so a stored name comes first.
+      const auto named = known.empty() && !folder.empty() ? named_place(use) : std::nullopt;
+      if (named && !state_.find(named->owner)->project.empty()) continue;
+      const bool may_be_it = !folder.empty() ? may_have(folder, use, same_target)
+                                             : same_target || use.written.has_value();
+      if (source.empty() ? same_target : known.empty() ? may_be_it : known == source)
+        return mount.place;
+    }
+    return std::nullopt;
+  }
+
+  // Two paths such as ./a-b and ./a/b can have folders that only their targets tell apart.
+  [[nodiscard]] Result<void> check_unambiguous(const DataUse& use) const {
+    const auto may_be_it = [&](const DataMount& one) {
+      return catalog_.at(one.place).empty() &&
+             may_be_folder_of(one.place.folder, use.volume.source);
+    };
+    if (std::ranges::count_if(present_mounts(use), may_be_it) < 2) return {};
+    return refuse("'" + spec_of(use).name + "' has two folders that may be " + use.volume.source +
+                  "; first deploy it at its earlier path in the container, and then change that");
+  }
+
+  // Returns the place that the project has stored for the use's source. If there are several, it
+  // prefers the service's own volume, and then the volume of a service that is up.
+  [[nodiscard]] std::optional<DataPlace> named_place(const DataUse& use) const {
+    std::optional<DataPlace> best;
+    const auto rank = [&](const DataPlace& one) {
+      return std::pair(one.owner != spec_of(use).name, state_.find(one.owner)->removed);
+    };
+    for (const auto& [place, source] : catalog_) {
+      if (source.empty() || source != use.volume.source) continue;
+      const bool is_ours =
+          match_.members.contains(place.owner) || state_.find(place.owner)->project.empty();
+      if (is_ours && (!best || rank(place) < rank(*best))) best = place;
+    }
+    return best;
+  }
+
+  [[nodiscard]] Result<void> check_neighbours(const DataUse& use) const {
+    for (const auto& [place, source] : catalog_) {
+      if (!use.written || source != use.volume.source || !match_.neighbours.contains(place.owner))
+        continue;
+      return refuse("'" + spec_of(use).name + "' mounts '" + source + "', and so does '" +
+                    place.owner + "' of the project '" + state_.find(place.owner)->project.name +
+                    "'; if that is this project, add --take-over; otherwise choose "
+                    "another name for the volume, or another namespace with -n");
+    }
+    return {};
+  }
+
+  // Returns a service of an earlier release that mounted the place as `use` does, or null.
+  [[nodiscard]] const Service* earlier_user(const DataUse& use, const DataPlace& place) const {
+    for (const Service& other : state_.services) {
+      if (!other.project.empty() || named_.contains(other.name)) continue;
+      const bool is_alike = have_same_program(other.target.task, spec_of(use).task);
+      for (const DataMount& mount : mounts_of(other.name, other.target.task)) {
+        if (mount.place != place) continue;
+        const bool is_there = mount.target == use.volume.target;
+        // A volume without folders has no name, so only the program and the path can tell.
+        const auto has_path = [&](const DataUse& one) {
+          return one.service == use.service && one.volume.target == mount.target;
+        };
+        if (place.folder.empty() ? is_alike && (is_there || std::ranges::none_of(uses_, has_path))
+                                 : is_there || is_alike)
+          return &other;
+      }
+    }
+    return nullptr;
+  }
+
+  [[nodiscard]] Result<std::optional<DataPlace>> unnamed_place(const DataUse& use,
+                                                               bool same_target) const {
+    std::optional<DataPlace> best;
+    const Service* const present = state_.find(spec_of(use).name);
+    for (const auto& entry : catalog_) {
+      const DataPlace& place = entry.first;
+      if (!entry.second.empty() || use.volume.source.empty() ||
+          (!place.folder.empty() && !may_have(place.folder, use, true)))
+        continue;
+      const Service& owner = *state_.find(place.owner);
+      const auto is_there = [&](const DataMount& one) {
+        return one.place == place && one.target == use.volume.target;
+      };
+      const bool shows_it = std::ranges::any_of(state_.services, [&](const Service& one) {
+        return std::ranges::any_of(mounts_of(one.name, one.target.task), is_there);
+      });
+      if (same_target && !shows_it) continue;
+      if (!place.folder.empty() && !may_have(place.folder, use, shows_it)) continue;
+      if (match_.members.contains(owner.name) && !place.folder.empty()) return place;
+      if (!owner.project.empty()) continue;
+      const bool is_new = present == nullptr || present->removed;
+      const bool is_renamed = is_new && earlier_user(use, place) != nullptr;
+      // An unchanged file can have copies and unused volumes whose names another project has too.
+      const bool is_edited = is_new || (!present->project.empty() &&
+                                        present->project.outline != stack_.project.outline);
+      const bool wants_data = use.written || (!use.volume.source.starts_with('.') && is_edited);
+      if (!is_renamed && (place.folder.empty() || !wants_data)) continue;
+      if (!stack_.takes_over && !(is_renamed && match_.may_rename_older)) {
+        return refuse("'" + spec_of(use).name + "' mounts '" + use.volume.source + "', and '" +
+                      owner.name +
+                      "', which has no project yet, has such a volume; if it is this project's, "
+                      "add --take-over; "
+                      "otherwise first deploy the file of '" +
+                      owner.name + "' again, or choose another namespace with -n");
+      }
+      if (!best || state_.find(best->owner)->removed) best = place;
+    }
+    return best;
+  }
+
+  // Returns true if the file means the place that the service mounts, although it names another.
+  [[nodiscard]] bool describes(const DataUse& use, const DataMount& mount) const {
+    const Service& service = *state_.find(spec_of(use).name);
+    const DataPlace& place = mount.place;
+    if (!use.written) return catalog_.at(place).starts_with('.');
+    const DataPlace& written = *use.written;
+    const bool is_alike = place.folder.empty() || written.folder.empty() ||
+                          without_suffix(place.folder) == without_suffix(written.folder);
+    if (!is_alike || !mount.target.starts_with('/')) return false;
+    if (!service.project.empty() || written.owner == place.owner) return true;
+    return named_.contains(place.owner) && named_.contains(written.owner) &&
+           !claimed_.contains(place) && !catalog_.contains(written);
+  }
+
+  void search_for_services_file() {
+    std::map<DataPlace, DataPlace> meant;
+    for (DataUse& use : uses_) {
+      for (const DataMount& mount : present_mounts(use)) {
+        if (mount.target != use.volume.target || !describes(use, mount)) continue;
+        use.found = mount.place;
+        if (use.written) meant.emplace(*use.written, mount.place);
+      }
+    }
+    for (DataUse& use : uses_) {
+      if (use.found || !use.written) continue;
+      if (const auto other = meant.find(*use.written); other != meant.end()) {
+        use.found = other->second;
+      } else if (catalog_.contains(*use.written)) {
+        use.found = use.written;
+      }
+    }
+  }
+
+  const Stack& stack_;
+  const State& state_;
+  const ProjectMatch& match_;
+  DataCatalog catalog_;  // With the sources that the search has given to places.
+  std::vector<DataUse> uses_;
+  std::set<std::string> named_;  // The services of the file.
+  std::set<DataPlace> claimed_;  // The places that the file gives to the services that mount them.
+};
+
+}  // namespace
+
+Result<std::vector<DataUse>> search_data(const Stack& stack, const State& state,
+                                         const ProjectMatch& match, const DataCatalog& catalog) {
+  return DataSearch(stack, state, match, catalog).run();
+}
+
+}  // namespace meseta::services

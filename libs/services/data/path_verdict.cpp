@@ -1,0 +1,397 @@
+#include "services/data/path_verdict.hpp"
+
+#include <algorithm>
+
+#include "services/data/path_kinds.hpp"
+#include "services/data/path_memory.hpp"
+#include "services/data/shared_data.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+using Standing = PathFindings::Standing;
+using Hostnames = std::set<std::string>;
+
+bool share_a_folder(const TaskSpec& a, const TaskSpec& b,
+                    const std::function<bool(const std::string&)>& is_folder) {
+  for (const Volume& one : a.volumes) {
+    for (const Volume& other : b.volumes) {
+      const bool nested =
+          contains_path(one.host, other.host) || contains_path(other.host, one.host);
+      if (nested && !(one.read_only && other.read_only) && is_folder(one.host) &&
+          is_folder(other.host))
+        return true;
+    }
+  }
+  return false;
+}
+
+// The other replicas of an owner have volumes of their own, which can be anywhere.
+bool uses_volume_of(const Service& user, const Service& owner) {
+  return owner.terms.instances <= 1 && shares_with(user, owner.name);
+}
+
+bool is_at_home(const Service& service, const TaskSpec& task) {
+  const PathHome& home = service.path_home;
+  return !home.hostname.empty() && std::ranges::any_of(task.volumes, [&](const Volume& one) {
+    return std::ranges::count(home.paths, one.host) > 0;
+  });
+}
+
+// The machines on which the successors of the service's instances must run.
+Hostnames bound_hosts(const Service& service, const TaskSpec& task) {
+  if (is_at_home(service, task)) return {service.path_home.hostname};
+  Hostnames all;
+  const std::uint32_t count = std::max(service.terms.instances, 1U);
+  for (const DataVolume& one : service.volumes) {
+    if (one.index < count) all.insert(one.hostname);
+  }
+  for (const Binding& one : service.bindings) {
+    if (one.index < count && one.used) all.insert(one.hostname);
+  }
+  return all;
+}
+
+Hostnames present_hosts(const Service& service, const TaskSpec& task) {
+  Hostnames all = bound_hosts(service, task);
+  if (!all.empty()) return all;
+  for (const Instance& one : service.instances) {
+    if (one.live()) all.insert(one.hostname);
+  }
+  return all;
+}
+
+// Returns true if a deployed version of the service mounts the path, and not only its next one.
+bool runs_with(const Service& service, const std::string& path) {
+  const auto mounts_it = [&](const Version* version) {
+    return version != nullptr && std::ranges::count(version->task.volumes, path, &Volume::host) > 0;
+  };
+  const bool has_started =
+      service.failures > 0 || std::ranges::any_of(service.bindings, &Binding::used);
+  return (service.versions == 1 && has_started && mounts_it(&service.target)) ||
+         (service.stable && mounts_it(&*service.stable)) ||
+         std::ranges::any_of(service.instances, [&](const Instance& one) {
+           return mounts_it(service.version(one.version));
+         });
+}
+
+// Such as `a, b and 3 more`.
+std::string some_of(const std::set<std::string>& names) {
+  constexpr std::size_t kNamedMax = 3;
+  std::string text;
+  std::size_t count = 0;
+  for (const std::string& name : names) {
+    if (count++ == kNamedMax)
+      return text + " and " + std::to_string(names.size() - kNamedMax) + " more";
+    text += (text.empty() ? "" : ", ") + name;
+  }
+  return text;
+}
+
+class PathJudge {
+ public:
+  PathJudge(const PathGroup& group, const std::vector<PathFindings>& agents, bool moves)
+      : group_(group), service_(*group.service), agents_(agents), moves_(moves) {
+    if (!service_.terms.everywhere) find_homes();
+    paths_ = homes_.empty() ? group.paths() : PathGroup{group.service, group.task}.paths();
+    const bool is_any_away = !hosts_that_are(Standing::Absent).empty();
+    for (const auto& [path, written] : paths_) {
+      names_.insert(path);
+      if (may_be_created(path)) verdict_.created.insert(path);
+      if (written && !service_.terms.everywhere &&
+          (is_any_away || !hosts_with(path, PathKind::Folder).empty()))
+        filled_.insert(path);
+    }
+  }
+
+  PathVerdict judge() && {
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == Standing::Answered && suits(agent)) allow(agent);
+    }
+    const Hostnames mute = hosts_that_are(Standing::Mute);
+    const bool is_known = !verdict_.allowed.empty();
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == Standing::Mute && may_host(agent) &&
+          (!is_known || own_.contains(agent.hostname) || service_.terms.everywhere))
+        allow(agent);
+    }
+    if (own_.empty() && homes_.empty() && !hosts_that_are(Standing::Asked).empty()) {
+      verdict_.allowed.clear();
+      allowed_.clear();
+    }
+    verdict_.hostnames.assign(allowed_.begin(), allowed_.end());
+    verdict_.reason = homes_.empty() ? "lacks " + some_of(names_)
+                                     : "is not " + some_of(homes_) + ", where its folders are";
+    verdict_.wait = wait();
+    verdict_.warning = warning(mute);
+    choose_kept();
+    return std::move(verdict_);
+  }
+
+ private:
+  void find_homes() {
+    const bool is_pinned = is_at_home(service_, *group_.task);
+    if (moves_ && !is_pinned && !group_.shares_folder) return;
+    own_ = present_hosts(service_, *group_.task);
+    if (!is_pinned && group_.others.empty()) return;
+    if (!moves_ || is_pinned)
+      homes_ = group_.shares_folder ? own_ : bound_hosts(service_, *group_.task);
+    // A service that only shares a volume follows it, wherever its instances are now.
+    for (const auto hosts_of : {bound_hosts, present_hosts}) {
+      for (const Service* const other : group_.others) {
+        const Hostnames hosts = homes_.empty() ? hosts_of(*other, other->target.task) : Hostnames();
+        if (hosts.empty()) continue;
+        // A service that is down does not overrule the constraints of this one.
+        if (!remembers_folders(*other) ||
+            std::ranges::count(agents_, *hosts.begin(), &PathFindings::hostname) > 0)
+          homes_ = {*hosts.begin()};
+      }
+    }
+  }
+
+  [[nodiscard]] Hostnames hosts_that_are(Standing standing) const {
+    Hostnames all;
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == standing) all.insert(agent.hostname);
+    }
+    return all;
+  }
+
+  // The agents that have at least this much at the path.
+  [[nodiscard]] Hostnames hosts_with(const std::string& path, PathKind least) const {
+    Hostnames all;
+    for (const PathFindings& agent : agents_) {
+      if (agent.standing == Standing::Answered && agent.kinds.at(path) >= least)
+        all.insert(agent.hostname);
+    }
+    return all;
+  }
+
+  [[nodiscard]] bool is_file(const std::string& path) const {
+    const auto says_so = [&](const Service* one) {
+      return std::ranges::count(one->path_home.files, path) > 0;
+    };
+    return says_so(&service_) || std::ranges::any_of(group_.others, says_so);
+  }
+
+  [[nodiscard]] bool may_be_created(const std::string& path) const {
+    const PathHome& home = service_.path_home;
+    if (is_file(path) || moves_) return false;
+    if (home.created && std::ranges::count(home.paths, path) > 0) return true;
+    return std::ranges::all_of(agents_, [&](const PathFindings& one) {
+      return one.standing == Standing::Answered && one.kinds.at(path) == PathKind::Missing;
+    });
+  }
+
+  [[nodiscard]] bool may_host(const PathFindings& agent) const {
+    return homes_.empty() || homes_.contains(agent.hostname);
+  }
+
+  // Returns the machines on which other services of the group use this very folder, if it is
+  // written.
+  [[nodiscard]] Hostnames hosts_of_sharers(const std::string& path) const {
+    Hostnames all;
+    for (const Service* const other : group_.others) {
+      if (!other->removed && runs_with(*other, path) && group_paths_.at(path))
+        all.merge(present_hosts(*other, other->target.task));
+    }
+    return all;
+  }
+
+  [[nodiscard]] bool has(const PathFindings& agent, const std::string& path) const {
+    const PathKind kind = agent.kinds.at(path);
+    const bool is_there = own_.contains(agent.hostname) || homes_.contains(agent.hostname);
+    if (kind == PathKind::Missing)
+      return verdict_.created.contains(path) && (is_there || own_.empty());
+    if (kind == PathKind::Other || service_.terms.everywhere) return true;
+    if (own_.contains(agent.hostname) && runs_with(service_, path)) return true;
+    if (const Hostnames users = hosts_of_sharers(path); !users.empty())
+      return users.contains(agent.hostname);
+    if (kind == PathKind::Folder || !filled_.contains(path)) return true;
+    return is_there && hosts_with(path, PathKind::Folder).empty();
+  }
+
+  [[nodiscard]] bool suits(const PathFindings& agent) const {
+    return may_host(agent) &&
+           std::ranges::all_of(names_, [&](const std::string& path) { return has(agent, path); });
+  }
+
+  void allow(const PathFindings& agent) {
+    if (!agent.offered) {
+      closed_.insert(agent.hostname);
+      return;
+    }
+    verdict_.allowed.insert(agent.agent);
+    allowed_.insert(agent.hostname);
+  }
+
+  [[nodiscard]] std::string why_missing(const std::string& path) const {
+    const Hostnames others =
+        hosts_with(path, filled_.contains(path) ? PathKind::Folder : PathKind::EmptyFolder);
+    if (!others.empty()) return path + " is on " + some_of(others);
+    if (is_file(path))
+      return "no agent has the file " + path + "; put it there, or name it as ./FILE";
+    Hostnames unsure = hosts_that_are(Standing::Absent);
+    const bool is_away = !unsure.empty();
+    if (!is_away) unsure = hosts_that_are(Standing::Mute);
+    return path + " may be on " + some_of(unsure) +
+           (is_away ? ", which is away" : ", which cannot tell") +
+           "; if it is not, name the right agent in a constraint";
+  }
+
+  // For the machine on which the service stays.
+  [[nodiscard]] std::string why_unfit(const PathFindings& agent, const std::string& path) const {
+    const bool is_missing = agent.kinds.at(path) == PathKind::Missing;
+    if (const Hostnames users = hosts_of_sharers(path); !users.empty() && !is_missing) {
+      return "is not " + some_of(users) + ", where another service uses " + path +
+             (service_.has_data()
+                  ? "; use `meseta data move " + service_.name + " --to " + *users.begin() + "`"
+                  : "");
+    }
+    std::string text =
+        (is_missing ? "lacks " : "has no files in ") + path + "; " + why_missing(path);
+    if (service_.instances.empty() && !service_.has_data() &&
+        std::ranges::count(service_.path_home.paths, path) > 0 &&
+        !hosts_with(path, PathKind::Folder).empty())
+      text += "; if you have moved it there, use `meseta data forget " + service_.name + "`";
+    return is_missing
+               ? text
+               : text + "; to use the empty folder, name " + agent.hostname + " in a constraint";
+  }
+
+  [[nodiscard]] std::string why_not_on(const std::string& hostname) const {
+    const auto agent = std::ranges::find(agents_, hostname, &PathFindings::hostname);
+    const std::string stays = "its folders are on " + hostname + ", which ";
+    if (agent == agents_.end()) {
+      return stays +
+             "does not meet its constraints, or is gone; correct the constraints, and only if the "
+             "folders are lost or you have moved them, use `meseta data forget " +
+             service_.name + "`";
+    }
+    if (agent->standing == Standing::Absent) {
+      const bool returns =
+          service_.instances.empty() && service_.bindings.empty() && !service_.has_data();
+      return stays + "is away" +
+             (returns ? "; bring it back, and only if its folders are not needed, use `meseta data "
+                        "forget " +
+                            service_.name + "`"
+                      : "");
+    }
+    if (closed_.contains(hostname)) return stays + "is drained or deactivated";
+    for (const std::string& path : names_) {
+      if (agent->standing != Standing::Answered || has(*agent, path)) continue;
+      return stays + why_unfit(*agent, path);
+    }
+    return "";
+  }
+
+  [[nodiscard]] std::string wait() const {
+    Hostnames needed =
+        moves_ || service_.terms.everywhere ? Hostnames() : bound_hosts(service_, *group_.task);
+    if (needed.empty() && allowed_.empty()) needed = homes_;
+    const auto lacking =
+        std::ranges::find_if(needed, [&](const auto& one) { return !allowed_.contains(one); });
+    if (lacking == needed.end() && !allowed_.empty()) return "";
+    if (!hosts_that_are(Standing::Asked).empty()) return "asks the agents for " + some_of(names_);
+    if (lacking != needed.end()) return why_not_on(*lacking);
+    if (agents_.empty())
+      return "no agent meets its constraints and those of the services that share its folders";
+    if (!closed_.empty()) return why_not_on(*closed_.begin());
+    std::string text;
+    for (const std::string& path : names_) {
+      if (verdict_.created.contains(path)) continue;
+      if (hosts_with(path, PathKind::EmptyFolder).empty()) return why_missing(path);
+      text += (text.empty() ? "" : "; ") + why_missing(path);
+    }
+    return "no agent has all its paths: " + text;
+  }
+
+  [[nodiscard]] std::string warning(const Hostnames& mute) const {
+    if (!mute.empty() && !names_.empty()) {
+      return some_of(mute) + " cannot tell whether " + some_of(names_) +
+             " is there; agents before 0.4.0 never can, and create a missing path as a folder";
+    }
+    if (!own_.empty() || !homes_.empty() || allowed_.size() < 2) return "";
+    for (const std::string& path : filled_) {
+      if (hosts_with(path, PathKind::Other).empty() &&
+          hosts_with(path, PathKind::Folder).size() > 1) {
+        return path + " has files on " + some_of(allowed_) +
+               "; if they differ, choose the agent with a constraint";
+      }
+    }
+    return "";
+  }
+
+  void choose_kept() {
+    const bool stays = group_.shares_folder || !verdict_.created.empty();
+    verdict_.alone = (stays || !group_.others.empty()) && own_.empty() && homes_.empty() &&
+                     !service_.terms.everywhere;
+    if (!stays || own_.size() > 1) return;
+    for (const Volume& one : group_.task->volumes) {
+      if (group_.shares_folder || verdict_.created.contains(one.host))
+        verdict_.kept.push_back(one.host);
+    }
+  }
+
+  const PathGroup& group_;
+  const Service& service_;
+  const std::vector<PathFindings>& agents_;
+  bool moves_;
+  Hostnames own_;    // The machines on which the service is deployed.
+  Hostnames homes_;  // The only machines on which it may run. Empty: any.
+  std::map<std::string, bool> paths_;
+  std::map<std::string, bool> group_paths_ = group_.paths();
+  std::set<std::string> names_;   // The keys of paths_.
+  std::set<std::string> filled_;  // The written paths that have files on some agent, or may have.
+  Hostnames allowed_;
+  Hostnames closed_;  // The machines that would suit, but are not offered.
+  PathVerdict verdict_;
+};
+
+}  // namespace
+
+std::map<std::string, bool> PathGroup::paths() const {
+  std::map<std::string, bool> all;
+  const auto add = [&](const TaskSpec& member) {
+    for (const Volume& one : member.volumes) all[one.host] |= !one.read_only;
+  };
+  add(*task);
+  for (const Service* const other : others) {
+    if (!other->removed) add(other->target.task);
+  }
+  return all;
+}
+
+PathGroup path_group_of(const State& state, const Service& service, const TaskSpec& task,
+                        const std::function<bool(const std::string&)>& is_folder) {
+  PathGroup group{&service, &task};
+  if (service.terms.everywhere) return group;
+  std::vector<const Service*> left;
+  for (const Service& other : state.services) {
+    if (&other != &service && !other.terms.everywhere &&
+        (!other.target.task.volumes.empty() || other.has_data() ||
+         !other.target.task.container.data_of.empty()))
+      left.push_back(&other);
+  }
+  for (std::size_t next = 0; next <= group.others.size(); ++next) {
+    const Service& member = next == 0 ? service : *group.others[next - 1];
+    std::erase_if(left, [&](const Service* other) {
+      const bool shares =
+          share_a_folder(next == 0 ? task : member.target.task, other->target.task, is_folder);
+      if (!shares && !uses_volume_of(member, *other) && !uses_volume_of(*other, member))
+        return false;
+      group.shares_folder = group.shares_folder || (shares && next == 0 && !other->removed);
+      group.others.push_back(other);
+      return true;
+    });
+  }
+  return group;
+}
+
+PathVerdict judge_paths(const PathGroup& group, const std::vector<PathFindings>& agents,
+                        bool moves) {
+  return PathJudge(group, agents, moves).judge();
+}
+
+}  // namespace meseta::services

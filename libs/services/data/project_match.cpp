@@ -1,0 +1,192 @@
+#include "services/data/project_match.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "services/data/path_memory.hpp"
+#include "services/data/shared_data.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr const char* kProjectAdvice =
+    "to deploy beside it, choose another namespace with -n or other names for the services; to "
+    "replace its services and use its data, add --take-over";
+
+bool have_same_name(const Project& a, const Project& b, const std::string& space) {
+  return a.name == b.name || shown_name(a, space) == shown_name(b, space);
+}
+
+std::string letters_of(std::string_view text) {
+  constexpr std::size_t kLettersMax = 40;  // A conversion shortens long paths.
+  std::string letters;
+  for (const unsigned char c : text) {
+    if (std::isalnum(c) != 0) letters += static_cast<char>(std::tolower(c));
+  }
+  return letters.empty() ? "app" : letters.substr(0, kLettersMax);
+}
+
+bool holds_anything(const Service& service) {
+  return !service.removed || !service.volumes.empty() || !service.copies.empty() ||
+         remembers_folders(service);
+}
+
+// A volume without folders has no name, so the path in the container must tell.
+bool names_its_data(const ServiceSpec& spec, const TaskSpec& deployed) {
+  const auto& folders = deployed.container.data_folders;
+  if (folders.empty() && deployed.data.empty()) return true;
+  const auto matches = [&](const std::string& source, const std::string& target) {
+    if (folders.empty()) return target == deployed.data.path;
+    return std::ranges::any_of(folders, [&](const Volume& one) {
+      return may_be_folder_of(one.host, source) || (source.empty() && one.inner == target);
+    });
+  };
+  return matches("", spec.task.data.path) ||
+         std::ranges::any_of(spec.task.container.data_folders,
+                             [&](const Volume& one) { return matches(one.host, one.inner); }) ||
+         std::ranges::any_of(spec.compose_volumes,
+                             [&](const auto& one) { return matches(one.source, one.target); });
+}
+
+// Returns why the services without a project do not look like those of the file, or nothing.
+std::string mismatch_of(const Stack& stack, const State& state) {
+  std::vector<const ServiceSpec*> added;
+  std::set<std::string> named(stack.left_out.begin(), stack.left_out.end());
+  std::string replaced;
+  for (const ServiceSpec& spec : stack.services) {
+    named.insert(spec.name);
+    const Service* const service = state.find(spec.name);
+    if (service == nullptr || !holds_anything(*service)) {
+      added.push_back(&spec);
+    } else if (service->project.empty()) {
+      replaced = spec.name;
+      if (!names_its_data(spec, service->target.task))
+        return "'" + spec.name + "' has other volumes than the file names";
+    }
+  }
+  if (replaced.empty() || added.empty()) return "";
+  std::vector<const Service*> missing;
+  for (const Service& service : state.services) {
+    if (service.project.empty() && !service.removed && !named.contains(service.name))
+      missing.push_back(&service);
+  }
+  const auto is_renamed = [&](const ServiceSpec* spec) {
+    return std::ranges::any_of(missing, [&](const Service* one) {
+      return have_same_program(one->target.task, spec->task);
+    });
+  };
+  if (missing.empty() || std::ranges::all_of(added, is_renamed)) return "";
+  return "'" + replaced + "' runs beside '" + missing.front()->name + "', which the file lacks";
+}
+
+// A service without a project belongs to the project that has adopted the data which it shares.
+const Project& project_of(const State& state, const Service& service) {
+  if (!service.project.empty()) return service.project;
+  for (const std::string& name : owners_of(service.target.task)) {
+    const Service* const owner = state.find(name);
+    if (owner != nullptr && !owner->project.empty()) return owner->project;
+  }
+  return service.project;
+}
+
+std::string refusal_of_other(const Stack& stack, const Service& service, const Project& its) {
+  const std::string& other = shown_name(its, stack.space);
+  std::string text = "'" + service.name + "' in the namespace " + stack.space +
+                     " belongs to the project '" + other + "', and this file is the project '" +
+                     shown_name(stack.project, stack.space) + "'; " + kProjectAdvice;
+  if (!stack.project.from_folder) return text;
+  // A name in the file comes before the namespace of a login.
+  return text + "; if it is that project, add `name: " + other + "` to it" +
+         (other == stack.space ? "" : ", and from then on deploy it with -n " + stack.space);
+}
+
+}  // namespace
+
+const std::string& shown_name(const Project& project, const std::string& space) {
+  return project.names_namespace ? space : project.name;
+}
+
+bool are_same_project(const Project& a, const Project& b, const std::string& space) {
+  return have_same_name(a, b, space) || (a.from_folder && b.from_folder && a.outline == b.outline);
+}
+
+bool may_be_folder_of(std::string_view folder, std::string_view source) {
+  if (source.empty()) return false;
+  if (source.starts_with('.')) return letters_of(folder) == letters_of(source);
+  return folder == source;
+}
+
+// Docker and the conversion replace different characters in the name of a project.
+bool is_docker_name(std::string_view name, std::string_view project, std::string_view key) {
+  if (key.empty() || project.empty() || name.size() <= key.size() + 1 || !name.ends_with(key))
+    return false;
+  name.remove_suffix(key.size());
+  return name.ends_with('_') && !name.starts_with('.') && letters_of(name) == letters_of(project);
+}
+
+std::string_view repository_of(std::string_view image) {
+  image = image.substr(0, image.find('@'));
+  const std::size_t colon = image.rfind(':');
+  return image.find('/', colon) == std::string_view::npos ? image.substr(0, colon) : image;
+}
+
+bool have_same_program(const TaskSpec& a, const TaskSpec& b) {
+  return !a.image.empty() && repository_of(a.image) == repository_of(b.image);
+}
+
+Result<ProjectMatch> match_project(const Stack& stack, const State& state) {
+  const Project& own = stack.project;
+  const auto is_in_file = [&](const Service& one) {
+    return std::ranges::count(stack.services, one.name, &ServiceSpec::name) > 0;
+  };
+  const auto older = std::ranges::count_if(state.services, [&](const Service& one) {
+    return one.project.empty() && !one.removed && !is_in_file(one);
+  });
+  ProjectMatch match{
+      .project = own,
+      .may_rename_older =
+          stack.takes_over || (shown_name(own, stack.space) == stack.space && older <= 1)};
+  std::set<std::string> met{own.name};  // The projects with which the file has a service in common.
+  std::vector<const Project*> taken;
+  for (const ServiceSpec& spec : stack.services) {
+    const Service* const service = state.find(spec.name);
+    if (service == nullptr || !holds_anything(*service)) continue;
+    match.members.insert(spec.name);
+    const Project& its = project_of(state, *service);
+    met.insert(its.name);
+    if (its.empty() || are_same_project(own, its, stack.space)) continue;
+    if (!stack.takes_over) return refuse(refusal_of_other(stack, *service, its));
+    taken.push_back(&its);
+  }
+  if (own.from_folder && !own.names_namespace && !stack.takes_over) {
+    if (const std::string why = mismatch_of(stack, state); !why.empty()) {
+      return refuse("the services in the namespace " + stack.space +
+                    " may not be of the project '" + own.name + "': " + why + "; " +
+                    kProjectAdvice);
+    }
+  }
+  for (const Service& service : state.services) {
+    const Project& its = service.project;
+    const auto is_it = [&](const Project* one) { return have_same_name(*one, its, stack.space); };
+    if (its.empty()) continue;
+    if (std::ranges::any_of(taken, is_it)) {
+      match.members.insert(service.name);
+    } else if (are_same_project(own, its, stack.space)) {
+      if (!met.contains(its.name) && !stack.takes_over) {
+        match.neighbours.insert(service.name);
+        continue;
+      }
+      match.members.insert(service.name);
+      // A folder with a new name does not rename the project, whose name a later file may give.
+      if (own.from_folder && !stack.takes_over) {
+        match.project.name = its.name;
+        match.project.from_folder = its.from_folder;
+        match.project.names_namespace = own.names_namespace || its.names_namespace;
+      }
+    }
+  }
+  return match;
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,226 @@
+#include "services/network/address_book.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "services/network/ip_range.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr Duration kRefillRepeat = seconds(2);
+constexpr Duration kHandlerSetup = seconds(3);  // A signal ends a program that has just started.
+
+std::vector<Address> lasting_addresses(const Service& service) {
+  if (!service.has_data()) return listed_addresses(service);
+  std::vector<Address> all;
+  for (const DataVolume& volume : service.volumes) {
+    const bool was_launched = !volume.ports.empty() || service.target.task.ports.empty();
+    const bool wanted = volume.index < service.terms.instances;
+    if (volume.phase != DataVolume::Phase::Ready || !wanted || !was_launched) continue;
+    all.push_back({.task = service.name + "-" + std::to_string(volume.index),
+                   .index = volume.index,
+                   .hostname = volume.hostname,
+                   .address = volume.address,
+                   .ports = volume.ports});
+    if (!service.target.task.private_network || volume.index >= service.index_addresses.size())
+      continue;
+    all.back().address = ip_text(service.index_addresses[volume.index]);
+    all.back().ports = service.target.task.private_ports;
+  }
+  return all;
+}
+
+// Null if the instance needs no addresses, or is about to go.
+const TaskSpec* following_task(const Service& service, const Instance& instance) {
+  if (!instance.live() || service.terms.job) return nullptr;
+  const Version* const version = service.version(instance.version);
+  if (version == nullptr) return nullptr;
+  return version->task.uses.empty() && version->task.templates.empty() ? nullptr : &version->task;
+}
+
+}  // namespace
+
+std::vector<Address> listed_addresses(const Service& service) {
+  std::vector<Address> all;
+  for (const bool unconfirmed : {false, true}) {
+    for (const Instance& one : service.instances) {
+      const bool may_serve =
+          one.phase == Instance::Phase::Lost
+              ? one.healthy && !one.replaced
+              : one.phase == Instance::Phase::Running && one.proven && !one.draining;
+      if (!(unconfirmed ? may_serve : one.listed())) continue;
+      all.push_back({one.task.str(), one.version, one.index, one.hostname, one.address, one.ports,
+                     unconfirmed});
+    }
+    if (!all.empty()) break;
+  }
+  return all;
+}
+
+bool follow_agents(Service& service, const std::map<AgentId, Text>& ips) {
+  bool moved = false;
+  const auto follow = [&](auto& one) {
+    const auto ip = ips.find(one.agent);
+    // One that goes by the hostname needs no other.
+    if (ip == ips.end() || one.address == one.hostname || one.address == ip->second.view()) return;
+    one.address = ip->second.str();
+    moved = true;
+  };
+  for (Instance& instance : service.instances) {
+    if (instance.private_address == 0) follow(instance);
+  }
+  for (DataVolume& volume : service.volumes) follow(volume);
+  return moved;
+}
+
+void AddressBook::rebuild(const State& state) {
+  *this = {};
+  for (const Service& service : state.services) {
+    std::set<std::uint32_t> numbers{service.target.number};
+    if (service.stable) numbers.insert(service.stable->number);
+    for (const Instance& instance : service.instances) numbers.insert(instance.version);
+    for (const std::uint32_t number : numbers) {
+      const Version* const version = service.version(number);
+      if (version == nullptr) continue;
+      for (const std::string& name : version->task.uses) users_[name].insert(service.name);
+      for (const Template& one : version->task.templates) {
+        for (const std::string& name : one.services) users_[name].insert(service.name);
+      }
+    }
+  }
+  for (const Service& service : state.services) static_cast<void>(update(service));
+}
+
+std::set<std::string> AddressBook::update(const Service& service) {
+  const auto users = users_.find(service.name);
+  if (users == users_.end()) return {};
+  has_canary_[service.name] = service.canaries() > 0;
+  const bool is_fixed = service.target.task.private_network && !service.has_data();
+  fixed_[service.name] = is_fixed ? ip_text(service.address) : "";
+  std::vector<Address> present = lasting_addresses(service);
+  if (present == of(service.name)) return {};
+  digests_[service.name] = present.empty() ? 0 : digest_of(present).low();
+  addresses_[service.name] = std::move(present);
+  return users->second;
+}
+
+const std::vector<Address>& AddressBook::of(const std::string& service) const {
+  static const std::vector<Address> kNone;
+  const auto found = addresses_.find(service);
+  return found == addresses_.end() ? kNone : found->second;
+}
+
+// Never 0, which stands for a file whose content is unknown.
+std::uint64_t AddressBook::digest(const TaskSpec& task, bool with_signal) const {
+  std::vector<std::uint64_t> parts;
+  for (const Template& one : task.templates) {
+    if (one.signal.empty() == with_signal) continue;
+    for (const std::string& name : one.services) {
+      const auto found = digests_.find(name);
+      parts.push_back(found == digests_.end() ? 0 : found->second);
+    }
+  }
+  return parts.empty() ? 1 : digest_of(parts).low() | 1U;
+}
+
+std::string AddressBook::lacking(const TaskSpec& task) const {
+  for (const std::string& name : task.uses) {
+    if (of(name).empty()) return name;
+  }
+  return "";
+}
+
+// Of the latest version, so that an update of the used service replaces the instance only once.
+// A canary gets only its share. Addresses of volumes have no version; there all use the first.
+void AddressBook::equip(const TaskSpec& task, Instance& instance) const {
+  for (const std::string& name : task.uses) {
+    const std::vector<Address>& all = of(name);
+    std::vector<const Address*> latest;
+    for (const Address& one : all) {
+      if (one.version == all.back().version || has_canary_.at(name)) latest.push_back(&one);
+    }
+    const std::uint64_t turn = all.back().version == 0 ? 0 : launch_number_of(instance.task);
+    instance.peers.push_back({name, *latest[turn % latest.size()]});
+    if (!fixed_.at(name).empty()) instance.peers.back().at.address = fixed_.at(name);
+  }
+  instance.filled = digest(task, false);
+  instance.refilled = digest(task, true);
+}
+
+bool AddressBook::needs_restart(const TaskSpec& task, const Instance& instance) const {
+  if (!lacking(task).empty()) return false;  // Its replacement could not start.
+  const auto is_gone = [&](const Peer& peer) {
+    const std::vector<Address>& all = of(peer.service);
+    const auto fixed = fixed_.find(peer.service);
+    const bool stays = fixed != fixed_.end() && fixed->second == peer.at.address;
+    return std::none_of(all.begin(), all.end(), [&](const Address& one) {
+      return (stays || one.address == peer.at.address) && one.ports == peer.at.ports;
+    });
+  };
+  return instance.filled != digest(task, false) ||
+         std::any_of(instance.peers.begin(), instance.peers.end(), is_gone);
+}
+
+Time AddressBook::refill(const InstanceFacts& facts, Instance& instance, Host& host,
+                         Time now) const {
+  const Time started = instance.unchanged.value_or(now) + kHandlerSetup;
+  const bool listens = instance.checked && instance.healthy;
+  if (!listens && !instance.proven && now < started) return started;
+  const std::uint64_t wanted = digest(facts.task, true);
+  if (std::exchange(instance.refill_digest, wanted) != wanted) {
+    const auto clock =
+        static_cast<std::uint64_t>(std::max<std::int64_t>(host.wall_time(now).ns, 0));
+    instance.refill_ticket = std::max(instance.refill_ticket + 1, clock);
+  } else if (now < instance.refill_at) {
+    return instance.refill_at;
+  }
+  instance.refill_at = now + kRefillRepeat;
+  instance.refilled = host.refill(facts, instance.refill_ticket) ? wanted : 0;
+  return instance.refilled == wanted ? now : instance.refill_at;
+}
+
+Time AddressBook::follow(Service& service, Host& host, Time now, std::set<Text>& stale) const {
+  Time next = kTimeMax;
+  for (Instance& instance : service.instances) {
+    const TaskSpec* const task = following_task(service, instance);
+    if (task == nullptr) continue;
+    bool restarts = needs_restart(*task, instance);
+    const bool refills = instance.refilled != digest(*task, true);
+    const bool runs = instance.phase == Instance::Phase::Running && instance.confirmed;
+    instance.stale_since =
+        runs && (restarts || refills) ? std::min(instance.stale_since, now) : kTimeMax;
+    if (runs && refills) {
+      restarts = restarts || now >= instance.stale_since + kRefillPatience;
+      next = std::min(next, refill({service, *task, instance, addresses_}, instance, host, now));
+    }
+    if (restarts) stale.insert(instance.task);
+  }
+  return next;
+}
+
+AddressBook::Laggard AddressBook::laggard(const State& state, const Service& service,
+                                          Time now) const {
+  const auto users = users_.find(service.name);
+  if (users == users_.end() || service.has_data() || service.terms.instances == 0) return {};
+  for (const std::string& name : users->second) {
+    const Service* const user = state.find(name);
+    if (user == nullptr) continue;
+    for (const Instance& instance : user->instances) {
+      const TaskSpec* const task = following_task(*user, instance);
+      if (task == nullptr || !instance.healthy) continue;
+      // A restart counts only for services that it needs. Those form no cycle, so none waits for
+      // itself.
+      const std::vector<std::string> used = state.used_by(*task);
+      const bool needs = std::find(used.begin(), used.end(), service.name) != used.end();
+      const bool is_stale =
+          instance.refilled != digest(*task, true) || (needs && needs_restart(*task, instance));
+      const Time until = std::min(instance.stale_since, now) + service.terms.update.timeout;
+      if (is_stale && now < until) return {name, until};
+    }
+  }
+  return {};
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,93 @@
+#include "services/network/network_entry.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "engine/base/try.hpp"
+#include "services/network/address_book.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+Result<void> check_network_names(const State& state) {
+  std::map<std::string, const Service*> owners;
+  for (const Service& service : state.services) {
+    if (service.removed || !service.target.task.private_network || service.terms.job) continue;
+    std::vector<std::string> names = service.terms.aliases;
+    names.push_back(service.name);
+    for (std::uint32_t i = 0; service.has_data() && i < service.terms.instances; ++i)
+      names.push_back(service.name + "-" + std::to_string(i));
+    for (const std::string& name : names) {
+      const Service* const owner = owners.try_emplace(name, &service).first->second;
+      if (owner == &service) continue;
+      return refuse("'" + owner->name + "' and '" + service.name + "' both have the name '" + name +
+                    "' in the private network; expected each name once");
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<NetworkEntry> network_entry_of(const std::string& space, const Service& service) {
+  const auto is_member = [](const Instance& one) { return one.private_address != 0; };
+  const bool has_name =
+      !service.removed && service.address != 0 && service.target.task.private_network;
+  if (!has_name && std::none_of(service.instances.begin(), service.instances.end(), is_member))
+    return std::nullopt;
+  NetworkEntry entry{.space = space,
+                     .service = service.name,
+                     .address = service.address,
+                     .aliases = service.terms.aliases,
+                     .allowed = service.terms.allowed,
+                     .published = service.terms.published,
+                     .is_single = service.terms.instances == 1 && !service.terms.everywhere};
+  for (const Ip address : service.index_addresses) entry.indexes.push_back({address});
+  std::set<std::string> listed;
+  if (!service.terms.job) {
+    for (Address& one : listed_addresses(service)) listed.insert(std::move(one.task));
+  }
+  for (const Instance& one : service.instances) {
+    if (!is_member(one)) continue;
+    entry.members.push_back(
+        {one.private_address, one.agent.word(), listed.contains(one.task.str())});
+    if (one.index < entry.indexes.size()) entry.indexes[one.index].member = one.private_address;
+  }
+  return entry;
+}
+
+Result<void> check_private_network(const State& state) {
+  TRY(check_network_names(state));
+  std::map<std::uint32_t, const Service*> publishers;
+  std::size_t indexes = 0;  // They keep their addresses, which all namespaces take from one range.
+  for (const Service& service : state.services) {
+    const bool has_indexes = service.has_data() && service.target.task.private_network;
+    indexes += std::max<std::size_t>(service.index_addresses.size(),
+                                     has_indexes ? service.terms.instances : 0);
+    if (indexes > kInstancesMax)
+      return refuse("services with data have had over 10000 instances; remove one with its data");
+    if (service.removed) continue;
+    for (const PublishedPort& port : service.terms.published) {
+      const Service* const other = publishers.try_emplace(port.key(), &service).first->second;
+      if (other == &service) continue;
+      return refuse("'" + other->name + "' and '" + service.name + "' both publish the port " +
+                    port_text(port.key()) + "; expected each port once");
+    }
+    if (service.target.task.private_network) continue;
+    for (const std::string& name : state.used_by(service.target.task)) {
+      const Service* const used = state.find(name);
+      if (used == nullptr || used->removed || !used->target.task.private_network) continue;
+      return refuse("'" + service.name + "' uses '" + name +
+                    "', which is in the private network; expected both there");
+    }
+  }
+  return {};
+}
+
+std::string port_text(std::uint32_t key) {
+  return std::to_string(key & UINT16_MAX) + (key > UINT16_MAX ? "/udp" : "");
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,86 @@
+#include "services/network/network_messages.hpp"
+
+#include <algorithm>
+
+#include "engine/event/decoder.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+template <class Message>
+std::string network_bytes(const Message& message) {
+  std::string bytes;
+  Encoder(bytes, kNetworkEncoding).encode(message);
+  return bytes;
+}
+
+// A later release may append fields.
+template <class Message>
+std::optional<Message> network_message_in(std::string_view bytes) {
+  Message message;
+  Decoder decoder(kNetworkEncoding);
+  decoder.feed(bytes);
+  decoder.decode(message);
+  return decoder.ok() ? std::optional(std::move(message)) : std::nullopt;
+}
+
+bool has_only(std::string_view text, std::string_view signs) {
+  return std::all_of(text.begin(), text.end(), [&](char c) {
+    return ('0' <= c && c <= '9') || ('a' <= (c | 0x20) && (c | 0x20) <= 'z') ||
+           signs.find(c) != std::string_view::npos;
+  });
+}
+
+// 32 bytes in Base64, whose last digit has two bits to spare.
+bool is_key(std::string_view text) {
+  constexpr std::size_t kDigits = 43;
+  return text.empty() ||
+         (text.size() == kDigits + 1 && has_only(text.substr(0, kDigits), "+/") &&
+          std::string_view("AEIMQUYcgkosw048").find(text[kDigits - 1]) != std::string_view::npos &&
+          text.back() == '=');
+}
+
+bool has_valid_names(const NetworkEntry& entry) {
+  return is_network_name(entry.space) && is_network_name(entry.service) &&
+         std::all_of(entry.aliases.begin(), entry.aliases.end(), is_network_name);
+}
+
+}  // namespace
+
+bool is_network_name(std::string_view name) {
+  constexpr std::size_t kNameBytesMax = 189;  // With a namespace it is still a name of DNS.
+  return !name.empty() && name.size() <= kNameBytesMax && has_only(name, "-._");
+}
+
+std::string to_bytes(const NetworkUpdate& update) { return network_bytes(update); }
+
+std::string to_bytes(const NetworkReport& report) { return network_bytes(report); }
+
+std::optional<NetworkUpdate> read_network_update(std::string_view bytes) {
+  auto update = network_message_in<NetworkUpdate>(bytes);
+  const auto has_key = [](const NetworkPeer& peer) { return is_key(peer.key); };
+  if (!update || update->terms.range.prefix > IpRange::kPrefixMax ||
+      !IpRange::parse(update->terms.range.text()) ||
+      update->terms.tunnel > NetworkTerms::Tunnel::Vxlan ||
+      !std::all_of(update->entries.begin(), update->entries.end(), has_valid_names) ||
+      !std::all_of(update->peers.begin(), update->peers.end(), has_key)) {
+    return std::nullopt;
+  }
+  return update;
+}
+
+std::optional<NetworkReport> read_network_report(std::string_view bytes) {
+  auto report = network_message_in<NetworkReport>(bytes);
+  if (!report || !is_key(report->key) ||
+      std::max(report->used_ports.size(), report->unreached.size()) > NetworkReport::kListMax) {
+    return std::nullopt;
+  }
+  for (std::string* const text : {&report->obstacle, &report->failure}) {
+    text->resize(std::min(text->size(), NetworkReport::kTextBytesMax));
+    std::erase_if(*text, [](char letter) { return letter < ' ' || letter > '~'; });
+  }
+  return report;
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,109 @@
+// NetworkTables is what a leader tells its agents of the private network, and what they have
+// applied.
+//
+//     put(), remove() --> take_updates() --> agents --> hear() --> take_routed()
+//
+//   1. Each connected agent that can have the network gets all entries, as each opens the published
+//      ports. While there is none, an agent without a router gets nothing.
+//   2. An entry is routed when each of these agents has applied it. One that reports a failure, or
+//      has let an update wait for kPatience, is a problem and holds nothing up.
+//      A new leader first waits up to kAgentsWait for its agents, which route by older tables.
+//   3. A peer is forgotten kPeerMemory after its session, as instances outlive their agent.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "services/network/network_messages.hpp"
+
+namespace meseta::services {
+
+class NetworkTables {
+ public:
+  static constexpr Duration kPatience = seconds(30);
+  static constexpr Duration kAgentsWait = seconds(10);
+  static constexpr Duration kPeerMemory = minutes(15);
+
+  using Entry = std::shared_ptr<const NetworkEntry>;
+  using Link = std::uint32_t;  // Stands for a session.
+  struct Sender {
+    Link link = 0;
+    std::string hostname;
+    Endpoint endpoint;
+    std::vector<std::uint64_t> agents;
+  };
+  struct Delivery {
+    std::vector<Link> links;
+    NetworkUpdate update;
+  };
+
+  NetworkTables(NetworkTerms terms, Time now);
+
+  void put(const Entry& entry);
+  void remove(const std::string& key);
+  // Agents keep what they have of these namespaces, whose state the leader cannot tell.
+  void keep(std::set<std::string> spaces);
+  void set_masters(std::vector<Endpoint> masters);
+
+  void hear(const Sender& sender, NetworkReport report);
+  void lose(Link link, Time now);
+
+  [[nodiscard]] std::vector<Delivery> take_updates(Time now);
+  // The entries that have become routed. `lacks_agents`: some of the registry have not reported.
+  [[nodiscard]] std::vector<Entry> take_routed(Time now, bool lacks_agents = false);
+  // For users, and only the first few.
+  [[nodiscard]] std::vector<std::string> problems(Time now) const;
+
+ private:
+  struct Session {
+    Sender sender;
+    NetworkReport report;
+    bool follows = false;  // It has got the whole table.
+    std::uint64_t applied = 0;
+    std::deque<std::pair<std::uint64_t, Time>> unanswered;  // Revisions, and when they were sent.
+
+    [[nodiscard]] bool is_late(Time now) const {
+      return !unanswered.empty() && now - unanswered.front().second >= kPatience;
+    }
+  };
+  struct Known {
+    NetworkPeer peer;
+    std::string hostname;
+    Link link = 0;
+    Time lost_at = kTimeMax;
+  };
+
+  [[nodiscard]] Ip router_for(const Endpoint& endpoint, Ip wish);
+  void forget_peers(Time now);
+  [[nodiscard]] NetworkUpdate take_change();
+  [[nodiscard]] NetworkUpdate whole() const;
+  [[nodiscard]] NetworkUpdate frame() const;
+
+  NetworkTerms terms_;
+  Time awaits_agents_until_;
+  Time knows_all_peers_at_;
+  bool knows_all_peers_ = false;
+  std::uint64_t revision_;
+  std::map<std::string, Entry> entries_;
+  std::set<std::string> kept_;
+  std::vector<Endpoint> masters_;
+  std::map<Link, Session> sessions_;
+  bool has_newcomers_ = false;  // A session may need the whole table.
+  std::map<Endpoint, Known> peers_;
+  std::map<Ip, Endpoint> routers_;
+  std::deque<std::pair<Time, Endpoint>> lost_;
+  // Since the latest update:
+  std::set<std::string> changed_entries_;
+  std::set<Endpoint> changed_peers_;
+  bool has_changed_ = false;
+  bool starts_over_ = false;                              // All agents get the whole table.
+  std::deque<std::pair<std::uint64_t, Entry>> unrouted_;  // With their revisions.
+};
+
+}  // namespace meseta::services

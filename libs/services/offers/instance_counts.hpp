@@ -1,0 +1,64 @@
+// InstanceCounts is the number of instances of one service in each place and on each host.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "placement/spread_counts.hpp"
+#include "services/offers/service_rules.hpp"
+#include "services/rollout.hpp"
+
+namespace meseta::services {
+
+struct InstanceCounts {
+  struct Places {
+    std::map<std::string, std::uint32_t> numbers;
+    placement::SpreadCounts staying;
+    placement::SpreadCounts all;  // With those that are being replaced.
+
+    std::uint32_t number(const std::string& name) {
+      return numbers.try_emplace(name, static_cast<std::uint32_t>(numbers.size())).first->second;
+    }
+    void add(std::uint32_t place, bool stays) {
+      if (stays) staying.count(place, 1);
+      all.count(place, 1);
+    }
+  };
+
+  explicit InstanceCounts(const Service& service) {
+    for (const DataVolume& volume : service.volumes) {
+      if (volume.index >= service.terms.instances) continue;
+      places.add(places.number(volume.place), true);
+      hosts.add(hosts.number(volume.hostname), true);
+    }
+    for (const Binding& binding : service.bindings) {
+      if (binding.index >= service.terms.instances) continue;
+      places.add(places.number(binding.place), true);
+      hosts.add(hosts.number(binding.hostname), true);
+    }
+    const bool has_own_places = service.has_data() || service.has_bindings();
+    for (const Instance& instance : service.instances) {
+      if (instance.phase == Instance::Phase::Lost || has_own_places) continue;
+      const bool acceptable = is_acceptable(service, instance);
+      if (acceptable && !instance.departure.is_urgent()) ++serving;
+      const bool stays = acceptable && instance.departure.reason == StopReason::None;
+      places.add(places.number(instance.place), stays);
+      hosts.add(hosts.number(instance.hostname), stays);
+    }
+  }
+
+  [[nodiscard]] bool is_full(const TaskSpec& task, std::uint32_t place) const {
+    return !places.all.allows(spread_of(task), {.place = place});
+  }
+
+  // Whether an instance after so many more would only replace one that still serves.
+  [[nodiscard]] bool only_moves(const Service& service, std::size_t more) const {
+    return !service.terms.job && serving + more >= service.terms.instances + service.canaries();
+  }
+
+  Places places;
+  Places hosts;
+  std::size_t serving = 0;
+};
+
+}  // namespace meseta::services

@@ -1,0 +1,247 @@
+#include "services/offers/room_shapes.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "engine/constraints/limits.hpp"
+#include "services/data/data_offers.hpp"
+#include "services/offers/agent_rules.hpp"
+#include "services/offers/instance_counts.hpp"
+#include "services/offers/instance_shape.hpp"
+#include "services/offers/misfits.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+// Victims are chosen by then, and the master finds their room again for the wider shape.
+constexpr Duration kEmptiestPlacesFor = seconds(2);
+constexpr Duration kSamePortsFor = seconds(30);
+
+Constraint other_than(const std::string& property, const std::string& value) {
+  return {property, Constraint::Kind::Equals, true, value};
+}
+
+AttributeConstraint for_master(const Constraint& one) {
+  using Test = AttributePredicate::Kind;
+  AttributeSelector selector{AttributeSelector::Kind::Hostname};
+  if (one.property != "hostname") {
+    selector = {AttributeSelector::Kind::AttributeName, Text(one.property)};
+  }
+  Test test = one.negated ? Test::NotExists : Test::Exists;
+  if (one.kind == Constraint::Kind::Equals) {
+    test = one.negated ? Test::TextNotEquals : Test::TextEquals;
+  } else if (one.kind == Constraint::Kind::Matches) {
+    test = one.negated ? Test::TextNotMatches : Test::TextMatches;
+  }
+  return {selector, {test, Text(one.text)}};
+}
+
+ConstraintGroup only_host(const std::string& hostname) {
+  return {{for_master({"hostname", Constraint::Kind::Equals, false, hostname})}};
+}
+
+// What OfferPool::place() asks of an agent.
+std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& task,
+                                      const InstanceCounts& counts) {
+  std::vector<Constraint> all = task.constraints;
+  if (!task.spread.empty()) all.push_back({.property = task.spread});
+  for (const auto& [place, number] : counts.places.numbers) {
+    if (counts.is_full(task, number)) {
+      all.push_back(other_than(task.spread, place));
+    }
+  }
+  if (!counts.only_moves(service, 0)) return all;
+  std::set<std::string> leaving;
+  for (const Instance& instance : service.instances) {
+    if (instance.departure.reason == StopReason::Maintenance) leaving.insert(instance.hostname);
+  }
+  for (const auto& [host, reason] : service.misfits) {
+    if (reason == kHasMaintenance) leaving.insert(host);
+  }
+  for (const std::string& host : leaving) all.push_back(other_than("hostname", host));
+  return all;
+}
+
+}  // namespace
+
+void RoomShapes::tell(std::span<const KnownAgent> agents) {
+  told_ = true;
+  agents_.clear();
+  for (const KnownAgent& agent : agents) {
+    if (agent.offered) agents_[agent.id] = agent.info;
+  }
+}
+
+void RoomShapes::note_offers(std::span<const Offer> offers) {
+  if (told_) return;
+  for (const Offer& offer : offers) agents_[offer.agent] = offer.info;
+}
+
+void RoomShapes::note_failed(AgentId agent) {
+  if (!told_) agents_.erase(agent);
+}
+
+bool RoomShapes::meets(const std::vector<Constraint>& constraints, const AgentInfo& agent) {
+  return std::all_of(constraints.begin(), constraints.end(),
+                     [&](const Constraint& one) { return filter_.holds(one, agent); });
+}
+
+bool RoomShapes::takes(const Need& need, const TaskSpec& task, const AgentInfo& agent) {
+  const bool forbidden = rules_ != nullptr && !rules_->violation(*need.service, agent).empty();
+  return !forbidden && meets(task.constraints, agent);
+}
+
+bool RoomShapes::master_can_test(const Constraint& constraint) const {
+  const std::string& name = constraint.property;
+  const ConstraintLimits limits;
+  if (name.size() > limits.name_bytes_max || constraint.text.size() > limits.regex_bytes_max)
+    return false;
+  if (constraint.kind > Constraint::Kind::Matches) return false;
+  if (name == "domain" || name == "region" || name == "zone") return false;
+  if (name == "hostname" || constraint.kind == Constraint::Kind::Exists) return true;
+  bool is_text = constraint.kind == Constraint::Kind::Equals &&
+                 constraint.text.find_first_of("0123456789+-.[{") != 0;
+  for (const auto& [id, agent] : agents_) {
+    const Attribute* const attribute = agent->attributes.find(name);
+    if (attribute == nullptr) continue;
+    if (attribute->kind != AttributeKind::Text) return false;
+    is_text = true;
+  }
+  return is_text;
+}
+
+std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
+                                                         const std::vector<Constraint>& constraints,
+                                                         Time now) {
+  if (rules_ != nullptr) {
+    return rules_->groups(
+        *need.service, [&](const AgentInfo& one) { return meets(constraints, one); }, now);
+  }
+  if (constraints.empty()) return Groups();
+  const auto can_test = [this](const Constraint& one) { return master_can_test(one); };
+  if (constraints.size() <= kHostsMax &&
+      std::all_of(constraints.begin(), constraints.end(), can_test)) {
+    ConstraintGroup group;
+    for (const Constraint& one : constraints) group.constraints.push_back(for_master(one));
+    return Groups{std::move(group)};
+  }
+  std::set<std::string> matching;
+  std::set<std::string> others;  // Agents can share a hostname.
+  for (const auto& [id, agent] : agents_) {
+    (meets(constraints, *agent) ? matching : others).insert(agent->hostname.str());
+  }
+  Groups groups;
+  for (const std::string& host : matching) {
+    if (!others.contains(host)) groups.push_back(only_host(host));
+  }
+  if (groups.size() > kHostsMax) {  // They take turns.
+    const auto turn = static_cast<std::size_t>(now.ns / OfferRequests::kLookPauseMax.ns);
+    const auto first = static_cast<std::ptrdiff_t>(turn * kHostsMax % groups.size());
+    std::rotate(groups.begin(), groups.begin() + first, groups.end());
+    groups.resize(kHostsMax);
+  }
+  if (!told_ || groups.size() < matching.size()) {
+    need.reviews = true;
+    need.unseen = std::max(need.unseen, 1U);
+  }
+  return groups.empty() ? std::nullopt : std::optional(std::move(groups));
+}
+
+void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count, Time now) {
+  const Service& service = *need.service;
+  const bool compares = !task.spread.empty() || !task.data.empty();
+  if (compares) need.unseen += count;
+  InstanceCounts counts(service);
+  std::vector<Constraint> conditions = conditions_of(service, task, counts);
+  for (const auto& [id, agent] : agents_) {
+    if (task.private_network && !host_.network_obstacle(id).empty())
+      conditions.push_back(other_than("hostname", agent->hostname.str()));
+  }
+  DemandShape shape = shape_of(service.name, task, task.ports);
+  shape.resources += disk_of(task.data.megabytes);
+  auto groups = groups_for(need, conditions, now);
+  if (!groups) return;
+  shape.constraints = *std::move(groups);
+  // Each instance changes which places are open.
+  const std::uint32_t most = task.spread.empty() ? OfferRequests::kCopiesMax : 1;
+  need.rooms.push_back({.role = task.role, .copies = {make_ref(shape), std::min(count, most)}});
+  if (task.spread.empty()) return;
+
+  std::uint32_t fewest = told_ ? UINT32_MAX : 0;  // A full agent may never have been offered.
+  for (const auto& [id, agent] : agents_) {
+    if (!told_ || !meets(conditions, *agent)) continue;
+    const std::string place = property_of(*agent, task.spread).value_or("");
+    fewest = std::min(fewest, counts.places.staying.in(counts.places.number(place)));
+  }
+  for (const auto& [place, number] : counts.places.numbers) {
+    const bool closed = counts.is_full(task, number);
+    if (counts.places.staying.in(number) > fewest && !closed)
+      conditions.push_back(other_than(task.spread, place));
+  }
+  groups = groups_for(need, conditions, now);
+  if (!groups) return;
+  shape.constraints = *std::move(groups);
+  need.rooms.back().preferred = make_ref(std::move(shape));
+  need.rooms.back().preferred_for = kEmptiestPlacesFor;
+}
+
+void RoomShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& volume) {
+  const auto agent = agents_.find(volume.agent);
+  const bool known = agent != agents_.end();
+  if (known && !takes(need, task, *agent->second)) return;
+  // Only all offers show that it was changed from outside.
+  need.reviews = need.reviews || known || !told_;
+  const auto with_ports = [&](const std::vector<Port>& ports) {
+    DemandShape shape =
+        shape_of(need.service->name + kSeatMark + std::to_string(volume.index), task, ports);
+    shape.resources += disk_with_volume(owner_, task, volume);
+    shape.constraints = {only_host(known ? agent->second->hostname.str() : volume.hostname)};
+    return make_ref(std::move(shape));
+  };
+  need.rooms.push_back({.role = task.role,
+                        .copies = {with_ports(task.ports), 1},
+                        .preferred = with_ports(same_ports(task.ports, volume.ports)),
+                        .preferred_for = kSamePortsFor});
+}
+
+void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
+  const Service& service = *need.service;
+  std::uint32_t unnamed = 0;
+  for (const DataVolume& volume : service.volumes) {
+    const auto slot =
+        std::partition_point(empty.begin(), empty.end(),
+                             [&](const InstanceSlot& one) { return one.index < volume.index; });
+    const bool wanted = slot != empty.end() && slot->index == volume.index;
+    if (wanted && volume.phase != DataVolume::Phase::Deleting && need.rooms.size() < kHostsMax) {
+      add_volume(need, slot->version->task, volume);
+    } else if (wanted || volume.phase != DataVolume::Phase::Ready) {
+      if (!told_ || agents_.contains(volume.agent)) ++unnamed;
+    }
+  }
+  if (!service.has_data() && !empty.empty()) {
+    std::map<Text, std::size_t> hosts;
+    for (const auto& [id, agent] : agents_) ++hosts[agent->hostname];
+    for (const InstanceSlot& slot : empty) {
+      if (!slot.agent.valid()) continue;  // See add_free().
+      const auto agent = agents_.find(slot.agent);
+      const TaskSpec& task = slot.version->task;
+      if (agent == agents_.end() || hosts[agent->second->hostname] > 1 ||
+          need.rooms.size() == kHostsMax) {
+        ++unnamed;
+      } else if (takes(need, task, *agent->second)) {
+        const std::string name =
+            service.terms.everywhere ? meseta::to_string(slot.agent) : std::to_string(slot.index);
+        DemandShape shape = shape_of(service.name + kSeatMark + name, task, task.ports);
+        shape.constraints = {only_host(agent->second->hostname.str())};
+        need.rooms.push_back({.role = task.role, .copies = {make_ref(std::move(shape)), 1}});
+      }
+    }
+  }
+  if (service.terms.everywhere && !told_) ++unnamed;
+  need.unseen += unnamed;
+  need.reviews = need.reviews || unnamed > 0;
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,45 @@
+#include "services/reconcile/image_pulls.hpp"
+
+#include <algorithm>
+
+namespace meseta::services {
+
+namespace {
+
+void note_asked(Service& service, const Instance& instance) {
+  std::uint32_t& version = service.pulled[instance.agent];
+  version = std::max(version, instance.version);
+}
+
+}  // namespace
+
+void choose_pull(const Service& service, const Version& version, Instance& instance) {
+  instance.digest = version.image.digest;
+  const auto pulled = service.pulled.find(instance.agent);
+  instance.pulls = version.image.kind == ImageChoice::Kind::Tag &&
+                   (pulled == service.pulled.end() || pulled->second < version.number);
+}
+
+void note_pulled(Service& service, const Instance& instance) {
+  if (instance.pulls || service.target.image.kind == ImageChoice::Kind::Tag)
+    note_asked(service, instance);
+  if (instance.version == service.target.number) service.target.image.tentative = false;
+}
+
+bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cause) {
+  const std::string& why = cause.text;
+  if (ended.pulls) {
+    note_asked(service, ended);
+    service.pull_warning = ended.hostname + " uses the image that it has, which may be old: " + why;
+    return true;
+  }
+  if (ended.digest.empty() || ended.version != service.target.number) return false;
+  ImageChoice& image = service.target.image;
+  if (image.tentative && cause.kind == EndCause::Kind::NoImage) {
+    image = {.kind = ImageChoice::Kind::Tag, .inherited = image.inherited};
+    service.pull_warning = "agents use the tag, as " + ended.hostname + " lacks the digest: " + why;
+  }
+  return image.digest.empty();
+}
+
+}  // namespace meseta::services
