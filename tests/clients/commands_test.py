@@ -9,6 +9,7 @@ import sys
 import tempfile
 import unittest
 import urllib.parse
+from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
@@ -17,6 +18,21 @@ from waiting import attempts, wait_until
 
 
 class Commands(unittest.TestCase):
+    def test_a_daemon_warns_of_flags_without_effect(self) -> None:
+        def limits(qps: int) -> str:
+            return json.dumps({"limits": [{"principal": "batch", "qps": qps}]})
+
+        def warned() -> list[str]:
+            return re.findall(r"flag_without_effect flag=(\S+)", Path(log.name).read_text(encoding="utf-8"))
+        log = self.enterContext(tempfile.NamedTemporaryFile())
+        flags = ("--log-level", "warning", "--enforce-container-ports", "--rate-limits", limits(10))
+        daemon = started(self, Daemon("local", *RESOURCES, *flags, log=log))
+        self.assertEqual(meseta("rate-limits", "set", limits(20), "--master", f"127.0.0.1:{daemon.port}").returncode, 0)
+        self.assertEqual(warned(), ["--enforce-container-ports"])
+        daemon.stop()
+        daemon.start()
+        wait_until(lambda: "--rate-limits" in warned())
+
     def test_the_output_of_a_task_comes_from_its_agent(self):
         master = started(self, Daemon("master"))
         address = f"127.0.0.1:{master.port}"

@@ -13,7 +13,7 @@ bool is_turned_on(const Flags& flags, const std::string& name) {
   const std::string value = flags.get(name).value_or("true");
   const bool is_zero =
       value.starts_with('0') && value.find_first_of("123456789") == std::string::npos;
-  return flags.has(name) && !value.empty() && value != "false" && !is_zero;
+  return flags.has(name) && value != "false" && !is_zero;
 }
 
 std::vector<FlagNeed> all_flag_needs() {

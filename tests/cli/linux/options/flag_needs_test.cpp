@@ -34,8 +34,8 @@ TEST(FlagNeeds, EachFlagOfTheTableIsIdleExactlyWithoutWhatItNeeds) {
 }
 
 TEST(FlagNeeds, AFlagThatIsTurnedOffNeedsNothing) {
-  for (const char* const argument : {"--no-cgroups-enable-cfs", "--cgroups-enable-cfs=false",
-                                     "--egress-rate-per-cpu=0B", "--seccomp-profile-name="})
+  for (const char* const argument :
+       {"--no-cgroups-enable-cfs", "--cgroups-enable-cfs=false", "--egress-rate-per-cpu=0B"})
     EXPECT_EQ(needs_of(argument, "mesos", ""), "") << argument;
 }
 
