@@ -43,6 +43,10 @@ class Commands(unittest.TestCase):
             ran = meseta("logs", "a b", "--master", address, *flags)
             self.assertEqual((ran.stdout, ran.stderr), ("out\n", "err\n"))
         self.assertEqual(meseta("logs", "a b", "--stderr", MESOS_MASTER=address).stdout, "err\n")
+        run_task(master, "tidy", "echo out; rm stderr")
+        for flags in ((), ("--tail", "1"), ("--since", "1h")):
+            ran = meseta("logs", "tidy", "--master", address, *flags)
+            self.assertEqual((ran.returncode, ran.stdout), (0, "out\n"), ran.stderr)
         none = meseta("logs", "none", "--master", address)
         self.assertEqual(none.returncode, 2)
         self.assertIn("unknown task 'none'", none.stderr)

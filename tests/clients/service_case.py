@@ -40,12 +40,12 @@ class ServiceCase(unittest.TestCase):
     def environment(self) -> dict[str, str]:
         return {**os.environ, "MESETA_MASTER": self.masters, **self.variables}
 
-    def meseta(self, *arguments: str, status: int | None = 0) -> str:
-        """All that the command prints."""
+    def meseta(self, *arguments: str, status: int | None = 0, stderr: int = subprocess.STDOUT) -> str:
+        """Returns what the command prints, by default with its standard error."""
         self.commands_run += 1
-        ran = subprocess.run([MESETA, *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=240,
+        ran = subprocess.run([MESETA, *arguments], stdout=subprocess.PIPE, stderr=stderr, text=True, timeout=240,
                              check=False, env=self.environment())
-        self.assertIn(status, (None, ran.returncode), ran.stdout + self.log())
+        self.assertIn(status, (None, ran.returncode), ran.stdout + (ran.stderr or "") + self.log())
         return ran.stdout
 
     def start(self, *arguments: str) -> "subprocess.Popen[bytes]":
@@ -127,7 +127,7 @@ class ServiceCase(unittest.TestCase):
 
         def has_lines() -> bool:
             nonlocal printed
-            printed = self.meseta("logs", name)
+            printed = self.meseta("logs", name, stderr=subprocess.PIPE)
             return printed.count(" | ") >= lines
 
         self.until(has_lines)

@@ -115,7 +115,8 @@ Result<void> print_task(TaskOutput output, const std::string& name, KnownTask ta
     if (options.needs_times()) {
       all.push_back(&lines.emplace_back(output, stream, options, ""));
     } else if (options.tail) {
-      TRY(output.skip_to_tail(stream.file, *options.tail));
+      const auto skipped = output.skip_to_tail(stream.file, *options.tail);
+      if (!stream.may_lack(output.status())) TRY(skipped);
     }
   }
   for (bool is_told = false;;) {
@@ -132,6 +133,7 @@ Result<void> print_task(TaskOutput output, const std::string& name, KnownTask ta
     for (std::size_t i = 0; i < options.streams.size() && printed; ++i) {
       const LogStream& stream = options.streams[i];
       printed = lines.empty() ? output.print(stream.file, stream.to) : lines[i].outcome();
+      if (stream.may_lack((lines.empty() ? output : lines[i].output()).status())) printed = {};
     }
     if (last) return printed;  // Before that an error may mean that the task has not started yet.
     std::this_thread::sleep_for(std::chrono::milliseconds(200));

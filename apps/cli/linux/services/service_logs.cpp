@@ -129,6 +129,7 @@ class ServiceLogs {
   Result<void> judge(FollowedTask& one, bool is_last) {
     unsigned status = 0;
     for (const TaskLines& lines : one.lines) {
+      if (lines.stream().may_lack(lines.output().status())) continue;
       const Result<void>& outcome = lines.outcome();
       one.failure = outcome ? "" : outcome.error().message;
       status = lines.output().status();

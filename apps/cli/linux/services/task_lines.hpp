@@ -24,6 +24,10 @@ namespace meseta::cli {
 struct LogStream {
   TaskOutput::File file = TaskOutput::File::Stdout;
   std::FILE* to = stdout;
+
+  // Returns true if this status of an agent's answer is no error. A task can delete its `stderr`,
+  // and its standard output is still worth printing.
+  [[nodiscard]] bool may_lack(unsigned status) const { return to == stderr && status == 404; }
 };
 
 struct LogOptions {
@@ -62,6 +66,7 @@ class TaskLines {
   [[nodiscard]] const Result<void>& outcome() const { return outcome_; }
   [[nodiscard]] bool has_grown() const { return has_grown_; }
   [[nodiscard]] const TaskOutput& output() const { return output_; }
+  [[nodiscard]] LogStream stream() const { return stream_; }
   // It has output without times. That is left out if the options have a window.
   [[nodiscard]] bool lacks_times() const { return lacks_times_; }
 
