@@ -64,6 +64,16 @@ struct DrawnUpdate {
   std::vector<AgentId> agents;
 };
 
+TEST(Reconciler, CountsTheStopsOfOneStepTogether) {
+  State state;
+  Service& web = ready_service(state, spec_of("web", 3));
+  web.terms.update.unavailable = 1;
+  web.target.number = ++web.versions;
+  web.stage = Service::Stage::Rolling;
+  static_cast<void>(reconcile(web, {}));
+  EXPECT_EQ(std::ranges::count_if(web.instances, &Instance::listed), 2);
+}
+
 RC_GTEST_PROP(Reconciler, StopsNoHealthyInstanceBelowTheFloorOfItsTerms, ()) {
   DrawnUpdate drawn;
   const std::int64_t before = drawn.serving();
