@@ -64,14 +64,27 @@ struct DrawnUpdate {
   std::vector<AgentId> agents;
 };
 
-TEST(Reconciler, CountsTheStopsOfOneStepTogether) {
+// Returns how many of three healthy instances serve after the first step of an update.
+std::int64_t serving_in_update(ServiceSpec spec) {
+  spec.terms.instances = 3;
   State state;
-  Service& web = ready_service(state, spec_of("web", 3));
-  web.terms.update.unavailable = 1;
+  Service& web = ready_service(state, spec);
+  for (std::uint32_t i = 0; i < 3; ++i) web.instances[i].index = i;
   web.target.number = ++web.versions;
   web.stage = Service::Stage::Rolling;
   static_cast<void>(reconcile(web, {}));
-  EXPECT_EQ(std::ranges::count_if(web.instances, &Instance::listed), 2);
+  return std::ranges::count_if(web.instances, &Instance::listed);
+}
+
+TEST(Reconciler, CountsTheStopsOfOneStepTogether) {
+  ServiceSpec spec = spec_of("web", 3);
+  spec.terms.update.unavailable = 1;
+  EXPECT_EQ(serving_in_update(spec), 2);
+  spec.task.data = {"files", 10};
+  spec.terms.update.at_once = 2;
+  EXPECT_EQ(serving_in_update(spec), 1);
+  spec.terms.at_least = 2;
+  EXPECT_EQ(serving_in_update(spec), 2);
 }
 
 RC_GTEST_PROP(Reconciler, StopsNoHealthyInstanceBelowTheFloorOfItsTerms, ()) {
