@@ -30,7 +30,7 @@ enum class StopReason : std::uint8_t {
   Transfer,  // Its data are copied.
 };
 
-// The scheduler derives the departure of an instance anew in each step.
+// The scheduler computes why and how urgently an instance must stop again in each step.
 struct Departure {
   StopReason reason = StopReason::None;
   bool forced = false;   // True if its agent is drained whatever `at_least` says.

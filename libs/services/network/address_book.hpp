@@ -38,7 +38,7 @@ class AddressBook {
   [[nodiscard]] std::string lacking(const TaskSpec& task) const;
   // Before its launch. No address may be lacking.
   void equip(const TaskSpec& task, Instance& instance) const;
-  // Refills the instances that have old addresses, and adds those that need a restart to `stale`.
+  // Refills the templates that have old addresses. Adds instances that need a restart to `stale`.
   // Returns when it must be called again.
   [[nodiscard]] Time follow(Service& service, Host& host, Time now, std::set<Text>& stale) const;
 

@@ -1,6 +1,6 @@
 // A DisruptionBudget says whether an instance of a service may stop now.
 //
-// Updates, scaling, drains and moves of data share one budget, which the reconciler makes anew for
+// Updates, scaling, drains and moves of data share one budget, which the reconciler computes for
 // each walk through the instances. It has three rules:
 //
 //  1. A healthy instance stops only if `at_least` other instances are reliable.

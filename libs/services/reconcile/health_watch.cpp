@@ -16,7 +16,7 @@ namespace {
 bool has_failed_its_checks(const Service& service, const Instance& instance) {
   if (instance.failed_checks == 0) return false;
   const Version* const version = service.version(instance.version);
-  // The agent kills an instance of an unknown version, or nobody does.
+  // The scheduler does not know the checks of an unknown version, so it never kills for them.
   return version != nullptr && version->task.health.kind != CheckKind::None &&
          instance.failed_checks >= version->task.health.failures_max;
 }

@@ -1,4 +1,4 @@
-// The health watch proves the instances that stay healthy, and gives up on those that do not.
+// The health watch marks instances that stay healthy as proven, and stops unhealthy instances.
 #pragma once
 
 #include "services/state.hpp"

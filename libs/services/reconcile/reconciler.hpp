@@ -6,7 +6,7 @@
 //       instance_slots.hpp
 //     disruption_budget.hpp    which of the unwanted instances may stop now
 //
-// It decides anew in each step, so an instance that drains returns if it is needed again. A new
+// Each step decides again, so a draining instance returns to service if it is needed. A new
 // reason for stopping an instance belongs in stop_reasons.hpp, and changes nothing here.
 #pragma once
 

@@ -25,10 +25,10 @@ bool is_stopped_for_copy(const Service& service, const Instance& instance) {
   });
 }
 
-// The first reason that applies is the one that counts.
+// Returns the first reason that applies to the instance.
 Departure departure_of(const Service& service, const Instance& instance, const StopFacts& facts) {
   if (const InverseOffer* const drain = facts.agents.drain_of(instance.agent)) {
-    // Whoever forces a drain that `at_least` holds up has waited for a replacement already.
+    // An operator forces a drain only after `at_least` has blocked it, so it is overdue at once.
     const bool has_waited = drain->forced() && service.terms.at_least > 0 &&
                             (service.has_slots() || !service.obstacle.empty());
     return {.reason = StopReason::Drain,

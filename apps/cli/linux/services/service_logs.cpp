@@ -25,7 +25,7 @@ constexpr std::size_t kAllPartsBytes = 16U << 20U;
 struct FollowedTask {
   ServiceTask task;
   std::vector<TaskLines> lines;  // One for each stream. Empty: the task's agent is not known yet.
-  std::string failure;           // Of the latest look.
+  std::string failure;           // Why the latest read has failed. Empty: it has not.
   bool done = false;
   bool lacks_times = false;
   int quiet_looks = 0;

@@ -1,7 +1,7 @@
 // A HeldFolder is a covered folder whose volume a rescue keeps. See volume_rescue.hpp.
 //
-// The mount can have files at that path which the instance has never seen, such as those of the
-// image. The instance's files replace that folder, unless someone has written to it while the
+// The mount can have files at that path which the instance has never seen, such as the image's
+// files. The instance's files replace that folder, unless someone has written to it while the
 // instance ran. No file is deleted: the other set of files is kept beside the folder. If that set
 // is the instance's, no new instance starts there until a user has chosen between the two.
 #pragma once
