@@ -37,6 +37,9 @@ class Scheduler:
         self.ends = {}  # The terminal state by task, or None.
         self.undone = []  # Tasks that were terminal and then were not.
         self.tasks_max = 0
+        # The lock keeps another thread from asking about a task before its launch has been sent. The master
+        # would rightly answer that the task is unknown, and then run it.
+        self.launching = threading.Lock()
 
     def run(self):
         """Runs until `tasks_max` tasks are terminal or the master is down."""
@@ -53,7 +56,8 @@ class Scheduler:
         return len(self.ends) >= self.tasks_max and not self.unfinished()
 
     def unfinished(self):
-        return [name for name, end in list(self.ends.items()) if end is None]
+        with self.launching:
+            return [name for name, end in list(self.ends.items()) if end is None]
 
     def handle(self, event):
         if event["type"] in ("SUBSCRIBED", "HEARTBEAT"):  # A master that waits for an agent does not answer yet.
@@ -63,9 +67,10 @@ class Scheduler:
                 if len(self.ends) < self.tasks_max:
                     number = len(self.ends)
                     name = f"t{number}"
-                    self.ends[name] = None
-                    self.framework.launch(
-                        offer, name, f"echo {name} >> {self.ran}; sleep 0.{number % 3}")
+                    with self.launching:
+                        self.ends[name] = None
+                        self.framework.launch(
+                            offer, name, f"echo {name} >> {self.ran}; sleep 0.{number % 3}")
         elif event["type"] == "UPDATE":
             status = event["update"]["status"]
             name = status["task_id"]["value"]
