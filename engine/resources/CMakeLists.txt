@@ -1,1 +1,1 @@
-meseta_library(engine_resources DEPS engine_base INTERNAL json_string unnamed_cards)
+meseta_library(engine_resources DEPS engine_base INTERNAL json_fault json_string unnamed_cards)

@@ -8,6 +8,7 @@
 
 #include "engine/base/try.hpp"
 #include "engine/base/utf8.hpp"
+#include "engine/resources/json_fault.hpp"
 #include "engine/resources/json_string.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -43,24 +44,40 @@ bool is_json_number(std::string_view text) {
 
 class Reader {
  public:
-  explicit Reader(std::string_view text) : cursor_(text) {}
+  explicit Reader(std::string_view text) : cursor_(text), size_(text.size()) {}
+
+  [[nodiscard]] const JsonFault& error() const { return error_; }
 
   Result<JsonValue> read_all() {
+    if (size_ > kJsonSizeMax) {
+      return fail(JsonFault::Kind::Limit, 1,
+                  "JSON of " + std::to_string(size_) + " bytes is too long; at most " +
+                      std::to_string(kJsonSizeMax));
+    }
     auto value = read(1);
     if (!value) return value;
     cursor_.skip_blanks();
-    if (!cursor_.at_end()) return cursor_.refuse_here("unexpected text after the JSON value");
+    if (!cursor_.at_end()) return fail_here("unexpected text after the JSON value");
     return value;
   }
 
  private:
+  tl::unexpected<Refusal> fail(JsonFault::Kind kind, std::size_t column, std::string what) {
+    error_ = {kind, column, std::move(what)};
+    return TextCursor::refuse_at(column, error_.what);
+  }
+  tl::unexpected<Refusal> fail_here(std::string what) {
+    return fail(JsonFault::Kind::Syntax, cursor_.column(), std::move(what));
+  }
+
   Result<JsonValue> read(std::size_t depth) {
     cursor_.skip_blanks();
     JsonValue value;
     value.column = cursor_.column();
     if (depth > kJsonDepthMax) {
-      return cursor_.refuse_here("JSON is nested too deeply; at most " +
-                                 std::to_string(kJsonDepthMax) + " levels");
+      return fail(
+          JsonFault::Kind::Limit, cursor_.column(),
+          "JSON is nested too deeply; at most " + std::to_string(kJsonDepthMax) + " levels");
     }
     switch (cursor_.peek()) {
       case '[':
@@ -89,9 +106,9 @@ class Reader {
     } else if (is_json_number(word)) {
       value.kind = JsonValue::Kind::Number;
     } else {
-      return TextCursor::refuse_at(value.column, word.empty()
-                                                     ? "expected a JSON value"
-                                                     : quote_input(word) + " is not a JSON value");
+      return word.empty() ? fail(JsonFault::Kind::Syntax, value.column, "expected a JSON value")
+                          : fail(JsonFault::Kind::Word, value.column,
+                                 quote_input(word) + " is not a JSON value");
     }
     return value;
   }
@@ -108,7 +125,7 @@ class Reader {
       TRY(more);
       if (!*more) break;
     }
-    if (!cursor_.take(']')) return cursor_.refuse_here("expected ',' or ']' after an item");
+    if (!cursor_.take(']')) return fail_here("expected ',' or ']' after an item");
     return value;
   }
 
@@ -123,10 +140,10 @@ class Reader {
       auto key = read_string();
       TRY(key);
       if (!keys.insert(*key).second) {
-        return TextCursor::refuse_at(
-            column, "field " + quote_input(*key) + " is listed twice; expected it once");
+        return fail(JsonFault::Kind::RepeatedField, column,
+                    "field " + quote_input(*key) + " is listed twice; expected it once");
       }
-      if (!cursor_.take(':')) return cursor_.refuse_here("expected ':' after a field's name");
+      if (!cursor_.take(':')) return fail_here("expected ':' after a field's name");
       auto field = read(depth + 1);
       if (!field) return field;
       value.keys.push_back(*std::move(key));
@@ -135,7 +152,7 @@ class Reader {
       TRY(more);
       if (!*more) break;
     }
-    if (!cursor_.take('}')) return cursor_.refuse_here("expected ',' or '}' after a field");
+    if (!cursor_.take('}')) return fail_here("expected ',' or '}' after a field");
     return value;
   }
 
@@ -147,19 +164,19 @@ class Reader {
     if (!cursor_.take(',')) return false;
     cursor_.skip_blanks();
     if (cursor_.peek() != end) return true;
-    return TextCursor::refuse_at(comma, std::string("unexpected ',' before '") + end +
-                                            "'; expected no comma after the last item");
+    return fail(
+        JsonFault::Kind::Syntax, comma,
+        std::string("unexpected ',' before '") + end + "'; expected no comma after the last item");
   }
 
   Result<std::string> read_string() {
-    if (!cursor_.take('"')) return cursor_.refuse_here("expected a string in double quotes");
+    if (!cursor_.take('"')) return fail_here("expected a string in double quotes");
     std::string text;
     for (;;) {
-      if (cursor_.at_end()) return cursor_.refuse_here("string has no end; expected '\"'");
+      if (cursor_.at_end()) return fail_here("string has no end; expected '\"'");
       const char c = cursor_.peek();
       if (static_cast<unsigned char>(c) < 0x20) {
-        return cursor_.refuse_here(
-            "unescaped control character in a string; expected an escape such as \\n");
+        return fail_here("unescaped control character in a string; expected an escape such as \\n");
       }
       cursor_.step();
       if (c == '"') return text;
@@ -186,15 +203,15 @@ class Reader {
     if (Utf16::is_first_surrogate(*unit)) {
       const bool second = cursor_.peek() == '\\';
       if (second) cursor_.step();
-      const auto low =
-          second ? read_unit()
-                 : cursor_.refuse_here("unpaired surrogate in a string; expected two \\u escapes");
+      const auto low = second
+                           ? read_unit()
+                           : fail_here("unpaired surrogate in a string; expected two \\u escapes");
       TRY(low);
       if (!Utf16::is_second_surrogate(*low))
-        return cursor_.refuse_here("unpaired surrogate in a string; expected two \\u escapes");
+        return fail_here("unpaired surrogate in a string; expected two \\u escapes");
       point = Utf16::combine_surrogate(*unit, *low);
     } else if (Utf16::is_second_surrogate(*unit)) {
-      return cursor_.refuse_here("unpaired surrogate in a string; expected two \\u escapes");
+      return fail_here("unpaired surrogate in a string; expected two \\u escapes");
     }
     Utf8::encode(point, std::back_inserter(text));
     return {};
@@ -202,15 +219,14 @@ class Reader {
 
   // `uXXXX`, after the backslash.
   Result<std::uint16_t> read_unit() {
-    if (cursor_.peek() != 'u')
-      return cursor_.refuse_here("unknown escape; expected one such as \\n");
+    if (cursor_.peek() != 'u') return fail_here("unknown escape; expected one such as \\n");
     cursor_.step();
     std::uint16_t unit = 0;
     for (int i = 0; i < 4; ++i) {
       const char c = cursor_.peek();
       std::uint16_t digit = 0;
       if (std::from_chars(&c, &c + 1, digit, 16).ec != std::errc{}) {
-        return cursor_.refuse_here("expected four hexadecimal digits after \\u");
+        return fail_here("expected four hexadecimal digits after \\u");
       }
       unit = static_cast<std::uint16_t>(unit * 16 + digit);
       cursor_.step();
@@ -219,6 +235,8 @@ class Reader {
   }
 
   TextCursor cursor_;
+  std::size_t size_;
+  JsonFault error_;
 };
 
 }  // namespace
@@ -228,13 +246,11 @@ const JsonValue* JsonValue::find(std::string_view key) const {
   return found == keys.end() ? nullptr : &items[static_cast<std::size_t>(found - keys.begin())];
 }
 
-Result<JsonValue> parse_json(std::string_view text) {
-  if (text.size() > kJsonSizeMax) {
-    return TextCursor::refuse_at(1, "JSON of " + std::to_string(text.size()) +
-                                        " bytes is too long; at most " +
-                                        std::to_string(kJsonSizeMax));
-  }
-  return Reader(text).read_all();
+Result<JsonValue> parse_json(std::string_view text) { return Reader(text).read_all(); }
+
+std::optional<JsonFault> find_json_fault(std::string_view text) {
+  Reader reader(text);
+  return reader.read_all() ? std::nullopt : std::optional(reader.error());
 }
 
 std::string json_quoted(std::string_view text) {

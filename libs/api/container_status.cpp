@@ -2,6 +2,7 @@
 
 #include "api/json/json.hpp"
 #include "mesos/v1/mesos.pb.h"
+#include "services/report/agent_remarks.hpp"
 
 namespace meseta::api {
 
@@ -21,14 +22,14 @@ mesos::v1::NetworkInfo network_info_of(const NetworkStatus& network) {
 }
 
 // The message of a status can be its executor's, which frameworks may parse.
-void label_warning(const std::string& warning, mesos::v1::TaskStatus& status) {
-  constexpr const char* kKey = "meseta.warning";
+void add_status_label(const char* key, const std::string& value, mesos::v1::TaskStatus& status) {
+  if (value.empty()) return;
   for (const mesos::v1::Label& label : status.labels().labels()) {
-    if (label.key() == kKey) return;
+    if (label.key() == key) return;
   }
   mesos::v1::Label& label = *status.mutable_labels()->add_labels();
-  label.set_key(kKey);
-  label.set_value(warning);
+  label.set_key(key);
+  label.set_value(value);
 }
 
 }  // namespace
@@ -41,7 +42,8 @@ Text with_container(const Text& known, const ContainerFacts& facts) {
   mesos::v1::TaskStatus status;
   static_cast<void>(status.ParsePartialFromString(known.str()));
   if (!status.has_executor_id()) status.mutable_executor_id()->set_value(facts.executor);
-  if (!facts.warning.empty()) label_warning(facts.warning, status);
+  add_status_label(services::kWarningLabel, facts.warning, status);
+  add_status_label(services::kCauseLabel, facts.cause, status);
   auto& container = *status.mutable_container_status();
   if (!container.has_container_id()) {
     container.mutable_container_id()->set_value(facts.container);

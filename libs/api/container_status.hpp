@@ -33,6 +33,7 @@ struct ContainerFacts {
   std::vector<NetworkStatus> networks;  // If there are any, they are reported instead of `ip`.
   std::string warning;         // About the fields that the container runs without, or empty.
   std::string health_failure;  // Of the latest health check that has failed, or empty.
+  std::string cause = {};      // What its launch could not get: a value of services::kCauseLabel.
 };
 
 // Adds what is missing to `known`, see StatusDetails. Custom executors may have set some of it.

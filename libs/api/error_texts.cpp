@@ -18,6 +18,7 @@ ErrorKind classify_error(std::string_view text) {
       {kOtherStreamText, ErrorKind::Replaced},
       {kNotAuthorizedText, ErrorKind::Denied},
       {kTooManyText, ErrorKind::Unavailable},
+      {"Unknown page", ErrorKind::Unsupported},
       {kUsesTlsText, ErrorKind::NeedsTls}};
   for (const auto& [beginning, kind] : kBeginnings) {
     if (text.starts_with(beginning)) return kind;

@@ -11,6 +11,7 @@
 #include "engine/base/try.hpp"
 #include "engine/event/calls.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
+#include "services/report/agent_remarks.hpp"
 
 namespace meseta::api {
 
@@ -193,6 +194,15 @@ class FrameworkCodec::Reader {
     if (from.has_healthy()) details.healthy = from.healthy();
     if (const auto& tcp = from.check_status().tcp(); tcp.has_succeeded())
       details.check = {CheckKind::Tcp, tcp.succeeded() ? 1 : 0};
+    const auto label = [&](std::string_view key) -> std::string_view {
+      const auto& all = from.labels().labels();
+      const auto found =
+          std::find_if(all.begin(), all.end(), [&](auto& one) { return one.key() == key; });
+      return found == all.end() ? std::string_view() : found->value();
+    };
+    if (const auto warning = label(services::kWarningLabel), cause = label(services::kCauseLabel);
+        !warning.empty() || !cause.empty())
+      details.data = services::encode_remarks(warning, cause);
     if (details != StatusDetails()) status.details = make_ref(std::move(details));
     status.uuid = remember_uuid(from.uuid());
     return UpdateForward{std::move(status)};

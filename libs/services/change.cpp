@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
 #include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
+#include "services/change_checks.hpp"
 #include "services/change_facts.hpp"
 #include "services/data/data_changes.hpp"
 #include "services/data/data_checks.hpp"
@@ -19,7 +21,6 @@
 #include "services/history/version_history.hpp"
 #include "services/job_runs.hpp"
 #include "services/network/listing_merge.hpp"
-#include "services/network/network_entry.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/reconcile/recovery.hpp"
 #include "services/rollout.hpp"
@@ -86,8 +87,9 @@ bool only_gains_defaults(TaskSpec stored, const TaskSpec& task) {
   return stored == task;
 }
 
-std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice& image, bool is_new,
-                       bool follows) {
+// Returns no text if nothing has changed, as does the next function.
+std::optional<std::string> update_job(Service& job, const ServiceSpec& spec,
+                                      const ImageChoice& image, bool is_new, bool follows) {
   const bool recurred = recurs(job);
   const Terms before = std::exchange(job.terms, spec.terms);
   const bool followed = std::exchange(job.job.follows, follows);
@@ -106,7 +108,7 @@ std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice&
     job.stage = Service::Stage::Done;
     job.job.unrun = true;
   }
-  if (!changed && before == spec.terms && followed == follows) return "unchanged";
+  if (!changed && before == spec.terms && followed == follows) return std::nullopt;
   if (follows) return following_text(job);
   if (spec.terms.schedule.empty()) return "changed";
   return "runs at '" + spec.terms.schedule + "'" +
@@ -127,8 +129,8 @@ std::string count_text(std::uint32_t before, std::uint32_t after) {
   return "; scales from " + std::to_string(before) + " to " + std::to_string(after);
 }
 
-std::string update_service(Service& service, const ServiceSpec& spec, const ImageChoice& image,
-                           bool is_new) {
+std::optional<std::string> update_service(Service& service, const ServiceSpec& spec,
+                                          const ImageChoice& image, bool is_new) {
   const Terms before = std::exchange(service.terms, spec.terms);
   service.scaled = service.scaled && spec.keeps_scale && !is_new && before.instances > 0;
   if (spec.terms.everywhere || service.scaled) service.terms.instances = before.instances;
@@ -156,7 +158,8 @@ std::string update_service(Service& service, const ServiceSpec& spec, const Imag
   if (before.instances != service.terms.instances) {
     return "scales to " + std::to_string(spec.terms.instances);
   }
-  return before == service.terms ? "unchanged" : "changed";
+  if (before == service.terms) return std::nullopt;
+  return "changed";
 }
 
 // What ran before a `down` must not stand in for the target. Only a rollback returns to it.
@@ -166,8 +169,13 @@ void drop_stable(Service& service) {
   service.stable.reset();
 }
 
-Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts,
-                           const std::set<std::string>& followers) {
+struct Updated {
+  std::string text;
+  bool is_changed = false;
+};
+
+Result<Updated> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts,
+                       const std::set<std::string>& followers) {
   for (const std::string& name : spec.terms.depends_on) {
     if (spec.terms.job || !followers.contains(name)) continue;
     return refuse("'" + spec.name + "' depends on '" + name +
@@ -191,7 +199,7 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
   service->removed = false;
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
-  const std::string done =
+  const std::optional<std::string> done =
       spec.terms.job ? update_job(*service, spec, image, is_new, followers.contains(spec.name))
                      : update_service(*service, spec, image, is_new);
   if (service->versions != versions) {
@@ -200,16 +208,18 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
   }
   if (is_new && service->has_data()) drop_stable(*service);
   const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
-  return done + image_text(*service, image, service->versions != versions) +
-         (idles ? "; without image and command, only its sidecars run" : "") +
-         (service->scaled ? "; keeps " + std::to_string(service->terms.instances) + " instances"
-                          : "");
+  return Updated{
+      done.value_or("unchanged") + image_text(*service, image, service->versions != versions) +
+          (idles ? "; without image and command, only its sidecars run" : "") +
+          (service->scaled ? "; keeps " + std::to_string(service->terms.instances) + " instances"
+                           : ""),
+      done.has_value()};
 }
 
 void note_change(State& state, const std::string& name, const std::string& done,
                  const ChangeFacts& facts) {
   Service* const service = state.find(name);
-  if (service == nullptr || done.starts_with("unchanged")) return;
+  if (service == nullptr) return;
   note_event(*service, {.kind = "change", .text = done, .author = facts.author, .at = facts.at});
 }
 
@@ -260,10 +270,10 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
     TRY(done);
     if (spec.keeps_scale && scales.contains(spec.name)) {
       TRY(scale(*state.find(spec.name), scales[spec.name]));
-      *done += "; keeps " + std::to_string(scales[spec.name]) + " instances";
+      done->text += "; keeps " + std::to_string(scales[spec.name]) + " instances";
     }
-    lines += spec.name + ": " + *done + plan->notes[spec.name] + "\n";
-    note_change(state, spec.name, *done, facts);
+    lines += spec.name + ": " + done->text + plan->notes[spec.name] + "\n";
+    if (done->is_changed) note_change(state, spec.name, done->text, facts);
     named.insert(spec.name);
   }
   remember_project(*plan, state);
@@ -407,77 +417,28 @@ Result<std::string> change_each(const Change& change, const ChangeFacts& facts, 
   return lines;
 }
 
-// A service that is not up yet can be used, so that the order of files does not matter.
-Result<void> check_uses(const State& before, const State& state, const Service& service) {
-  for (const std::string& name : service.target.task.uses) {
-    const Service* const other = state.find(name);
-    if (other == nullptr) continue;
-    const std::string uses = "'" + service.name + "' uses '" + name + "'";
-    if (other->terms.job) return refuse(uses + ", which is a job; expected it in depends_on");
-    if (other->removed && !before.find(name)->removed)
-      return refuse(uses + "; remove both, or neither");
-  }
-  return {};
+std::ptrdiff_t active_transfers_of(const Service* service) {
+  if (service == nullptr) return 0;
+  return std::ranges::count_if(service->transfers,
+                               [](const DataTransfer& one) { return one.failure.empty(); });
 }
 
-// Without instances the update would count as complete. With data the canary would change its
-// volume, and leave what it has written to the old version.
-Result<void> check_canary_stays(const Service* before, const Service& service) {
-  if (before == nullptr || before->canaries() == 0 || service.terms.update.canary == 0 ||
-      before->target.number != service.target.number)
-    return {};
-  const std::uint32_t instances = service.terms.instances;
-  if (service.has_data() ? instances == before->terms.instances : instances > 0) return {};
-  return refuse("'" + service.name + "' has a canary, and cannot scale to " +
-                std::to_string(instances) + "; first use `meseta promote " + service.name +
-                "` or `meseta rollback " + service.name + "`");
-}
-
-Result<void> check_not_held(const Change& change, const State& state) {
-  const auto is_instance = [](const Change::Subject& one) {
-    return one.name.find('.') != std::string::npos;
-  };
-  const bool stops_unknown =
-      change.kind == Change::Kind::Down && !change.subjects.empty() &&
-      std::all_of(change.subjects.begin(), change.subjects.end(), is_instance);
-  if (!state.held || stops_unknown) return {};
-  return refuse(std::string("the namespace takes no change: ") + kHeldText);
-}
-
-Result<void> check_whole(const State& before, const State& state) {
-  std::uint64_t instances = 0;
-  std::uint64_t of_jobs = 0;
-  for (const Service& service : state.services) {
-    if (service.removed) continue;
-    TRY(check_uses(before, state, service));
-    TRY(check_canary_stays(before.find(service.name), service));
-    const Service* const old = before.find(service.name);
-    if (old == nullptr || old->terms != service.terms ||
-        old->target.number != service.target.number)
-      TRY(check_updates_can_end(service));
-    if (service.terms.job) of_jobs += service.terms.instances;
-    if (!service.terms.job && !service.terms.everywhere) instances += service.terms.instances;
-    for (const std::string& name : service.terms.depends_on) {
-      const Service* const other = state.find(name);
-      if (other != nullptr && !other->removed) continue;
-      return refuse("'" + service.name + "' depends on '" + name + "'; remove both, or neither");
-    }
+// A change that names no service is about all of them.
+std::vector<ChangeEffect> effects_of(const Change& change, const State& before,
+                                     const State& after) {
+  std::set<std::string_view> named;
+  for (const ServiceSpec& spec : change.stack.services) named.insert(spec.name);
+  for (const Change::Subject& subject : change.subjects) named.insert(subject.name);
+  std::vector<ChangeEffect> effects;
+  for (const Service& service : after.services) {
+    if (named.empty() ? service.removed && change.kind != Change::Kind::Down
+                      : !named.contains(service.name))
+      continue;
+    effects.push_back(
+        {service.name, service.adopted ? 0 : service.target.number, service.terms.instances,
+         active_transfers_of(&service) == active_transfers_of(before.find(service.name))});
   }
-  if (instances > kInstancesMax) {
-    return refuse("the services would have " + std::to_string(instances) +
-                  " instances together; expected at most " + std::to_string(kInstancesMax));
-  }
-  if (of_jobs > kInstancesMax) {
-    return refuse("the jobs would have " + std::to_string(of_jobs) +
-                  " instances together; expected at most " + std::to_string(kInstancesMax));
-  }
-  if (state.services.size() > kServicesMax) {
-    return refuse("there would be " + std::to_string(state.services.size()) +
-                  " services and jobs; expected at most " + std::to_string(kServicesMax));
-  }
-  TRY(check_private_network(state));
-  TRY(check_shared_data(before, state));
-  return check_no_cycle(state);
+  return effects;
 }
 
 }  // namespace
@@ -488,6 +449,7 @@ Result<std::string> make_change(const Change& change, State& state) {
 
 Result<std::string> make_change(const Change& change, const ChangeFacts& facts, State& state) {
   if (change.resumes()) {
+    state.effects.clear();
     if (state.held) return resume(state, change.kind, facts);
     return std::string("nothing is held\n");
   }
@@ -498,6 +460,7 @@ Result<std::string> make_change(const Change& change, const ChangeFacts& facts, 
   if (!lines) return lines;
   TRY(check_whole(state, next));
   next.edited = true;
+  next.effects = effects_of(change, state, next);
   state = std::move(next);
   return lines;
 }

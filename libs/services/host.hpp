@@ -11,9 +11,11 @@
 namespace meseta::services {
 
 class AddressPool;
+struct ClusterAbilities;
 struct DataOrder;
 struct NetworkEntry;
 struct PathQuestion;
+struct QuotaLimit;
 
 // The framework that runs the services.
 struct Owner {
@@ -101,6 +103,11 @@ class Host {
   virtual void ask(AgentId /*agent*/, const PathQuestion& /*question*/) {}
   // The agents of the cluster that are not connected, but may reregister.
   [[nodiscard]] virtual std::vector<Ref<AgentInfo>> absent_agents() const { return {}; }
+  // Returns what the agents can do, or null if the master does not tell. When this or the next
+  // answer changes, the host must call review_cluster() of the policy.
+  [[nodiscard]] virtual const ClusterAbilities* abilities() const { return nullptr; }
+  // Returns the limits of the master's quotas, or null if the master does not tell.
+  [[nodiscard]] virtual const std::vector<QuotaLimit>* quota_limits() const { return nullptr; }
 };
 
 }  // namespace meseta::services

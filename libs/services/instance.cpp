@@ -4,6 +4,8 @@
 #include <charconv>
 #include <utility>
 
+#include "services/reconcile/end_cause.hpp"
+
 namespace meseta::services {
 
 void Instance::hear(const StatusUpdate& status, Time now) {
@@ -25,7 +27,9 @@ void Instance::hear(const StatusUpdate& status, Time now) {
   bool passes = said.value_or(healthy);
   if (said == true) {
     failed_checks = 0;
+    check_failure.clear();
   } else if (said && status.reason == StatusReason::TaskHealthCheckStatusUpdated) {
+    if (!status.message.empty()) check_failure = reason_in(status);
     // An agent repeats an update until it is acknowledged.
     if (std::exchange(latest_check, status.uuid) != status.uuid) ++failed_checks;
     passes = healthy && failed_checks < 2;

@@ -4,6 +4,10 @@
 //          \        |   ^
 //           +-----> Lost                     its agent is unreachable, and may reregister
 //
+// `phase` is the stored form of two things. What agents have reported is in has_run(), `healthy`
+// and `lost_since`. What the scheduler intends is in `departure`, `draining` and the phase
+// Stopping. No report takes an instance out of that phase.
+//
 // Only what visit_fields() names is stored: a restarted process begins with defaults for the rest.
 // So no stored time depends on the clock of another process.
 #pragma once
@@ -90,11 +94,18 @@ struct Instance {
   std::string folders_volume = {};  // For its launch: the id of the volume with its data folders.
   // The id of the volume for each item of the task's `other_data`. Only the launch uses it.
   std::vector<std::string> other_volumes = {};
+  std::string check_failure = {};  // How its latest health check has failed. Empty: it has passed.
+  std::string warning = {};        // What its agent has said about fields that it ignores.
+  std::uint32_t unenforced = 0;    // The limits that it runs without. See abilities/needs.hpp.
 
   // Returns true if it only stands for a task that the state had given up, and that is killed.
   [[nodiscard]] bool given_up() const { return version == 0; }
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }
+  // Returns true if its program is known to have started, whatever is intended for it.
+  [[nodiscard]] bool has_run() const {
+    return live() ? phase == Phase::Running : healthy || started;
+  }
   // Clients are sent to it.
   [[nodiscard]] bool listed() const { return phase == Phase::Running && healthy && !draining; }
   // Others may stop because of it.

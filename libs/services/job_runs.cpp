@@ -155,7 +155,7 @@ void note_run_end(Service& job, const Instance& run, TaskState state, std::strin
   const bool unrecorded = job.job.runs.empty() && !job.terms.schedule.empty();
   if (run.version < first_version_of_run(job) && !unrecorded) return;
   const bool unseen = state == TaskState::Gone || state == TaskState::Unknown;
-  if (state == TaskState::Dropped || (unseen && run.phase == Instance::Phase::Launched)) return;
+  if (state == TaskState::Dropped || (unseen && !run.has_run())) return;
   JobRun& whole = open_run(job);
   std::vector<std::uint32_t>& all = job.job.failures;
   if (run.index >= all.size() || index_has_ended(all[run.index])) return;

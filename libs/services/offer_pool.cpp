@@ -4,8 +4,10 @@
 #include <map>
 #include <utility>
 
+#include "engine/demand/copy.hpp"
 #include "engine/event/declared_services.hpp"
 #include "engine/resources/unnamed_cards.hpp"
+#include "services/abilities/agent_fitness.hpp"
 #include "services/host.hpp"
 #include "services/offers/agent_fullness.hpp"
 #include "services/offers/agent_rules.hpp"
@@ -28,6 +30,20 @@ bool starts_on(const Service& service, AgentId agent) {
   });
 }
 
+// Ports up to kSystemPortMax go only to a service that names them.
+Misfit lack_of(const std::string& resource, const TaskSpec& task, const Resources& offered) {
+  Misfit misfit{Misfit::Kind::Resources, "lacks " + resource};
+  const Ranges ports = offered.ports();
+  if (ports.empty() || ports.list().back().end > kSystemPortMax) return misfit;
+  for (const Port& port : task.ports) {
+    if (port.host != 0 || !ports.contains(port.inner)) continue;
+    const std::string number = std::to_string(port.inner);
+    misfit.remedy = "to take the agent's port " + number + ", write \"" + number + ":" + number +
+                    "\" in `ports`";
+  }
+  return misfit;
+}
+
 }  // namespace
 
 struct OfferPool::Candidate {
@@ -42,6 +58,7 @@ struct OfferPool::Candidate {
   bool untried = false;        // After a failed launch: the service has no instance there.
   bool kept = false;           // It is the room of a predecessor.
   std::uint32_t fullness = 0;
+  std::uint32_t unmet = 0;
 
   [[nodiscard]] OfferRanking::Rank rank(const InstanceCounts& counts, std::size_t number) const {
     return {.failures = failures,
@@ -50,6 +67,7 @@ struct OfferPool::Candidate {
             .not_kept = !kept,
             .in_place = counts.places.staying.in(in_place),
             .untried = untried,
+            .unmet = unmet,
             .on_host = counts.hosts.staying.in(on_host),
             .all_on_host = counts.hosts.all.in(on_host),
             .fullness = fullness,
@@ -187,16 +205,27 @@ std::size_t OfferPool::avoided_by(const Service& service) const {
   return failing_.size() + service.suspects.agents.size();
 }
 
-bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offer) {
+AgentFitness OfferPool::fitness_for(const Service& service, const TaskSpec& task) const {
+  return {host_ == nullptr ? nullptr : host_->abilities(), service, task};
+}
+
+bool OfferPool::admits(Service& service, const TaskSpec& task, const AgentFitness& fitness,
+                       const Offer& offer) {
   for (const Constraint& constraint : task.constraints) {
     if (filter_.holds(constraint, *offer.info)) continue;
     note_misfit(service, offer.info->hostname.str(),
-                "does not meet '" + to_string(constraint) + "'");
+                {.why = "does not meet '" + to_string(constraint) + "'"});
+    return false;
+  }
+  if (fitness.is_awaited(offer.agent)) return false;
+  if (fitness.is_unable(offer.agent)) {
+    note_misfit(service, offer.info->hostname.str(), fitness.misfit_of(offer.agent));
     return false;
   }
   if (task.private_network && host_ != nullptr) {
     if (std::string obstacle = host_->network_obstacle(offer.agent); !obstacle.empty()) {
-      note_misfit(service, offer.info->hostname.str(), std::move(obstacle));
+      note_misfit(service, offer.info->hostname.str(),
+                  {Misfit::Kind::Ability, std::move(obstacle)});
       return false;
     }
   }
@@ -206,9 +235,9 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
         !std::all_of(first.constraints.begin(), first.constraints.end(), holds))
       continue;
     note_misfit(service, offer.info->hostname.str(),
-                !first.reason.empty() ? first.reason
-                : first.is_volume     ? "lacks the volume of " + first.service
-                                      : "has no healthy " + first.service + " yet");
+                {.why = !first.reason.empty() ? first.reason
+                        : first.is_volume     ? "lacks the volume of " + first.service
+                                              : "has no healthy " + first.service + " yet"});
     return false;
   }
   return true;
@@ -217,11 +246,13 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
 bool OfferPool::violates_rules(Service& service, const Offer& offer) const {
   if (rules_ == nullptr) return false;
   const std::string rule = rules_->violation(service, *offer.info);
-  if (!rule.empty()) note_misfit(service, offer.info->hostname.str(), "is ruled out: " + rule);
+  if (!rule.empty())
+    note_misfit(service, offer.info->hostname.str(), {.why = "is ruled out: " + rule});
   return !rule.empty();
 }
 
 std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const TaskSpec& task,
+                                                        const AgentFitness& fitness,
                                                         InstanceCounts& counts) {
   std::vector<Candidate> found;
   for (std::size_t i = 0; i < held_.size(); ++i) {
@@ -230,16 +261,17 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     if (!offer.shape.empty() && offer.shape.view() != service.name) continue;
     const std::string& keeper = held_[i].keeper;
     if (!keeper.empty() && (keeper != service.name || held_[i].kept.empty())) continue;
-    if (!preemption_ && !offer.shape.empty() && !offer.unavailability.empty()) {
+    if (!preemption_ && !offer.shape.empty() &&
+        (!offer.unavailability.empty() || fitness.has_better(offer.agent))) {
       service.compares_from = {};  // Only all offers show whether there is a better agent.
       return {};
     }
     const AgentInfo& agent = *offer.info;
     const std::string host = agent.hostname.str();
-    if (!admits(service, task, offer)) continue;
+    if (!admits(service, task, fitness, offer)) continue;
     const auto place = task.spread.empty() ? std::string() : property_of(agent, task.spread);
     if (!place) {
-      note_misfit(service, host, "has no " + task.spread + " to spread by");
+      note_misfit(service, host, {.why = "has no " + task.spread + " to spread by"});
       continue;
     }
     Candidate one{i, !offer.unavailability.empty(), *place, counts.places.number(*place),
@@ -250,6 +282,7 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     }
     one.failing = failing_.contains(offer.agent);
     one.kept = !keeper.empty();
+    one.unmet = fitness.unmet(offer.agent);
     one.untried = !service.suspects.failures.empty() && counts.hosts.all.in(one.on_host) == 0;
     if (!one.limited || !starts_on(service, offer.agent)) found.push_back(std::move(one));
   }
@@ -279,7 +312,8 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
   const Quantities amounts = resources_of(task).scalars();
   const Resources disk = disk_of(task.data.megabytes);
   InstanceCounts counts(service);
-  std::vector<Candidate> all = candidates(service, task, counts);
+  const AgentFitness fitness = fitness_for(service, task);
+  std::vector<Candidate> all = candidates(service, task, fitness, counts);
   OfferRanking left = Candidate::ranking(all, counts);
   std::vector<Placed> placed;
   for (auto next = left.best(); next && placed.size() < count; next = left.best()) {
@@ -295,17 +329,19 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     const bool avoids = best->limited || (best->failures > 0 && offer.shape.empty());
     // A volume of an earlier state may be in an offer that has not come yet.
     const bool compares =
-        !disk.empty() || avoids ||
+        !disk.empty() || avoids || (!best->kept && fitness.has_better(offer.agent)) ||
         (!task.spread.empty() && !best->kept && counts.places.staying.in(best->in_place) > 0);
     if (place_is_full) {
-      note_misfit(service, best->place, kPlaceIsFull);
+      note_misfit(service, best->place,
+                  {Misfit::Kind::FullPlace, "has the most instances that spread allows"});
     } else if (!disk.empty() && now < retry_time(service, offer.agent)) {
-      note_misfit(service, offer.info->hostname.str(), "has just failed");
+      note_misfit(service, offer.info->hostname.str(), {.why = "has just failed"});
     } else if (violates_rules(service, offer)) {
       if (!preemption_) service.compares_from = {};
     } else if (!share || no_better) {
       note_misfit(service, offer.info->hostname.str(),
-                  share ? kHasMaintenance : "lacks " + share.error().message);
+                  share ? Misfit{Misfit::Kind::Maintenance, "has a maintenance"}
+                        : lack_of(share.error().message, task, offer.resources));
     } else if (compares && now < gathered_ && (!preemption_ || offer.shape.empty())) {
       gathering_.insert(offer.role);
       service.misfits.clear();
@@ -339,7 +375,8 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
   const Text& shape = held.offer.shape;
   if (!shape.empty() && !shape.view().starts_with(service.name + kSeatMark)) return {};
   if (!held.keeper.empty() && (held.keeper != service.name || held.kept.empty())) return {};
-  if (held.offer.role.view() != task.role || !admits(service, task, held.offer) ||
+  if (held.offer.role.view() != task.role ||
+      !admits(service, task, fitness_for(service, task), held.offer) ||
       violates_rules(service, held.offer))
     return {};
   if (!held.keeper.empty()) offer = widen(offer, task, turn);
@@ -348,7 +385,8 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
   auto share = share_of(from.resources, amounts, same_ports(task.ports, ports), turn);
   if (!share) share = share_of(from.resources, amounts, task.ports, turn);
   if (!share) {
-    note_misfit(service, from.info->hostname.str(), "lacks " + share.error().message);
+    note_misfit(service, from.info->hostname.str(),
+                lack_of(share.error().message, task, from.resources));
     return {};
   }
   service.misfits.erase(from.info->hostname.str());

@@ -3,7 +3,8 @@
 //
 // Of the agents that fit it takes, in this order: one on which the service has not failed
 // (suspicion.hpp), one on which no launch of another has, one without planned maintenance, one in
-// the place with the fewest instances, one with the fewest instances, and for a volume the emptiest
+// the place with the fewest instances, one that enforces its limits (abilities/needs.hpp), one with
+// the fewest instances, and for a volume the emptiest
 // one (agent_fullness.hpp). Offers do not all come at once. So a second instance in a place, and
 // one on an agent where it has failed, waits until offers were collected for kGathering. An offer
 // on demand serves only the service that asked.
@@ -28,6 +29,7 @@
 
 namespace meseta::services {
 
+class AgentFitness;
 class AgentRules;
 class Host;
 struct InstanceCounts;
@@ -60,7 +62,7 @@ class OfferPool {
   void remove(std::span<const OfferId> offers);
   void clear();
   void obey(AgentRules& rules) { rules_ = &rules; }
-  void ask(const Host& host) { host_ = &host; }  // Which agents have the private network.
+  void ask(const Host& host) { host_ = &host; }  // It tells what each agent can do.
   // Real offers do not say how large their agents are, which the choice for a volume depends on.
   void tell(std::span<const KnownAgent> agents);
   // With preemption, tasks may have ended for a copy. So planned maintenance does not count there.
@@ -129,10 +131,13 @@ class OfferPool {
   [[nodiscard]] std::size_t widen(std::size_t kept, const TaskSpec& task, std::uint64_t turn);
 
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
+                                                  const AgentFitness& fitness,
                                                   InstanceCounts& counts);
   void set_fullness(std::vector<Candidate>& candidates, std::uint32_t megabytes) const;
 
-  [[nodiscard]] bool admits(Service& service, const TaskSpec& task, const Offer& offer);
+  [[nodiscard]] AgentFitness fitness_for(const Service& service, const TaskSpec& task) const;
+  [[nodiscard]] bool admits(Service& service, const TaskSpec& task, const AgentFitness& fitness,
+                            const Offer& offer);
   [[nodiscard]] bool violates_rules(Service& service, const Offer& offer) const;
 
   AgentFilter filter_;

@@ -1,10 +1,11 @@
-// How the policy notes what it is told. policy_step.cpp has what it does about it.
+// How the policy notes what it is told. policy_ends.cpp handles the ends of tasks, and
+// policy_step.cpp has what the policy does about all that.
 #include "services/policy.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
+#include "engine/base/probe.hpp"
 #include "engine/event/decoder.hpp"
 #include "engine/event/unreachable_status.hpp"
 #include "services/data/data_copies.hpp"
@@ -22,6 +23,7 @@
 #include "services/reconcile/end_cause.hpp"
 #include "services/reconcile/image_pulls.hpp"
 #include "services/reconcile/suspicion.hpp"
+#include "services/report/agent_remarks.hpp"
 #include "services/status.hpp"
 
 namespace meseta::services {
@@ -29,20 +31,6 @@ namespace meseta::services {
 namespace {
 
 constexpr Duration kStepDelay = milliseconds(10);
-
-// A step of a job may have done its work before a later task of the group could not be launched.
-bool never_started(const Service& service, const Instance& ended, const StatusUpdate& status) {
-  if (status.reason != StatusReason::ContainerLaunchFailed || ended.started) return false;
-  const Version* const version = service.version(ended.version);
-  if (!service.terms.job || version == nullptr) return true;
-  const TaskSpec& task = version->task;
-  const auto has_failed = [&](const Companion& one) {
-    return status.task.view() == ended.task.str() + "." + one.name;
-  };
-  return task.before.empty() || has_failed(task.before.front()) ||
-         std::any_of(task.sidecars.begin(), task.sidecars.end(),
-                     [&](const Companion& one) { return one.before_steps && has_failed(one); });
-}
 
 // The other tasks of a group are killed when one cannot be launched, also those that never ran.
 // An answer of the master can skip the start.
@@ -55,24 +43,6 @@ bool may_have_run(const Instance& instance, const StatusUpdate& status) {
   return status.state != TaskState::Staging && status.state != TaskState::Starting;
 }
 
-// An instance that ends unasked has the phase again that it had, so that its end counts.
-void revive(Instance& instance) {
-  const bool has_run = instance.healthy || instance.started;
-  instance.phase = has_run ? Instance::Phase::Running : Instance::Phase::Launched;
-}
-
-// Its successor must not start while it may run. With data the volume ensures that.
-bool must_be_seen_to_end(const Service& service, const Instance& instance,
-                         const StatusUpdate& status) {
-  return !is_terminal(status.state) && instance.phase == Instance::Phase::Stopping &&
-         !instance.given_up() && service.stops_first() && !service.has_data() && !service.removed;
-}
-
-StatusUpdate as_failed_check(StatusUpdate status) {
-  status.details = make_ref(StatusDetails{.healthy = false});
-  return status;
-}
-
 // A task of an instance that stops was given up, and runs after all.
 void note_member(Instance& instance, const Text& task) {
   std::vector<Text>& members = instance.members;
@@ -80,19 +50,6 @@ void note_member(Instance& instance, const Text& task) {
   if (std::find(members.begin(), members.end(), task) != members.end()) return;
   members.push_back(task);
   instance.kill_at = kTimeMax;
-}
-
-// Whether the other tasks of its group go on after this end of a step or a sidecar.
-bool is_expected(const Service& service, const Instance& instance, const StatusUpdate& status) {
-  const Version* const version = service.version(instance.version);
-  if (status.task == instance.task || version == nullptr) return false;
-  const std::string_view name = status.task.view().substr(instance.task.size() + 1);
-  const auto& steps = version->task.before;
-  const bool may_end =
-      service.terms.job || std::any_of(steps.begin(), steps.end(),
-                                       [&](const Companion& step) { return step.name == name; });
-  // A master that has forgotten a finished task calls it gone.
-  return may_end && (status.state == TaskState::Finished || status.state == TaskState::Gone);
 }
 
 }  // namespace
@@ -168,6 +125,26 @@ void ServicesPolicy::hear(const DataAnswer& answer) {
   for (Service& one : state_.services) {
     if (&one == service || shares_with(one, service->name)) touch(one);
   }
+}
+
+void ServicesPolicy::note_early_check(const Text& task, std::string failure) {
+  Service* const service = state_.find(service_of(task));
+  Instance* const instance = service == nullptr ? nullptr : service->find(task);
+  if (instance == nullptr || instance->healthy || instance->check_failure == failure) return;
+  instance->check_failure = std::move(failure);
+  touch(*service);
+}
+
+bool ServicesPolicy::review_cluster(bool only_quotas) {
+  bool is_concerned = false;
+  for (Service& service : state_.services) {
+    if (only_quotas && service.unplaced == 0) continue;
+    touch(service);
+    is_concerned = true;
+  }
+  if (only_quotas) return is_concerned;
+  revival_due_ = true;
+  return true;
 }
 
 void ServicesPolicy::touch(Service& service) {
@@ -291,17 +268,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
       service->preemption = status.task.str() + ": " + reason_in(status);
       note_run_preempted(*service, status.task);
     }
-    if (instance != nullptr && is_terminal(status.state)) {
-      if (service->terms.job && instance->phase == Instance::Phase::Lost) revive(*instance);
-      if (instance->unhealthy && instance->task == status.task && status.state == TaskState::Killed)
-        instance->end = as_failed_check(status);
-    }
-    if (instance != nullptr && !instance->members.empty()) {
-      on_member_absent(*service, *instance, status, now);
-    } else if (instance != nullptr && instance->task == status.task) {
-      if (instance->end && is_terminal(status.state)) revive(*instance);
-      on_absent(*service, *instance, instance->end.value_or(status), now);
-    }
+    if (instance != nullptr) on_absent_task(*service, *instance, status, now);
   } else if (instance == nullptr) {
     on_given_up(service, status, now, calls);
   } else if (instance->task == status.task && !instance->given_up()) {
@@ -323,7 +290,11 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     instance->confirmed = true;  // It was given up, but its agent is not silent.
     instance->unknown = false;
   }
-  if (instance != nullptr && is_present(status.state)) note_member(*instance, status.task);
+  if (instance != nullptr && is_present(status.state)) {
+    note_member(*instance, status.task);
+    if (std::string warning = remarks_in(status).warning; !warning.empty())
+      instance->warning = std::move(warning);
+  }
   wake_soon(now, calls);
 }
 
@@ -357,138 +328,13 @@ void ServicesPolicy::on_given_up(Service* service, const StatusUpdate& status, T
   } else if (service == nullptr) {
     calls.kill(status.task, status.agent);
   } else {
+    PROBE("services: a task that was given up is killed");
     service->instances.push_back({.task = instance_of(status.task),
                                   .agent = status.agent,
                                   .phase = Instance::Phase::Stopping,
                                   .index = UINT32_MAX,
                                   .members = {status.task}});
   }
-}
-
-// An instance has ended when all its tasks have. The first failure among them is the cause.
-void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
-                                      const StatusUpdate& status, Time now) {
-  if (!is_terminal(status.state) && instance.phase != Instance::Phase::Stopping) {
-    if (status.task == instance.task) on_absent(service, instance, status, now);
-    return;
-  }
-  if (must_be_seen_to_end(service, instance, status))
-    return on_absent(service, instance, status, now);
-  if (std::erase(instance.members, status.task) == 0) return;
-  if (status.task == instance.task) instance.kill_at = kTimeMax;  // Now its sidecars are killed.
-  if (!is_expected(service, instance, status)) {
-    if (instance.live() || (instance.end && !is_failure(*instance.end) && is_failure(status))) {
-      instance.end = status;
-      if (status.task != instance.task)
-        instance.end->message = Text(status.task.str() + ": " + reason_in(status));
-    }
-    if (instance.phase != Instance::Phase::Stopping) instance.stop();
-  }
-  if (!instance.members.empty()) return;
-  if (instance.end) revive(instance);
-  on_absent(service, instance, instance.end.value_or(status), now);
-}
-
-void ServicesPolicy::on_absent(Service& service, Instance& instance, const StatusUpdate& status,
-                               Time now) {
-  const bool is_lost = !is_terminal(status.state) && instance.phase != Instance::Phase::Stopping;
-  if (is_lost || must_be_seen_to_end(service, instance, status)) {
-    agents_->note_failed(instance.agent);
-    instance.lost_since = std::min(instance.lost_since, now);
-    instance.unknown = false;
-    if (service.terms.job || service.stops_first()) watch_silence_soon(now);
-    if (!is_lost) return;
-    if (instance.phase != Instance::Phase::Lost) {
-      note_event(service, {.kind = "move",
-                           .text = "an instance on " + instance.hostname +
-                                   (status.state == TaskState::Unreachable
-                                        ? " is lost, as its agent is unreachable"
-                                        : " is lost"),
-                           .at = host_->wall_time(now)});
-    }
-    instance.phase = Instance::Phase::Lost;
-    instance.draining = instance.stop_blocked = false;
-    instance.kill_at = kTimeMax;
-    return;
-  }
-  const Instance ended = instance;
-  service.instances.erase(service.instances.begin() + (&instance - service.instances.data()));
-  on_end(service, ended, status, now);
-}
-
-void ServicesPolicy::on_end(Service& service, const Instance& ended, const StatusUpdate& status,
-                            Time now) {
-  const Time wall = host_->wall_time(now);
-  const bool is_preempted = status.reason == StatusReason::ContainerPreempted;
-  if (is_preempted || (ended.departure.reason == StopReason::Drain ||
-                       ended.departure.reason == StopReason::Maintenance ||
-                       status.reason == StatusReason::AgentDraining)) {
-    note_event(service, {.kind = "move",
-                         .text = "an instance has left " + ended.hostname +
-                                 (is_preempted ? ": " + reason_in(status)
-                                  : ended.departure.reason == StopReason::Maintenance
-                                      ? " before its maintenance"
-                                      : ", which is drained"),
-                         .at = wall});
-  }
-  if (is_preempted || !ended.live()) return;
-  EndCause cause = cause_of_end(ended, status);
-  if (learn_from(service, ended, cause)) {
-    if (DataVolume* const volume = volume_of(service, ended.index))
-      volume->unused = ended.first_on_volume;
-    return;
-  }
-  std::string& why = cause.text;
-  if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
-    why += ", which the user of an image needs; set `user` in the file";
-  }
-  if (cause.kind == EndCause::Kind::NoGroups) {
-    why = "sidecars and steps need a newer agent than that of " + ended.hostname;
-  }
-  if (status.reason != StatusReason::AgentDraining) {
-    const bool has_finished = service.terms.job && status.state == TaskState::Finished;
-    note_end(service, ended, cause, !has_finished, wall);
-  }
-  if (never_started(service, ended, status)) {
-    if (ended.first_on_volume) {
-      const auto is_other = [&](AgentId agent) { return agent != ended.agent; };
-      abandon_unused_volume(
-          service, ended,
-          !agents_->told() || std::ranges::any_of(agents_->matching(service, now), is_other));
-    }
-    const DataVolume* const volume = volume_of(service, ended.index);
-    if (volume != nullptr && owner_.in_cluster && transfer_of(service, ended.index) == nullptr)
-      mover_->inquire(*volume, now);
-    return note_failed_launch(service, ended, std::move(why), now);
-  }
-  if (is_failure(status) && !(service.terms.job && status.state == TaskState::Finished)) {
-    note_failed_program(service, ended, now);
-  }
-  if (service.terms.job) {
-    const bool drained =
-        (status.reason == StatusReason::AgentDraining && status.state != TaskState::Finished) ||
-        (ended.departure.overdue && status.state == TaskState::Killed);
-    if (drained && owner_.in_cluster) return;
-    note_run_end(service, ended, status.state, std::move(why), now);
-  } else if (is_failure(status)) {
-    note_failure(service, ended.version, std::move(why), now);
-  }
-}
-
-bool ServicesPolicy::learn_from(Service& service, const Instance& ended, const EndCause& cause) {
-  const Version* const version = launched_version(service);
-  const TaskSpec& task = version != nullptr ? version->task : service.target.task;
-  if (cause.kind == EndCause::Kind::NoDocker) {
-    if (!ended.docker || task.containerizer != TaskSpec::Containerizer::Any) return false;
-    without_docker_.insert(ended.agent);
-    return true;
-  }
-  if (!cause.at_launch) return false;
-  if (cause.kind == EndCause::Kind::NoRoot) {
-    without_root_.insert(ended.agent);
-    return true;
-  }
-  return pull_otherwise(service, ended, cause);
 }
 
 void ServicesPolicy::wake_soon(Time now, Calls& calls) {
@@ -519,8 +365,7 @@ std::string ServicesPolicy::unsettled() const {
     if (recurs(service) && service.stage == Service::Stage::Waiting &&
         state_.awaited_by(service) != nullptr)
       continue;
-    const bool moves =
-        service.obstacle.empty() && service.failure.empty() && service.hindrance.empty();
+    const bool moves = service.obstacle.empty() && service.failure.empty() && service.waits.empty();
     return to_string(status_of(state_, service)) +
            (moves ? "; if it only needs more time, raise the duration" : "");
   }

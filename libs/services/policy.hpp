@@ -52,7 +52,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Host& host() const { return *host_; }
   // Only before it has started.
   void obey(std::shared_ptr<AgentRules> rules);
-  // woken() must be called after each of these six.
+  // woken() must be called after each of these eight.
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
   // All agents, whenever they change. Without this call the policy knows those that it is offered.
   void set_agents(std::span<const KnownAgent> agents);
@@ -64,6 +64,11 @@ class ServicesPolicy final : public SchedulerPolicy {
   void hear(const DataAnswer& answer);
   // The answer to Host::ask().
   void hear(AgentId agent, const PathAnswer& answer);
+  // Notes how the health check of a task fails while its agent counts no failure yet.
+  void note_early_check(const Text& task, std::string failure);
+  // Reads Host::abilities() and Host::quota_limits() again. With `only_quotas`, it returns false if
+  // no service is concerned.
+  [[nodiscard]] bool review_cluster(bool only_quotas);
 
   void started(Time now, Calls& calls) override;
   void subscribed(FrameworkId framework, Time now, Calls& calls) override;
@@ -87,12 +92,18 @@ class ServicesPolicy final : public SchedulerPolicy {
   void touch_all();
   [[nodiscard]] bool is_stray(const Text& task, Time now);
   void on_given_up(Service* service, const StatusUpdate& status, Time now, Calls& calls);
+  void note_stray(const StatusUpdate& status);
+
+  // policy_ends.cpp
+  // Takes an update that says that a task has ended, or that its agent is away.
+  void on_absent_task(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_member_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
+  // Forgets the instance. `counts`: the end is one that the scheduler has not asked for.
+  void on_end(Service& service, const Instance& instance, const StatusUpdate& status, bool counts,
+              Time now);
   // Whether the end shows that the next launch must be another, and so is no failure.
   [[nodiscard]] bool learn_from(Service& service, const Instance& ended, const EndCause& cause);
-  void on_end(Service& service, const Instance& ended, const StatusUpdate& status, Time now);
-  void note_stray(const StatusUpdate& status);
 
   // policy_silence.cpp
   [[nodiscard]] Time watch_silence(Time now, Calls& calls);
@@ -125,36 +136,45 @@ class ServicesPolicy final : public SchedulerPolicy {
   // Removes the slots that need no offer any more. Returns those that have no agent yet.
   [[nodiscard]] std::vector<InstanceSlot> take_slots(Service& service,
                                                      std::vector<InstanceSlot>& empty, Time now);
-  // Both take the slots that have no agent yet. Those that have got one are removed.
-  void bind_slots(Service& service, std::vector<InstanceSlot>& unbound, Time now);
   // Whether the slot waits for its volume to grow. If it has not, the instance takes it as it is.
   [[nodiscard]] bool grows(Service& service, const InstanceSlot& slot, std::size_t offer,
                            const Resources& volume, Time now);
+  // Takes the slots that have no agent yet, and removes those that have got one.
   void make_volumes(Service& service, std::vector<InstanceSlot>& unbound, Time now);
+  // Returns what still needs offers.
+  [[nodiscard]] OfferRequests::Need fill_slots(Service& service, Time now);
+
+  // policy_launch.cpp
+  // Fills the slots of replicas and of runs, which any agent can have. Returns what still needs
+  // offers.
+  [[nodiscard]] OfferRequests::Need fill_free_slots(Service& service, Time now);
+  // Launches an instance for each slot on the best agent that has room, and removes those slots.
+  void place_slots(Service& service, std::vector<InstanceSlot>& slots, Time now);
+  void launch(Service& service, const Version& version, const OfferPool::Placed& placed,
+              std::uint32_t index, Time now);
+  [[nodiscard]] Instance new_instance(Service& service, const Version& version, const Offer& offer,
+                                      Time now);
+  // Returns true if the task lacks an address, a folder or a service of `uses`, and records that
+  // as a wait.
+  [[nodiscard]] bool lacks_needs(Service& service, const TaskSpec& task, Time now);
+  // Returns true if a task that we have no record of still runs for this service, so that a new
+  // instance must wait. Records that as a wait.
+  [[nodiscard]] bool awaits_stray(Service& service) const;
 
   [[nodiscard]] Time step(Time now, Calls& calls);
   void declare(Calls& calls);
   void kill_unwanted_strays(Calls& calls);
   [[nodiscard]] OfferRequests::Need use_offers(Service& service, Time now, Calls& calls);
-  [[nodiscard]] Instance new_instance(Service& service, const Version& version, const Offer& offer,
-                                      Time now);
   [[nodiscard]] std::vector<Service*> due_services(Time now);
   [[nodiscard]] Time advance(Service& service, Time now, Calls& calls);
   [[nodiscard]] Time advance_runs(Service& job, Time now);
   [[nodiscard]] Time advance_service(Service& service, Time now);
   void publish(const Service& service);
-  // Whether it or a service of `uses` has no address, or that of `data.of` no volume. That is the
-  // hindrance then.
-  [[nodiscard]] bool lacks_needs(Service& service, const TaskSpec& task, Time now);
+  // Returns true if the update would stop instances whose successors no agent could run.
+  [[nodiscard]] bool update_awaits_abilities(const Service& service) const;
+  void review_findings(Service& service) const;
   [[nodiscard]] AddressPool& address_pool(Time now);
   [[nodiscard]] Publication publication_of(Service& service, Time now, Time& next);
-  // Whether an unknown instance of it runs, which the next one must not meet. The same.
-  [[nodiscard]] bool awaits_stray(Service& service) const;
-  // Both return what still needs offers.
-  [[nodiscard]] OfferRequests::Need launch_missing(Service& service, Time now);
-  [[nodiscard]] OfferRequests::Need fill_slots(Service& service, Time now);
-  void launch(Service& service, const Version& version, const OfferPool::Placed& placed,
-              std::uint32_t index, Time now);
 
   State state_;
   std::shared_ptr<Host> host_;
@@ -183,6 +203,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   std::shared_ptr<OwnPool> own_pool_;             // If the host has none, and one was needed.
   std::shared_ptr<DataMover> mover_;
   std::shared_ptr<HostPaths> paths_;
+  bool revival_due_ = false;  // Offers that were declined may suit a service now.
 };
 
 }  // namespace meseta::services

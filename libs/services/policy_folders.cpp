@@ -5,6 +5,7 @@
 #include "services/data/shared_data.hpp"
 #include "services/policy.hpp"
 #include "services/reconcile/ordering.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::services {
 
@@ -12,7 +13,7 @@ void ServicesPolicy::hear(AgentId agent, const PathAnswer& answer) {
   paths_->note_answer(agent, answer);
   // Other services that wait look again within a second.
   for (Service& service : state_.services) {
-    if (!service.project.empty() && !service.hindrance.empty()) touch(service);
+    if (!service.project.empty() && !service.waits.empty()) touch(service);
   }
 }
 
@@ -26,7 +27,7 @@ bool ServicesPolicy::awaits_data(Service& service, const TaskSpec& task, Time no
   if (const Service* const writer = stopping_writer(state_, service, task))
     wait = "waits until " + writer->name + " has stopped, which writes to the same folder";
   if (wait.empty()) return false;
-  service.hindrance = std::move(wait);
+  note_wait(service, {ConditionKind::Volume, std::move(wait)});
   service.due = std::min(service.due, now + seconds(1));
   return true;
 }
@@ -40,7 +41,7 @@ void ServicesPolicy::confine_offers(const Service& service, const PathVerdict& v
 bool ServicesPolicy::awaits_paths(Service& service, const TaskSpec& task, Time now) {
   const PathVerdict* const verdict = paths_->judge(state_, service, task, now);
   if (verdict == nullptr) return false;
-  if (!verdict->wait.empty()) service.hindrance = verdict->wait;
+  if (!verdict->wait.empty()) note_wait(service, {ConditionKind::Paths, verdict->wait});
   if (offers_.size() > 0) confine_offers(service, *verdict);
   return verdict->allowed.empty();
 }
@@ -49,7 +50,7 @@ bool ServicesPolicy::update_awaits_paths(Service& service, Time now) {
   if (service.removed || service.instances.empty()) return false;
   const PathVerdict* const verdict = paths_->judge(state_, service, service.target.task, now);
   if (verdict == nullptr || verdict->wait.empty()) return false;
-  service.hindrance = verdict->wait;
+  note_wait(service, {ConditionKind::Paths, verdict->wait});
   return true;
 }
 

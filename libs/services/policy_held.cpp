@@ -1,6 +1,7 @@
 // What the policy does while its state is held. recovery.hpp has the rules.
 #include "services/policy.hpp"
 #include "services/reconcile/recovery.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::services {
 
@@ -34,10 +35,12 @@ Time ServicesPolicy::step_while_held(Time now, Calls& calls) {
   bool differs = !state_.strays.empty();
   for (Service& service : state_.services) {
     for (Instance& instance : service.instances) instance.unknown = !instance.confirmed;
-    const std::string before = std::exchange(service.hindrance, "");
-    service.hindrance = difference_of(state_, service, wall);
-    differs = differs || !service.hindrance.empty();
-    if (service.hindrance != before) touch(service);
+    const std::string before = service.waits.empty() ? "" : service.waits.front().what;
+    service.waits.clear();
+    const std::string difference = difference_of(state_, service, wall);
+    if (!difference.empty()) note_wait(service, {ConditionKind::Held, difference});
+    differs = differs || !difference.empty();
+    if (difference != before) touch(service);
   }
   kill_unwanted_strays(calls);
   calls.suppress();

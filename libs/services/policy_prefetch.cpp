@@ -5,6 +5,7 @@
 #include "services/reconcile/instance_launch.hpp"
 #include "services/reconcile/prefetch.hpp"
 #include "services/reconcile/suspicion.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::services {
 
@@ -93,8 +94,9 @@ bool ServicesPolicy::advance_prefetches(Service& service, Time now, Calls& calls
       prefetch.images.clear();
       service.due = now;
     }
-    if (prefetch.task && service.hindrance.empty())
-      service.hindrance = "pulls " + prefetch.images.back() + " on " + prefetch.hostname;
+    if (prefetch.task)
+      note_wait(service, {ConditionKind::Pull,
+                          "pulls " + prefetch.images.back() + " on " + prefetch.hostname});
   }
   return needs_offers;
 }

@@ -15,6 +15,7 @@
 #include "services/policy.hpp"
 #include "services/reconcile/instance_slots.hpp"
 #include "services/reconcile/suspicion.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::services {
 
@@ -161,21 +162,7 @@ bool ServicesPolicy::take_slot(Service& service, const InstanceSlot& slot, std::
   }
   launch(service, *slot.version, *placed, slot.index, now);
   service.instances.back().first_on_volume = is_first;
-  if (service.has_bindings()) bind(service, service.instances.back());
   return true;
-}
-
-void ServicesPolicy::bind_slots(Service& service, std::vector<InstanceSlot>& unbound, Time now) {
-  if (awaits_starts(service)) return;
-  const auto count = static_cast<std::uint32_t>(paths_->starts_alone(service) ? 1 : unbound.size());
-  const auto placed =
-      offers_.place(service, unbound.back().version->task, count, state_.launches, now);
-  const Version& version = *unbound.back().version;
-  for (std::size_t i = 0; i < placed.size(); ++i) {
-    launch(service, version, placed[i], unbound[i].index, now);
-    bind(service, service.instances.back());
-  }
-  unbound.erase(unbound.begin(), unbound.begin() + std::ssize(placed));
 }
 
 // A volume that this state has lost is offered when its agent has room.
@@ -190,14 +177,16 @@ void ServicesPolicy::make_volumes(Service& service, std::vector<InstanceSlot>& u
     if (host.empty())
       host =
           host_->host_of_copy(volume_id(owner_.name, name, {}, slot.index), role, service.copies);
-    if (!host.empty()) service.hindrance = "waits for its volume " + index + " on " + host;
+    if (!host.empty())
+      note_wait(service, {ConditionKind::Volume, "waits for its volume " + index + " on " + host});
     const bool has_folders = id.ends_with(kFoldersSuffix);
     const std::string other = host_->host_of_volume(
         has_folders ? volume_id(owner_.name, name, {}, slot.index) : id + kFoldersSuffix, role);
     if (!other.empty()) {
-      service.hindrance = "its volume " + index + " on " + other + " was made for data." +
-                          (has_folders ? "path" : "folders") +
-                          "; keep that, or use `meseta volumes destroy`";
+      note_wait(service, {ConditionKind::WrongVolume,
+                          "its volume " + index + " on " + other + " was made for data." +
+                              (has_folders ? "path" : "folders"),
+                          "keep that, or use `meseta volumes destroy`"});
     }
     return !host.empty() || !other.empty();
   });
@@ -250,7 +239,7 @@ std::vector<InstanceSlot> ServicesPolicy::take_slots(Service& service,
   if (service.has_data()) {
     make_volumes(service, unbound, now);
   } else {
-    bind_slots(service, unbound, now);
+    if (!awaits_starts(service)) place_slots(service, unbound, now);
     std::erase_if(empty, [&](const InstanceSlot& slot) {
       return !slot.agent.valid() && binding_of(service, slot.index) != nullptr;
     });
@@ -276,7 +265,10 @@ OfferRequests::Need ServicesPolicy::fill_slots(Service& service, Time now) {
   });
   empty.empty() ? clear_misfits(service) : sum_up_misfits(service);
   const std::string wait = wait_of(service, empty, *agents_);
-  if (service.hindrance.empty()) service.hindrance = wait;
+  // A wait that was noted before is the reason why the slots are empty.
+  if (!wait.empty() && service.waits.empty())
+    note_wait(service,
+              {service.terms.everywhere ? ConditionKind::AgentRoom : ConditionKind::Volume, wait});
 
   OfferRequests::Need need{&service, static_cast<std::uint32_t>(empty.size())};
   const bool searches = service.terms.everywhere && !service.removed && !agents_->told();

@@ -3,6 +3,8 @@
 #include <cstdlib>
 #include <utility>
 
+#include "services/abilities/cluster_findings.hpp"
+#include "services/abilities/needs.hpp"
 #include "services/data/bindings.hpp"
 #include "services/data/data_copies.hpp"
 #include "services/data/data_mover.hpp"
@@ -15,18 +17,14 @@
 #include "services/network/address_book.hpp"
 #include "services/network/address_pool.hpp"
 #include "services/network/network_entry.hpp"
-#include "services/network/port_check.hpp"
 #include "services/offers/agent_roster.hpp"
 #include "services/offers/agent_rules.hpp"
-#include "services/offers/misfits.hpp"
-#include "services/offers/room_shapes.hpp"
 #include "services/policy.hpp"
-#include "services/reconcile/image_pulls.hpp"
-#include "services/reconcile/instance_launch.hpp"
 #include "services/reconcile/ordering.hpp"
 #include "services/reconcile/reconciler.hpp"
 #include "services/reconcile/stop_reasons.hpp"
 #include "services/reconcile/suspicion.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::services {
 
@@ -35,16 +33,7 @@ namespace {
 constexpr Duration kKillRepeat = seconds(30);  // A master does not repeat a kill that is lost.
 constexpr Duration kFollowersCheck = seconds(1);
 constexpr Duration kRulesReview = seconds(5);
-constexpr const char* kUnknownInstance = "the unknown instance ";
 constexpr Duration kClockJumpMin = milliseconds(100);
-
-// In format 1, `root` meant the user of the image, and no user meant it only in Docker.
-bool runs_as_image_user(const Version& version, bool docker) {
-  const TaskSpec& task = version.task;
-  if (task.image.empty()) return false;
-  if (!version.image.keeps_earlier_user()) return task.user.empty();
-  return task.user == "root" || (docker && task.user.empty());
-}
 
 // A program is killed before its sidecars, which it may need until its end.
 Time send_kills(Service& service, Time now, Calls& calls) {
@@ -94,7 +83,7 @@ bool awaits_listings(const Service& service) {
 bool waits_for_others(const Service& service) {
   const auto leaves = [](const Instance& one) { return one.departure.reason == StopReason::Drain; };
   return awaits_listings(service) || (service.removed && !service.instances.empty()) ||
-         service.hindrance.starts_with(kUnknownInstance) ||
+         has_condition(service.waits, ConditionKind::UnknownInstance) ||
          (service.has_slots() &&
           std::any_of(service.instances.begin(), service.instances.end(), leaves));
 }
@@ -190,7 +179,7 @@ OfferRequests::Need ServicesPolicy::use_offers(Service& service, Time now, Calls
     }
   }
   OfferRequests::Need need =
-      service.has_slots() ? fill_slots(service, now) : launch_missing(service, now);
+      service.has_slots() ? fill_slots(service, now) : fill_free_slots(service, now);
   if (!service.has_slots() && service.stops_first())
     offers_.keep(service, [&](AgentId) { return launchable(service) > 0; });
   if (advance_prefetches(service, now, calls)) {
@@ -214,7 +203,7 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
   for (Service* const due : due_services(now)) {
     Service& service = *due;
     service.revision = ++revisions_;
-    service.hindrance.clear();
+    service.waits.clear();
     service.due = advance(service, now, calls);
     if (now < service.backoff.until()) service.due = std::min(service.due, service.backoff.until());
     OfferRequests::Need need = use_offers(service, now, calls);
@@ -226,6 +215,7 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
         std::exchange(service.unplaced, need.missing) < need.missing && service.has_slots();
     needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;
     if (asks) needs.push_back(std::move(need));
+    review_findings(service);
     service.due = std::min({service.due, watch_stall(service, now), paths_->next_look(service)});
     service.watchful =
         asks || service.stage == Service::Stage::Waiting || waits_for_others(service);
@@ -241,15 +231,43 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
   const bool revives = host_->master_preempts()
                            ? requests_.ask_for_room(state_.roles(), needs, used, now, calls)
                            : requests_.ask(needs, used, now, calls);
-  if (revives || needs_new_ones) calls.revive();
+  const bool suits_others = std::exchange(revival_due_, false) && !needs.empty();
+  if (revives || needs_new_ones || suits_others) calls.revive();
   return std::min(next, requests_.next());
+}
+
+bool ServicesPolicy::update_awaits_abilities(const Service& service) const {
+  const ClusterAbilities* const cluster = host_->abilities();
+  if (cluster == nullptr || service.terms.job || service.removed ||
+      std::ranges::none_of(service.instances, &Instance::live))
+    return false;
+  return cluster->is_awaited ? has_essential_needs(service, service.target.task)
+                             : find_missing_ability(service, *cluster).has_value();
+}
+
+void ServicesPolicy::review_findings(Service& service) const {
+  std::vector<Condition>& all = service.findings;
+  all.clear();
+  if (const ClusterAbilities* const cluster = host_->abilities()) {
+    all = review_limits(service, *cluster);
+    if (auto missing = find_missing_ability(service, *cluster))
+      all.insert(all.begin(), *std::move(missing));
+  }
+  if (const auto* const quotas = host_->quota_limits()) {
+    if (auto exceeded = find_exceeded_quota(service, *quotas)) all.push_back(*std::move(exceeded));
+  }
+  if (service.target.task.priority.value_or(0) > 0 && !host_->master_preempts()) {
+    all.push_back({ConditionKind::NoEffect,
+                   "its `priority` stops no other task, as the master does not preempt",
+                   "start the masters with --preemption", "priority"});
+  }
 }
 
 Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
   if (service.terms.job) record_run(service, host_->wall_time(now));
   const Time noticed = review_path_home(service, now);
   if (service.stage == Service::Stage::Waiting && state_.awaited_by(service) == nullptr &&
-      !update_awaits_paths(service, now)) {
+      !update_awaits_abilities(service) && !update_awaits_paths(service, now)) {
     service.stage = Service::Stage::Rolling;
   }
   const Service::Stage before = service.stage;
@@ -269,7 +287,8 @@ Time ServicesPolicy::advance_runs(Service& job, Time now) {
   if (rests && !job.removed && next_run(job) <= wall) {
     const std::vector<Service*> followers = followers_of(state_, job);
     if (const Service* const busy = busy_among(state_, followers)) {
-      job.hindrance = "its next run waits until " + busy->name + " has ended";
+      note_wait(job,
+                {ConditionKind::NextRun, "its next run waits until " + busy->name + " has ended"});
       miss_earlier_runs(job, wall, busy->name + " had not ended");
       return now + kFollowersCheck;
     }
@@ -287,7 +306,8 @@ Time ServicesPolicy::advance_runs(Service& job, Time now) {
 Publication ServicesPolicy::publication_of(Service& service, Time now, Time& next) {
   if (!awaits_listings(service)) return host_->publication();
   if (const auto [user, until] = addresses_->laggard(state_, service, now); !user.empty()) {
-    service.hindrance = "waits until " + user + " has the new addresses";
+    note_wait(service,
+              {ConditionKind::Publication, "waits until " + user + " has the new addresses"});
     next = std::min(next, until);
     return Publication::Pending;
   }
@@ -298,7 +318,7 @@ Publication ServicesPolicy::publication_of(Service& service, Time now, Time& nex
 Time ServicesPolicy::advance_service(Service& service, Time now) {
   const Time wall = host_->wall_time(now);
   if (const auto user = needed_by_.find(service.name); user != needed_by_.end()) {
-    service.hindrance = "stops after " + user->second;
+    note_wait(service, {ConditionKind::StopOrder, "stops after " + user->second});
     return kTimeMax;
   }
   if (service.stops_first() || !service.bindings.empty()) review_bindings(service);
@@ -312,11 +332,12 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
     if (owner != nullptr && has_transfers(*owner)) next = std::min(next, now + kFollowersCheck);
   }
   if (const Service* const owner = paused_owner(state_, service)) {
-    service.hindrance = "waits while the data of " + owner->name + " are copied";
+    note_wait(service,
+              {ConditionKind::Transfer, "waits while the data of " + owner->name + " are copied"});
     return std::min({next, stop_all(service, publication, now), now + kFollowersCheck});
   }
   if (service.terms.everywhere && now < agents_->complete_at() && !service.removed) {
-    service.hindrance = "looks for agents";
+    note_wait(service, {ConditionKind::AgentSearch, "looks for agents"});
     next = std::min(next, agents_->complete_at());
   }
   const auto agents =
@@ -325,127 +346,6 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
       .now = now, .publication = publication, .agents = agents, .may_move = owner_.in_cluster};
   if (service.has_slots()) around.in_use = agents_with_users(state_, service);
   return std::min(next, reconcile(service, around));
-}
-
-// It may use a volume that this state does not know, and a new one would start the service empty.
-bool ServicesPolicy::awaits_stray(Service& service) const {
-  for (const auto& [task, stray] : state_.strays) {
-    if (service_of(task) != service.name) continue;
-    service.hindrance = kUnknownInstance + task.str() +
-                        (service.has_data() ? " may have its volume" : " must end first");
-    return true;
-  }
-  return false;
-}
-
-bool ServicesPolicy::lacks_needs(Service& service, const TaskSpec& task, Time now) {
-  const std::size_t launches_max =
-      std::size_t{service.terms.instances} + service.canaries() + service.terms.update.at_once;
-  if (task.private_network &&
-      !(address_pool(now).equip(service) && address_pool(now).has(launches_max))) {
-    service.hindrance = "the private network has too few free addresses";
-    service.due = std::min(service.due, now + kRulesReview);
-    return true;
-  }
-  if (awaits_data(service, task, now) || awaits_paths(service, task, now)) return true;
-  const std::string other = addresses_->lacking(task);
-  if (other.empty()) return false;
-  const Service* const used = state_.find(other);
-  service.hindrance =
-      "uses " + other +
-      (used == nullptr || used->removed ? ", which is not up" : ", which has no healthy instance");
-  return true;
-}
-
-OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
-  if (now < service.backoff.until() || awaits_starts(service)) return {&service, 0};
-  const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
-  if (count == 0 || lacks_needs(service, launched_version(service)->task, now) ||
-      ((service.terms.job || service.stops_first()) && awaits_stray(service))) {
-    clear_misfits(service);
-    return {&service, 0};
-  }
-  if (!service.asked) service.compares_from = now + OfferRequests::kPatience;
-  // Only all offers show whether an agent is left to try.
-  if (!service.suspects.failures.empty() && !host_->master_preempts()) service.compares_from = {};
-  const Version& version = *launched_version(service);
-  const auto placed = offers_.place(
-      service, version.task, paths_->starts_alone(service) ? 1 : count, state_.launches, now);
-  const auto indexes =
-      service.terms.job ? launchable_indexes(service) : std::vector<std::uint32_t>(placed.size());
-  for (std::size_t i = 0; i < placed.size(); ++i)
-    launch(service, version, placed[i], indexes[i], now);
-  if (!placed.empty() && now < service.compares_from)
-    service.compares_from = now + OfferRequests::kPatience;
-  OfferRequests::Need need{&service, count - static_cast<std::uint32_t>(placed.size())};
-  need.avoided = offers_.avoided_by(service);
-  if (need.missing == 0 || !host_->master_preempts()) return need;
-  TaskSpec task = paths_->confined(service, version.task);
-  if (!task.container.data_of.empty()) {
-    const DataVolume& volume = *shared_volume(state_, task.container.data_of);
-    task.constraints.push_back({"hostname", Constraint::Kind::Equals, false, volume.hostname});
-  }
-  rooms_->add_free(need, task, need.missing, now);
-  return need;
-}
-
-Instance ServicesPolicy::new_instance(Service& service, const Version& version, const Offer& offer,
-                                      Time now) {
-  const AgentInfo& agent = *offer.info;
-  const TaskSpec& task = version.task;
-  const bool docker =
-      task.containerizer == TaskSpec::Containerizer::Any
-          ? !task.image.empty() && !task.is_group() && !without_docker_.contains(offer.agent)
-          : task.containerizer == TaskSpec::Containerizer::Docker;
-  Instance instance{.task = task_name(service.name, ++state_.launches),
-                    .version = version.number,
-                    .agent = offer.agent,
-                    .hostname = agent.hostname.str(),
-                    .address = (agent.ip.empty() ? agent.hostname : agent.ip).str(),
-                    .docker = docker,
-                    .checked = task.health.kind != CheckKind::None,
-                    .confirmed = true,
-                    .unchanged = now};
-  choose_pull(service, version, instance);
-  instance.image_user = runs_as_image_user(version, docker) && !without_root_.contains(offer.agent);
-  return instance;
-}
-
-void ServicesPolicy::launch(Service& service, const Version& version,
-                            const OfferPool::Placed& placed, std::uint32_t index, Time now) {
-  const TaskSpec& task = version.task;
-  Instance& instance =
-      service.instances.emplace_back(new_instance(service, version, offers_.offer(placed), now));
-  instance.place = placed.place;
-  instance.ports = placed.share.ports;
-  if (task.private_network) {
-    instance.ports = task.private_ports;
-    instance.private_address = address_pool(now).take();
-    instance.address = ip_text(instance.private_address);
-  }
-  instance.index = index;
-  if (!task.container.data_folders.empty()) {
-    instance.folders_volume = task.data.empty()
-                                  ? use_shared_volume(state_, task.container.data_of).id
-                                  : volume_of(service, index)->id;
-  }
-  for (const auto& one : task.container.other_data)
-    instance.other_volumes.push_back(use_shared_volume(state_, one.owner).id);
-  paths_->note_launch(service, instance, now);
-  instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
-  addresses_->equip(task, instance);
-  note_launch(service, instance);
-  const auto checked =
-      service.terms.job ? std::nullopt : with_port_check(version, instance, owner_.in_cluster);
-  if (checked) instance.checked = true;
-  const TaskSpec& whole = checked ? *checked : task;
-  Operation operation = launch_of(whole, instance, placed.share.resources,
-                                  host_->payloads({service, whole, instance, addresses_->all()}));
-  if (const auto* const group = std::get_if<Operation::LaunchGroup>(&operation.content)) {
-    for (const Ref<TaskInfo>& member : group->tasks) instance.members.push_back(member->name);
-  }
-  offers_.operate(placed.offer, std::move(operation));
-  service.due = now;  // The new instance has a deadline.
 }
 
 }  // namespace meseta::services

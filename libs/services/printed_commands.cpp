@@ -55,7 +55,11 @@ std::string with_namespace_in_commands(std::string text, std::string_view space,
 }
 
 bool has_printed_commands(const ServiceStatus& status) {
-  return has_printed_command(status.detail) || has_printed_command(status.transfer_failure) ||
+  const auto has_one = [](const ConditionStatus& one) {
+    return has_printed_command(one.what) || has_printed_command(one.remedy);
+  };
+  return has_printed_command(status.detail) || std::ranges::any_of(status.conditions, has_one) ||
+         has_printed_command(status.transfer_failure) ||
          std::ranges::any_of(status.journal.events, has_printed_command, &ServiceEvent::text);
 }
 
@@ -68,6 +72,10 @@ ServiceStatus with_namespace_in_commands(ServiceStatus status, std::string_view 
   };
   complete(status.detail);
   complete(status.transfer_failure);
+  for (ConditionStatus& one : status.conditions) {
+    complete(one.what);
+    complete(one.remedy);
+  }
   for (ServiceEvent& event : status.journal.events) complete(event.text);
   return status;
 }

@@ -2,6 +2,7 @@
 // begins again with a new scheduler.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,6 +13,24 @@
 namespace meseta::services {
 
 struct Terms;
+enum class ConditionKind : std::uint8_t;  // See report/condition.hpp.
+
+// A Condition is one thing that is wrong with a service, or that the service waits for.
+struct Condition {
+  ConditionKind kind{};
+  std::string what;
+  std::string remedy = {};   // Empty unless the cause was checked, and a user can act on it.
+  std::string subject = {};  // What it is about, such as another service. Most kinds have none.
+};
+
+// A Misfit is the reason why an agent or a place has not taken an instance.
+struct Misfit {
+  enum class Kind : std::uint8_t { Rule, Resources, FullPlace, Maintenance, Ability };
+
+  Kind kind = Kind::Rule;
+  std::string why;  // It follows the name of the agent or the place, as in `n1 lacks mem`.
+  std::string remedy = {};
+};
 
 // The growing delay between a failure and the next launch.
 class Backoff {

@@ -52,7 +52,7 @@ std::uint32_t launchable(const Service& service) {
 }
 
 bool is_complete(const Service& service) {
-  if (!service.hindrance.empty()) return false;
+  if (!service.waits.empty()) return false;
   std::uint32_t good = 0;
   std::uint32_t canaries = 0;
   for (const Instance& instance : service.instances) {

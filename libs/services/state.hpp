@@ -118,11 +118,12 @@ struct Service {
   JobRecord job;
   bool repairs = false;        // Beside its canary it lacks instances of the stable version.
   std::uint32_t unplaced = 0;  // Instances that wait for offers.
-  std::string hindrance;       // What it waits for other than room.
-  std::map<std::string, std::string> misfits;  // What `obstacle` sums up, by agent or place.
-  Time due{INT64_MIN};                         // Steps before this time leave it out,
-  bool watchful = false;       // unless it waits for offers, listings or other services.
-  std::uint64_t revision = 0;  // It gets a new one whenever it may have changed.
+  // What it waits for other than room. It is not complete while there is any.
+  std::vector<Condition> waits;
+  std::map<std::string, Misfit> misfits;  // What `obstacle` sums up, by agent or place.
+  Time due{INT64_MIN};                    // Steps before this time leave it out,
+  bool watchful = false;                  // unless it waits for offers, listings or other services.
+  std::uint64_t revision = 0;             // It gets a new one whenever it may have changed.
   Suspects suspects;
   std::vector<Binding> bindings;  // Ordered by index.
   bool scaled = false;            // Only `meseta scale` has made `instances` other than 1.
@@ -149,6 +150,7 @@ struct Service {
   PathHome path_home = {};
   // Sentences that `up` and `ps` print, each with the time until which they do. Not stored.
   std::map<std::string, Time> notices = {};
+  std::vector<Condition> findings = {};  // See abilities/cluster_findings.hpp. Not stored.
 
   [[nodiscard]] const std::string& name_in_volumes() const {
     return volume_name.empty() ? name : volume_name;
@@ -212,16 +214,30 @@ struct Stray {
   bool passes_check = false;
 };
 
+// A ChangeEffect is what a change has made of one service. A command waits until that is reached.
+struct ChangeEffect {
+  std::string service;
+  std::uint32_t version = 0;  // 0: the service runs a version that the state does not know.
+  std::uint32_t instances = 0;
+  bool keeps_transfers = false;  // True if the change has neither begun nor called off a transfer.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.service, self.version, self.instances, self.keeps_transfers);
+  }
+};
+
 struct State {
   std::vector<Service> services;  // Ordered by name.
   std::vector<Listing> listings;
   std::uint64_t launches = 0;
   std::vector<ListingOrigin> origins;  // Listings from state of format 1 have none.
   std::vector<LaunchGap> gaps;
-  std::map<Text, Stray> strays;  // Not stored.
-  bool edited = true;            // By a Change, since the latest step.
-  bool held = false;             // See recovery.hpp.
-  bool bound_to_gpus = false;    // An instance needs an agent that has GPUs. Not stored.
+  std::map<Text, Stray> strays;            // Not stored.
+  bool edited = true;                      // By a Change, since the latest step.
+  bool held = false;                       // See recovery.hpp.
+  bool bound_to_gpus = false;              // An instance needs an agent that has GPUs. Not stored.
+  std::vector<ChangeEffect> effects = {};  // What the latest change has done. Not stored.
 
   // Null if there is none of this name.
   [[nodiscard]] Service* find(std::string_view name);

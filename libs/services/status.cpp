@@ -1,6 +1,7 @@
 #include "services/status.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/resources/text_form.hpp"
 #include "services/data/data_copies.hpp"
@@ -8,11 +9,9 @@
 #include "services/history/journal_notes.hpp"
 #include "services/history/version_history.hpp"
 #include "services/job_runs.hpp"
-#include "services/network/address_book.hpp"
-#include "services/network/port_check.hpp"
-#include "services/offers/misfits.hpp"
 #include "services/reconcile/instance_launch.hpp"
-#include "services/reconcile/suspicion.hpp"
+#include "services/report/condition.hpp"
+#include "services/report/service_conditions.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
@@ -33,27 +32,6 @@ const char* job_state(const Service& job) {
   if (job.stage == Service::Stage::Rolling) return job.instances.empty() ? "waiting" : "running";
   if (job.stage == Service::Stage::Stopped) return "failed";
   return recurs(job) ? "scheduled" : "finished";
-}
-
-// The end of the chain of services that it waits for, or null.
-const Service* blocker_of(const State& state, const Service& service) {
-  const Service* awaited = &service;
-  while (awaited != nullptr && awaited->stage == Service::Stage::Waiting) {
-    awaited = state.awaited_by(*awaited);
-  }
-  return awaited == &service ? nullptr : awaited;
-}
-
-bool awaits_first_run(const Service* job) {
-  return job != nullptr && job->job.unrun && job->stage == Service::Stage::Done;
-}
-
-std::string dependency_text(const Service& awaited, const Service* blocker) {
-  std::string text = "depends on " + awaited.name;
-  if (blocker == nullptr || !blocker->terms.job || blocker->stage == Service::Stage::Rolling)
-    return text;
-  if (blocker != &awaited) text += " and thus on " + blocker->name;
-  return text + (awaits_first_run(blocker) ? ", which has not run yet" : ", which has failed");
 }
 
 const char* service_state(const Service& service) {
@@ -80,40 +58,6 @@ const char* state_word(const State& state, const Service& service) {
   const bool waits = service.terms.job || state.awaited_by(service) != nullptr;
   if (service.stage == Service::Stage::Waiting && waits) return "waiting";
   return service.terms.job ? job_state(service) : service_state(service);
-}
-
-std::string lack_of_room(const Service& service) {
-  if (service.obstacle.empty()) return "";
-  const bool replaces = service.stable && service.stage == Service::Stage::Rolling &&
-                        !service.has_slots() && !service.stops_first() && service.canaries() == 0 &&
-                        service.terms.update.unavailable == 0;
-  const TaskSpec& task = service.target.task;
-  const bool one_each = task.spread == "hostname" && task.spread_max == 1 && !service.has_data() &&
-                        service.instances.size() < service.terms.instances &&
-                        service.obstacle.ends_with(kPlaceIsFull);
-  if (one_each) return "no room: " + service.obstacle + "; `instances: all` runs one on each agent";
-  return "no room: " + service.obstacle +
-         (replaces ? "; update.unavailable lets old instances stop first" : "");
-}
-
-std::string moves_of(const Service& service) {
-  for (const Instance& one : service.instances) {
-    if (one.live() && one.stop_blocked) {
-      return one.task.str() + " stays on " + one.hostname + ", as at_least is " +
-             std::to_string(service.terms.at_least);
-    }
-    const bool is_awaited =
-        one.phase == Instance::Phase::Lost ? service.terms.job : one.lost_since != kTimeMax;
-    if (is_awaited)
-      return "waits for " + one.task.str() + " on " + one.hostname + ", which is away";
-    if (!one.live() || one.departure.reason == StopReason::None || service.terms.job) continue;
-    if (one.departure.reason == StopReason::Transfer) continue;
-    if (one.departure.reason == StopReason::Stale) return "restarts for new addresses";
-    if (one.departure.reason == StopReason::Drain)
-      return "leaves " + one.hostname + ", which is being drained";
-    if (!service.has_slots()) return "leaves " + one.hostname + " before its maintenance";
-  }
-  return "";
 }
 
 std::string joined(const std::string& first, const std::string& second) {
@@ -162,19 +106,6 @@ std::vector<FolderStatus> folders_of(const State& state, const Service& owner) {
   return all;
 }
 
-std::string trouble_of_volumes(const Service& service) {
-  for (const DataVolume& one : service.volumes) {
-    if (one.growth_failure.empty() || one.megabytes >= service.target.task.data.megabytes) continue;
-    return "volume " + std::to_string(one.index) + " has not grown: " + one.growth_failure;
-  }
-  for (const DataVolume& copy : service.copies) {
-    if (copy.phase != DataVolume::Phase::Deleting) continue;
-    const std::string& why = copy.leftover.empty() ? copy.refusal : copy.leftover;
-    return "deletes a copy on " + copy.hostname + (why.empty() ? "" : ": " + why);
-  }
-  return "";
-}
-
 InstanceStatus instance_status(const Service& service, const Instance& instance) {
   InstanceStatus status{.task = instance.task.str(),
                         .state = instance_state(service, instance),
@@ -192,59 +123,26 @@ InstanceStatus instance_status(const Service& service, const Instance& instance)
   return status;
 }
 
-// Only while that is its latest news.
-std::string missed_run_of(const Service& job) {
-  const std::vector<JobRun>& runs = job.job.runs;
-  const auto last =
-      std::find_if(runs.rbegin(), runs.rend(), [](auto& run) { return run.missed(); });
-  if (last == runs.rend() || runs.back().began > last->ended) return "";
-  return "missed " + std::to_string(last->instances) +
-         (last->instances == 1 ? " run: " : " runs: ") + last->failure;
-}
-
-std::string unconfirmed_text(const Service& service) {
-  const auto is_listed = [](const Instance& one) { return one.listed(); };
-  if (service.terms.job ||
-      std::any_of(service.instances.begin(), service.instances.end(), is_listed))
-    return "";
-  const std::size_t count = listed_addresses(service).size();
-  return count == 0 ? "" : std::to_string(count) + " listed as unconfirmed";
-}
-
-std::string detail_of(const State& state, const Service& service) {
-  if (state.held) return service.hindrance.empty() ? "as stored" : service.hindrance;
-  if (service.adopted) return "keeps what ran at a restore, and launches nothing until `meseta up`";
+// Returns what the service is doing, which is no condition.
+std::string activity_of(const State& state, const Service& service,
+                        const std::vector<Condition>& conditions) {
+  if (state.held) return conditions.empty() ? "as stored" : "";
+  if (service.adopted) return "";
   if (keeps_data(service) && remembers_folders(service)) {
     return "its folder is on " + service.path_home.hostname +
            ", and it returns there until `meseta data forget " + service.name + "`";
   }
   if (keeps_data(service) && !has_transfers(service))
     return "its data stay until `meseta data delete " + service.name + "`";
-  if (service.removed) return service.hindrance;
-  const Service* const awaited = state.awaited_by(service);
-  if (service.stage == Service::Stage::Waiting && awaited != nullptr) {
-    return dependency_text(*awaited, blocker_of(state, service));
-  }
+  if (service.removed) return "";
   if (service.job.follows && service.stage == Service::Stage::Done) return following_text(service);
-  if (service.undone != 0) {
-    return "version " + std::to_string(service.undone) +
-           " was rolled back: " + joined(service.failure, service.hindrance);
-  }
-  if (service.stage == Service::Stage::Stopped) return joined(service.failure, service.hindrance);
-  if (service.canaries() > 0 && is_complete(service))
-    return "waits for `meseta promote " + service.name + "`";
-  std::string wait = joined(joined(moves_of(service), service.hindrance), lack_of_room(service));
-  if (!wait.empty()) return wait;
-  const bool has_looked = service.stage != Service::Stage::Waiting;
-  if (service.terms.everywhere && has_looked && service.terms.instances == 0)
-    return "no agent matches";
-  if (service.terms.job || !is_complete(service)) {
-    if (!service.failure.empty()) return "latest failure: " + service.failure;
-  }
-  for (const Instance& one : service.instances) {
-    if (std::string advice = port_advice(service, one); !advice.empty()) return advice;
-  }
-  if (service.terms.job || service.stage != Service::Stage::Rolling || !service.stable) return "";
+  const auto holds_up = [](const Condition& one) {
+    return traits_of(one.kind).severity != kWarningSeverity &&
+           one.kind != ConditionKind::CheckPending && one.kind != ConditionKind::Suspect;
+  };
+  if (service.terms.job || service.stage != Service::Stage::Rolling || !service.stable ||
+      std::ranges::any_of(conditions, holds_up))
+    return "";
   if (service.canaries() > 0) return "starts its canary";
   const auto replaced =
       std::count_if(service.instances.begin(), service.instances.end(),
@@ -278,37 +176,37 @@ bool is_settled(const State& state, const Service& service) {
 }
 
 ServiceStatus status_of(const State& state, const Service& service) {
-  ServiceStatus status{.name = service.name,
-                       .job = service.terms.job,
-                       .state = state_word(state, service),
-                       .version = service.target.number,
-                       .wanted = service.terms.instances,
-                       .detail = joined(run_progress(service), detail_of(state, service)),
-                       .settled = !state.held && is_settled(state, service),
-                       .failed = service.stage == Service::Stage::Stopped || service.undone != 0,
-                       .next_run = next_run(service),
-                       .waiting = service.unplaced,
-                       .role = service.target.task.role,
-                       .resources = meseta::to_string(resources_of(service.target.task)),
-                       .volumes = volumes_of(service),
-                       .history = history_of(service),
-                       .runs = service.job.runs,
-                       .at_least = service.terms.at_least,
-                       .journal = shown_journal(service),
-                       .transfers = has_transfers(service),
-                       .transfer_failure = service.transfer_failure,
-                       .folders = folders_of(state, service),
-                       .project = service.project};
+  std::vector<Condition> conditions = conditions_of(state, service);
+  ServiceStatus status{
+      .name = service.name,
+      .job = service.terms.job,
+      .state = state_word(state, service),
+      .version = service.target.number,
+      .wanted = service.terms.instances,
+      .detail = joined(run_progress(service), activity_of(state, service, conditions)),
+      .settled = !state.held && is_settled(state, service),
+      .failed = service.stage == Service::Stage::Stopped || service.undone != 0,
+      .next_run = next_run(service),
+      .waiting = service.unplaced,
+      .role = service.target.task.role,
+      .resources = meseta::to_string(resources_of(service.target.task)),
+      .volumes = volumes_of(service),
+      .history = history_of(service),
+      .runs = service.job.runs,
+      .at_least = service.terms.at_least,
+      .journal = shown_journal(service),
+      .transfers = has_transfers(service),
+      .transfer_failure = service.transfer_failure,
+      .folders = folders_of(state, service),
+      .project = service.project,
+      .published = service.terms.published};
   if (service.adopted) {
     for (const Instance& one : service.instances)
       status.version = std::max(status.version, one.version);
   }
-  if (status.detail.empty() && !service.removed) status.detail = service.pull_warning;
-  if (!state.held) status.detail = joined(status.detail, trouble_of_volumes(service));
-  if (!service.removed && !state.held) {
-    status.detail =
-        joined(status.detail, joined(missed_run_of(service), unconfirmed_text(service)));
-    status.detail = joined(joined(status.detail, suspicion_text(service)), service.preemption);
+  for (Condition& one : conditions) {
+    const ConditionStatus& shown = status.conditions.emplace_back(status_of(std::move(one)));
+    if (shown.in_detail) status.detail = joined(status.detail, to_string(shown));
   }
   for (const Instance& instance : service.instances) {
     if (instance.listed() && !instance.unknown && !instance.ended) ++status.healthy;

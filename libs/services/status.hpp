@@ -70,6 +70,25 @@ struct VersionStatus {
   }
 };
 
+// A ConditionStatus is a condition of a service or of a daemon, as readers see it. A later release
+// can have kinds that this one does not know, so they are words.
+struct ConditionStatus {
+  std::string kind;
+  std::string severity;  // error, wait or warning.
+  std::string subject;
+  std::string what;
+  std::string remedy;
+  Time since = {};         // By the wall clock. 0: unknown.
+  bool in_detail = false;  // True if `detail` of the service has its sentences.
+
+  friend bool operator==(const ConditionStatus&, const ConditionStatus&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.kind, self.severity, self.subject, self.what, self.remedy, self.since,
+              self.in_detail);
+  }
+};
+
 struct ServiceStatus {
   std::string name;
   bool job = false;
@@ -95,6 +114,9 @@ struct ServiceStatus {
   std::string transfer_failure = {};  // Why the latest one has failed.
   std::vector<FolderStatus> folders = {};
   Project project = {};
+  // The next two are not encoded, as released programs read this encoding.
+  std::vector<ConditionStatus> conditions = {};
+  std::vector<PublishedPort> published = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

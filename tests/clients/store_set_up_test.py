@@ -60,7 +60,7 @@ class OwnEtcd(JoinedCase):
         """Without systemd, and with a small image in place of nginx."""
         text = GUIDE.read_text(encoding="utf-8").split("\n## Add and remove")[0]
         hosts = {name: self.machine(name) for name in sorted(set(re.findall(r"^    ([\w-]+)\$ ", text, re.MULTILINE)))}
-        server = Image(shell(), layer(("www/index.html", b"hello")), Cmd=["/bin/sh", "-c", "exec busybox httpd -f -vv -h /www -p $PORT"],
+        server = Image(shell(), layer(("www/index.html", b"hello")), Cmd=["/bin/sh", "-c", "exec busybox httpd -f -vv -h /www -p 80"],
                        Env=["PATH=/bin"])
         for host in hosts.values():
             server.save(str(host.home / "nginx.tar"))

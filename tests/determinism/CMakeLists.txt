@@ -30,7 +30,7 @@ if(TARGET cli)
                    --out "${CMAKE_CURRENT_BINARY_DIR}"
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set(rest "[^\n]*\n")
-  string(CONCAT told "swarm-tiny: 100 seeds,${rest}probes that were never reached: ${rest}"
+  string(CONCAT told "swarm-tiny: 100 seeds,${rest}"
          "\nseed 13: the process crashed\n${rest}  repeat with: ${rest}"
          "\nseed 17: ${rest}the scenarios differ\nevent [0-9]+ is the first that differs\n *one run: ${rest} *the other: ${rest}"
          "\n  repeat with: [^\n]*faulty check ${rest}$")

@@ -17,6 +17,9 @@ from collections.abc import Iterable, Iterator
 import rules
 
 PROBE = re.compile(r'^(?!\s*//).*\bPROBE\("([^"]*)"\)')
+# A search for more than one character in a variable or a field that is named like a message.
+MESSAGE_SEARCH = re.compile(
+    rf"""\b({rules.MESSAGE_NAMES})_?"?(?:\(\)|\))?(?:\.view\(\)|\.str\(\))?(?:\.|->)(?:r?find|starts_with|ends_with)\((?!')""")
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 
 # Comments, strings and characters, so that bans look at code alone. A quote after a digit is a
@@ -83,6 +86,7 @@ class Tidy:
                 self.check_bans(path, text)
                 self.check_functions(path, text)
                 self.check_probes(path, suffix, text)
+                self.check_searches(path, text)
             if suffix == ".hpp":
                 self.check_header(path, text)
         return [text for _, _, text in sorted(self.findings)]
@@ -163,6 +167,14 @@ class Tidy:
                 self.report(path, number, "probe", f"'{name}' stands at {self.probes[name]} already",
                             "a name of its own")
             self.probes[name] = f"{self.files[path]}:{number}"
+
+    def check_searches(self, path: str, text: str) -> None:
+        if under(path, ["tests", "bench"]) or path in rules.MESSAGE_READERS:
+            return
+        for match in MESSAGE_SEARCH.finditer(text):
+            line = text.count("\n", 0, match.start()) + 1
+            if code_lines(text)[line - 1].strip():
+                self.report(path, line, "wording", f"searches the text of '{match.group(1)}'", "a kind or a field")
 
     def check_functions(self, path: str, text: str) -> None:
         for name, start, length in functions(text):

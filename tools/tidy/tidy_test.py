@@ -39,6 +39,13 @@ class TidyTest(unittest.TestCase):
         for part in expected:
             self.assertIn(part, found[0])
 
+    def test_only_a_classifier_searches_a_message(self):
+        for search in ('done.error().message.find("no room")', 'status.detail.starts_with(kWords)', 'why.ends_with("x")',
+                       'text_in(page, "sentence").find("x")', 'status.message.view().find("x")'):
+            self.assert_finds("libs/services/a.cpp", f"auto x = {search};\n", "wording")
+            self.assert_clean({"libs/services/report/released_texts.cpp": f"auto x = {search};\n"})
+        self.assert_clean({"libs/services/a.cpp": "auto x = message.find('\\n');\n// The why.find(words) of old.\n"})
+
     def test_a_clean_tree_is_silent(self):
         self.assert_clean({
             "engine/base/time.hpp": HEADER + "#include <cstdint>\n",

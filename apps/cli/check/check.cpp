@@ -56,6 +56,7 @@ int check_simulation(const Flags& flags) {
     suite.took = since.elapsed();
     status = write_junit(*plan->junit, suite, status);
   }
+  verdict.lists_probes = plan->require_coverage;
   return print_out(plan->json ? planning::verdict_json(verdict) : planning::verdict_text(verdict),
                    status);
 }

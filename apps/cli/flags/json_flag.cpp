@@ -2,6 +2,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/json_place.hpp"
+#include "engine/resources/json_fault.hpp"
 #include "engine/resources/json_value.hpp"
 #include "text/file.hpp"
 #include "text/text_encoding.hpp"
@@ -68,17 +69,15 @@ void warn_of(const JsonOfFlag& json, const std::vector<std::string>& warnings) {
 }
 
 Result<void> check_json(const JsonOfFlag& json) {
-  const auto valid = parse_json(json.text);
-  if (valid) return {};
-  const std::string& why = valid.error().message;
-  const std::string place = why.substr(0, why.find(": ") + 2);
-  if (!is_json(json.text)) return refuse(json.describe(place + "invalid JSON; expected '{'"));
-  // Only these two quote the text.
-  if (why.ends_with("is not a JSON value")) return refuse(json.describe(place + "invalid value"));
-  if (why.find("is listed twice") != std::string::npos) {
-    return refuse(json.describe(place + "a field is listed twice; expected it once"));
-  }
-  return refuse(json.describe(why));
+  const auto error = find_json_fault(json.text);
+  if (!error) return {};
+  // The text can be a secret, so no message quotes it.
+  std::string what = error->what;
+  if (error->kind == JsonFault::Kind::Word) what = "invalid value";
+  if (error->kind == JsonFault::Kind::RepeatedField)
+    what = "a field is listed twice; expected it once";
+  if (!is_json(json.text)) what = "invalid JSON; expected '{'";
+  return refuse(json.describe(error->place() + what));
 }
 
 }  // namespace meseta::cli

@@ -51,6 +51,11 @@ bool can_reach(const Scenario& scenario, std::string_view probe) {
   if (probe == "launcher: a card fails") return concerns(scenario, FailCard);
   if (probe == "launcher: an image fails") return concerns(scenario, FailImages);
   if (probe == "framework: takes all free room") return concerns(scenario, TakeRoom);
+  const auto updates = [](const FrameworkSpec& one) {
+    return std::ranges::count(one.changes, services::Change::Kind::Restart,
+                              &services::Change::kind) > 0;
+  };
+  if (probe.starts_with("updates:")) return std::ranges::any_of(scenario.frameworks, updates);
   return !probe.starts_with("services:") ||
          std::ranges::any_of(scenario.frameworks, &FrameworkSpec::runs_services);
 }
@@ -98,7 +103,8 @@ std::string verdict_text(const Verdict& verdict) {
       part_of(verdict.kinds_missing.size(), verdict.kinds_total) + " kinds of faults occurred, " +
       part_of(verdict.probes_missing.size(), verdict.probes_total) + " probes were reached\n";
   text += list_line("faults that never occurred: ", verdict.kinds_missing);
-  text += list_line("probes that were never reached: ", verdict.probes_missing);
+  if (verdict.lists_probes)
+    text += list_line("probes that were never reached: ", verdict.probes_missing);
   text += shortfall_lines(verdict);
   for (const Verdict::Failure& failure : verdict.failures) {
     text += "\n" + failure_text(failure);

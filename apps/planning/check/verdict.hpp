@@ -31,6 +31,7 @@ struct Verdict {
   std::vector<std::string> probes_missing;
   std::vector<Failure> failures;
   std::map<std::string, Campaign::Shortfalls> shortfalls = {};  // By service.
+  bool lists_probes = true;  // False: the text only counts the probes that were not reached.
 
   [[nodiscard]] bool covered() const { return kinds_missing.empty() && probes_missing.empty(); }
 };

@@ -15,7 +15,8 @@ constexpr Duration kStandstill = seconds(90);   // More than the policy pauses b
 
 class IdealHost final : public services::Host {
  public:
-  IdealHost(services::Owner owner, bool preempts) : owner_(std::move(owner)), preempts_(preempts) {}
+  IdealHost(services::Owner owner, const ClusterImage& cluster)
+      : owner_(std::move(owner)), cluster_(cluster) {}
 
   Text payload(const services::Service& service, const services::TaskSpec&,
                const services::Instance&) override {
@@ -27,12 +28,17 @@ class IdealHost final : public services::Host {
     return made;
   }
   bool refill(const services::InstanceFacts&, std::uint64_t) override { return true; }
-  [[nodiscard]] bool master_preempts() const override { return preempts_; }
+  [[nodiscard]] bool master_preempts() const override {
+    return cluster_.options.preemption.enabled;
+  }
+  [[nodiscard]] const services::ClusterAbilities* abilities() const override {
+    return cluster_.abilities.groups.empty() ? nullptr : &cluster_.abilities;
+  }
   [[nodiscard]] services::Owner owner() const override { return owner_; }
 
  private:
   services::Owner owner_;
-  bool preempts_;
+  const ClusterImage& cluster_;
 };
 
 MasterOptions options_of_copy(MasterOptions options) {
@@ -55,8 +61,7 @@ ClusterCopy::ClusterCopy(const ClusterImage& cluster, FrameworkId own, services:
     : cluster_(cluster),
       clock_(cluster.now),
       master_(options_of_copy(cluster.options)),
-      policy_(std::move(state),
-              std::make_shared<IdealHost>(owner, cluster.options.preemption.enabled),
+      policy_(std::move(state), std::make_shared<IdealHost>(owner, cluster),
               master_.options().text_matchers),
       driver_({.info = lasting_info(cluster.frameworks[own.number]),
                .subscription_backoff = milliseconds(100)},

@@ -12,6 +12,7 @@
 #include "engine/event/registration_messages.hpp"
 #include "engine/master/options.hpp"
 #include "planning/import/master_pages.hpp"
+#include "services/abilities/abilities.hpp"
 
 namespace meseta::planning {
 
@@ -40,6 +41,7 @@ struct ClusterImage {
   std::vector<Record> records;    // Drains and maintenance, as the registry has them.
   std::vector<std::string> gaps;  // What is left out, and what takes its place.
   bool hides_victims = false;     // The real master may preempt tasks that this one does not.
+  services::ClusterAbilities abilities = {};  // By the ids of the image.
 };
 
 // `changed`: the id of the framework that will act. The tasks of others that nothing can end are

@@ -7,7 +7,9 @@
 #include "planning/dry_run/domain_losses.hpp"
 #include "planning/dry_run/shortage.hpp"
 #include "planning/run/stopwatch.hpp"
+#include "services/abilities/needs.hpp"
 #include "services/job_runs.hpp"
+#include "services/report/condition.hpp"
 #include "services/status.hpp"
 
 namespace meseta::planning {
@@ -51,6 +53,41 @@ void renumber_agents(const ClusterImage& cluster, services::State& state) {
     for (services::DataVolume& volume : service.volumes) renumber(volume.agent);
     for (services::Binding& binding : service.bindings) renumber(binding.agent);
   }
+}
+
+// The agents without a report form one group, of which nothing is known.
+void add_abilities(const services::ClusterAbilities& reported, ClusterImage& cluster) {
+  services::ClusterAbilities& all = cluster.abilities;
+  std::map<const services::Abilities*, std::size_t> groups;
+  for (const ImageAgent& agent : cluster.agents) {
+    const auto* const known = reported.find(api::FrameworkCodec::agent_id_of(agent.id));
+    const auto [group, is_new] = groups.try_emplace(known, groups.size());
+    if (is_new)
+      all.groups.push_back({known == nullptr ? services::Abilities() : *known, 0,
+                            agent.registration.info->hostname.str()});
+    ++all.groups[group->second].agents;
+    all.group_of[agent.registration.agent] = group->second;
+  }
+}
+
+// Notes what the named services would run without, and whether that is known.
+void add_warnings(const ClusterImage& cluster, const services::Service& service, DryRun& made) {
+  for (const services::Condition& one : service.findings) {
+    if (services::traits_of(one.kind).severity == services::kWarningSeverity)
+      made.warnings.push_back(service.name + ": " + to_string(services::status_of(one)));
+  }
+  const auto is_on_unknown_agent = [&](const services::Instance& one) {
+    const services::Abilities* const agent = cluster.abilities.find(one.agent);
+    return agent != nullptr && *agent == services::Abilities();
+  };
+  const bool has_unknown_agent = std::ranges::any_of(cluster.abilities.groups, [](const auto& one) {
+    return one.abilities == services::Abilities();
+  });
+  // The runs of a job have ended, so it is not known where they were.
+  if (services::has_essential_needs(service, service.target.task) &&
+      (service.terms.job ? has_unknown_agent
+                         : std::ranges::any_of(service.instances, is_on_unknown_agent)))
+    made.lacks_abilities = true;
 }
 
 // An instance that is hidden would be launched again beside itself.
@@ -114,6 +151,7 @@ Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
   const FrameworkId own = register_owner(cluster, change);
   renumber_agents(cluster, change.state);
   prepare_jobs(cluster, own, change);
+  add_abilities(change.abilities.value_or(services::ClusterAbilities()), cluster);
   std::set<std::string> judged = change.named;
   for (const services::Service& service : change.state.services) {
     TRY(check_visible(cluster, own, service));
@@ -136,6 +174,7 @@ Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
     made.victims.push_back(victim_line(cluster, victim));
   if (!made.finished) return made;
   for (const services::Service& service : all) {
+    if (change.named.contains(service.name)) add_warnings(cluster, service, made);
     if (service.removed || is_done(service)) continue;
     (judged.contains(service.name) ? made.misfits : made.unrelated)
         .push_back(service.name + ": " + shortage_of(copy, service));

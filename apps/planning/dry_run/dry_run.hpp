@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "planning/dry_run/cluster_image.hpp"
+#include "services/abilities/abilities.hpp"
 #include "services/host.hpp"
 
 namespace meseta::planning {
@@ -19,6 +20,8 @@ struct DryRunChange {
   std::string
       domain_kind;    // `agent`, or a property of agents. Empty: domains, if there are several.
   Duration time_max;  // Real time.
+  // By the ids that FrameworkCodec gives the real agents. Absent: the master does not tell.
+  std::optional<services::ClusterAbilities> abilities = {};
 };
 
 struct DomainLosses {
@@ -39,7 +42,10 @@ struct DryRun {
   std::vector<std::string> misfits;    // A line for each service that does not become complete.
   std::vector<std::string> unrelated;  // The same for others that lack instances already.
   std::vector<std::string> victims;
-  DomainLosses losses;  // Only if it fits.
+  DomainLosses losses;                     // Only if it fits.
+  std::vector<std::string> warnings = {};  // About limits that would not be enforced.
+  // True if a service of the file needs an ability, and some agent has not said whether it has it.
+  bool lacks_abilities = false;
 };
 
 [[nodiscard]] Result<DryRun> try_change(ClusterImage cluster, DryRunChange change);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "services/reconcile/instance_launch.hpp"
+#include "services/report/condition.hpp"
 #include "services/status.hpp"
 #include "text/readable.hpp"
 
@@ -44,7 +45,8 @@ std::uint32_t healthy_instances(const services::Service& service) {
 std::string shortage_of(const ClusterCopy& copy, const services::Service& service) {
   const services::ServiceStatus status = services::status_of(copy.state(), service);
   std::vector<std::string> causes;
-  if (status.waiting > 0) {
+  if (status.waiting > 0 &&
+      find_condition(status, services::ConditionKind::NoAbleAgent) == nullptr) {
     const bool extra = !status.job && status.healthy >= status.wanted;
     causes.push_back("lacks " + status.resources + " for " +
                      (status.waiting > 1 ? "each of " : "") +

@@ -53,6 +53,8 @@ constexpr auto kRoutesOfMasters = std::to_array<RouteRow>({
     {"/maintenance/schedule", kReaders},
     {"/maintenance/status", kReaders},
     {"/masters", kReaders},
+    {"/abilities", kReaders},
+    {"/conditions", kViewers},
     {"/redirect", kReaders},
     {"/timeline", kReaders},
     {"/why", kReaders},

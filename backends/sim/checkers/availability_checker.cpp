@@ -158,7 +158,7 @@ void AvailabilityChecker::check_count(const services::Service& service, Course& 
                                       Time now) const {
   const services::Terms& terms = service.terms;
   const bool is_short =
-      course.running < terms.instances && service.hindrance.empty() && has_room(service);
+      course.running < terms.instances && service.waits.empty() && has_room(service);
   course.short_since = is_short ? std::min(course.short_since, now) : kTimeMax;
   const PolicySpec& policy = world_.scenario().policy;
   const Duration notice = policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1);

@@ -13,6 +13,7 @@
 #include "api/json/usual_json.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/utf8.hpp"
+#include "engine/resources/json_fault.hpp"
 #include "engine/resources/json_value.hpp"
 #include "text/base64.hpp"
 
@@ -107,10 +108,9 @@ std::string excerpt(const element& value) {
 // simdjson does not say where the error is. The engine's reader does, but it has limits on size and
 // depth that the API does not have.
 std::string syntax_error(std::string_view text, const char* message) {
-  const auto parsed = parse_json(text);
-  if (parsed || parsed.error().message.find("at most") != std::string::npos) return message;
-  const std::string& why = parsed.error().message;
-  return may_have_secret(text) ? why.substr(0, why.find(':')) + ": " + message : why;
+  const auto error = find_json_fault(text);
+  if (!error || error->kind == JsonFault::Kind::Limit) return message;
+  return error->place() + (may_have_secret(text) ? message : error->what);
 }
 
 std::string names_of(const google::protobuf::EnumDescriptor& type) {

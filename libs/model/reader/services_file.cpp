@@ -60,10 +60,19 @@ Result<void> check_namespace(const std::string& name) {
 }
 
 Result<services::Stack> parse_stack(const ServicesFile& file) {
+  std::vector<std::string> ignored;
+  return parse_stack(file, ignored);
+}
+
+Result<services::Stack> parse_stack(const ServicesFile& file, std::vector<std::string>& ignored) {
   if (!file.trusted) TRY(check_sent_size(file));
   const Sources sources{.file = file.name, .overrides = file.overrides};
   auto root = stack_tree(file.text, sources, file.trusted ? SIZE_MAX : kSentOverrideWorkMax);
   TRY(root);
+  for (const YamlEntry& entry : root->entries) {
+    // Only a value that the tree has by default is at the very start of the file.
+    if (is_of_simulations(entry) && entry.value.place != TextPlace()) ignored.push_back(entry.key);
+  }
   std::erase_if(root->entries, is_of_simulations);
   Findings findings(sources);
   std::size_t pattern_bytes = 0;

@@ -24,6 +24,9 @@ struct ServicesFile {
 };
 
 [[nodiscard]] Result<services::Stack> parse_stack(const ServicesFile& file);
+// This form also lists the keys of the file that only simulations use.
+[[nodiscard]] Result<services::Stack> parse_stack(const ServicesFile& file,
+                                                  std::vector<std::string>& ignored);
 
 // Up to 63 lower-case letters, digits and `-`, which is neither the first nor the last.
 [[nodiscard]] Result<void> check_namespace(const std::string& name);

@@ -5,6 +5,7 @@
 #include "services/data/data_copies.hpp"
 #include "services/data/shared_data.hpp"
 #include "services/history/journal_notes.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::services {
 namespace {
@@ -71,9 +72,7 @@ struct DataMover::Step {
   [[nodiscard]] DataVolume* copy() const { return copy_with(service, transfer.copy); }
   [[nodiscard]] std::string name() const { return "volume " + std::to_string(transfer.index); }
   [[nodiscard]] bool is_late(Duration patience) const { return now - progress.since >= patience; }
-  void tell(const std::string& text) const {
-    if (service.hindrance.empty()) service.hindrance = text;
-  }
+  void tell(const std::string& text) const { note_wait(service, {ConditionKind::Transfer, text}); }
   // An empty reason ends an export.
   void give_up(std::string why) const {
     transfer.failure = std::move(why);
@@ -189,7 +188,7 @@ void DataMover::prepare(Step& step, DataOffers& data, OfferPool& offers) {
   // A run is not cut short, and the service is not down while it lasts.
   const Instance* const run = user_of(step.state, step.service, volume.index, true);
   if (run != nullptr && step.transfer.kind != DataTransfer::Kind::LiveExport) {
-    step.service.hindrance = "copies " + step.name() + " after " + run->task.str() + " has ended";
+    step.tell("copies " + step.name() + " after " + run->task.str() + " has ended");
     return;
   }
   volume.unused = false;
@@ -323,14 +322,14 @@ void DataMover::release(Step& step) {
 
 void DataMover::open(Service& service, DataVolume& volume, Time now) {
   Progress& progress = progress_of(volume, std::nullopt, now);
-  if (service.hindrance.empty()) {
-    service.hindrance = "waits for its volume " + std::to_string(volume.index) + " on " +
-                        volume.hostname + (volume.refusal.empty() ? "" : ": " + volume.refusal);
-    if (now - progress.began >= kPreparationPatience)
-      service.hindrance +=
-          "; bring that agent back, or if it is lost for good, see `meseta data forget " +
-          service.name + " --index " + std::to_string(volume.index) + "`";
+  const std::string index = std::to_string(volume.index);
+  Condition wait{ConditionKind::Volume, "waits for its volume " + index + " on " + volume.hostname +
+                                            (volume.refusal.empty() ? "" : ": " + volume.refusal)};
+  if (now - progress.began >= kPreparationPatience) {
+    wait.remedy = "bring that agent back, or if it is lost for good, see `meseta data forget " +
+                  service.name + " --index " + index + "`";
   }
+  if (!has_condition(service.waits, ConditionKind::Transfer)) note_wait(service, std::move(wait));
   if (now < progress.next_orders) return;
   progress.next_orders = now + kOrdersPause;
   send(volume, progress, {.kind = OrderKind::Open});

@@ -34,7 +34,7 @@ class DataMover {
 
   // The time without a master is not held against anyone.
   void reset() { progress_.clear(); }
-  // One step for all transfers of the service. Sets its hindrance. Returns whether a phase has
+  // One step for all transfers of the service. Notes its waits. Returns whether a phase has
   // changed, which concerns the services that share its data.
   bool advance(State& state, Service& service, DataOffers& data, OfferPool& offers, Time now);
   // A launch has failed. If that is the doing of the volume's guard, the answer shows what to do.
@@ -55,7 +55,7 @@ class DataMover {
     std::optional<DataAnswer> copy;
     bool source_answers = false;  // Since the latest orders.
     std::uint32_t breaks = 0;
-    std::map<std::string, std::string> misfits;
+    std::map<std::string, Misfit> misfits;
     std::string obstacle;
   };
   struct Step;

@@ -15,7 +15,8 @@ std::string bounded_text(std::string text) {
   return text + "...";
 }
 
-// An agent also names the peak, which would make each kill look different.
+// An agent also names the peak, which would make each kill look different. The words are a part of
+// the stored format: report/released_texts.cpp reads them.
 std::string recorded_text(const EndCause& cause) {
   if (cause.kind != EndCause::Kind::OutOfMemory) return bounded_text(cause.text);
   if (cause.megabytes == 0) return "killed for memory";

@@ -64,4 +64,20 @@ std::string port_advice(const Service& service, const Instance& instance) {
          std::to_string(port->inner) + " of the image needs a CNI `network`)";
 }
 
+std::string unmapped_port_remedy(const Service& service, const Instance& instance) {
+  const Version* const version = service.version(instance.version);
+  if (version == nullptr || instance.docker) return "";
+  const TaskSpec& task = version->task;
+  const Health& health = task.health;
+  const bool checks_port = health.kind == CheckKind::Http || health.kind == CheckKind::Tcp;
+  if (task.image.empty() || task.private_network ||
+      (!task.network.empty() && task.network != "bridge") || !checks_port ||
+      health.port >= instance.ports.size() || !needs_mapping(instance.ports[health.port]))
+    return "";
+  return std::string(task.is_group() ? "with sidecars or steps" : "without Docker") +
+         ", nothing is forwarded to port " + std::to_string(instance.ports[health.port].inner) +
+         " of the image: let the program listen on $PORT" +
+         (health.port == 0 ? "" : std::to_string(health.port)) + ", or set `private_network: true`";
+}
+
 }  // namespace meseta::services

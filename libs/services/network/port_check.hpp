@@ -30,4 +30,8 @@ inline constexpr CheckTerms kPortCheck{.kind = CheckKind::Tcp,
 // Empty unless the instance runs and does not pass such a check.
 [[nodiscard]] std::string port_advice(const Service& service, const Instance& instance);
 
+// Returns what to do if the health check asks a port of the agent that does not lead to the port of
+// the image. Otherwise it returns an empty text.
+[[nodiscard]] std::string unmapped_port_remedy(const Service& service, const Instance& instance);
+
 }  // namespace meseta::services

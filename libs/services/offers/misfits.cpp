@@ -1,5 +1,6 @@
 #include "services/offers/misfits.hpp"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -12,16 +13,21 @@ constexpr std::size_t kReasonsMax = 4;
 
 }  // namespace
 
-void note_misfit(Service& service, const std::string& name, std::string reason) {
+void note_misfit(Service& service, const std::string& name, Misfit misfit) {
   if (service.misfits.size() < kMisfitsMax || service.misfits.contains(name)) {
-    service.misfits[name] = std::move(reason);
+    service.misfits[name] = std::move(misfit);
   }
+}
+
+bool has_misfit(const Service& service, Misfit::Kind kind) {
+  return std::ranges::any_of(service.misfits,
+                             [&](const auto& one) { return one.second.kind == kind; });
 }
 
 void sum_up_misfits(Service& service) {
   std::map<std::string, std::pair<std::string, std::size_t>> reasons;
-  for (const auto& [name, reason] : service.misfits) {
-    ++reasons.try_emplace(reason, name, 0).first->second.second;
+  for (const auto& [name, misfit] : service.misfits) {
+    ++reasons.try_emplace(misfit.why, name, 0).first->second.second;
   }
   const std::string each = service.misfits.size() < kMisfitsMax ? "each of " : "each of at least ";
   service.obstacle.clear();
@@ -32,7 +38,8 @@ void sum_up_misfits(Service& service) {
       service.obstacle += "and more";
       return;
     }
-    const char* const kind = reason == kPlaceIsFull ? " places" : " agents";
+    const bool are_places = service.misfits.at(who.first).kind == Misfit::Kind::FullPlace;
+    const char* const kind = are_places ? " places" : " agents";
     service.obstacle +=
         (who.second == 1 ? who.first : each + std::to_string(who.second) + kind) + " " + reason;
   }

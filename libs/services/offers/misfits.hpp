@@ -8,11 +8,8 @@
 
 namespace meseta::services {
 
-inline constexpr const char* kHasMaintenance = "has a maintenance";
-inline constexpr const char* kPlaceIsFull = "has the most instances that spread allows";
-
-// `reason` follows the name, as in `lacks mem`.
-void note_misfit(Service& service, const std::string& name, std::string reason);
+void note_misfit(Service& service, const std::string& name, Misfit misfit);
+[[nodiscard]] bool has_misfit(const Service& service, Misfit::Kind kind);
 // Sets the obstacle, such as `each of 3 agents lacks mem, node-4 lacks ports`.
 void sum_up_misfits(Service& service);
 void clear_misfits(Service& service);

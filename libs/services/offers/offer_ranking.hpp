@@ -27,6 +27,7 @@ class OfferRanking {
     bool not_kept = false;
     std::uint32_t in_place = 0;
     bool untried = false;
+    std::uint32_t unmet = 0;        // See Fitness in abilities/needs.hpp.
     std::uint32_t on_host = 0;      // Instances of the service that stay on the agent.
     std::uint32_t all_on_host = 0;  // The same, plus the instances that are being replaced.
     std::uint32_t fullness = 0;     // See agent_fullness.hpp. 0 unless a volume is placed.

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "engine/constraints/limits.hpp"
+#include "services/abilities/agent_fitness.hpp"
 #include "services/data/data_offers.hpp"
 #include "services/offers/agent_rules.hpp"
 #include "services/offers/instance_counts.hpp"
 #include "services/offers/instance_shape.hpp"
-#include "services/offers/misfits.hpp"
 
 namespace meseta::services {
 
@@ -57,8 +57,8 @@ std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& ta
   for (const Instance& instance : service.instances) {
     if (instance.departure.reason == StopReason::Maintenance) leaving.insert(instance.hostname);
   }
-  for (const auto& [host, reason] : service.misfits) {
-    if (reason == kHasMaintenance) leaving.insert(host);
+  for (const auto& [host, misfit] : service.misfits) {
+    if (misfit.kind == Misfit::Kind::Maintenance) leaving.insert(host);
   }
   for (const std::string& host : leaving) all.push_back(other_than("hostname", host));
   return all;
@@ -155,8 +155,9 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   if (compares) need.unseen += count;
   InstanceCounts counts(service);
   std::vector<Constraint> conditions = conditions_of(service, task, counts);
+  const AgentFitness fitness(host_.abilities(), service, task);
   for (const auto& [id, agent] : agents_) {
-    if (task.private_network && !host_.network_obstacle(id).empty())
+    if ((task.private_network && !host_.network_obstacle(id).empty()) || fitness.is_unable(id))
       conditions.push_back(other_than("hostname", agent->hostname.str()));
   }
   DemandShape shape = shape_of(service.name, task, task.ports);

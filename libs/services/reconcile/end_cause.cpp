@@ -6,6 +6,8 @@
 #include <optional>
 #include <string_view>
 
+#include "services/report/agent_remarks.hpp"
+
 namespace meseta::services {
 
 namespace {
@@ -45,6 +47,9 @@ CauseKind kind_in_foreign_text(const StatusUpdate& status, std::string_view text
   return std::ranges::any_of(kWordsOfPulls, is_in_text) ? CauseKind::NoImage : CauseKind::Other;
 }
 
+// Container engines give the status 128 + 9 to a container that SIGKILL has ended.
+bool is_exit_by_sigkill(std::string_view text) { return text.ends_with("exited with status 137"); }
+
 // Agents name the limit in the words of Mesos. The text about a sidecar or a step begins with the
 // name of its task.
 void read_memory_limit(const Instance& ended, EndCause& cause) {
@@ -64,10 +69,14 @@ EndCause cause_of_end(const Instance& ended, const StatusUpdate& status) {
   if (status.reason == StatusReason::ContainerLimitationMemory) {
     cause.kind = CauseKind::OutOfMemory;
     read_memory_limit(ended, cause);
+  } else if (const auto told = remarks_in(status).cause; told && cause.at_launch) {
+    cause.kind = *told == LaunchFailure::Image ? CauseKind::NoImage : CauseKind::NoFiles;
   } else {
     cause.kind = kind_in_released_text(ended, status, cause.text)
                      .value_or(kind_in_foreign_text(status, cause.text));
   }
+  if (ended.docker && cause.kind == CauseKind::Other && is_exit_by_sigkill(cause.text))
+    cause.text += " (SIGKILL; Docker does not report every kill at the memory limit as one)";
   return cause;
 }
 

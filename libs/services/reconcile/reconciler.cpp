@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/probe.hpp"
 #include "services/history/version_history.hpp"
 #include "services/reconcile/health_watch.hpp"
 #include "services/reconcile/instance_slots.hpp"
@@ -17,6 +18,7 @@ namespace {
 // A healthy instance drains before it stops.
 // The drain begins in a later step, when the listings without the instance are in use.
 Time dismiss(Instance& instance, const Terms& terms, Publication publication, Time now) {
+  CHECK(instance.live());
   if (!instance.healthy) {
     instance.stop();
     return kTimeMax;
@@ -49,6 +51,7 @@ Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget&
     return dismiss(instance, service.terms, around.publication, now);
   }
   if (budget.is_used_up_for(instance)) {
+    PROBE("updates: an instance waits for the budget");
     if (instance.healthy) return retain(instance);
     if (instance.proven && intent == Intent::Replace && !take_health_turn(service, now))
       return next_health_turn(service, now);
@@ -58,6 +61,7 @@ Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget&
     budget.reserve(instance);
     return kTimeMax;
   }
+  PROBE("updates: an instance is replaced");
   budget.spend(instance);
   if (service.terms.everywhere) service.progress.vacancies[instance.agent].updated = true;
   return dismiss(instance, service.terms, around.publication, now);
@@ -79,6 +83,7 @@ void forget_lost(Service& service) {
 // The target becomes the stable version.
 void finish_update(Service& service) {
   if (launched_version(service) != &service.target || service.canaries() > 0) return;
+  CHECK(!service.adopted && service.stage != Service::Stage::Waiting);
   service.stage = Service::Stage::Done;
   service.instances_before.reset();
   // No version is proven by a `down`, or because its agents are away.

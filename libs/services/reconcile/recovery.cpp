@@ -256,7 +256,7 @@ std::string resume(State& state, Change::Kind kind, const ChangeFacts& facts) {
   for (const ChangeFacts::RunningTask* const running : adopted) adopt_peers(state, *running);
   std::string lines;
   for (Service& service : state.services) {
-    service.hindrance.clear();
+    service.waits.clear();
     std::string line = "returns to what was stored";
     if (service.terms.job) {
       line = resume_job(state, service, facts.at);

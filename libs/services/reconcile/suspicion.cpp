@@ -16,8 +16,6 @@ using Blame = Suspect::Blame;
 
 // One or two broken agents are usual, and each further try delays the news of a broken version.
 constexpr std::size_t kAgentsTriedMax = 3;
-constexpr std::string_view kCannotStart = "cannot start on ";
-constexpr std::string_view kAvoids = "avoids ";
 constexpr std::size_t kSuspectsMax = 1'000;  // Of one service.
 constexpr std::uint32_t kDoublingsMax = 10;
 constexpr Duration kVolumePause = seconds(5);  // For the offers of other agents to come.
@@ -308,6 +306,7 @@ std::set<AgentId> failing_agents(const State& state) {
   return agents;
 }
 
+// The `doctor` of 0.3.0 looks for the first words.
 std::string suspicion_text(const Service& service) {
   const Suspect* latest = nullptr;
   std::size_t count = 0;
@@ -317,15 +316,9 @@ std::string suspicion_text(const Service& service) {
     ++count;
   }
   if (latest == nullptr) return "";
-  return std::string(belongs_to(service, *latest) ? kCannotStart : kAvoids) + latest->hostname +
-         (count == 1 ? "" : " and " + std::to_string(count - 1) + " more") + ": " + latest->why;
-}
-
-std::string suspicion_in(const std::string& detail) {
-  const std::string parts = "; " + detail;
-  const std::size_t at = std::min(parts.find("; " + std::string(kCannotStart)),
-                                  parts.find("; " + std::string(kAvoids)));
-  return at == std::string::npos ? "" : detail.substr(at);
+  return std::string(belongs_to(service, *latest) ? "cannot start on " : "avoids ") +
+         latest->hostname + (count == 1 ? "" : " and " + std::to_string(count - 1) + " more") +
+         ": " + latest->why;
 }
 
 }  // namespace meseta::services

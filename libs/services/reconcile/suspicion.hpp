@@ -61,7 +61,5 @@ void note_failed_program(Service& service, const Instance& instance, Time now);
 
 // Such as `avoids node-1: the disk is full`. Empty if no launch has failed in this way.
 [[nodiscard]] std::string suspicion_text(const Service& service);
-// The end of the detail of a status, from that text on. Empty if it has none.
-[[nodiscard]] std::string suspicion_in(const std::string& detail);
 
 }  // namespace meseta::services

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
@@ -65,7 +66,8 @@ Result<std::string> TokenRequest::show(MasterQuery& master) const {
 }
 
 Result<Json> account_answer(const MasterQuery& master, Result<Json> answer) {
-  if (answer || !answer.error().message.starts_with("Unknown page") || master.status() != 404)
+  if (answer || master.status() != 404 ||
+      api::classify_error(answer.error().message) != ErrorKind::Unsupported)
     return answer;
   return refuse("this cluster has no accounts, as `meseta init` has not made it");
 }

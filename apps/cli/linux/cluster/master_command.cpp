@@ -28,4 +28,11 @@ Result<std::vector<std::string>> listed_names(const std::string& text) {
   return names;
 }
 
+std::string first_names(std::vector<std::string> names, std::size_t count) {
+  constexpr std::size_t kShownMax = 10;
+  if (names.size() > kShownMax) names.resize(kShownMax);
+  return separated(names, ", ") +
+         (count > names.size() ? " and " + std::to_string(count - names.size()) + " more" : "");
+}
+
 }  // namespace meseta::cli

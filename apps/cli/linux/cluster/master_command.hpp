@@ -42,4 +42,8 @@ Command command_with_status(CommandLine line) {
 // The names in an argument such as `a,b`. An empty one is an error.
 [[nodiscard]] Result<std::vector<std::string>> listed_names(const std::string& text);
 
+// Returns a text such as `a, b, c and 7 more`, given at least the first names and the number of
+// all.
+[[nodiscard]] std::string first_names(std::vector<std::string> names, std::size_t count);
+
 }  // namespace meseta::cli

@@ -14,6 +14,7 @@
 #include "cli/linux/cluster/task_output.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
+#include "services/report/agent_remarks.hpp"
 #include "text/screen.hpp"
 
 namespace meseta::cli {
@@ -195,8 +196,8 @@ void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
     return calls.wake(now + kExitStatusWait);
   }
   if (status.state == TaskState::Running && !follower_.joinable()) {
-    if (status.message.view().starts_with(api::kWarningPrefix))
-      complain(without_controls(status.message.str()));
+    if (const std::string warning = services::remarks_in(status).warning; !warning.empty())
+      complain(without_controls(api::kWarningPrefix + warning));
     follower_ = std::thread(&SingleTask::follow, this, masters_->copy(), framework_.id(),
                             framework_.agent_id(status.agent));
   }

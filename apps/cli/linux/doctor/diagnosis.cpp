@@ -5,6 +5,7 @@
 
 #include "backends/linux/io/coordination/etcd_room.hpp"
 #include "backends/linux/io/coordination/zookeeper_logs.hpp"
+#include "services/report/condition.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli {
@@ -43,9 +44,11 @@ class Examination {
       check_key(one);
       check_store(one);
       check_backup(one);
+      if (!one.conditions) skip("the conditions of daemons, which a master has not told");
+      for (const SeenCondition& seen : one.conditions.value_or(std::vector<SeenCondition>()))
+        add_condition(seen);
     }
-    for (const auto& [service, what] : cluster_.avoiding)
-      add("suspect", service, what, "Repair that agent. The service tries it again by itself.");
+    for (const SeenCondition& seen : cluster_.of_services) add_condition(seen);
     for (const auto& [space, what] : cluster_.problems)
       add("namespace", "namespace " + space, what, "See `meseta ps -n " + space + "`.");
     return std::move(diagnosis_);
@@ -55,6 +58,15 @@ class Examination {
   void add(std::string kind, std::string subject, std::string what, std::string repair) {
     diagnosis_.findings.push_back(
         {std::move(kind), std::move(subject), std::move(what), std::move(repair)});
+  }
+
+  void add_condition(const SeenCondition& seen) {
+    const services::ConditionStatus& one = seen.condition;
+    if (one.kind == "degraded") return;  // check_state() reports that, also for earlier releases.
+    const bool is_error = one.severity == services::kErrorSeverity;
+    std::string repair = one.remedy.empty() && is_error ? seen.advice : one.remedy;
+    (is_error ? diagnosis_.findings : diagnosis_.notes)
+        .push_back({one.kind, seen.subject, one.what, std::move(repair), one.severity, one.since});
   }
 
   void skip(const std::string& what) {

@@ -6,7 +6,16 @@
 #include <string>
 #include <vector>
 
+#include "services/status.hpp"
+
 namespace meseta::cli {
+
+// A condition of the daemons or of the service that `subject` names.
+struct SeenCondition {
+  std::string subject;
+  services::ConditionStatus condition;
+  std::string advice;  // What to do if the condition has no remedy.
+};
 
 struct DaemonReadings {
   std::string name;  // Such as `agent node-1`.
@@ -19,6 +28,8 @@ struct DaemonReadings {
   double asked_at = 0;                    // Unix time on this computer, before and after.
   double answered_at = 0;
   bool misses_leader = false;  // An agent that the registry has, and the leader has not heard of.
+  // Those of a master, and of the agents that it leads. Absent if it does not tell them.
+  std::optional<std::vector<SeenCondition>> conditions = std::vector<SeenCondition>();
 
   [[nodiscard]] std::optional<double> metric(const std::string& key) const;
 };
@@ -26,8 +37,8 @@ struct DaemonReadings {
 struct ClusterReadings {
   std::string why_no_leader;
   std::vector<DaemonReadings> daemons;
-  std::vector<std::string> down_members;        // Machines whose etcd is no voter.
-  std::map<std::string, std::string> avoiding;  // What a service says of an agent that fails.
+  std::vector<std::string> down_members;  // Machines whose etcd is no voter.
+  std::vector<SeenCondition> of_services;
   std::map<std::string, std::string> problems;  // Of a namespace.
 };
 
@@ -36,11 +47,14 @@ struct Finding {
   std::string subject;
   std::string what;
   std::string repair;
+  std::string severity = "error";
+  Time since = {};  // 0: unknown.
 };
 
 struct Diagnosis {
   std::vector<Finding> findings;
   std::vector<std::string> unchecked;
+  std::vector<Finding> notes = {};  // The warnings and waits, which do not count as findings.
 };
 
 [[nodiscard]] Diagnosis diagnose(const ClusterReadings& cluster);

@@ -6,13 +6,15 @@
 #include <thread>
 
 #include "backends/linux/io/coordination/master_finder.hpp"
+#include "backends/linux/services/common/status_json.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/doctor/diagnosis.hpp"
 #include "cli/linux/doctor/volume_findings.hpp"
 #include "engine/base/try.hpp"
-#include "services/reconcile/suspicion.hpp"
+#include "services/report/condition.hpp"
 #include "text/json_writer.hpp"
 #include "text/readable.hpp"
+#include "text/utc_time.hpp"
 
 namespace meseta::cli {
 
@@ -34,6 +36,22 @@ Result<Json> page_at(const HttpClient& daemon, const std::string& path,
   if (parser.parse(answer->body).get(page) != simdjson::SUCCESS)
     return refuse(path + " is no JSON");
   return page;
+}
+
+std::optional<std::vector<SeenCondition>> conditions_at(const HttpClient& master,
+                                                        const std::string& name) {
+  simdjson::dom::parser parser;
+  const auto page = page_at(master, "/conditions", parser);
+  if (!page) return std::nullopt;
+  std::vector<SeenCondition> all;
+  for (const Json one : list_in(*page, "conditions")) {
+    const auto count = static_cast<std::size_t>(integer_in(one, "count").value_or(1));
+    const std::string agents =
+        (count == 1 ? "agent " : "agents ") + first_names(texts_in(one, "names"), count);
+    all.push_back({text_in(one, "daemon") == "master" ? name : agents, condition_from(one),
+                   "Its log has more."});
+  }
+  return all;
 }
 
 class ClusterSurvey {
@@ -129,7 +147,7 @@ class ClusterSurvey {
   }
 
   Result<void> read_services() {
-    const auto page = master_.get("/services");
+    const auto page = master_.get("/services", "instances=false");
     if (!page && master_.status() == 404) return {};  // An earlier release has no namespaces.
     TRY(page);
     for (const Json space : list_in(*page, "namespaces")) {
@@ -137,9 +155,14 @@ class ClusterSurvey {
       const std::string problems = separated(texts_in(space, "problems"), "; ");
       if (!problems.empty()) cluster_.problems[name] = problems;
       for (const Json service : list_in(space, "services")) {
-        const std::string suspicion = services::suspicion_in(text_in(service, "detail"));
-        if (!suspicion.empty())
-          cluster_.avoiding["service " + name + "/" + text_in(service, "name")] = suspicion;
+        const services::ServiceStatus status = status_from(service);
+        const auto* const suspect = find_condition(status, services::ConditionKind::Suspect);
+        for (const services::ConditionStatus& one : status.conditions) {
+          cluster_.of_services.push_back(
+              {"service " + name + "/" + status.name, one,
+               &one == suspect ? "Repair that agent. The service tries it again by itself."
+                               : "See `meseta ps " + status.name + " -n " + name + "`."});
+        }
       }
     }
     return {};
@@ -164,6 +187,7 @@ class ClusterSurvey {
           key == "slave/slow_tunnel")
         daemon.metrics[key] = number_in(value, "");
     }
+    if (daemon.is_master) daemon.conditions = conditions_at(*client, daemon.name);
     return {};
   }
 
@@ -172,20 +196,41 @@ class ClusterSurvey {
   std::vector<std::string> addresses_;  // Of each daemon.
 };
 
-std::string diagnosis_json(const Diagnosis& diagnosis) {
-  std::string text;
-  JsonWriter json(text);
-  json.open_object();
-  json.key("findings").open_array();
-  for (const Finding& finding : diagnosis.findings) {
+void write_findings(const std::vector<Finding>& findings, JsonWriter& json) {
+  json.open_array();
+  for (const Finding& finding : findings) {
     json.open_object();
     json.key("kind").text(finding.kind);
     json.key("subject").text(finding.subject);
     json.key("what").text(finding.what);
     json.key("repair").text(finding.repair);
+    json.key("severity").text(finding.severity);
+    if (finding.since != Time{}) json.key("since").text(utc_text(finding.since.ns));
     json.close();
   }
   json.close();
+}
+
+// Subjects with the same note share a line.
+std::string notes_text(const std::vector<Finding>& notes) {
+  std::map<std::pair<std::string, std::string>, std::vector<std::string>> subjects;
+  for (const Finding& one : notes) {
+    subjects[{one.severity == services::kWaitSeverity ? "Waiting: " : "Warning: ",
+              one.what + (one.repair.empty() ? "" : "; " + one.repair)}]
+        .push_back(one.subject);
+  }
+  std::string text;
+  for (const auto& [note, names] : subjects)
+    text += report_line(note.first + first_names(names, names.size()) + ": " + note.second);
+  return text;
+}
+
+std::string diagnosis_json(const Diagnosis& diagnosis) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object();
+  write_findings(diagnosis.findings, json.key("findings"));
+  write_findings(diagnosis.notes, json.key("notes"));
   json.key("not_checked").open_array();
   for (const std::string& what : diagnosis.unchecked) json.text(what);
   json.close();
@@ -203,6 +248,7 @@ std::string diagnosis_text(const Diagnosis& diagnosis, const ClusterReadings& cl
   text += report_line((count == 0 ? "No finding" : counted(count, "finding")) + " in " +
                       counted(masters, "master") + " and " +
                       counted(cluster.daemons.size() - masters, "agent") + ".");
+  text += notes_text(diagnosis.notes);
   for (const std::string& what : diagnosis.unchecked) text += report_line("Not checked: " + what);
   return text;
 }
@@ -223,9 +269,10 @@ Command doctor_command() {
   return command_with_status<doctor>(
       {.command = "doctor",
        .summary = "Say what is wrong with the cluster, or will be, and how to repair it.",
-       .about =
-           "It asks the masters and the connected agents, and checks the store, keys, "
-           "certificates, clocks, versions and backups. The exit status is 1 if it has a finding.",
+       .about = "It asks the masters and the connected agents, and checks the store, keys, "
+                "certificates, clocks, versions and backups. It also lists the conditions of "
+                "daemons and services. The exit status is 1 if it has a finding; warnings and "
+                "waits do not count.",
        .flags = {json_flag()}});
 }
 

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <array>
 #include <cstdlib>
 
 #include "backends/linux/accounts/account_entries.hpp"
@@ -58,6 +59,31 @@ Result<std::string> log_admin_in(const accounts::MachineFolder& folder,
   return text;
 }
 
+namespace {
+
+// An agent starts without these programs, and then lacks a part of the private network.
+std::string missing_programs_text() {
+  struct Needed {
+    const char* program;
+    const char* package;
+    const char* purpose;
+  };
+  constexpr std::array<Needed, 3> kNeeded{
+      {{"nft", "nftables", "for Compose files and the private network; then restart the agent"},
+       {"wg", "wireguard-tools", "for a private network of several machines"},
+       {"conntrack", "conntrack",
+        "so that UDP flows in the private network leave a stopped instance"}}};
+  std::string text;
+  for (const auto& [program, package, purpose] : kNeeded) {
+    if (system_program(program).empty())
+      text += std::string("The program ") + program + " is missing. Install the package " +
+              package + " " + purpose + ".\n";
+  }
+  return text;
+}
+
+}  // namespace
+
 std::string machine_report(const accounts::MachineFolder& folder,
                            const accounts::MachineRecord& record) {
   accounts::Names parts;
@@ -77,6 +103,7 @@ std::string machine_report(const accounts::MachineFolder& folder,
     text += "Two masters stop when either one does. Add a third.\n";
   if (record.place.has_agent && geteuid() != 0)
     text += "Without root, a task without an image runs as you, and can read the keys.\n";
+  if (record.place.has_agent && geteuid() == 0) text += missing_programs_text();
   return text;
 }
 

@@ -1,11 +1,10 @@
 #include "cli/linux/services/change_goal.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <set>
-#include <sstream>
 
 #include "services/dependency_graph.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::cli {
 
@@ -20,20 +19,12 @@ bool is_taken_down(const services::ServiceStatus& service) {
 // The service itself, or one that it waits for. Null if that has no canary.
 const services::ServiceStatus* canary_before(const services::ServiceStatus* service,
                                              const ServicesView& view) {
-  constexpr std::string_view kDepends = "depends on ";
   for (std::size_t step = 0; service != nullptr && step < view.services.size(); ++step) {
     if (service->state == "canary") return service;
-    if (!service->detail.starts_with(kDepends)) break;
-    service =
-        view.find(service->detail.substr(0, service->detail.find(';')).substr(kDepends.size()));
+    const auto* const wait = find_condition(*service, services::ConditionKind::Dependency);
+    service = wait == nullptr ? nullptr : view.find(wait->subject);
   }
   return nullptr;
-}
-
-std::optional<std::uint32_t> number_after(std::string_view words, const std::string& line) {
-  const std::size_t at = line.find(words);
-  if (at == std::string::npos) return std::nullopt;
-  return static_cast<std::uint32_t>(std::strtoul(&line[at + words.size()], nullptr, 10));
 }
 
 std::string advice_on_failure(const services::ServiceStatus& failed) {
@@ -58,7 +49,8 @@ ChangeEnd ChangeEnd::overtaken(const std::string& service, const std::string& ho
           "another change has overtaken this one: " + service + " " + how + "; see `meseta ps`"};
 }
 
-ChangeGoal::ChangeGoal(const services::Change& change, const std::string& answer)
+ChangeGoal::ChangeGoal(const services::Change& change,
+                       const std::vector<services::ChangeEffect>& effects)
     : kind_(change.kind) {
   for (const services::ServiceSpec& spec : change.stack.services) {
     Aim& aim = aims_[spec.name];
@@ -72,13 +64,13 @@ ChangeGoal::ChangeGoal(const services::Change& change, const std::string& answer
     if (kind_ == GoalKind::Scale) aim.instances = subject.instances;
   }
   const bool of_all = aims_.empty();
-  std::istringstream lines(answer);
-  for (std::string line; std::getline(lines, line);) {
-    const std::string name = line.substr(0, line.find(':'));
-    if (!of_all && !aims_.contains(name)) continue;
-    Aim& aim = aims_[name];
-    aim.version = number_after(" version ", line).value_or(aim.version);
-    if (const auto kept = number_after("; keeps ", line)) aim.instances = kept;
+  for (const services::ChangeEffect& effect : effects) {
+    if (!of_all && !aims_.contains(effect.service)) continue;
+    Aim& aim = aims_[effect.service];
+    if (effect.version != 0) aim.version = effect.version;
+    // A file that names no number keeps the one that `meseta scale` has set.
+    if (kind_ == GoalKind::Up && aim.instances && effect.instances != 0)
+      aim.instances = effect.instances;
   }
 }
 

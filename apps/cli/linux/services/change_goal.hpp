@@ -21,8 +21,7 @@ struct ChangeEnd {
 
 class ChangeGoal {
  public:
-  // `answer`: the scheduler's lines, which name the versions that the change has made.
-  ChangeGoal(const services::Change& change, const std::string& answer);
+  ChangeGoal(const services::Change& change, const std::vector<services::ChangeEffect>& effects);
 
   // Nothing: it goes on.
   [[nodiscard]] std::optional<ChangeEnd> judge(const ServicesView& view);

@@ -4,11 +4,13 @@
 #include <array>
 #include <sstream>
 
+#include "backends/linux/services/common/ability_json.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/dry_run_report.hpp"
 #include "cli/linux/services/progress_lines.hpp"
 #include "engine/base/try.hpp"
+#include "services/report/released_texts.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta::cli {
@@ -57,7 +59,7 @@ std::string previewed_lines(const ChangePreview& preview) {
     const auto keys = previewed_differences(preview, line.substr(0, line.find(':')));
     // The scheduler's own list lacks the values, and the keys that make no new version.
     if (!keys.empty())
-      line = line.substr(0, line.find("; changes ")) + "; changes " + separated(keys, ", ");
+      line = services::without_changed_keys(line) + "; changes " + separated(keys, ", ");
     text += report_line(line);
   }
   return folded_lines(text);
@@ -123,6 +125,7 @@ Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
       },
       change.framework_id, Time{utc_now()});
   TRY(cluster);
+  if (const auto page = master->get("/abilities")) change.abilities = cluster_abilities_from(*page);
   const auto outcome = planning::try_change(*cluster, std::move(change));
   TRY(outcome);
   return report_of(*outcome, *cluster);

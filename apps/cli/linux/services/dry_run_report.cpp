@@ -36,6 +36,7 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
     word = "no";
   }
   to.text += findings_text("Fits: " + word, dry_run.misfits);
+  if (!dry_run.warnings.empty()) to.text += findings_text("Warnings:", dry_run.warnings);
   if (dry_run.unrelated.empty()) return;
   to.text += findings_text("Incomplete already, and not in the file:", dry_run.unrelated);
 }
@@ -91,7 +92,10 @@ DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterI
   report_victims(dry_run.victims, made);
   report_losses(dry_run.losses, made);
   for (const std::string& gap : cluster.gaps) made.text += findings_text("Left out: " + gap);
-  if (cluster.gaps.empty()) made.sees_all = DryRunAnswer::Yes;
+  if (dry_run.lacks_abilities)
+    made.text += findings_text(
+        "Left out: whether agents can run these services, which those before 0.4.0 do not report");
+  if (cluster.gaps.empty() && !dry_run.lacks_abilities) made.sees_all = DryRunAnswer::Yes;
   made.text +=
       "Assumed: programs work, jobs finish, canaries are promoted, other frameworks launch "
       "nothing";

@@ -103,7 +103,7 @@ class FolderLink final : public SchedulerLink {
     return preview;
   }
 
-  Result<std::string> submit(const AskedChange& asked) override {
+  Result<StoredChange> submit(const AskedChange& asked) override {
     TRY(folder_);
     if (!start_ && !folder_->has_scheduler()) {
       return refuse("no scheduler runs in " + folder_->path() + "; start it with `meseta up -d`");
@@ -142,12 +142,13 @@ class FolderLink final : public SchedulerLink {
                         .services = std::move(report->services)};
   }
 
-  Result<std::string> await_answer(const std::string& request) {
+  Result<StoredChange> await_answer(const std::string& request) {
     for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kReportPause)) {
       // A crash of the computer can leave a damaged report, until a scheduler writes the next.
       for (const ChangeAnswer& answer : folder_->report().value_or(ServicesReport()).answers) {
         if (answer.request != request) continue;
-        return answer.refused ? refuse(answer.text) : Result<std::string>(answer.text);
+        if (answer.refused) return refuse(answer.text);
+        return stored_change(answer.text, answer.effects);
       }
       if (scheduler_runs() && watch.elapsed() < kAnswerTimeout) continue;
       return refuse("no answer from a scheduler in " + folder_->path() +

@@ -6,6 +6,7 @@
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/change_goal.hpp"
 #include "cli/linux/services/progress_lines.hpp"
+#include "cli/linux/services/warning_lines.hpp"
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "text/screen.hpp"
@@ -45,17 +46,20 @@ Result<Duration> wait_in(const Flags& flags) {
 Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duration wait) {
   const auto answer = link.submit(asked);
   TRY(answer);
-  const int printed = print_out(folded_lines(*answer), Met);
+  const int printed = print_out(folded_lines(answer->lines), Met);
   if (printed != Met || wait == Duration{}) return printed;
-  ChangeGoal goal(asked.change, *answer);
+  ChangeGoal goal(asked.change, answer->effects);
   ProgressLines progress;
   std::set<std::string> problems;
+  WarningLines warnings;
   for (const planning::Stopwatch watch;;) {
     const auto view = link.watch();
     TRY(view);
     for (const std::string& problem : view->problems) {
       if (problems.insert(problem).second) std::fputs(report_line(problem).c_str(), stderr);
     }
+    for (const std::string& line : warnings.next(goal.subjects_in(*view)))
+      complain(without_controls(line));
     std::optional<ChangeEnd> end = goal.judge(*view);
     if (end && end->complete && goal.assumes_versions() && !asked.change.stack.services.empty()) {
       end = confirmed_end(link, asked, *end);

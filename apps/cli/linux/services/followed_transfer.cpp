@@ -101,10 +101,11 @@ Result<void> FollowedTransfer::begin(services::Change::Subject subject) {
   watch_ = {};
   const auto answer = link_->submit({{.kind = kind_, .subjects = {subject}}});
   TRY(answer);
-  say(*answer);
+  say(answer->lines);
   to_ = subject.to;
   live_ = subject.live || !old_copy.empty();
-  joins_ = service_.transfers && answer->find(" already") != std::string::npos;
+  joins_ = service_.transfers &&
+           std::ranges::any_of(answer->effects, &services::ChangeEffect::keeps_transfers);
   return {};
 }
 
@@ -118,7 +119,7 @@ Result<std::optional<HttpClient>> FollowedTransfer::await_agent() {
       if (!is_connected(known.entry)) continue;
       const auto client = client_of(masters, known);
       if (!client) {
-        say(link_->submit({calling_off()}).value_or(""));
+        say(link_->submit({calling_off()}).value_or(StoredChange()).lines);
         return refuse("cannot reach the agent on " + before_.hostname + ": " +
                       client.error().message);
       }
@@ -130,7 +131,7 @@ Result<std::optional<HttpClient>> FollowedTransfer::await_agent() {
     TRY(look(false));
     if (!status_.transfers) return std::optional<HttpClient>();
     if (watch_.elapsed() < wait_) continue;
-    say(link_->submit({calling_off()}).value_or(""));
+    say(link_->submit({calling_off()}).value_or(StoredChange()).lines);
     return std::optional<HttpClient>();
   }
 }
@@ -172,7 +173,7 @@ std::function<void()> FollowedTransfer::call_off(const Flags& flags) const {
   return [&flags, change = calling_off()] {
     const auto link =
         chosen_scheduler(flags, {.services = {change.subjects.front().name}, .changes = true});
-    if (link) std::fputs((*link)->submit({change}).value_or("").c_str(), stderr);
+    if (link) std::fputs((*link)->submit({change}).value_or(StoredChange()).lines.c_str(), stderr);
   };
 }
 

@@ -83,6 +83,11 @@ bool LogChoice::is_complete() const {
   return run() == nullptr || run()->ended != kTimeMax;
 }
 
+std::string LogChoice::failure_of_run() const {
+  if (run() == nullptr || run()->ended == kTimeMax || run()->failure.empty()) return "";
+  return "run " + std::to_string(run_) + " has failed: " + run()->failure;
+}
+
 const services::InstanceEnd* LogChoice::end_of(const std::string& instance) const {
   if (!subject_.status) return nullptr;
   const auto& ends = subject_.status->journal.ends;

@@ -52,6 +52,8 @@ class LogChoice {
   [[nodiscard]] Result<std::vector<ServiceTask>> tasks();
   // As of the latest tasks(): the run has ended, so no task will be added.
   [[nodiscard]] bool is_complete() const;
+  // Returns a sentence if the chosen run of a job has failed, and otherwise an empty text.
+  [[nodiscard]] std::string failure_of_run() const;
   // Why instances are missing.
   [[nodiscard]] std::vector<std::string> take_problems() { return std::exchange(problems_, {}); }
 

@@ -109,6 +109,12 @@ std::string answered_lines(Json answer) {
   return lines;
 }
 
+StoredChange answered_change(Json answer) {
+  const auto effects = json_at(answer, "effects");
+  return stored_change(answered_lines(answer),
+                       effects ? effects_from(*effects) : std::vector<services::ChangeEffect>());
+}
+
 // Nothing if this program is too old for it.
 std::optional<services::State> previewed_state(Json answer, std::string_view key) {
   const auto bytes = from_base64(text_in(answer, key));
@@ -193,12 +199,12 @@ class NamespaceLink final : public SchedulerLink {
     return preview;
   }
 
-  Result<std::string> submit(const AskedChange& asked) override {
+  Result<StoredChange> submit(const AskedChange& asked) override {
     // Tells a master that is not there from one that fails while it has the change.
     if (const auto page = client_.get("", "instances=false"); client_.unanswered()) TRY(page);
     const auto answer = client_.post(kChangeRoutes.at(static_cast<std::size_t>(asked.change.kind)),
                                      change_body(asked, false));
-    if (!client_.unanswered()) return answer.map(answered_lines);
+    if (!client_.unanswered()) return answer.map(answered_change);
     return refuse(answer.error().message + "; the change may have been made, see `meseta ps`");
   }
 

@@ -9,6 +9,7 @@
 #include "cli/linux/services/service_tables.hpp"
 #include "cli/linux/services/services.hpp"
 #include "cli/linux/services/use_tables.hpp"
+#include "cli/linux/services/warning_lines.hpp"
 #include "engine/base/try.hpp"
 #include "services/instance.hpp"
 #include "text/screen.hpp"
@@ -154,6 +155,12 @@ Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
   for (const ServicesView& view : *views) {
     const std::string prefix = of_cluster && !view.space.empty() ? view.space + ": " : "";
     for (const std::string& problem : view.problems) complain(without_controls(prefix + problem));
+    if (!of_all || advises || table != ServiceTable::Services) continue;
+    std::vector<const services::ServiceStatus*> all;
+    all.reserve(view.services.size());
+    for (const services::ServiceStatus& one : view.services) all.push_back(&one);
+    for (const std::string& line : WarningLines().next(all))
+      complain(without_controls(prefix + line));
   }
   if (advises) return advice_text(*views, of_cluster);
   if (table == ServiceTable::Data) return data_table(*views, of_cluster);

@@ -11,6 +11,7 @@
 #include "cli/linux/services/namespace_client.hpp"
 #include "cli/linux/services/services_view.hpp"
 #include "cli/linux/services/stack_file.hpp"
+#include "services/report/released_texts.hpp"
 
 namespace meseta::cli {
 
@@ -40,6 +41,19 @@ struct PresentImage {
 };
 using PresentImages = std::map<std::string, PresentImage>;  // By service.
 
+// What a scheduler answers when it has stored a change.
+struct StoredChange {
+  std::string lines;
+  std::vector<services::ChangeEffect> effects = {};
+};
+
+// Takes the effects from the lines if the scheduler has named none, as those before 0.4.0 do not.
+[[nodiscard]] inline StoredChange stored_change(std::string lines,
+                                                std::vector<services::ChangeEffect> effects) {
+  if (effects.empty()) effects = services::effects_in_answer(lines);
+  return {std::move(lines), std::move(effects)};
+}
+
 class SchedulerLink {
  public:
   SchedulerLink() = default;
@@ -58,8 +72,7 @@ class SchedulerLink {
   [[nodiscard]] virtual bool takes_digests() const { return true; }
   [[nodiscard]] virtual Result<PresentImages> images(const AskedChange& asked) = 0;
   [[nodiscard]] virtual Result<ChangePreview> preview(const AskedChange& asked) = 0;
-  // Returns the lines of the answer, when the change is stored.
-  [[nodiscard]] virtual Result<std::string> submit(const AskedChange& asked) = 0;
+  [[nodiscard]] virtual Result<StoredChange> submit(const AskedChange& asked) = 0;
 };
 
 [[nodiscard]] std::unique_ptr<SchedulerLink> namespace_link(NamespaceClient client);

@@ -183,6 +183,9 @@ Result<bool> print_service_logs(MasterQuery& master, const LogSubject& subject,
         !options.follow || options.is_past() || (choice.is_complete() && logs.have_all_ended());
     TRY(logs.look(is_last));
     TRY(logs.tell_problems(is_last));
+    if (const std::string failure = choice.failure_of_run();
+        is_last && options.follow && !failure.empty())
+      complain(without_controls(failure));
     if (is_last) return true;
     std::this_thread::sleep_for(kServiceLogsPause);
     search.forget_agents();

@@ -1,6 +1,7 @@
 #include "cli/linux/services/service_tables.hpp"
 
 #include "services/printed_commands.hpp"
+#include "services/report/condition.hpp"
 #include "text/readable.hpp"
 #include "text/utc_time.hpp"
 
@@ -115,6 +116,14 @@ std::string age_cell(Time time) {
          " ago";
 }
 
+TableRows condition_rows(const services::ServiceStatus& service) {
+  TableRows rows{{"CONDITION", "SEVERITY", "SINCE", "WHAT"}};
+  for (const services::ConditionStatus& one : service.conditions)
+    rows.push_back(
+        {one.kind, one.severity, one.since == Time{} ? "-" : age_cell(one.since), to_string(one)});
+  return rows;
+}
+
 TableRows end_rows(const services::ServiceStatus& service) {
   constexpr std::size_t kShownMax = 5;  // --json has all.
   TableRows rows{{"ENDED", "WHEN", "AGENT", "CAUSE"}};
@@ -185,9 +194,9 @@ std::string instances_table(const services::ServiceStatus& service) {
 std::string past_tables(const services::ServiceStatus& service) {
   const ServicesView alone{.services = {service}};
   return (service.detail.empty() ? "" : further_table(service_rows(alone))) +
-         further_table(data_rows(alone)) + further_table(job_run_rows(service)) +
-         further_table(missed_run_rows(service)) + further_table(end_rows(service)) +
-         further_table(event_rows(service));
+         further_table(condition_rows(service)) + further_table(data_rows(alone)) +
+         further_table(job_run_rows(service)) + further_table(missed_run_rows(service)) +
+         further_table(end_rows(service)) + further_table(event_rows(service));
 }
 
 std::string history_table(const services::ServiceStatus& service) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/convert/foreign_file.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/foreign_format.hpp"
@@ -45,8 +46,12 @@ Result<StackFile> read_stack_file(ServicesFile file, const ComposeChoice& choice
   const auto has_cure = [&](const std::string& one) { return converted->cures.contains(one); };
   if (!std::ranges::all_of(converted->obstacles, has_cure))
     TRY(refuse_obstacles(file.name, converted->obstacles));
-  auto stack = parse_stack(file);
+  std::vector<std::string> unused;
+  auto stack = parse_stack(file, unused);
   TRY(stack);
+  if (!unused.empty())
+    converted->notes.push_back(file.name +
+                               ": only simulations use these keys: " + separated(unused, ", "));
   std::error_code ignored;
   const fs::path path = fs::absolute(file.name, ignored).lexically_normal();
   StackFile made{.stack = *std::move(stack),

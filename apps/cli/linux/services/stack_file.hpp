@@ -19,7 +19,7 @@ struct StackFile {
   ServicesFile file;
   SourceTexts sources;  // Without those of listings.
   std::string folder;
-  std::vector<std::string> notes;  // Of the conversion, if it is a file of Compose.
+  std::vector<std::string> notes;  // What `up` leaves out of the file, or changes in it.
   std::string compose_text = {};   // The text before the conversion. Empty for a services file.
   // The obstacles of the conversion that hold unless the cluster has the data already.
   std::multimap<std::string, convert::Conversion::Cure> cures = {};

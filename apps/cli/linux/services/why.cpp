@@ -7,7 +7,9 @@
 #include "cli/linux/services/namespace_client.hpp"
 #include "cli/linux/services/service_tasks.hpp"
 #include "cli/linux/services/services.hpp"
+#include "cli/linux/services/warning_lines.hpp"
 #include "engine/base/try.hpp"
+#include "services/report/released_texts.hpp"
 #include "services/stack.hpp"
 #include "text/screen.hpp"
 
@@ -31,9 +33,11 @@ Result<Json> allocators_reason(MasterQuery& master, const NamedService& service,
                                const std::string& name) {
   const std::string framework = "framework_id=" + percent_encoded(service.framework);
   auto demand = master.get("/why", framework + "&task_id=" + percent_encoded(name));
-  if (!demand ||
-      text_in(*demand, "sentence").find("is not known to the master") == std::string::npos)
-    return demand;
+  TRY(demand);
+  const bool is_unknown = json_at(*demand, "task_unknown")
+                              ? is_set(*demand, "task_unknown")
+                              : services::says_task_is_unknown(text_in(*demand, "sentence"));
+  if (!is_unknown) return demand;
   if (service.status && service.status->waiting > 0) return master.get("/why", framework);
   const auto tasks = service_tasks(master, service.framework, name);
   TRY(tasks);
@@ -69,6 +73,7 @@ Result<std::string> explain_service(MasterQuery& master, const Flags& flags) {
   }
   if (flags.has("json")) return service_reason_json(*status, reason);
   std::string text = report_line(to_string(*status));
+  for (const std::string& line : WarningLines().next({&*status})) text += report_line(line);
   for (const std::string& problem : service->problems) text += report_line(problem);
   return text + sentence;
 }

@@ -1,4 +1,4 @@
-// The overview: the cluster's totals, their history, and what needs attention.
+// The overview: what needs attention, the cluster's totals, and their history.
 import {Chart} from '../common/chart.js';
 import {element, fill} from '../common/dom.js';
 import {number, percent} from '../common/format.js';
@@ -6,12 +6,14 @@ import {askingSchedulers} from '../data/other_services.js';
 import {RESOURCES} from '../data/records.js';
 import {repeat} from '../data/repeat.js';
 import {SAMPLE_MS} from '../data/timeline.js';
+import {allConditions, conditionTable} from '../parts/conditions.js';
 import {calmOf, serviceTable} from '../parts/service_table.js';
 import {followedTable} from '../parts/task_table.js';
 import {address, amount, bar, heading, muted, RESOURCE_TITLES, stack} from '../parts/widgets.js';
 import {waitingTables} from './waiting.js';
 
 const LISTED_MAX = 100; // Tasks.
+const CONDITIONS_POLL_MS = 3000;
 const ABSENT = ['unreachable', 'not reregistered'];
 
 function figure(title, section, value, ...notes) {
@@ -49,6 +51,8 @@ function figuresOf(app) {
 
 export function overview(app) {
   const {cluster, namespaces, timeline} = app;
+  const attention = conditionTable({title: 'Needs attention', named: true});
+  let ofDaemons = [];
   const figures = element('div', {class: 'figures'});
   const allocation = new Chart({title: 'Allocated', series: ['CPUs', 'Memory'], format: percent, max: 100});
   const counts = new Chart({title: 'Tasks', series: ['Running', 'Waiting'], format: number, maxAtLeast: 4});
@@ -66,12 +70,28 @@ export function overview(app) {
     if (app.connection.live) timeline.sampleIfRefused();
     if (!app.signal.aborted) showCharts();
   });
+  const showAttention = () => {
+    attention.show(allConditions(namespaces.services, ofDaemons));
+    attention.node.hidden = attention.rows.length === 0;
+  };
+  // A reader who may not see the daemons' conditions is not asked for them again.
+  let mayAsk = true;
+  repeat(app.signal, CONDITIONS_POLL_MS, async () => {
+    if (!mayAsk) return;
+    try {
+      ofDaemons = (await namespaces.page('conditions')).conditions;
+    } catch ({status}) {
+      mayAsk = status !== 403 && status !== 404;
+    }
+    if (!app.signal.aborted) showAttention();
+  });
   return {
     title: 'Overview',
-    node: stack(heading('Overview'), figures, services.node, element('div', {class: 'pair'}, allocation.node, counts.node),
-      waiting.tables.map(table => table.node), latest.node),
+    node: stack(heading('Overview'), attention.node, figures, services.node,
+      element('div', {class: 'pair'}, allocation.node, counts.node), waiting.tables.map(table => table.node), latest.node),
     update() {
       if (cluster.totals) fill(figures, figuresOf(app));
+      showAttention();
       showCharts();
       services.show([...namespaces.services].sort((a, b) => calmOf(a) - calmOf(b)));
       waiting.update();

@@ -4,6 +4,7 @@ import {duration, megabytes} from '../common/format.js';
 import {serviceName} from '../data/other_services.js';
 import {repeat} from '../data/repeat.js';
 import {followTasks} from '../data/tasks.js';
+import {allConditions, conditionTable} from '../parts/conditions.js';
 import {serviceActions} from '../parts/service_actions.js';
 import {serviceLog} from '../parts/service_log.js';
 import {healthText, isUpdating, localTime, progress, serviceBadge} from '../parts/service_table.js';
@@ -78,9 +79,14 @@ function tablesOf(framework, hasData) {
   };
 }
 
+const publishedOf = ({published = []}) => published.map(({port, to, udp, loopback}) =>
+  `${loopback ? '127.0.0.1:' : ''}${port}:${to}${udp ? '/udp' : ''}`).join(', ');
+
 function factsOf(space, found) {
   const run = found.runs.find(one => !one.ended);
   return {
+    Image: (space.images.find(one => one.service === found.name) || {}).name,
+    'Published ports': publishedOf(found),
     State: serviceBadge(found),
     Detail: found.detail,
     Version: `${found.version}`,
@@ -108,6 +114,7 @@ function ofNamespace(app, namespace, name) {
   const actions = serviceActions(app, namespace, name);
   const problem = notice('warn');
   const facts = element('dl', {class: 'card'});
+  const conditions = conditionTable({title: 'Conditions', named: false});
   const tables = tablesOf(() => space.framework_id, () => space.services[0].volumes.length > 0);
   const charts = useCharts(app.signal);
   const choice = state => () => space && space.framework_id && {framework_id: space.framework_id, service: name, state};
@@ -116,8 +123,8 @@ function ofNamespace(app, namespace, name) {
   const ended = followedTable(app, choice('ended'),
     {title: 'Ended tasks', pageSize: 10, wanted, without: ['Name', 'Framework', 'CPUs', 'Memory']});
   const followed = [followTasks(app, choice('present')), ended.tasks];
-  const details = stack(facts, ['instances', 'runs', 'ends', 'events'].map(key => tables[key].node), charts.node, tables.volumes.node,
-    log.node, tables.history.node, ended.node);
+  const details = stack(conditions.node, facts, ['instances', 'runs', 'ends', 'events'].map(key => tables[key].node), charts.node,
+    tables.volumes.node, log.node, tables.history.node, ended.node);
 
   function update() {
     const exists = namespaces.find(namespace, name);
@@ -129,6 +136,8 @@ function ofNamespace(app, namespace, name) {
     details.hidden = !found;
     if (!found) return;
     showFacts(facts, factsOf(space, found));
+    conditions.show(allConditions([found]));
+    conditions.node.hidden = conditions.rows.length === 0;
     log.update(followed.flatMap(one => one.all || []).filter(wanted));
     ended.update();
     // Of two rows with the same second, the later one is first.

@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <utility>
 
 #include "api/fields/default_container.hpp"
 #include "backends/linux/containers/containerizers/docker/docker_containerizer.hpp"
 #include "backends/linux/containers/containerizers/init_containerizer.hpp"
 #include "backends/linux/containers/containerizers/module_containerizer.hpp"
+#include "backends/linux/containers/containerizers/requests.hpp"
 #include "backends/linux/containers/isolators/disk_quota.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
@@ -57,9 +59,10 @@ Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig
     return {.answer = Preparation::Answer::PassedOn, .why = met.error().message};
   }
   Preparation preparation = containerizer.prepare(container);
-  // That flag alone would not help.
+  // The task was passed on for lack of an isolator, and --isolation alone would not help.
   if (column == api::fields::Column::Process &&
-      preparation.why.find("--isolation") != std::string::npos) {
+      preparation.answer == Preparation::Answer::PassedOn &&
+      check_beyond_isolators(container.wants)) {
     preparation.why += ", and --containerizers=mesos";
   }
   return preparation;
@@ -92,11 +95,8 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   const bool yields =
       std::any_of(std::find(tried.begin(), tried.end(), kMesos), tried.end(), is_module);
   if (own.on_request == "all" && (yields || !isolated)) own.on_request = "none";
-  auto mesos = Isolation::make(isolated ? isolation : "", own);
-  if (!mesos) {
-    const std::string& why = mesos.error().message;
-    return refuse(why.starts_with("--isolation") ? why : "--isolation: " + why);
-  }
+  auto mesos = Isolation::make(isolated ? isolation : "", own, "--isolation: ");
+  TRY(mesos);
   own.on_request = "none";
   auto process = Isolation::make("", own);
   if (!process) return tl::unexpected(process.error());
@@ -107,6 +107,7 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   }
   engine.private_network = options.private_network;
   engine.cfs_quota = options.cfs_quota;
+  engine.images = options.images.empty() ? "" : std::filesystem::absolute(options.images).string();
   engine.allowed_capabilities = options.bounding.value_or(options.capabilities.value_or(0));
   engine.seccomp_folder = options.seccomp_folder;
   engine.seccomp_profile = options.seccomp_profile;
@@ -116,6 +117,8 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
              Reactor& reactor, const std::string& init) {
     auto made = std::make_shared<Containerizers>();
     made->isolates_gpus_ = engine.gpus != nullptr;
+    made->limits_cpus_ = options.cfs_quota;
+    made->limits_disk_ = engine.volume_quota != nullptr && options.disk_enforced;
     made->of_mesos_ = isolations[0];
     made->of_process_ = isolations[1];
     made->default_container_ = options.otherwise;

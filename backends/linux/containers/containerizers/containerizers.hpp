@@ -26,6 +26,10 @@
 
 namespace meseta {
 
+namespace services {
+struct Abilities;
+}
+
 class Containerizers {
  public:
   // `init`: path of meseta-init.
@@ -55,6 +59,7 @@ class Containerizers {
   [[nodiscard]] std::vector<std::string> warnings(const Containerizer& chosen,
                                                   const ContainerConfig& container,
                                                   const api::fields::UnmetFields& fields) const;
+  [[nodiscard]] services::Abilities abilities() const;
   // The one that runs the container of that folder.
   [[nodiscard]] Containerizer& of(const TaskFolder& folder) const;
   // See Containerizer::sweep(). Without the Docker engine it has nothing to do.
@@ -74,6 +79,8 @@ class Containerizers {
   std::shared_ptr<const Isolation> of_process_;
   api::Container default_container_;
   bool isolates_gpus_ = false;
+  bool limits_cpus_ = false;
+  bool limits_disk_ = false;
   bool sweeps_ = false;
 };
 

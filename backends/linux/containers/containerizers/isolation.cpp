@@ -47,10 +47,11 @@ std::string_view take_name(std::string_view& names) {
 }  // namespace
 
 Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
-                                                         const IsolationOptions& options) {
+                                                         const IsolationOptions& options,
+                                                         const std::string& prefix) {
   const std::string& root = options.cgroups_root;
   if (root.empty() || root.starts_with('.') || root.find('/') != std::string::npos) {
-    return refuse("invalid cgroup name '" + root +
+    return refuse(prefix + "invalid cgroup name '" + root +
                   "'; expected a name without / that does not begin with .");
   }
   const IsolatorTools tools{options, Cgroups(read_file("/proc/self/mountinfo").value_or(""),
@@ -60,9 +61,9 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   while (!names.empty()) {
     const std::string_view name = take_name(names);
     if (name == "docker/volume") continue;  // Named volumes need only what others need.
-    if (isolation->has(name)) return refuse(std::string(name) + " is given twice");
+    if (isolation->has(name)) return refuse(prefix + std::string(name) + " is given twice");
     auto made = make_isolator(name, tools);
-    TRY(made);
+    if (!made) return refuse(prefix + made.error().message);
     isolation->isolators_.push_back({std::string(name), *std::move(made)});
   }
   const bool plain = isolation->isolators_.empty();
@@ -96,12 +97,15 @@ Result<void> Isolation::add_on_request(const IsolatorTools& tools) {
     if (has(name) || (name == "filesystem/shared" && mounted)) continue;
     // In a CNI network a task would escape the limits on its traffic.
     if (all && name == "network/cni" && has("network/port_mapping")) continue;
+    if (const std::string right = missing_right(name, tools); all && !right.empty()) {
+      obstacles_[name] = std::string(name) + " needs " + right;
+      continue;
+    }
     auto made = make_isolator(name, tools);
     if (made) {
       isolators_.push_back({std::string(name), *std::move(made), true});
     } else if (all) {
-      const std::string& why = made.error().message;
-      obstacles_[name] = why.substr(0, why.find(": leave it out"));
+      obstacles_[name] = made.error().message;
     } else {
       return refuse("--isolation-on-request: " + made.error().message);
     }
@@ -126,10 +130,15 @@ bool Isolation::lacks(const ContainerRequest& request, const api::Container& wan
   return request.isolator == "filesystem/shared" ? !mounts() : !has(request.isolator);
 }
 
-std::string Isolation::need_of(std::string_view isolator) const {
+std::string Isolation::obstacle_to(std::string_view isolator) const {
   const auto obstacle = obstacles_.find(isolator);
+  return obstacle == obstacles_.end() ? "" : obstacle->second;
+}
+
+std::string Isolation::need_of(std::string_view isolator) const {
+  const std::string obstacle = obstacle_to(isolator);
   return "needs --isolation=" + std::string(isolator) + " on this agent" +
-         (obstacle == obstacles_.end() ? "" : " (" + obstacle->second + ")");
+         (obstacle.empty() ? "" : " (" + obstacle + ")");
 }
 
 // Without this, what no isolator provides would be left out silently.

@@ -22,9 +22,9 @@ struct IsolatorTools;
 class Isolation {
  public:
   // `names` as in `namespaces/pid,cgroups/mem`. Refused: unknown name, or this computer lacks what
-  // the isolator needs.
+  // the isolator needs. An error about `names` begins with `prefix`.
   [[nodiscard]] static Result<std::shared_ptr<const Isolation>> make(
-      std::string_view names, const IsolationOptions& options);
+      std::string_view names, const IsolationOptions& options, const std::string& prefix = "");
 
   // With this isolator alone.
   [[nodiscard]] static std::shared_ptr<const Isolation> of(
@@ -34,6 +34,9 @@ class Isolation {
   [[nodiscard]] Result<void> check(const api::Container& wants) const;
   // What the container asks for and runs without. It needs no owner and no sandbox.
   [[nodiscard]] std::vector<std::string> warnings(const ContainerConfig& container) const;
+  [[nodiscard]] bool has(std::string_view name) const;
+  // Returns why the agent cannot provide the isolator on request. Empty: it has not tried to.
+  [[nodiscard]] std::string obstacle_to(std::string_view isolator) const;
   // Whether containers can have volumes.
   [[nodiscard]] bool mounts() const { return has("filesystem/shared") || has("filesystem/linux"); }
   // Refused: as check(), or an isolator refuses what the container asks for.
@@ -62,7 +65,6 @@ class Isolation {
   [[nodiscard]] std::string need_of(std::string_view isolator) const;
   [[nodiscard]] Result<void> connect_network(const ContainerPlan& plan,
                                              const std::string& task) const;
-  [[nodiscard]] bool has(std::string_view name) const;
 
   struct Named {
     std::string name;

@@ -166,6 +166,17 @@ std::size_t planning_order(std::string_view name) {
   return static_cast<std::size_t>(place_of(name) - std::begin(kIsolators));
 }
 
+std::string missing_right(std::string_view name, const IsolatorTools& tools) {
+  const KnownIsolator* const kind = place_of(name);
+  if (tools.options.isolators.contains(name) || kind == std::end(kIsolators) ||
+      kind->needs == Needs::Nothing)
+    return "";
+  if (geteuid() != 0) return "root";
+  return kind->needs == Needs::Mounting && prctl(PR_CAPBSET_READ, CAP_SYS_ADMIN) != 1
+             ? "CAP_SYS_ADMIN"
+             : "";
+}
+
 Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
                                                       const IsolatorTools& tools) {
   if (const auto loaded = tools.options.isolators.find(name);
@@ -180,12 +191,9 @@ Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
     return refuse("unknown isolator '" + std::string(name) + "'; expected some of " + names +
                   ", or modules that --modules loads");
   }
-  if (kind->needs != Needs::Nothing && geteuid() != 0) {
-    return refuse(std::string(name) + " needs root: leave it out, or run the agent as root");
-  }
-  if (kind->needs == Needs::Mounting && prctl(PR_CAPBSET_READ, CAP_SYS_ADMIN) != 1) {
-    return refuse(std::string(name) +
-                  " needs CAP_SYS_ADMIN: leave it out, or run the agent with it");
+  if (const std::string right = missing_right(name, tools); !right.empty()) {
+    return refuse(std::string(name) + " needs " + right + ": leave it out, or run the agent " +
+                  (geteuid() != 0 ? "as root" : "with it"));
   }
   auto made = kind->make(tools);
   if (!made) return refuse(std::string(name) + ": " + made.error().message);

@@ -22,4 +22,7 @@ struct IsolatorTools {
 // Smaller ones plan first. All modules have the largest number.
 [[nodiscard]] std::size_t planning_order(std::string_view name);
 
+// Returns `root` or the capability that this process lacks for the isolator, or an empty text.
+[[nodiscard]] std::string missing_right(std::string_view name, const IsolatorTools& tools);
+
 }  // namespace meseta

@@ -9,6 +9,7 @@
 #include "backends/linux/containers/secrets/container_secrets.hpp"
 #include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
+#include "services/report/agent_remarks.hpp"
 
 namespace meseta {
 
@@ -19,8 +20,16 @@ void ContainerLauncher::end_unlaunched(const Key& key, Task& task, ContainerEnd 
 
 Containerizer::Callbacks ContainerLauncher::callbacks(const Key& key,
                                                       const std::string& container) {
-  return {.progress = [this, key, container](
-                          const ContainerSteps& steps) { report_steps(key, container, steps); },
+  return {.progress =
+              [this, key, container](const ContainerSteps& steps) {
+                report_steps(key, container, steps);
+                Task* const task = find(key, container);
+                for (const ContainerStep& step : steps.list) {
+                  if (task == nullptr || step.failure.empty()) continue;
+                  if (step.name == "pull") task->cause = services::kImageCause;
+                  if (step.name == "fetch") task->cause = services::kFilesCause;
+                }
+              },
           .started = [this, key, container] { started(key, container); }};
 }
 
@@ -62,7 +71,7 @@ void ContainerLauncher::report_steps(const Key& key, const std::string& containe
 void ContainerLauncher::ended(const Key& key, const std::string& container, ContainerEnd end) {
   const Task* const known = find(key, container);
   if (known == nullptr) return;
-  if (known->outlives && !known->warnings.empty()) {
+  if (known->outlives && (!known->warnings.empty() || *known->cause != '\0')) {
     if (auto facts = find_container(key.agent, {key.framework, key.task}, {}))
       warned_[key] = *std::move(facts);
   }

@@ -75,6 +75,9 @@ class ContainerLauncher final : public HostLauncher {
                 std::function<void(RunningContainers)> done) override;
   void describe_cheaply(NodeId agent, const std::vector<TaskId>& tasks,
                         std::function<void(RunningContainers)> done) override;
+  [[nodiscard]] services::Abilities abilities() const override {
+    return containerizers_->abilities();
+  }
   [[nodiscard]] std::optional<api::ContainerFacts> find_container(
       NodeId agent, const TaskId& task, const std::string& executor) const override;
   [[nodiscard]] std::optional<StartedContainer> find_started(NodeId agent,
@@ -121,6 +124,7 @@ class ContainerLauncher final : public HostLauncher {
     std::vector<std::string> warnings;  // About ignored fields; none if the task was recovered.
     std::shared_ptr<ExecutorSecrets> secrets;  // As in TaskLaunch.
     std::string health_failure;                // Of the latest health check that has failed.
+    const char* cause = "";                    // See api::ContainerFacts.
     bool unhealthy = false;                    // None has passed since then.
   };
 

@@ -14,6 +14,7 @@
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/base/result.hpp"
 #include "engine/ports/launcher.hpp"
+#include "services/abilities/abilities.hpp"
 
 namespace meseta {
 
@@ -77,6 +78,9 @@ class HostLauncher : public Launcher {
       NodeId /*agent*/, const TaskId& /*task*/, const std::string& /*executor*/) const {
     return std::nullopt;
   }
+
+  // Returns what tasks can have here. A launcher that runs no containers knows of nothing.
+  [[nodiscard]] virtual services::Abilities abilities() const { return {}; }
 
   // Kills the task's container at once, to take back its revocable resources. False: the task has
   // no container with this id, or it is being evicted already.

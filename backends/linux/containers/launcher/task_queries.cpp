@@ -19,7 +19,8 @@ std::optional<api::ContainerFacts> ContainerLauncher::find_container(
   api::ContainerFacts facts{.executor = its.executor,
                             .container = its.container,
                             .parent = its.parent,
-                            .health_failure = its.health_failure};
+                            .health_failure = its.health_failure,
+                            .cause = its.cause};
   for (const std::string& warning : its.warnings) {
     facts.warning.append(facts.warning.empty() ? "" : "; ").append(warning);
   }

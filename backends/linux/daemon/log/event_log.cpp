@@ -9,6 +9,7 @@
 #include <array>
 #include <mutex>
 
+#include "backends/linux/daemon/log/daemon_conditions.hpp"
 #include "backends/linux/daemon/log/log_file.hpp"
 #include "engine/resources/json_value.hpp"
 
@@ -85,6 +86,7 @@ void EventLog::set_level(LogLevel level) {
 }
 
 void EventLog::write(LogLevel level, std::string_view event, Details details) {
+  if (level != LogLevel::Debug) note_daemon_event(event, details);
   if (!writes(level)) return;
   std::string line(event);
   for (const auto& [name, value] : details) {

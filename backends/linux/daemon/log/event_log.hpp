@@ -34,7 +34,8 @@ class EventLog {
   EventLog& operator=(const EventLog&) = delete;
 
   using Details = std::initializer_list<std::pair<std::string_view, std::string>>;
-  // Does nothing if the level is not written. Values are cut after 512 bytes.
+  // Writes no line if the level is not written, but still updates the conditions of the daemon
+  // (daemon_conditions.hpp). Values are cut after 512 bytes.
   void write(LogLevel level, std::string_view event, Details details);
 
   // Whether events of this level are written: those of the log's own level and above.

@@ -4,6 +4,7 @@
 #include <array>
 #include <optional>
 
+#include "backends/linux/daemon/log/daemon_conditions.hpp"
 #include "services/status.hpp"
 
 namespace meseta {
@@ -69,7 +70,7 @@ constexpr std::array<StatusMetric, 10> kStatusMetrics{{
      [](const MetricStatus& its) { return metric_if(its.job, its.state == "waiting" ? 1 : 0); }},
 }};
 
-constexpr std::array<MeasuredMetric, kServiceMetrics - kStatusMetrics.size()> kMeasuredMetrics{{
+constexpr std::array<MeasuredMetric, kServiceMetrics - kStatusMetrics.size() - 1> kMeasuredMetrics{{
     {"service_cpus_used", "Processors that its instances use.", &MeasuredService::cpus, true},
     {"service_cpus_requested", "Processors that its measured instances have asked for.",
      &MeasuredService::cpus_request, true},
@@ -85,6 +86,13 @@ constexpr std::array<MeasuredMetric, kServiceMetrics - kStatusMetrics.size()> kM
      &MeasuredService::fill, true},
 }};
 
+// Returns how many conditions there are of each kind and severity.
+auto count_by_kind(const std::vector<services::ConditionStatus>& conditions) {
+  std::map<std::pair<std::string, std::string>, std::uint64_t> counts;
+  for (const services::ConditionStatus& one : conditions) ++counts[{one.kind, one.severity}];
+  return counts;
+}
+
 }  // namespace
 
 void write_service_metric(std::size_t number, const std::string& space,
@@ -98,11 +106,27 @@ void write_service_metric(std::size_t number, const std::string& space,
     if (const MetricValue value = metric.value(service)) add(metric, *value);
     return;
   }
+  if (number == kServiceMetrics - 1) {
+    for (const auto& [key, count] : count_by_kind(service.conditions)) {
+      out.add({"{namespace}/{service}/{kind}/{severity}", "service_conditions",
+               "Conditions of this kind that the service has."},
+              {space, service.name, key.first, key.second}, count);
+    }
+    return;
+  }
   const MeasuredMetric& metric = kMeasuredMetrics.at(number - kStatusMetrics.size());
   const MetricValue value = measurements(space, service).*metric.value;
   if (!value) return;
   metric.in_thousandths ? add(metric, Quantity{static_cast<std::int64_t>(*value)})
                         : add(metric, *value);
+}
+
+void write_daemon_conditions(MetricWriter& out) {
+  for (const auto& [key, count] : count_by_kind(daemon_conditions())) {
+    out.add({"conditions/{kind}/{severity}", "daemon_conditions",
+             "Conditions of this kind that the daemon has."},
+            {key.first, key.second}, count);
+  }
 }
 
 }  // namespace meseta

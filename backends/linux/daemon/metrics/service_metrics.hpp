@@ -46,11 +46,14 @@ struct ServiceSource {
   std::function<Measurements()> measured = [] { return Measurements(); };
 };
 
-inline constexpr std::size_t kServiceMetrics = 17;
+inline constexpr std::size_t kServiceMetrics = 18;
 
 // Adds the metric with this number, if the service has it.
 void write_service_metric(std::size_t number, const std::string& space,
                           const services::ServiceStatus& service,
                           const ServiceSource::Measurements& measurements, MetricWriter& out);
+
+// Adds a sample for each kind of condition that this process has.
+void write_daemon_conditions(MetricWriter& out);
 
 }  // namespace meseta

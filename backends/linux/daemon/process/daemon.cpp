@@ -15,6 +15,8 @@
 #include "backends/linux/daemon/accounts/master_gate.hpp"
 #include "backends/linux/daemon/libprocess/http_messenger.hpp"
 #include "backends/linux/daemon/log/request_log.hpp"
+#include "backends/linux/daemon/metrics/service_metrics.hpp"
+#include "backends/linux/daemon/process/agent_reporter.hpp"
 #include "backends/linux/daemon/process/daemon_address.hpp"
 #include "backends/linux/daemon/process/departure.hpp"
 #include "backends/linux/daemon/process/network_link.hpp"
@@ -250,6 +252,7 @@ Result<void> Daemon::listen() {
                        [this](MetricWriter& out) {
                          security_watch_.write(out);
                          limit_watch_.write(out);
+                         write_daemon_conditions(out);
                          messenger_->write_metrics(out);
                          if (local_master_) local_master_->write_upkeep(out);
                          if (network_link_) network_link_->write(out);
@@ -334,6 +337,7 @@ Result<void> Daemon::add_agents() {
     network_link_ = std::make_unique<NetworkLink>(NetworkLink::Parts{
         reactor_, log_, options_, agents_.nodes(),
         local_master_ ? &local_master_->network() : nullptr, remote_master_.get()});
+    reporter_ = std::make_unique<AgentReporter>(services(), options_, agents_);
   }
   // Containers of an earlier process can have networks, whatever the isolators are now.
   if (!options_.launcher && geteuid() == 0) {

@@ -35,6 +35,7 @@
 namespace meseta {
 
 class HttpMessenger;
+class AgentReporter;
 class NetworkLink;
 class VolumeTransfers;
 namespace accounts {
@@ -116,6 +117,7 @@ class Daemon {
   LocalAgents agents_;
   std::unique_ptr<NetworkLink> network_link_;   // Null without agents.
   std::unique_ptr<VolumeTransfers> transfers_;  // The same.
+  std::unique_ptr<AgentReporter> reporter_;     // The same.
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
   Login readers_;

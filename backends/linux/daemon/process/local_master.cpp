@@ -14,6 +14,7 @@
 #include "backends/linux/daemon/usage/usage_recorder.hpp"
 #include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/io/store/cluster_identity.hpp"
+#include "backends/linux/services/master/agent_reports.hpp"
 #include "backends/linux/services/master/master_namespaces.hpp"
 #include "backends/linux/services/master/master_network.hpp"
 #include "backends/linux/services/master/service_source.hpp"
@@ -193,6 +194,7 @@ void LocalMaster::add_network() {
 }
 
 void LocalMaster::add_namespaces() {
+  reports_ = std::make_unique<AgentReports>(master_, services_.router);
   namespaces_ = std::make_unique<MasterNamespaces>(
       MasterNamespaces::Options{.reactor = services_.reactor,
                                 .log = services_.log,
@@ -202,7 +204,8 @@ void LocalMaster::add_namespaces() {
                                 .record_writes = [this] { return services_.store.writes(node_); },
                                 .goes_on = std::bind_front(&LocalMaster::goes_on, this),
                                 .network = *network_,
-                                .side = services_.side});
+                                .side = services_.side,
+                                .reports = *reports_});
   use_ = std::make_unique<MasterUse>(services_.reactor, services_.side, master_);
   services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, *use_,
                                                      master_, options_.security);
@@ -340,16 +343,27 @@ bool LocalMaster::redirect(const HttpRequest& request,
   return true;
 }
 
+// Conditions name flags and their values.
+HttpResponse LocalMaster::conditions_page(const Subject& reader) const {
+  if (!master_.authorizer().permits(reader, Action::ViewFlags, {}))
+    return refused(403, "Not authorized to view the conditions, which needs view_flags");
+  return reports_->conditions_page(address_);
+}
+
 bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
   if (path == "/peer") return endpoints_.agents().handle(request, exchange), true;
   if (ServicesEndpoint::serves(path)) return services_api_->handle(path, request, exchange), true;
   if (gate_ && gate_->handle(path, request, exchange)) return true;
-  if (path == "/masters") {
+  if (path == "/masters" || path == "/conditions" || path == "/abilities") {
     const Login::Identity reader = readers_.authenticate(request);
-    return exchange->answer(reader ? with_callback(candidate_->page(), ScriptCallback(request))
-                                   : reader.error()),
-           true;
+    if (!reader) return exchange->answer(reader.error()), true;
+    Subject subject;
+    if (*reader) subject.principal = Text(**reader);
+    HttpResponse page = path == "/masters"      ? candidate_->page()
+                        : path == "/conditions" ? conditions_page(subject)
+                                                : reports_->abilities_page(request, subject);
+    return exchange->answer(with_callback(std::move(page), ScriptCallback(request))), true;
   }
   return endpoints_.handle(path, request, exchange);
 }

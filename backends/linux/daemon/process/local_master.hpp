@@ -24,6 +24,7 @@ namespace meseta {
 
 class MasterCandidate;
 class MasterNamespaces;
+class AgentReports;
 class MasterNetwork;
 class MasterUse;
 class MetricWriter;
@@ -81,6 +82,7 @@ class LocalMaster {
   [[nodiscard]] Result<Election::Tenure> lead();
   [[nodiscard]] bool goes_on(bool written);
   [[nodiscard]] std::vector<std::string> masters_and_store() const;
+  [[nodiscard]] HttpResponse conditions_page(const Subject& reader) const;
   void add_network();
   void add_namespaces();
   void add_v0_schedulers();
@@ -98,6 +100,7 @@ class LocalMaster {
   NodeId node_;
   MasterEndpoints endpoints_;
   std::unique_ptr<MasterNetwork> network_;
+  std::unique_ptr<AgentReports> reports_;
   std::unique_ptr<MasterNamespaces> namespaces_;
   std::unique_ptr<MasterUse> use_;
   std::unique_ptr<ServicesEndpoint> services_api_;

@@ -5,7 +5,9 @@
 #include <fstream>
 #include <memory>
 
+#include "api/early_check.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/launcher/check_output.hpp"
 #include "backends/linux/containers/launcher/program_signal.hpp"
 #include "backends/linux/containers/launcher/sandbox_files.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -17,6 +19,8 @@ namespace meseta {
 
 namespace {
 
+constexpr Duration kEarlyCheckPatience = seconds(2);
+constexpr Duration kEarlyCheckRepeat = seconds(15);
 constexpr Duration kSignalPause = seconds(1);
 constexpr Duration kSignalPauseMax = seconds(5);
 
@@ -54,11 +58,43 @@ Result<std::vector<int>> refill_container(const HostLauncher::StartedContainer& 
 
 void RefillingAgent::handle(const Event& event, Time now, Outbox& out) {
   Agent::handle(event, now, out);
+  if (event.body.is<AgentRegistered>()) master_session_ = event.session;
+  if (event.body.is<TaskChecked>()) tell_early_check(event.as<TaskChecked>(), now, out);
+  if (event.body.is<TaskEnded>())
+    early_checks_.erase({event.as<TaskEnded>().framework, event.as<TaskEnded>().task});
   if (!event.body.is<MessageToExecutor>() || !registered()) return;
   const auto& message = event.as<MessageToExecutor>();
   if (auto refill = api::read_refill(message.data.view())) {
     serve({message.framework, message.executor}, {event.session, *std::move(refill)});
   }
+}
+
+// Most programs need a moment to start, which is no news. A message can be lost, so it is repeated.
+void RefillingAgent::tell_early_check(const TaskChecked& check, Time now, Outbox& out) {
+  const TaskId task{check.framework, check.task};
+  if (check.purpose != CheckPurpose::Health) return;
+  auto known = early_checks_.find(task);
+  if (known != early_checks_.end() && !known->second) return;
+  const Ref<TaskInfo> info = find_task(task);
+  if (!info || !info->supervision) return;
+  if (known == early_checks_.end())
+    known = early_checks_.emplace(task, EarlyChecks{now, now, ""}).first;
+  if (CheckResult{info->supervision->health.kind, check.value}.healthy() ||
+      !is_service_instance(*info))
+    return known->second.reset();
+  EarlyChecks& checks = *known->second;
+  const auto facts = launcher_.find_container(node_, task, "");
+  const bool is_slow = info->supervision->health.interval >= kEarlyCheckPatience;
+  if (!facts || facts->health_failure.empty() || !registered() ||
+      (!is_slow && now < checks.first + kEarlyCheckPatience))
+    return;
+  const Duration pause =
+      facts->health_failure == checks.failure ? kEarlyCheckRepeat : kEarlyCheckPatience;
+  if (!checks.failure.empty() && now < checks.told + pause) return;
+  checks.told = now;
+  checks.failure = facts->health_failure;
+  out.send(master_session_, MessageToFramework{task.framework, id(), task.name,
+                                               Text(api::write_early_check(checks.failure))});
 }
 
 // The launcher does not know the tasks of custom executors.

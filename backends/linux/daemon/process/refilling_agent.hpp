@@ -1,6 +1,8 @@
 // A RefillingAgent is an Agent that also serves refills (api/refill.hpp). They change nothing that
 // the engine knows.
 //
+// It also tells the scheduler of a service how its early checks fail (api/early_check.hpp).
+//
 // A task has one refill at a time, and the latest one waits behind it. A refill that fails is
 // logged and not answered, so the framework repeats it. The latest ticket is in the folder of the
 // task.
@@ -40,6 +42,14 @@ class RefillingAgent final : public Agent {
     api::Refill refill;
   };
 
+  // The health checks of a task that have failed since its start.
+  struct EarlyChecks {
+    Time first;
+    Time told;
+    std::string failure;  // As the scheduler was told. Empty: it was not told yet.
+  };
+
+  void tell_early_check(const TaskChecked& check, Time now, Outbox& out);
   void serve(const TaskId& task, Request request);
   void finish(const TaskId& task, const Request& request, const Result<std::vector<int>>& result);
   void pause(const TaskId& task, const std::vector<int>& receivers, Duration left);
@@ -50,6 +60,8 @@ class RefillingAgent final : public Agent {
   NodeId node_;
   std::map<TaskId, std::optional<Request>> busy_;  // With the request that waits.
   std::string failure_;                            // Its repetitions are not logged.
+  SessionId master_session_;
+  std::map<TaskId, std::optional<EarlyChecks>> early_checks_;  // Nothing: a check has passed.
 };
 
 }  // namespace meseta

@@ -16,10 +16,12 @@ constexpr char kMessage = 'm';
 constexpr char kPing = 'p';
 constexpr char kAnswer = 'a';
 constexpr char kTrouble = 't';
+constexpr char kReport = 'r';
 constexpr char kNotice = 'n';
 constexpr char kNetwork = 'w';
 constexpr char kSide = 's';
 constexpr std::size_t kTroubleBytesMax = 200;
+constexpr std::size_t kReportBytesMax = 64U << 10U;
 
 constexpr std::uint32_t kPreviousRelease = 7;
 
@@ -123,6 +125,10 @@ void PeerSession::send(const Body& message) {
 
 void PeerSession::send_trouble(const std::string& trouble) { stream_->write(kTrouble + trouble); }
 
+void PeerSession::send_report(const AgentReport& report) {
+  stream_->write(kReport + report.abilities + '\0' + report.conditions);
+}
+
 void PeerSession::log_dropped(const std::string& why) {
   log_.write(LogLevel::Error, "frame_dropped", {{"peer", stream_->peer()}, {"why", why}});
 }
@@ -155,6 +161,12 @@ void PeerSession::receive(std::string_view frame) {
     std::string trouble(frame.substr(1, kTroubleBytesMax));
     std::erase_if(trouble, [](char letter) { return letter < ' ' || letter > '~'; });
     router_.set_trouble(remote_.node, trouble);
+  }
+  if (frame.front() == kReport && remote_.role == PeerRole::Agent &&
+      frame.size() <= kReportBytesMax) {
+    const std::size_t end = std::min(frame.find('\0'), frame.size());
+    router_.set_report(remote_.node, {std::string(frame.substr(1, end - 1)),
+                                      std::string(frame.substr(std::min(end + 1, frame.size())))});
   }
   if (frame.front() != kMessage || repeats_answered(frame)) return;
   Bodies& bodies = reactor_.loop().dispatcher().bodies();

@@ -2,12 +2,13 @@
 // FrameStream.
 //
 // The agent opens it, and ends it if the master does not answer its pings. A frame is a message, a
-// ping or its answer, the agent's trouble, or a notice. Other frames are skipped.
+// ping or its answer, the agent's trouble or report, or a notice. Other frames are skipped.
 //
 //     agent    dial ----------> master      /peer?process=NAME&version=N
 //              RegisterAgent ->             'm' and the message
 //                            <- ping        'p', answered by 'a'
 //              trouble ------->             't' and why it is degraded, or nothing
+//              report -------->             'r', its abilities, a zero byte, and its conditions
 //                            <- notice      'n' and what agents know of accounts
 //
 // Agents authenticate with that request, as every client does.
@@ -71,6 +72,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   void send(const Body& message) override;
   void closed() override;
   void send_trouble(const std::string& trouble) override;
+  void send_report(const AgentReport& report) override;
 
  private:
   [[nodiscard]] Duration ping_interval() const;

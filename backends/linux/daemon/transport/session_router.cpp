@@ -49,6 +49,7 @@ NodeId SessionRouter::add_peer(RemotePeer& peer) {
 void SessionRouter::remove_peer(NodeId node) {
   peers_.erase(node);
   troubles_.erase(node);
+  reports_.erase(node);
   loop_.remove(node);
 }
 
@@ -68,6 +69,7 @@ SessionId SessionRouter::connected(NodeId from, NodeId node, RemoteSession& remo
   remote_.insert(session, RemoteEnd{&remote, node, from});
   dialed_[from] = session;
   if (troubles_.contains(from)) remote.send_trouble(trouble(from));
+  if (reports_.contains(from)) remote.send_report(report(from));
   loop_.post(from, SessionOpened{node, session}, clock_.now());
   return session;
 }
@@ -110,6 +112,22 @@ void SessionRouter::set_trouble(NodeId agent, const std::string& trouble) {
   if (session == dialed_.end()) return;
   if (const RemoteEnd* const end = remote_.find(session->second))
     end->remote->send_trouble(trouble);
+}
+
+void SessionRouter::set_report(NodeId agent, const AgentReport& report) {
+  AgentReport& known = reports_[agent];
+  if (known == report) return;
+  if (known.abilities != report.abilities) ++abilities_revision_;
+  known = report;
+  const auto session = dialed_.find(agent);
+  if (session == dialed_.end()) return;
+  if (const RemoteEnd* const end = remote_.find(session->second)) end->remote->send_report(report);
+}
+
+const AgentReport& SessionRouter::report(NodeId agent) const {
+  static const AgentReport kNone;
+  const auto found = reports_.find(agent);
+  return found == reports_.end() ? kNone : found->second;
 }
 
 std::string SessionRouter::trouble(NodeId agent) const {

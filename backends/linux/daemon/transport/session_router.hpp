@@ -17,6 +17,14 @@
 
 namespace meseta {
 
+// What an agent says about itself, as JSON. Both parts are empty for agents before 0.4.0.
+struct AgentReport {
+  std::string abilities;
+  std::string conditions;  // Empty if it has none.
+
+  friend bool operator==(const AgentReport&, const AgentReport&) = default;
+};
+
 // One session with a remote process.
 class RemoteSession {
  public:
@@ -29,6 +37,7 @@ class RemoteSession {
   virtual void send(const Body& message) = 0;
   virtual void closed() = 0;  // The component has closed the session. Nothing is sent afterwards.
   virtual void send_trouble(const std::string& /*trouble*/) {}
+  virtual void send_report(const AgentReport& /*report*/) {}
 };
 
 // A remote process. It may have several sessions, one after the other.
@@ -80,6 +89,12 @@ class SessionRouter final : public Transport {
   // later sessions. The engine decides nothing by it, so it is no message.
   void set_trouble(NodeId agent, const std::string& trouble);
   [[nodiscard]] std::string trouble(NodeId agent) const;
+  // The report of an agent reaches its master in the same way, before the agent registers.
+  void set_report(NodeId agent, const AgentReport& report);
+  [[nodiscard]] const AgentReport& report(NodeId agent) const;
+  // Returns a number that grows whenever the abilities in some report change.
+  [[nodiscard]] std::uint64_t abilities_revision() const { return abilities_revision_; }
+  [[nodiscard]] bool is_remote(NodeId node) const { return peers_.contains(node); }
 
  private:
   struct NoComponent final : Component {
@@ -99,6 +114,8 @@ class SessionRouter final : public Transport {
   std::map<NodeId, RemotePeer*> peers_;
   Lookup<SessionId, RemoteEnd> remote_;
   std::map<NodeId, std::string> troubles_;
+  std::map<NodeId, AgentReport> reports_;
+  std::uint64_t abilities_revision_ = 0;
   std::map<NodeId, SessionId> dialed_;  // The latest session that each component has opened.
   std::map<NodeId, SessionId> own_nodes_;
   std::set<SessionId> local_;  // Sessions between components of this process.

@@ -42,6 +42,7 @@ class WhyPage {
     if (task.empty()) {
       return page(id.empty() ? of_role(frameworks, role) : of_framework(*frameworks.front(), role));
     }
+    is_task_unknown_ = false;
     for (const auto search :
          {&WhyPage::of_present_task, &WhyPage::of_unreachable_task, &WhyPage::of_completed_task}) {
       for (const FrameworkRecord* const framework : frameworks) {
@@ -62,6 +63,7 @@ class WhyPage {
                               "has forgotten it");
     }
     const Explanation why = of_framework(*frameworks.front(), role);
+    is_task_unknown_ = true;
     return page({why.reason, "task '" + task + "' is not known to the master, and " + why.text});
   }
 
@@ -259,6 +261,7 @@ class WhyPage {
     json.open_object();
     json.key("sentence").text(why.text + ".");
     json.key("reason").text(why.reason);
+    if (is_task_unknown_) json.key("task_unknown").boolean(*is_task_unknown_);
     if (owner_ != nullptr) json.key("framework_id").text(known_as(owner_->id, owner_->info));
     if (closest_) {
       json.key("role").text(closest_->role.view());
@@ -281,6 +284,7 @@ class WhyPage {
   const Master& master_;
   const MasterHistory& master_history_;
   View view_;
+  std::optional<bool> is_task_unknown_;  // Absent if the question names no task.
   Diagnoses& diagnoses_;
   Time now_;
   const FrameworkRecord* owner_ = nullptr;  // The framework that the answer is about, if any.

@@ -46,6 +46,29 @@ Result<HttpCall> HttpCall::begin(const std::string& socket, const std::string& m
   return HttpCall(std::move(connection), std::move(request));
 }
 
+Result<HttpCall> HttpCall::upload(const std::string& socket, const std::string& target,
+                                  Descriptor archive, std::uint64_t bytes) {
+  auto call = begin(socket, "POST", target);
+  TRY(call);
+  call->unsent_ =
+      "POST " + target +
+      " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/x-tar\r\nContent-Length: " +
+      std::to_string(bytes) + "\r\n\r\n";
+  call->archive_ = std::move(archive);
+  call->archive_left_ = bytes;
+  return call;
+}
+
+Result<void> HttpCall::read_archive() {
+  constexpr std::uint64_t kPartBytes = 128U << 10U;
+  unsent_.resize(std::min(archive_left_, kPartBytes));
+  const ssize_t size = read(archive_.get(), unsent_.data(), unsent_.size());
+  if (size <= 0) return refuse(size == 0 ? "the archive has become shorter" : strerror(errno));
+  unsent_.resize(static_cast<std::size_t>(size));
+  archive_left_ -= unsent_.size();
+  return {};
+}
+
 HttpCall::HttpCall(Descriptor socket, std::string request)
     : socket_(std::move(socket)),
       unsent_(std::move(request)),
@@ -65,9 +88,15 @@ unsigned HttpCall::status() const {
 Result<void> HttpCall::send_and_receive() {
   while (!unsent_.empty()) {
     const ssize_t sent = send(socket_.get(), unsent_.data(), unsent_.size(), MSG_NOSIGNAL);
+    // A server that refuses an archive stops reading it, and its answer says why.
+    if (sent < 0 && errno == EPIPE && archive_.get() >= 0) {
+      unsent_.clear();
+      break;
+    }
     if (sent < 0 && errno != EAGAIN) return refuse(strerror(errno));
     if (sent < 0) break;
     unsent_.erase(0, static_cast<std::size_t>(sent));
+    if (unsent_.empty() && archive_left_ > 0) TRY(read_archive());
   }
   std::array<char, 65'536> part{};
   constexpr int kReadsMax = 16;  // A server can send faster than this reads, and without end.

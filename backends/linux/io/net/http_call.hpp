@@ -6,6 +6,7 @@
 // cancels it. Part of meseta-docker: standard library and Beast's parser only.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 
@@ -22,6 +23,10 @@ class HttpCall {
                                               const std::string& target,
                                               const std::string& body = "",
                                               const std::string& headers = "");
+  // Begins a POST request whose body is the first `bytes` of a tar archive. It reads the archive in
+  // small parts.
+  [[nodiscard]] static Result<HttpCall> upload(const std::string& socket, const std::string& target,
+                                               Descriptor archive, std::uint64_t bytes);
   HttpCall(HttpCall&& other) noexcept;
   HttpCall& operator=(HttpCall&& other) noexcept;
   ~HttpCall();
@@ -39,10 +44,13 @@ class HttpCall {
   struct Answer;
 
   HttpCall(Descriptor socket, std::string request);
+  [[nodiscard]] Result<void> read_archive();
   [[nodiscard]] Result<void> receive(std::size_t size);
 
   Descriptor socket_;
   std::string unsent_;
+  Descriptor archive_;
+  std::uint64_t archive_left_ = 0;  // The bytes that are neither sent nor in `unsent_`.
   std::string unparsed_;
   std::unique_ptr<Answer> answer_;
 };

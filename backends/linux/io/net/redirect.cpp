@@ -7,9 +7,10 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 12> kOwnPages{
-    "/authority", "/health",  "/version",        "/flags",  "/metrics", "/readyz",
-    "/leaderz",   "/masters", "/logging/toggle", "/files/", "/slave(",  "/api/v1/executor"};
+constexpr std::array<std::string_view, 13> kOwnPages{
+    "/conditions", "/authority", "/health",         "/version", "/flags",
+    "/metrics",    "/readyz",    "/leaderz",        "/masters", "/logging/toggle",
+    "/files/",     "/slave(",    "/api/v1/executor"};
 
 std::string_view without_master(std::string_view path) {
   constexpr std::string_view kMaster = "/master/";

@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "api/early_check.hpp"
 #include "api/plain_secrets.hpp"
 #include "api/refill.hpp"
 #include "api/service_group.hpp"
@@ -51,6 +52,10 @@ void fail_at_start(services::TaskSpec& task, std::string why) {
 }  // namespace
 
 bool RealHost::hear(const MessageToFramework& message, services::ServicesPolicy& policy) {
+  if (auto failure = api::read_early_check(message.data.view())) {
+    policy.note_early_check(message.executor, *std::move(failure));
+    return true;
+  }
   const auto answer = api::read_refill(message.data.view());
   if (answer) policy.refilled(message.executor, answer->ticket);
   return answer.has_value();

@@ -30,11 +30,13 @@ class RealHost final : public services::Host {
         host_of_copy = {};
     std::function<void(AgentId, const services::PathQuestion&)> ask_for_paths = {};
     std::function<std::vector<Ref<AgentInfo>>()> absent_agents = {};
+    std::function<const services::ClusterAbilities*()> abilities = {};
+    std::function<const std::vector<services::QuotaLimit>*()> quota_limits = {};
   };
 
   explicit RealHost(Options options) : options_(std::move(options)) {}
 
-  // For each event MESSAGE. True if it answers a refill: woken() of the policy must follow.
+  // For each event MESSAGE. True if it is news for the policy: woken() of the policy must follow.
   [[nodiscard]] static bool hear(const MessageToFramework& message,
                                  services::ServicesPolicy& policy);
 
@@ -76,6 +78,12 @@ class RealHost final : public services::Host {
   }
   [[nodiscard]] std::vector<Ref<AgentInfo>> absent_agents() const override {
     return options_.absent_agents();
+  }
+  [[nodiscard]] const services::ClusterAbilities* abilities() const override {
+    return options_.abilities ? options_.abilities() : nullptr;
+  }
+  [[nodiscard]] const std::vector<services::QuotaLimit>* quota_limits() const override {
+    return options_.quota_limits ? options_.quota_limits() : nullptr;
   }
 
  private:

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/report/released_texts.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta {
@@ -113,6 +114,24 @@ void write_members(const services::LaunchSpan& span, JsonWriter& json) {
   json.key("count").number(span.count);
 }
 
+void write_members(const services::ConditionStatus& condition, JsonWriter& json) {
+  write_condition(condition, json);
+}
+
+void write_members(const services::PublishedPort& port, JsonWriter& json) {
+  json.key("port").number(port.port);
+  json.key("to").number(port.to);
+  json.key("udp").boolean(port.udp);
+  json.key("loopback").boolean(port.loopback);
+}
+
+void write_members(const services::ChangeEffect& effect, JsonWriter& json) {
+  json.key("service").text(effect.service);
+  json.key("version").number(effect.version);
+  json.key("instances").number(effect.instances);
+  json.key("keeps_transfers").boolean(effect.keeps_transfers);
+}
+
 void write_instances(const services::ServiceStatus& status, JsonWriter& json) {
   json.open_array();
   for (const services::InstanceStatus& one : status.instances) {
@@ -221,6 +240,8 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
   json.key("healthy").number(status.healthy);
   json.key("at_least").number(status.at_least);
   json.key("detail").text(status.detail);
+  write_objects(status.conditions, json.key("conditions"));
+  if (!status.published.empty()) write_objects(status.published, json.key("published"));
   if (status.next_run != kTimeMax) json.key("next_run").text(utc_text(status.next_run.ns));
   json.key("waiting").number(status.waiting);
   json.key("updated").number(status.updated);
@@ -277,6 +298,14 @@ services::ServiceStatus status_from(Json object) {
                                  .journal = journal_from(object),
                                  .transfers = is_set(object, "transfers"),
                                  .transfer_failure = text_in(object, "transfer_failure")};
+  const auto conditions = json_at(object, "conditions");
+  status.conditions =
+      conditions ? conditions_from(*conditions) : services::conditions_in_detail(status.detail);
+  for (const Json one : list_in(object, "published")) {
+    status.published.push_back({static_cast<std::uint16_t>(count_at(one, "port")),
+                                static_cast<std::uint16_t>(count_at(one, "to")), is_set(one, "udp"),
+                                is_set(one, "loopback")});
+  }
   for (const Json one : list_in(object, "instances")) {
     status.instances.push_back(instance_from(one));
   }
@@ -311,6 +340,45 @@ services::ServiceStatus status_from(Json object) {
                            .failure = text_in(one, "failure")});
   }
   return status;
+}
+
+void write_condition(const services::ConditionStatus& condition, JsonWriter& json) {
+  json.key("kind").text(condition.kind);
+  json.key("severity").text(condition.severity);
+  json.key("subject").text(condition.subject);
+  json.key("what").text(condition.what);
+  json.key("remedy").text(condition.remedy);
+  if (condition.since != Time{}) json.key("since").text(utc_text(condition.since.ns));
+  if (condition.in_detail) json.key("in_detail").boolean(true);
+}
+
+void write_conditions(const std::vector<services::ConditionStatus>& conditions, JsonWriter& json) {
+  write_objects(conditions, json);
+}
+
+services::ConditionStatus condition_from(Json object) {
+  return {text_in(object, "kind"),    text_in(object, "severity"), text_in(object, "subject"),
+          text_in(object, "what"),    text_in(object, "remedy"),   time_at(object, "since", {}),
+          is_set(object, "in_detail")};
+}
+
+std::vector<services::ConditionStatus> conditions_from(Json list) {
+  std::vector<services::ConditionStatus> all;
+  for (const Json one : list_in(list, "")) all.push_back(condition_from(one));
+  return all;
+}
+
+void write_effects(const std::vector<services::ChangeEffect>& effects, JsonWriter& json) {
+  write_objects(effects, json);
+}
+
+std::vector<services::ChangeEffect> effects_from(Json list) {
+  std::vector<services::ChangeEffect> all;
+  for (const Json one : list_in(list, "")) {
+    all.push_back({text_in(one, "service"), count_at(one, "version"), count_at(one, "instances"),
+                   is_set(one, "keeps_transfers")});
+  }
+  return all;
 }
 
 void write_addresses(const std::vector<services::Address>& listed, JsonWriter& json) {

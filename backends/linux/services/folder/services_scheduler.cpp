@@ -9,7 +9,9 @@
 #include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/services/common/real_host.hpp"
 #include "engine/base/try.hpp"
+#include "services/report/condition.hpp"
 #include "text/re2_matchers.hpp"
+#include "text/utc_time.hpp"
 
 namespace meseta {
 
@@ -21,12 +23,15 @@ constexpr Duration kRefusalPause = seconds(5);
 constexpr std::size_t kAnswersMax = 32;     // Half of them can be new in one poll.
 constexpr std::size_t kLoggedRunsMax = 10;  // Of more jobs, only the ends are logged.
 
-RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& masters) {
-  return [masters](const HttpRequest& call, std::size_t) -> Result<MasterStream::Opened> {
+RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& masters,
+                                      AbilityPoll& abilities) {
+  return [masters, &abilities](const HttpRequest& call,
+                               std::size_t) -> Result<MasterStream::Opened> {
     const auto leader = masters->leader(masters->options().timeout);
     if (!leader) return refuse(leader.error().message);
     const HttpClient master = masters->leader_client(*leader);
     auto events = master.listen(call);
+    if (events) abilities.follow(*leader);
     if (events) return MasterStream::Opened{*std::move(events), master};
     masters->put_last(*leader);
     const std::string& why = events.error().message;
@@ -39,7 +44,13 @@ RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& maste
 ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
     : folder_(std::move(folder)),
       options_(std::move(options)),
-      framework_(reactor_, at_found_leader(options_.masters)) {
+      abilities_(reactor_, options_.masters->options().caller,
+                 [this](bool only_quotas) {
+                   if (!tenure_ || !tenure_->policy->review_cluster(only_quotas)) return;
+                   framework_.wake();
+                   reactor_.turn();
+                 }),
+      framework_(reactor_, at_found_leader(options_.masters, abilities_)) {
   framework_.on_message([this](const MessageToFramework& message) {
     if (tenure_ && RealHost::hear(message, *tenure_->policy)) framework_.wake();
   });
@@ -110,7 +121,9 @@ void ServicesScheduler::adopt(services::State state) {
       .owner = {.name = options_.name, .principal = options_.principal},
       .publication = [this] { return tenure_->listings->publication(); },
       .master_preempts = [this] { return framework_.preemption().enabled; },
-      .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); }};
+      .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); },
+      .abilities = [this] { return abilities_.abilities(); },
+      .quota_limits = [this] { return abilities_.quota_limits(); }};
   tenure_->policy = std::make_unique<services::ServicesPolicy>(
       std::move(state), std::make_shared<RealHost>(std::move(host)),
       std::make_shared<Re2Matchers>());
@@ -126,6 +139,7 @@ void ServicesScheduler::poll() {
     return election_->resign();
   }
   if (++polls_ % kPollsPerClockCheck == 0) framework_.wake();
+  if (framework_.subscribed()) abilities_.poll();
   if (!framework_.tearing_down()) answer_requests();
   follow_services();
 }
@@ -143,6 +157,7 @@ void ServicesScheduler::answer_requests() {
     });
     if (answers.size() == kAnswersMax) answers.erase(answers.begin());
     answers.push_back({id, !done, done ? *done : done.error().message});
+    if (done) answers.back().effects = tenure_->policy->state().effects;
     if (!done && id == options_.own_request) end(tl::unexpected(done.error()));
   }
   if (ids.empty()) return;
@@ -245,8 +260,13 @@ Result<void> ServicesScheduler::report() {
   }
   logged_problems_ = report.problems;
   std::map<std::string, std::string> lines;
+  auto earlier = std::exchange(conditions_, {});
   for (const services::Service& service : state.services) {
     report.services.push_back(services::status_of(state, service));
+    if (auto& conditions = report.services.back().conditions; !conditions.empty()) {
+      services::date_conditions(earlier[service.name], {utc_now()}, conditions);
+      conditions_[service.name] = conditions;
+    }
     const std::string& line = lines[service.name] = to_string(report.services.back());
     const bool of_many =
         state.services.size() > kLoggedRunsMax || service.terms.instances > kLoggedRunsMax;

@@ -17,6 +17,7 @@
 #include "backends/linux/io/coordination/master_finder.hpp"
 #include "backends/linux/services/common/listing_writer.hpp"
 #include "backends/linux/services/common/remote_framework.hpp"
+#include "backends/linux/services/folder/ability_poll.hpp"
 #include "backends/linux/services/folder/scheduler_candidate.hpp"
 #include "backends/linux/services/folder/state_folder.hpp"
 #include "services/framework_subscription.hpp"
@@ -73,12 +74,14 @@ class ServicesScheduler {
                                 log_,
                                 {.caller = options_.masters->options().caller},
                                 options_.masters->options().store.tls};
+  AbilityPoll abilities_;
   RemoteFramework framework_;
   Descriptor membership_;
   std::unique_ptr<Election> election_;
   std::unique_ptr<SchedulerCandidate> candidate_;
   std::unique_ptr<Tenure> tenure_;
   std::map<std::string, std::string> logged_;  // The latest line about each service.
+  std::map<std::string, std::vector<services::ConditionStatus>> conditions_;  // As last reported.
   std::vector<std::string> logged_problems_;
   std::uint64_t polls_ = 0;
   Result<void> result_;

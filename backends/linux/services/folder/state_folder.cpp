@@ -19,6 +19,7 @@
 #include "engine/base/crc32c.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
+#include "services/report/released_texts.hpp"
 #include "services/state_encoding.hpp"
 
 namespace meseta {
@@ -92,6 +93,66 @@ struct NamedJournal {
     services::visit_all(v, self.service, self.journal);
   }
 };
+
+// Released commands read the report, so what is new in it has a file of its own. The detail and the
+// id of the request show whether an entry belongs to the report that was read.
+struct ConditionsFile {
+  struct OfService {
+    std::string name;
+    std::string detail;
+    std::vector<services::ConditionStatus> conditions;
+
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      services::visit_all(v, self.name, self.detail, self.conditions);
+    }
+  };
+  struct OfRequest {
+    std::string request;
+    std::vector<services::ChangeEffect> effects;
+
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      services::visit_all(v, self.request, self.effects);
+    }
+  };
+
+  std::vector<OfService> of_services;
+  std::vector<OfRequest> of_requests;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    services::visit_all(v, self.of_services, self.of_requests);
+  }
+};
+
+ConditionsFile conditions_file_of(const ServicesReport& report) {
+  ConditionsFile file;
+  for (const services::ServiceStatus& one : report.services) {
+    if (!one.conditions.empty()) file.of_services.push_back({one.name, one.detail, one.conditions});
+  }
+  for (const ChangeAnswer& one : report.answers)
+    file.of_requests.push_back({one.request, one.effects});
+  return file;
+}
+
+void add_conditions(const std::string& folder, ServicesReport& report) {
+  ConditionsFile file;
+  if (!unseal(folder + "/conditions", file)) file = {};
+  for (services::ServiceStatus& one : report.services) {
+    const auto its =
+        std::ranges::lower_bound(file.of_services, one.name, {}, &ConditionsFile::OfService::name);
+    const bool is_current =
+        its != file.of_services.end() && its->name == one.name && its->detail == one.detail;
+    one.conditions =
+        is_current ? std::move(its->conditions) : services::conditions_in_detail(one.detail);
+  }
+  for (ChangeAnswer& one : report.answers) {
+    const auto its =
+        std::ranges::find(file.of_requests, one.request, &ConditionsFile::OfRequest::request);
+    if (its != file.of_requests.end()) one.effects = std::move(its->effects);
+  }
+}
 
 // `all`: services or their statuses, ordered by name. They do without a journal that is damaged.
 template <class Service>
@@ -189,6 +250,7 @@ Result<ServicesReport> StateFolder::report() const {
                         access(status.c_str(), F_OK) == 0;
   TRY(unseal(is_whole ? status : path_ + "/report", report));
   add_journals(path_, report.services);
+  add_conditions(path_, report);
   return report;
 }
 
@@ -215,6 +277,11 @@ Result<void> StateFolder::publish(const ServicesReport& report) {
     TRY(replace_report(path_ + "/journal", text));
     journals_ = std::move(text);
   }
+  if (std::string text = sealed(kServicesFormat4, conditions_file_of(report));
+      text != conditions_) {
+    TRY(replace_report(path_ + "/conditions", text));
+    conditions_ = std::move(text);
+  }
   // The commands of 0.2.0 can read it, unless a service has a later key.
   const bool is_later = services::oldest_encoding_of(report) > kServicesFormat3.encoding;
   std::string bytes = sealed(is_later ? kServicesFormat4 : kServicesFormat3, report);
@@ -229,6 +296,7 @@ void StateFolder::forget() {
   stored_.clear();
   published_.clear();
   journals_.clear();
+  conditions_.clear();
 }
 
 Result<std::string> StateFolder::submit(const ChangeRequest& request) const {

@@ -28,6 +28,7 @@ struct ChangeAnswer {
   std::string request;
   bool refused = false;
   std::string text;
+  std::vector<services::ChangeEffect> effects = {};  // Only the file `conditions` has them.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -118,6 +119,7 @@ class StateFolder {
   std::string stored_;
   std::string published_;
   std::string journals_;
+  std::string conditions_;
 };
 
 }  // namespace meseta

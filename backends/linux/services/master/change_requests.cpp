@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "api/codec/ids.hpp"
+#include "backends/linux/services/common/status_json.hpp"
 #include "backends/linux/services/master/disk_checks.hpp"
 #include "backends/linux/services/master/dry_run.hpp"
 #include "engine/base/try.hpp"
@@ -195,10 +196,12 @@ void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
   const auto view = cluster_.views().find(job->space);
   const std::vector<UnknownVolume> unknown =
       view == cluster_.views().end() ? std::vector<UnknownVolume>() : view->second->unknown_volumes;
-  const auto write = [job, lines, unknown](JsonWriter& json) -> Result<std::string> {
+  const auto write = [job, lines, unknown,
+                      effects = outcome.effects](JsonWriter& json) -> Result<std::string> {
     // Even to free these takes a while.
     const ServicesRequest request = *std::move(job->request);
     services::State before = std::move(job->copy.state);
+    if (!effects.empty()) write_effects(effects, json.key("effects"));
     if (!request.dry_run) return lines;
     TRY(write_dry_run(request.change, request.facts, std::move(before), unknown, json));
     return lines;

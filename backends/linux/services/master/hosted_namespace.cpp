@@ -11,6 +11,7 @@
 #include "services/network/network_entry.hpp"
 #include "services/reconcile/recovery.hpp"
 #include "text/re2_matchers.hpp"
+#include "text/utc_time.hpp"
 
 namespace meseta {
 
@@ -93,7 +94,9 @@ void HostedNamespace::run(services::State state) {
       .send_order = std::bind_front(&HostedNamespace::send_order, this),
       .host_of_copy = std::bind_front(&HostedNamespace::host_of_copy, this),
       .ask_for_paths = std::bind_front(&HostedNamespace::ask_for_paths, this),
-      .absent_agents = [this] { return shared_.cluster.absent_agents(); }};
+      .absent_agents = [this] { return shared_.cluster.absent_agents(); },
+      .abilities = [this] { return shared_.cluster.abilities(); },
+      .quota_limits = [this] { return &shared_.cluster.quota_limits(); }};
   policy_ = std::make_unique<services::ServicesPolicy>(std::move(state),
                                                        std::make_shared<RealHost>(std::move(host)),
                                                        std::make_shared<Re2Matchers>());
@@ -215,6 +218,8 @@ void HostedNamespace::hear(const ClusterNews& news) {
     if (std::exchange(awaits_routes_, false)) framework_.wake();
   }
   tell_agents();
+  if ((news.abilities || news.quota_limits) && policy_->review_cluster(!news.abilities))
+    framework_.wake();
   const auto brought = news.tasks.find(head_.framework_id);
   if (brought == news.tasks.end()) return;
   Reconcile call;
@@ -290,7 +295,7 @@ bool HostedNamespace::collect(NamespaceBatch& batch) {
     if (!subscription_.info() || is_first) subscribe();
     head_.has_listing_clients = listings_.has_clients || clients_awaited_until_ != Time{};
     entries_.store(head_, state(), renewed_, batch.entries);
-    views_.follow(name_, state(), std::exchange(renewed_, false));
+    views_.follow(name_, state(), {utc_now()}, std::exchange(renewed_, false));
     for (DataMessage& order : std::exchange(orders_, {})) batch.orders.push_back(std::move(order));
   }
   NamespaceView next = frame();
@@ -358,9 +363,6 @@ std::vector<std::string> HostedNamespace::problems() const {
     all.push_back("old instances stay until the listing is written: " + listings_.problem);
   }
   add_network_problems(all);
-  for (const services::Service& service : state().services) {
-    for (const auto& [text, until] : service.notices) all.push_back(service.name + ": " + text);
-  }
   for (const SeenFramework* const other : shared_.cluster.frameworks(name_)) {
     if (other->id == head_.framework_id || !other->has_tasks) continue;
     all.push_back("unknown instances of an earlier namespace of this name run in the framework " +

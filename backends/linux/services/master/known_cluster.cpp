@@ -25,6 +25,8 @@ void KnownCluster::apply(const ClusterNews& news, Time now) {
       obstacles_.erase(id);
     }
   }
+  if (news.abilities) abilities_ = news.abilities;
+  if (news.quota_limits) quota_limits_ = *news.quota_limits;
   if (news.absent_agents) {
     absent_agents_.clear();
     for (const std::string& bytes : *news.absent_agents) {

@@ -23,6 +23,10 @@ class KnownCluster {
   [[nodiscard]] std::string id_text(AgentId agent) const;  // Empty: it is not connected.
   [[nodiscard]] const std::map<AgentId, Text>& ips() const { return ips_; }
   [[nodiscard]] std::uint64_t agents_revision() const { return agents_revision_; }
+  [[nodiscard]] const services::ClusterAbilities* abilities() const { return abilities_.get(); }
+  [[nodiscard]] const std::vector<services::QuotaLimit>& quota_limits() const {
+    return quota_limits_;
+  }
   // Of frameworks and of volumes.
   [[nodiscard]] std::vector<std::string> names() const;
   // Both without those that leave.
@@ -49,6 +53,8 @@ class KnownCluster {
   std::map<AgentId, std::string> obstacles_;
   std::map<std::uint32_t, std::string> used_ports_;
   std::vector<std::string> problems_;
+  std::shared_ptr<const services::ClusterAbilities> abilities_;
+  std::vector<services::QuotaLimit> quota_limits_;
 };
 
 }  // namespace meseta

@@ -7,6 +7,7 @@
 #include "api/codec/ids.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/daemon/transport/side_messages.hpp"
+#include "backends/linux/services/master/agent_reports.hpp"
 #include "backends/linux/services/master/cluster_survey.hpp"
 #include "backends/linux/services/master/local_subscriptions.hpp"
 #include "backends/linux/services/master/master_network.hpp"
@@ -118,6 +119,10 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   void pass_news() {
     ClusterNews news = survey_.news(options_.record_writes());
     news.network = options_.network.take_news();
+    if (auto abilities = options_.reports.abilities(); abilities != abilities_)
+      news.abilities = abilities_ = std::move(abilities);
+    if (auto limits = options_.reports.quota_limits(); limits != quota_limits_)
+      news.quota_limits = quota_limits_ = std::move(limits);
     if (thread_) {
       if (!news.empty())
         thread_->post([news = std::move(news)](NamespaceScheduler& all) { all.hear(news); });
@@ -211,6 +216,9 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   Put put_;
   SecretsKey key_;
   ClusterSurvey survey_{options_.master};
+  // These two are as the thread of the namespaces was told.
+  std::shared_ptr<const services::ClusterAbilities> abilities_;
+  std::vector<services::QuotaLimit> quota_limits_;
   std::uint64_t tickets_ = 0;
   std::map<std::uint64_t, std::function<void(ChangeOutcome)>> changes_;
   std::map<std::uint64_t, std::function<void(Result<NamespaceCopy>)>> copies_;

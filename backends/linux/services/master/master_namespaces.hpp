@@ -16,6 +16,7 @@
 
 namespace meseta {
 
+class AgentReports;
 class MasterNetwork;
 class SideMessages;
 
@@ -35,6 +36,7 @@ class MasterNamespaces final : public ClusterServices {
     std::function<bool(bool written)> goes_on;
     MasterNetwork& network;
     SideMessages& side;
+    AgentReports& reports;
   };
   // It is called in another thread, also after end().
   using Put = std::function<Result<void>(std::span<const EntryChange>)>;

@@ -41,6 +41,8 @@ struct ChangeOutcome {
 
   Kind kind = Kind::Done;
   std::string text;  // Lines for the user, or the error.
+  // Empty unless the change was made by this request, and not by an earlier one with its id.
+  std::vector<services::ChangeEffect> effects = {};
 };
 
 // It shares no memory with the namespace. The state has the secrets.

@@ -7,7 +7,9 @@
 #include "backends/linux/services/master/namespace_scheduler.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/services_file.hpp"
+#include "services/abilities/cluster_findings.hpp"
 #include "services/network/network_entry.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta {
 
@@ -16,6 +18,21 @@ namespace {
 ChangeOutcome outcome_of_change(const Result<std::string>& lines) {
   if (lines) return {ChangeOutcome::Kind::Done, *lines};
   return {ChangeOutcome::Kind::Refused, lines.error().message};
+}
+
+// A suitable agent can join later, so the change is not refused.
+std::string missing_abilities(const services::Change& change, const services::State& state,
+                              const services::ClusterAbilities* cluster) {
+  std::string lines;
+  if (cluster == nullptr) return lines;
+  for (const services::ServiceSpec& spec : change.stack.services) {
+    const services::Service* const service = state.find(spec.name);
+    if (service == nullptr) continue;
+    if (auto missing = services::find_missing_ability(*service, *cluster))
+      lines +=
+          spec.name + ": warning: " + to_string(services::status_of(*std::move(missing))) + "\n";
+  }
+  return lines;
 }
 
 std::string adoption_lines(const services::State& state) {
@@ -76,7 +93,11 @@ ChangeOutcome NamespaceScheduler::carry_out(NamespaceOrder& order) {
     return {Outcome::Taken, "the " + named + " exists already; choose another with --namespace"};
   }
   if (!order.removed.empty() && order.removed == space.head().framework_id) space.note_teardown();
-  if (space.lock().empty()) return outcome_of_change(change(found->second, asked));
+  if (space.lock().empty()) {
+    ChangeOutcome outcome = outcome_of_change(change(found->second, asked));
+    if (outcome.kind == Outcome::Done && !asked.check_only) outcome.effects = space.state().effects;
+    return outcome;
+  }
   if (asked.change.kind != services::Change::Kind::Down || !asked.change.subjects.empty()) {
     return {Outcome::Refused, "the " + named + " is locked: " + space.lock()};
   }
@@ -146,10 +167,13 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   const auto bytes = admit(*head, state, 0);
   if (!bytes) return {Outcome::Refused, bytes.error().message};
   if (asked.check_only) return outcome_of_change(lines);
+  ChangeOutcome outcome{
+      .text = *lines + missing_abilities(asked.change, state, shared_.cluster.abilities()),
+      .effects = state.effects};
   Member& member = add(asked.name);
   member.task_bytes = *bytes;
   member.space->create(*std::move(head), std::move(state));
-  return outcome_of_change(lines);
+  return outcome;
 }
 
 Result<std::string> NamespaceScheduler::change(Member& member, const NamespaceChange& asked) {
@@ -166,7 +190,8 @@ Result<std::string> NamespaceScheduler::change(Member& member, const NamespaceCh
   auto lines = member.space->change(asked.change, asked.facts);
   TRY(lines);
   member.edition = ++editions_;
-  return *lines + warnings;
+  return *lines + warnings +
+         missing_abilities(asked.change, member.space->state(), shared_.cluster.abilities());
 }
 
 Result<void> NamespaceScheduler::check_published(const std::string& name,

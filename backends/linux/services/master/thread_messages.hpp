@@ -16,6 +16,7 @@
 #include "backends/linux/services/master/namespace_change.hpp"
 #include "backends/linux/services/master/namespace_view.hpp"
 #include "backends/linux/services/master/network_news.hpp"
+#include "services/abilities/abilities.hpp"
 
 namespace meseta {
 
@@ -57,9 +58,12 @@ struct ClusterNews {
   NetworkNews network;
   // An encoded AgentInfo for each agent of the registry that is not connected.
   std::optional<std::vector<std::string>> absent_agents;
+  std::shared_ptr<const services::ClusterAbilities> abilities = {};  // Null: they have not changed.
+  std::optional<std::vector<services::QuotaLimit>> quota_limits = {};
 
   [[nodiscard]] bool empty() const {
-    return agents.empty() && !frameworks && !volumes && network.empty() && !absent_agents;
+    return agents.empty() && !frameworks && !volumes && network.empty() && !absent_agents &&
+           !abilities && !quota_limits;
   }
 };
 

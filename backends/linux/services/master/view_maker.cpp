@@ -9,6 +9,7 @@
 #include "backends/linux/services/master/stranded_data.hpp"
 #include "services/network/address_book.hpp"
 #include "services/network/network_entry.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta {
 
@@ -16,7 +17,8 @@ ViewMaker::ViewMaker() : origin_(new_secret().substr(0, 13)), addresses_revision
 
 std::string ViewMaker::new_revision() { return origin_ + "." + std::to_string(++revisions_); }
 
-void ViewMaker::follow(const std::string& space, const services::State& state, bool all) {
+void ViewMaker::follow(const std::string& space, const services::State& state, Time wall,
+                       bool all) {
   bool moved = false;
   lags_ = false;
   compared_ = 0;
@@ -33,13 +35,19 @@ void ViewMaker::follow(const std::string& space, const services::State& state, b
     ServiceView view{services::status_of(state, service), services::listed_addresses(service),
                      service.target.task.image, service.target.image};
     view.places = places_of(service);
+    static const std::vector<services::ConditionStatus> kNone;
+    const auto& before = known.view ? known.view->status.conditions : kNone;
+    services::date_conditions(before, wall, view.status.conditions);
+    const bool has_same_parts = known.view && before == view.status.conditions &&
+                                known.view->status.published == view.status.published &&
+                                known.view->places == view.places;
     std::string bytes = encoded_body(view.status, services::kStateEncoding).bytes +
                         encoded_bytes(view.image_choice) + view.image;
     const bool stays = known.view && known.view->addresses == view.addresses;
     if (known.view) view.network = known.view->network;
     auto entry = services::network_entry_of(space, service);
     const bool routes_stay = view.network ? entry == *view.network : !entry;
-    if (stays && routes_stay && bytes == known.bytes && known.view->places == view.places) continue;
+    if (stays && routes_stay && bytes == known.bytes && has_same_parts) continue;
     if (!routes_stay) {
       view.network = entry ? std::make_shared<services::NetworkEntry>(*std::move(entry)) : nullptr;
       view.network ? void(unrouted_.insert(service.name)) : void(unrouted_.erase(service.name));

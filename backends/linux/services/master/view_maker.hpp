@@ -17,7 +17,7 @@ class ViewMaker {
   ViewMaker();
 
   // It passes over services whose revision is the same, unless `all` is set.
-  void follow(const std::string& space, const services::State& state, bool all);
+  void follow(const std::string& space, const services::State& state, Time wall, bool all);
   // Adds services and revisions to `frame`. Null if that gives the same view as before.
   [[nodiscard]] std::shared_ptr<const NamespaceView> next(NamespaceView frame);
 

@@ -1,10 +1,10 @@
 #include "backends/linux/services/use/use_advice.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 
 #include "backends/linux/services/use/use_history.hpp"
+#include "services/report/released_texts.hpp"
 #include "text/readable.hpp"
 
 namespace meseta {
@@ -49,14 +49,11 @@ std::int64_t with_room(std::int64_t peak, const AdvisedResource& resource) {
 // By the limit in MB at which they were killed, or 0 if that is unknown.
 std::map<std::int64_t, MemoryKills> memory_kills_since(const services::Journal& journal,
                                                        Time since) {
-  constexpr std::string_view kCause = "killed for memory";
   std::map<std::int64_t, MemoryKills> kills;
   for (const services::InstanceEnd& end : journal.ends) {
-    if (end.at < since || !end.cause.starts_with(kCause)) continue;
-    const std::size_t digits = std::min(end.cause.find_first_of("0123456789"), end.cause.size());
-    std::uint32_t limit = 0;
-    std::from_chars(end.cause.data() + digits, end.cause.data() + end.cause.size(), limit);
-    ++kills.try_emplace(limit, MemoryKills{0, end.at}).first->second.count;
+    const auto limit = services::memory_kill_in(end.cause);
+    if (end.at >= since && limit)
+      ++kills.try_emplace(*limit, MemoryKills{0, end.at}).first->second.count;
   }
   return kills;
 }

@@ -81,8 +81,10 @@ TEST_F(Diagnosing, OldBackupsVersionsAndAStoreThatFillsAreFound) {
 TEST_F(Diagnosing, WhatNobodyHasMeasuredIsNotCalledSound) {
   for (DaemonReadings& one : cluster_.daemons) one.metrics.clear();
   agent().silence = "timeout";
-  cluster_.avoiding["web"] = "avoids node-1: no engine";
+  cluster_.of_services = {{"web", {.kind = "suspect", .severity = "error"}},
+                          {"db", {.kind = "not_enforced", .severity = "warning"}}};
   EXPECT_EQ(found(), "silent agent;suspect web;");
+  EXPECT_EQ(diagnose(cluster_).notes.size(), 1U);
   EXPECT_EQ(diagnose(cluster_).unchecked.size(), 4U);
 }
 

@@ -118,6 +118,15 @@ Result<HttpCall> DockerEngine::begin(const std::string& method, const std::strin
   return call;
 }
 
+Result<HttpCall> DockerEngine::upload(const std::string& target, Descriptor archive,
+                                      std::uint64_t bytes) {
+  TRY(negotiate());
+  auto call = HttpCall::upload(socket_, "/v1." + std::to_string(version_) + target,
+                               std::move(archive), bytes);
+  if (!call) return about(call.error());
+  return call;
+}
+
 // An engine knows the versions between its oldest and its newest one.
 Result<void> DockerEngine::negotiate() {
   if (version_ != 0) return {};

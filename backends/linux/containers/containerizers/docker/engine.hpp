@@ -55,6 +55,9 @@ class DockerEngine {
   [[nodiscard]] Result<HttpCall> begin(const std::string& method, const std::string& target,
                                        const std::string& body = "",
                                        const std::string& headers = "");
+  // Begins a POST request whose body is a tar archive of this size.
+  [[nodiscard]] Result<HttpCall> upload(const std::string& target, Descriptor archive,
+                                        std::uint64_t bytes);
   // Blocks until the call has gone on.
   [[nodiscard]] Result<void> advance(HttpCall& call) const;
   // Blocks until its answer is complete.

@@ -38,6 +38,8 @@ inline constexpr const char* kVariables = "variables";
 inline constexpr const char* kAwaitsNetwork = "awaits-network";
 // The path in the container of a mount whose files must last. See keeper/image_volumes.hpp.
 inline constexpr const char* kLastingMount = "lasting-mount";
+// The folder in which an archive of a missing image is looked for, before the image is pulled.
+inline constexpr const char* kImages = "images";
 // These have the value of the parameter.
 inline constexpr const char* kEnvFile = "env-file";
 inline constexpr const char* kLabelFile = "label-file";

@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "backends/linux/containers/common/cgroup_bounds.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/containerizers/docker/namespaces.hpp"
 #include "backends/linux/containers/containerizers/docker/networks.hpp"
 #include "backends/linux/containers/containerizers/docker/parameters.hpp"
@@ -65,6 +66,7 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   body.top.put("Labels", kFolderLabel, json_quoted(container.id + " " + folders.task));
   if (command.shell) body.top.set_texts("Entrypoint", {"/bin/sh", "-c"});
   if (!command.words.empty()) body.top.set_texts("Cmd", command.words);
+  if (!options.images.empty()) body.order(keeper_protocol::kImages, options.images);
   set_resources(container, options, body.host);
   TRY(docker::set_rights(container, options, body));
   TRY(docker::set_namespaces(container, body));

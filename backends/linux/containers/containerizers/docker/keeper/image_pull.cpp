@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "backends/linux/containers/containerizers/docker/image.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/image_load.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/login.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/try.hpp"
@@ -110,6 +111,9 @@ Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const i
     const auto known = engine.ask("GET", "/images/" + name + "/json");
     TRY(known);
     if (known->good()) return {};
+    const auto is_loaded = load_image(wish.folder, name, engine);
+    TRY(is_loaded);
+    if (*is_loaded) return {};
   }
   for (int attempts = 1;; ++attempts) {
     const auto end = pull_once(pull_target(*image) + wish.platform,

@@ -17,6 +17,7 @@ namespace meseta::docker {
 struct PullWish {
   bool forced = false;   // Even if the engine has the image.
   std::string platform;  // `&platform=...`; empty: that of the engine.
+  std::string folder;    // See image_load.hpp. A forced pull does not look there.
 };
 
 // Blocks until the engine has the image, or its requests are cancelled.

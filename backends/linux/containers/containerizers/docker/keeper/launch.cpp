@@ -214,8 +214,11 @@ Result<void> Launch::fetch() {
 }
 
 Result<void> Launch::pull() {
-  return pull_image(plan_, {.forced = always_pulls(), .platform = platform_query()}, owner_,
-                    engine_);
+  return pull_image(plan_,
+                    {.forced = always_pulls(),
+                     .platform = platform_query(),
+                     .folder = orders_.last(keeper_protocol::kImages)},
+                    owner_, engine_);
 }
 
 bool Launch::always_pulls() const {

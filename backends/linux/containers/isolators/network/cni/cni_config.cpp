@@ -10,6 +10,7 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
+#include "engine/resources/json_fault.hpp"
 #include "text/file.hpp"
 
 namespace meseta {
@@ -69,11 +70,11 @@ std::string port_mapping_json(const api::Container::Docker::Port& port) {
 // The column of a JSON error counts from the beginning of the text, but editors show lines.
 std::string error_in_file(const std::string& path, std::string_view text,
                           const std::string& error) {
-  constexpr std::string_view kColumn = "column ";
-  if (!error.starts_with(kColumn)) return path + ": " + error;
-  const std::string_view read = text.substr(0, std::stoul(error.substr(kColumn.size())) - 1);
-  const auto line = std::count(read.begin(), read.end(), '\n') + 1;
-  return path + ":" + std::to_string(line) + error.substr(error.find(':'));
+  const auto found = find_json_fault(text);
+  if (!found) return path + ": " + error;
+  const std::string_view read = text.substr(0, found->column - 1);
+  return path + ":" + std::to_string(std::count(read.begin(), read.end(), '\n') + 1) + ": " +
+         found->what;
 }
 
 Result<CniConfig> read_cni_file(const std::string& path) {

@@ -1,0 +1,51 @@
+#include "backends/linux/containers/containerizers/docker/keeper/image_load.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <utility>
+
+#include "engine/base/try.hpp"
+
+namespace meseta::docker {
+
+namespace {
+
+// The engine reports some errors in the last line of an answer whose status is 200.
+Result<void> upload_archive(Descriptor archive, std::uint64_t bytes, DockerEngine& engine) {
+  auto call = engine.upload("/images/load?quiet=1", std::move(archive), bytes);
+  TRY(call);
+  const auto answer = engine.finish(*call);
+  TRY(answer);
+  if (!answer->good()) return refuse(answer->message());
+  for (const JsonValue& line : JsonLines().read(answer->body)) {
+    if (const std::string why = value_at(line, "error"); !why.empty()) return refuse(why);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<bool> load_image(const std::string& folder, const std::string& name, DockerEngine& engine) {
+  if (folder.empty() || ("/" + name + "/").find("/../") != std::string::npos) return false;
+  const std::size_t slash = name.rfind('/');
+  const std::string repository =
+      name.substr(0, name.find_first_of(":@", slash == std::string::npos ? 0 : slash));
+  for (const std::string& place : {name, name + ".tar", repository, repository + ".tar"}) {
+    const std::string path = folder + "/" + place;
+    Descriptor archive(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+    struct stat about {};
+    if (fstat(archive.get(), &about) != 0 || !S_ISREG(about.st_mode)) continue;
+    const auto loaded =
+        upload_archive(std::move(archive), static_cast<std::uint64_t>(about.st_size), engine);
+    // The file can also be a list of layers, which only the containerizer `mesos` reads.
+    if (!loaded && !place.ends_with(".tar")) continue;
+    if (!loaded) return refuse("image " + name + ": " + path + ": " + loaded.error().message);
+    const auto known = engine.ask("GET", "/images/" + name + "/json");
+    TRY(known);
+    if (known->good()) return true;
+  }
+  return false;
+}
+
+}  // namespace meseta::docker

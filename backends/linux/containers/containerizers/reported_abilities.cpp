@@ -1,0 +1,64 @@
+// What the containerizers of an agent can do, in the terms of services/abilities/abilities.hpp.
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "backends/linux/containers/containerizers/containerizers.hpp"
+#include "services/abilities/abilities.hpp"
+
+namespace meseta {
+
+services::Abilities Containerizers::abilities() const {
+  using services::Ability;
+  const auto place_of = [&](std::string_view name) {
+    return std::ranges::find(tried_, name, &Containerizer::name);
+  };
+  const bool has_mesos = place_of("mesos") != tried_.end();
+  services::Abilities all;
+  all.note(Ability::Docker, place_of("docker") != tried_.end(),
+           {"--containerizers lacks docker", "start an agent with --containerizers=docker,mesos"});
+  all.note(Ability::CpuQuota, limits_cpus_,
+           {"its agent lacks --cgroups-enable-cfs", "start the agents with --cgroups-enable-cfs"});
+  all.note(Ability::DiskLimit, limits_disk_,
+           {"its agent lacks disk/du or --enforce-container-disk-quota",
+            "add disk/du to --isolation, and set --enforce-container-disk-quota"});
+  // A module can run a task in any way, so nobody knows what it provides.
+  const auto is_module = [](const Containerizer* one) {
+    return api::fields::column_named(one->name()) == api::fields::Column::Module;
+  };
+  if (std::ranges::any_of(tried_, is_module)) return all;
+  const auto note = [&](Ability ability, bool has, const std::string& isolator) {
+    if (!has_mesos) {
+      return all.note(ability, false,
+                      {"--containerizers lacks mesos", "add mesos to --containerizers"});
+    }
+    if (geteuid() != 0 && isolator != "posix/rlimits") {
+      return all.note(
+          ability, has,
+          {isolator + " needs root",
+           "run an agent as root" +
+               (isolator.starts_with("cgroups/") ? " with --isolation=" + isolator : "")});
+    }
+    const std::string obstacle = of_mesos_->obstacle_to(isolator);
+    all.note(ability, has,
+             {obstacle.empty() ? "--isolation lacks " + isolator : obstacle,
+              obstacle.empty() ? "add " + isolator + " to --isolation of an agent" : ""});
+  };
+  note(Ability::Mounts, of_mesos_->mounts(), "filesystem/shared");
+  for (const auto& [ability, isolator] : {std::pair{Ability::Images, "filesystem/linux"},
+                                          {Ability::Networks, "network/cni"},
+                                          {Ability::ProcessLimits, "posix/rlimits"},
+                                          {Ability::SharedMemory, "namespaces/ipc"},
+                                          {Ability::MemoryLimit, "cgroups/mem"},
+                                          {Ability::CpuCgroup, "cgroups/cpu"}})
+    note(ability, of_mesos_->has(isolator), isolator);
+  if (has_mesos && place_of("process") < place_of("mesos")) {
+    for (const Ability limit : {Ability::MemoryLimit, Ability::CpuCgroup}) {
+      all.note(limit, false,
+               {"process comes before mesos in --containerizers", "put mesos first there"});
+    }
+  }
+  return all;
+}
+
+}  // namespace meseta

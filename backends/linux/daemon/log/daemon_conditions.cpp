@@ -1,0 +1,130 @@
+#include "backends/linux/daemon/log/daemon_conditions.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <mutex>
+#include <utility>
+
+#include "services/report/condition.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kDaemonConditionsMax = 50;
+constexpr std::size_t kConditionDetailMax = 300;  // Bytes.
+
+// In the sentences, a name in braces stands for that detail of the event.
+struct LastingEvent {
+  std::string_view event;
+  std::string_view severity;
+  std::string_view subject;
+  std::string_view what;
+  std::string_view remedy = {};
+  std::string_view ended_by = {};  // The event that ends it. Empty: there is none.
+  Duration lasts = {};             // It ends so long after its latest event. 0: it does not.
+};
+
+constexpr auto kLastingEvents = std::to_array<LastingEvent>({
+    {"policy_failed", services::kErrorSeverity, "{policy}",
+     "the allocation policy {policy} has failed, and drf has replaced it: {why}",
+     "repair the policy, and restart the master"},
+    {"module_failed", services::kErrorSeverity, "{module}", "the module {module} fails: {why}", "",
+     "", minutes(10)},
+    {"degraded", services::kErrorSeverity, "", "it is degraded: {why}", "", "no_longer_degraded"},
+    {"flag_without_effect", services::kWarningSeverity, "{flag}", "{flag} has no effect: {why}"},
+    {"cgroups_not_delegated", services::kWarningSeverity, "",
+     "the cgroups of its tasks are outside those of systemd: {why}"},
+    {"tasks_end_with_service", services::kWarningSeverity, "{service}",
+     "a restart of {service} kills all tasks, as its KillMode is {kill_mode}",
+     "set KillMode=process in that unit"},
+    {"acls_not_for_tasks", services::kWarningSeverity, "", "{why}"},
+    {"teams_not_apart", services::kWarningSeverity, "", "{why}"},
+    {"open_to_local_users", services::kWarningSeverity, "", "{why}"},
+    {"registry_of_earlier_release", services::kWarningSeverity, "",
+     "its registry has the format of an earlier release",
+     "when all masters are upgraded, start them with {upgrade_with}"},
+});
+
+struct PresentCondition {
+  const LastingEvent* row;
+  services::ConditionStatus condition;
+  Time latest;
+};
+
+struct PresentConditions {
+  std::mutex mutex;
+  std::vector<PresentCondition> all;
+};
+
+PresentConditions& present_conditions() {
+  static PresentConditions present;
+  return present;
+}
+
+std::string with_details(std::string_view pattern, EventLog::Details details) {
+  std::string text;
+  for (std::size_t open = 0; (open = pattern.find('{')) != std::string_view::npos;) {
+    const std::size_t close = pattern.find('}');
+    text += pattern.substr(0, open);
+    for (const auto& [name, value] : details) {
+      if (name == pattern.substr(open + 1, close - open - 1))
+        text += value.substr(0, kConditionDetailMax);
+    }
+    pattern.remove_prefix(close + 1);
+  }
+  return text += pattern;
+}
+
+void begin_condition(const LastingEvent& row, EventLog::Details details) {
+  const Time now{utc_now()};
+  services::ConditionStatus condition{.kind = std::string(row.event),
+                                      .severity = std::string(row.severity),
+                                      .subject = with_details(row.subject, details),
+                                      .what = with_details(row.what, details),
+                                      .remedy = with_details(row.remedy, details),
+                                      .since = now};
+  auto& [mutex, all] = present_conditions();
+  const std::scoped_lock lock(mutex);
+  const auto known = std::ranges::find_if(all, [&](const PresentCondition& one) {
+    return one.row == &row && one.condition.subject == condition.subject;
+  });
+  if (known != all.end()) {
+    condition.since = known->condition.since;
+    *known = {&row, std::move(condition), now};
+  } else if (all.size() < kDaemonConditionsMax) {
+    all.push_back({&row, std::move(condition), now});
+  }
+}
+
+void end_conditions(const LastingEvent& row) {
+  auto& [mutex, all] = present_conditions();
+  const std::scoped_lock lock(mutex);
+  std::erase_if(all, [&](const PresentCondition& one) { return one.row == &row; });
+}
+
+}  // namespace
+
+void note_daemon_event(std::string_view event, EventLog::Details details) {
+  for (const LastingEvent& row : kLastingEvents) {
+    if (event == row.event) begin_condition(row, details);
+    if (event == row.ended_by) end_conditions(row);
+  }
+}
+
+std::vector<services::ConditionStatus> daemon_conditions() {
+  const Time now{utc_now()};
+  auto& [mutex, all] = present_conditions();
+  const std::scoped_lock lock(mutex);
+  std::erase_if(all, [&](const PresentCondition& one) {
+    return one.row->lasts != Duration{} && now - one.latest > one.row->lasts;
+  });
+  std::vector<services::ConditionStatus> conditions;
+  conditions.reserve(all.size());
+  for (const PresentCondition& one : all) conditions.push_back(one.condition);
+  return conditions;
+}
+
+}  // namespace meseta

@@ -1,0 +1,64 @@
+#include "backends/linux/daemon/process/agent_reporter.hpp"
+
+#include <unistd.h>
+
+#include "backends/linux/containers/private_network/agent_network.hpp"
+#include "backends/linux/daemon/log/daemon_conditions.hpp"
+#include "backends/linux/daemon/process/local_agents.hpp"
+#include "backends/linux/io/os/owner.hpp"
+#include "backends/linux/io/os/programs.hpp"
+#include "backends/linux/services/common/ability_json.hpp"
+#include "backends/linux/services/common/status_json.hpp"
+
+namespace meseta {
+
+namespace {
+
+using services::Ability;
+
+constexpr Duration kAgentReportPause = seconds(2);
+
+services::Abilities lasting_abilities(const DaemonOptions& options, const HostLauncher& launcher) {
+  services::Abilities all = launcher.abilities();
+  all.user = own_user();
+  const bool is_root = geteuid() == 0;
+  const std::string as_root = "run an agent as root";
+  all.note(Ability::OtherUsers, is_root, {"its agent is not root, but " + all.user, as_root});
+  all.note(Ability::Secrets, options.sandboxes.secret_resolver != nullptr,
+           {"its agent has neither --secrets-dir nor a module for secrets",
+            "start an agent with --secrets-dir"});
+  const std::string obstacle = options.containers.private_network->report().obstacle;
+  all.note(Ability::PrivateNetwork, obstacle.empty(), {obstacle, is_root ? "" : as_root});
+  return all;
+}
+
+}  // namespace
+
+AgentReporter::AgentReporter(const DaemonServices& services, const DaemonOptions& options,
+                             LocalAgents& agents)
+    : services_(services),
+      agents_(agents),
+      lasting_(lasting_abilities(options, agents.launcher())) {
+  report();
+}
+
+void AgentReporter::report() {
+  services_.reactor.after(kAgentReportPause, [this] { report(); });
+  services::Abilities abilities = lasting_;
+  abilities.note(Ability::Conntrack, !system_program("conntrack").empty(),
+                 {"it lacks the program conntrack", "install the package conntrack there"});
+  const std::string trouble = agents_.status().degraded;
+  abilities.note(Ability::WorkingDisk, trouble.empty(), {trouble});
+  AgentReport next;
+  JsonWriter json(next.abilities);
+  json.open_object(JsonWriter::Shape::Flat);
+  write_abilities(abilities, json);
+  json.close();
+  if (const auto conditions = daemon_conditions(); !conditions.empty()) {
+    JsonWriter list(next.conditions);
+    write_conditions(conditions, list);
+  }
+  for (const NodeId node : agents_.nodes()) services_.router.set_report(node, next);
+}
+
+}  // namespace meseta

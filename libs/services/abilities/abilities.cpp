@@ -1,0 +1,50 @@
+#include "services/abilities/abilities.hpp"
+
+#include <array>
+#include <utility>
+
+namespace meseta::services {
+
+namespace {
+
+constexpr auto kAbilityTraits = std::to_array<AbilityTraits>({
+    {Ability::Docker, "docker", "has no Docker"},
+    {Ability::Images, "images", "cannot run images"},
+    {Ability::Mounts, "mounts", "cannot mount folders"},
+    {Ability::Networks, "networks", "has no CNI networks"},
+    {Ability::PrivateNetwork, "private_network", "has no private network"},
+    {Ability::OtherUsers, "other_users", "cannot run tasks as other users"},
+    {Ability::Secrets, "secrets", "has no secrets"},
+    {Ability::ProcessLimits, "process_limits", "cannot set the limits of processes"},
+    {Ability::SharedMemory, "shared_memory", "cannot size shared memory"},
+    {Ability::MemoryLimit, "memory_limit", "does not limit memory"},
+    {Ability::CpuCgroup, "cpu_cgroup", "does not limit processors"},
+    {Ability::CpuQuota, "cpu_quota", "does not limit processors"},
+    {Ability::DiskLimit, "disk_limit", "does not limit the size of volumes"},
+    {Ability::Conntrack, "conntrack", "cannot move UDP flows away from a stopped instance"},
+    {Ability::WorkingDisk, "working_disk", "is degraded"},
+});
+
+constexpr bool has_a_row_for_each_ability() {
+  for (std::size_t i = 0; i < kAbilityTraits.size(); ++i) {
+    if (static_cast<std::size_t>(kAbilityTraits.at(i).ability) != i) return false;
+  }
+  return kAbilityTraits.back().ability == Ability::WorkingDisk;
+}
+static_assert(has_a_row_for_each_ability());
+
+}  // namespace
+
+std::span<const AbilityTraits> ability_traits() { return kAbilityTraits; }
+
+const AbilityTraits& traits_of(Ability ability) {
+  return kAbilityTraits.at(static_cast<std::size_t>(ability));
+}
+
+void Abilities::note(Ability ability, bool is_present, Lack lack) {
+  has.erase(ability);
+  lacks.erase(ability);
+  is_present ? void(has.insert(ability)) : void(lacks.emplace(ability, std::move(lack)));
+}
+
+}  // namespace meseta::services

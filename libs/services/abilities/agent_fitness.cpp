@@ -1,0 +1,39 @@
+#include "services/abilities/agent_fitness.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace meseta::services {
+
+AgentFitness::AgentFitness(const ClusterAbilities* cluster, const Service& service,
+                           const TaskSpec& task)
+    : cluster_(cluster), service_(service), task_(task) {
+  if (cluster == nullptr) return;
+  for (const ClusterAbilities::Group& group : cluster->groups) {
+    const Fitness& fitness = groups_.emplace_back(fitness_of({service, task, group.abilities}));
+    if (fitness.missing == nullptr) best_ = std::min(best_, fitness.unmet);
+  }
+}
+
+Fitness AgentFitness::find(AgentId agent) const {
+  if (cluster_ == nullptr) return {};
+  const auto group = cluster_->group_of.find(agent);
+  return group == cluster_->group_of.end() ? Fitness() : groups_[group->second];
+}
+
+bool AgentFitness::is_awaited(AgentId agent) const {
+  return cluster_ != nullptr && cluster_->find(agent) == nullptr &&
+         has_essential_needs(service_, task_);
+}
+
+Misfit AgentFitness::misfit_of(AgentId agent) const {
+  auto [why, remedy] = describe_lack(*find(agent).missing, task_, *cluster_->find(agent));
+  return {Misfit::Kind::Ability, std::move(why), std::move(remedy)};
+}
+
+bool AgentFitness::has_better(AgentId agent) const {
+  const Fitness fitness = find(agent);
+  return best_ != UINT32_MAX && (fitness.missing != nullptr || fitness.unmet > best_);
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,164 @@
+#include "services/abilities/cluster_findings.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "engine/resources/role.hpp"
+#include "services/abilities/needs.hpp"
+#include "services/offers/misfits.hpp"
+#include "services/reconcile/instance_launch.hpp"
+#include "services/report/condition.hpp"
+#include "services/rollout.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+constexpr std::size_t kLacksShownMax = 3;
+
+std::optional<Condition> find_unable_home(const Service& service, const ClusterAbilities& cluster) {
+  const TaskSpec& task = service.target.task;
+  for (const Instance& one : service.instances) {
+    const Abilities* const agent = one.live() ? cluster.find(one.agent) : nullptr;
+    const KeyNeed* const need =
+        agent == nullptr ? nullptr : fitness_of({service, task, *agent}).missing;
+    if (need == nullptr || one.version == service.target.number) continue;
+    auto [why, remedy] = describe_lack(*need, task, *agent);
+    return Condition{ConditionKind::NoAbleAgent,
+                     "`" + std::string(need->key) + "` cannot work where " + one.task.str() +
+                         " must stay: " + one.hostname + " " + why,
+                     std::move(remedy)};
+  }
+  return std::nullopt;
+}
+
+std::uint32_t bits_of(KeyNeed::Weight weight) {
+  std::uint32_t bits = 0;
+  for (std::size_t row = 0; row < key_needs().size(); ++row)
+    bits |= key_needs()[row].weight == weight ? 1U << row : 0U;
+  return bits;
+}
+
+// The instances that run without one ability.
+struct Shortfall {
+  const Instance* first = nullptr;
+  std::set<std::string_view> hostnames;
+};
+
+Condition describe_shortfall(const Service& service, const KeyNeed& need, const Shortfall& found,
+                             const ClusterAbilities& cluster) {
+  const bool is_limit = need.weight == KeyNeed::Weight::Limit;
+  const std::string key(need.key);
+  const std::string restart = "`meseta restart " + service.name + "`";
+  const std::string beginning =
+      is_limit ? "the limit `" + key + "` is not enforced: " : "for `" + key + "`: ";
+  const Abilities* const agent = cluster.find(found.first->agent);
+  if (agent == nullptr || !agent->lacks.contains(need.ability)) {
+    return {ConditionKind::NotEnforced,
+            beginning + found.first->task.str() + " was launched without it",
+            agent == nullptr ? "" : "run " + restart, key};
+  }
+  auto [why, remedy] = describe_lack(need, service.version(found.first->version)->task, *agent);
+  const std::size_t others = found.hostnames.size() - 1;
+  return {ConditionKind::NotEnforced,
+          beginning + found.first->hostname + " " + why +
+              (others == 0 ? "" : ", and " + std::to_string(others) + " more"),
+          std::move(remedy), key};
+}
+
+}  // namespace
+
+std::optional<Condition> find_missing_ability(const Service& service,
+                                              const ClusterAbilities& cluster) {
+  const bool wants_instances = service.terms.everywhere || service.terms.instances > 0;
+  const bool has_finished = service.terms.job && service.stage == Service::Stage::Done &&
+                            service.terms.schedule.empty() && !service.job.follows;
+  if (service.removed || service.adopted || !wants_instances || has_finished ||
+      cluster.groups.empty())
+    return std::nullopt;
+  const TaskSpec& task = service.target.task;
+  struct Unable {
+    std::size_t agents = 0;
+    std::string hostname;
+  };
+  std::map<std::string, Unable> reasons;
+  Condition found{.kind = ConditionKind::NoAbleAgent};
+  for (const ClusterAbilities::Group& group : cluster.groups) {
+    const KeyNeed* const need = fitness_of({service, task, group.abilities}).missing;
+    if (need == nullptr)
+      return service.has_slots() ? find_unable_home(service, cluster) : std::nullopt;
+    auto [why, remedy] = describe_lack(*need, task, group.abilities);
+    if (found.remedy.empty()) found.remedy = std::move(remedy);
+    Unable& unable = reasons[why + ", which `" + std::string(need->key) + "` needs"];
+    unable = {unable.agents + group.agents, group.hostname};
+  }
+  std::size_t shown = 0;
+  for (const auto& [why, unable] : reasons) {
+    found.what += shown == 0 ? "no agent can run it: " : ", ";
+    if (++shown > kLacksShownMax) return found.what += "and more", found;
+    found.what += (unable.agents == 1 ? unable.hostname
+                                      : "each of " + std::to_string(unable.agents) + " agents") +
+                  " " + why;
+  }
+  return found;
+}
+
+std::vector<Condition> review_limits(Service& service, const ClusterAbilities& cluster) {
+  static const std::uint32_t kLimits = bits_of(KeyNeed::Weight::Limit);
+  static const std::uint32_t kWanted = bits_of(KeyNeed::Weight::Wanted);
+  // The needs that are unmet, by the group of the agent, the version and the containerizer.
+  std::map<std::tuple<std::size_t, std::uint32_t, bool>, std::uint32_t> known;
+  std::map<std::size_t, Shortfall> shortfalls;  // By the row of the need.
+  for (Instance& one : service.instances) {
+    const Version* const version = service.version(one.version);
+    if (!one.live() || version == nullptr) continue;
+    std::uint32_t unmet = 0;
+    if (const auto group = cluster.group_of.find(one.agent); group != cluster.group_of.end()) {
+      const auto [entry, is_new] = known.try_emplace({group->second, one.version, one.docker});
+      const Abilities& agent = cluster.groups[group->second].abilities;
+      if (is_new) entry->second = fitness_of({service, version->task, agent}, one.docker).unmet;
+      unmet = entry->second;
+    }
+    one.unenforced |= unmet & kLimits;
+    for (unmet = one.unenforced | (unmet & kWanted); unmet != 0; unmet &= unmet - 1) {
+      Shortfall& shortfall = shortfalls[static_cast<std::size_t>(std::countr_zero(unmet))];
+      if (shortfall.first == nullptr) shortfall.first = &one;
+      shortfall.hostnames.insert(one.hostname);
+    }
+  }
+  std::vector<Condition> all;
+  for (const auto& [row, shortfall] : shortfalls) {
+    const KeyNeed& need = key_needs()[row];
+    if (std::ranges::count(all, need.key, &Condition::subject) == 0)
+      all.push_back(describe_shortfall(service, need, shortfall, cluster));
+  }
+  return all;
+}
+
+// An instance can use what is reserved for its role although the quota is used up. So the quota is
+// not blamed if the offers have failed only for other reasons than their size.
+std::optional<Condition> find_exceeded_quota(const Service& service,
+                                             std::span<const QuotaLimit> quotas) {
+  const Version* const version = service.terms.job ? &service.target : launched_version(service);
+  if (service.unplaced == 0 || version == nullptr ||
+      (!service.misfits.empty() && !has_misfit(service, Misfit::Kind::Resources)))
+    return std::nullopt;
+  const TaskSpec& task = version->task;
+  for (const QuotaLimit& quota : quotas) {
+    if (quota.role != task.role && !is_ancestor(quota.role, task.role)) continue;
+    const Quantity needed = resources_of(task).scalars().get(ResourceName(quota.resource));
+    if (needed == Quantity{} || quota.used + needed <= quota.limit) continue;
+    return Condition{ConditionKind::Quota,
+                     "no room: the quota of the role " + quota.role + " is " + quota.resource +
+                         ":" + meseta::to_string(quota.limit) + ", of which " +
+                         meseta::to_string(quota.used) + " is in use",
+                     "raise it with `meseta quota set`, or ask for less", quota.role};
+  }
+  return std::nullopt;
+}
+
+}  // namespace meseta::services

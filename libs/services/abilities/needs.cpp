@@ -1,0 +1,174 @@
+#include "services/abilities/needs.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "services/reconcile/instance_launch.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+using Asked = const KeyNeed::Question&;
+using Weight = KeyNeed::Weight;
+
+// A file without `resources` gets these amounts, and has asked for no limit.
+constexpr Quantity kDefaultCpus{100};
+constexpr std::string_view kDefaultResources = "cpus:0.1;mem:128";
+
+bool asks_for_docker(Asked q) { return q.task.containerizer == TaskSpec::Containerizer::Docker; }
+
+bool has_image(Asked q) {
+  const auto has_own = [](const Companion& one) { return !one.image.empty(); };
+  return !q.task.image.empty() || std::ranges::any_of(q.task.sidecars, has_own) ||
+         std::ranges::any_of(q.task.before, has_own);
+}
+
+// An agent without mounts makes a link for a path in the sandbox.
+bool mounts_volumes(Asked q) {
+  return std::ranges::any_of(q.task.volumes,
+                             [](const Volume& one) { return one.inner.starts_with('/'); });
+}
+
+bool mounts_data(Asked q) {
+  return q.task.data.path.starts_with('/') && q.task.container.data_folders.empty();
+}
+
+bool mounts_folders(Asked q) {
+  return std::ranges::any_of(q.task.container.data_folders,
+                             [](const Volume& one) { return one.inner.starts_with('/'); });
+}
+
+bool names_network(Asked q) {
+  const std::string& name = q.task.network;
+  return !q.task.private_network && !name.empty() && name != "host" && name != "bridge" &&
+         name != "default";
+}
+
+// In files of 0.1.0, `root` with an image means the user of the image, which any agent can run.
+bool names_other_user(Asked q) {
+  const std::string& user = q.task.user;
+  return !user.empty() && user != q.agent.user && (user != "root" || q.task.image.empty());
+}
+
+bool refers_to_secrets(Asked q) {
+  const auto has_reference = [](const auto& one) {
+    return std::ranges::any_of(one.environment, &NamedText::reference);
+  };
+  return has_reference(q.task) || std::ranges::any_of(q.task.sidecars, has_reference) ||
+         std::ranges::any_of(q.task.before, has_reference);
+}
+
+bool has_memory_limit(Asked q) {
+  const std::uint32_t most = q.task.container.megabytes_max;
+  return most != 0 && most != UINT32_MAX;
+}
+
+// Without `memory_limit`, the request is the limit.
+bool is_limited_by_request(Asked q) {
+  return q.task.container.megabytes_max == 0 && q.task.resources != kDefaultResources;
+}
+
+// In a services file `cpus` is a request, but in Compose it is a limit.
+bool limits_cpus_in_compose(Asked q) {
+  return !q.service.project.empty() &&
+         resources_of(q.task).scalars().get(KnownName::Cpus) > kDefaultCpus;
+}
+
+// Compose has no sizes, so its users expect no limit.
+bool sizes_data(Asked q) { return !q.task.data.empty() && q.service.project.empty(); }
+
+bool has_private_udp(Asked q) {
+  return q.task.private_network &&
+         (std::ranges::any_of(q.task.private_ports, &Port::udp) ||
+          std::ranges::any_of(q.service.terms.published, &PublishedPort::udp));
+}
+
+// Only Docker forwards a port of the agent to another port of the container by itself.
+bool maps_ports(Asked q) {
+  const auto is_mapped = [](const Port& one) { return one.inner != 0 && one.inner != one.host; };
+  return !q.task.image.empty() && !q.task.is_group() && !q.task.private_network &&
+         !names_network(q) && q.task.network != "host" &&
+         q.task.containerizer == TaskSpec::Containerizer::Any &&
+         std::ranges::any_of(q.task.ports, is_mapped);
+}
+
+// Of the rows that are not essential, a later one weighs more than all earlier ones.
+constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
+    {"containerizer: docker", Ability::Docker, Weight::Essential, false, asks_for_docker},
+    {"image", Ability::Images, Weight::Essential, true, has_image},
+    {"volumes", Ability::Mounts, Weight::Essential, true, mounts_volumes},
+    {"data.path", Ability::Mounts, Weight::Essential, true, mounts_data},
+    {"data.folders", Ability::Mounts, Weight::Essential, true, mounts_folders},
+    {"network", Ability::Networks, Weight::Essential, true, names_network},
+    {"private_network", Ability::PrivateNetwork, Weight::Essential, false,
+     [](Asked q) { return q.task.private_network; }},
+    {"user", Ability::OtherUsers, Weight::Essential, false, names_other_user},
+    {"agent_secrets", Ability::Secrets, Weight::Essential, false, refers_to_secrets},
+    {"rlimits", Ability::ProcessLimits, Weight::Essential, true,
+     [](Asked q) { return !q.task.container.rlimits.empty(); }},
+    {"shm_size", Ability::SharedMemory, Weight::Essential, true,
+     [](Asked q) { return q.task.container.shared_megabytes != 0; }},
+    {"memory_limit", Ability::MemoryLimit, Weight::Limit, true, has_memory_limit},
+    {"mem", Ability::MemoryLimit, Weight::Limit, true, is_limited_by_request},
+    {"cpus", Ability::CpuCgroup, Weight::Limit, true, limits_cpus_in_compose},
+    {"cpus", Ability::CpuQuota, Weight::Limit, false, limits_cpus_in_compose},
+    {"data.size", Ability::DiskLimit, Weight::Limit, false, sizes_data},
+    {"ports with /udp", Ability::Conntrack, Weight::Wanted, false, has_private_udp},
+    {"ports with an image", Ability::Docker, Weight::Preferred, false, maps_ports},
+    {"", Ability::WorkingDisk, Weight::Preferred, false, [](Asked) { return true; }},
+});
+static_assert(kKeyNeeds.size() <= 32, "Fitness has one bit for each row");
+
+bool may_choose_docker(const TaskSpec& task) {
+  return task.containerizer == TaskSpec::Containerizer::Any && !task.image.empty() &&
+         !task.is_group();
+}
+
+}  // namespace
+
+std::span<const KeyNeed> key_needs() { return kKeyNeeds; }
+
+bool runs_in_docker(const TaskSpec& task, const Abilities& agent) {
+  return task.containerizer == TaskSpec::Containerizer::Docker ||
+         (may_choose_docker(task) && !agent.lacks.contains(Ability::Docker));
+}
+
+Fitness fitness_of(const KeyNeed::Question& question) {
+  return fitness_of(question, runs_in_docker(question.task, question.agent));
+}
+
+Fitness fitness_of(const KeyNeed::Question& question, bool in_docker) {
+  Fitness fitness;
+  for (std::size_t row = 0; row < kKeyNeeds.size(); ++row) {
+    const KeyNeed& need = kKeyNeeds.at(row);
+    if (!question.agent.lacks.contains(need.ability) || (need.met_by_docker && in_docker) ||
+        !need.applies(question))
+      continue;
+    if (need.weight != Weight::Essential) {
+      fitness.unmet |= 1U << row;
+    } else if (fitness.missing == nullptr) {
+      fitness.missing = &need;
+    }
+  }
+  return fitness;
+}
+
+bool has_essential_needs(const Service& service, const TaskSpec& task) {
+  const Abilities unknown;
+  return std::ranges::any_of(kKeyNeeds, [&](const KeyNeed& need) {
+    return need.weight == Weight::Essential && need.applies({service, task, unknown});
+  });
+}
+
+Abilities::Lack describe_lack(const KeyNeed& need, const TaskSpec& task, const Abilities& agent) {
+  const Abilities::Lack& lack = agent.lacks.at(need.ability);
+  Abilities::Lack text{std::string(traits_of(need.ability).lack) + " (" + lack.why + ")",
+                       lack.remedy};
+  const auto docker = agent.lacks.find(Ability::Docker);
+  if (need.met_by_docker && may_choose_docker(task) && docker != agent.lacks.end())
+    text.remedy += (text.remedy.empty() ? "" : ", or ") + docker->second.remedy;
+  return text;
+}
+
+}  // namespace meseta::services

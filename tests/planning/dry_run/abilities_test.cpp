@@ -1,0 +1,283 @@
+// Runs each key of the table of needs on agents of each set-up, with the real master and the real
+// scheduler of services in simulated time.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <functional>
+
+#include "engine/resources/text_form.hpp"
+#include "model/components/unwrap.hpp"
+#include "planning/dry_run/cluster_copy.hpp"
+#include "services/abilities/needs.hpp"
+#include "services/report/condition.hpp"
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::planning {
+namespace {
+
+using services::Abilities;
+using services::Ability;
+using services::ConditionKind;
+using services::KeyNeed;
+using ::testing::HasSubstr;
+
+// The smallest service that uses a key, and what that needs with and without Docker. The lists are
+// written by hand, so that they check the table.
+struct KeyExample {
+  std::function<void(services::ServiceSpec&)> write;
+  std::set<Ability> essential;
+  std::set<Ability> enforcing = {};
+  std::set<Ability> also_in_docker = {};
+  bool is_of_compose = false;
+};
+
+std::map<std::string_view, KeyExample> key_examples() {
+  using enum Ability;
+  using Spec = services::ServiceSpec&;
+  const auto with_image = [](const auto& change) {
+    return [change](Spec s) { s.task.image = "nginx", change(s.task); };
+  };
+  using Task = services::TaskSpec&;
+  return {
+      {"containerizer: docker",
+       {with_image([](Task t) { t.containerizer = services::TaskSpec::Containerizer::Docker; }),
+        {Docker},
+        {},
+        {Docker}}},
+      {"image", {with_image([](Task) {}), {Images}}},
+      {"volumes",
+       {[](Spec s) {
+          s.task.volumes = {{"/srv", "/srv"}};
+        },
+        {Mounts}}},
+      {"data.path",
+       {[](Spec s) {
+          s.task.data = {"/data", 10};
+        },
+        {Mounts},
+        {DiskLimit}}},
+      {"data.folders",
+       {with_image([](Task t) {
+          t.data = {"data", 10}, t.container.data_folders = {{"a", "/a"}};
+        }),
+        {Images, Mounts},
+        {DiskLimit},
+        {DiskLimit}}},
+      {"network", {[](Spec s) { s.task.network = "backend"; }, {Networks}}},
+      {"private_network", {[](Spec s) { s.task.private_network = true; }, {PrivateNetwork}}},
+      {"user", {[](Spec s) { s.task.user = "nobody"; }, {OtherUsers}}},
+      {"agent_secrets",
+       {[](Spec s) { s.task.environment = {{.name = "A", .text = "a", .reference = true}}; },
+        {Secrets}}},
+      {"rlimits",
+       {with_image([](Task t) {
+          t.container.rlimits = {{"NOFILE", 9, 9}};
+        }),
+        {Images, ProcessLimits}}},
+      {"shm_size",
+       {with_image([](Task t) { t.container.shared_megabytes = 9; }), {Images, SharedMemory}}},
+      {"memory_limit",
+       {with_image([](Task t) { t.container.megabytes_max = 200; }), {Images}, {MemoryLimit}}},
+      {"mem", {[](Spec s) { s.task.resources = "cpus:0.1;mem:40"; }, {}, {MemoryLimit}}},
+      {"cpus",
+       {with_image(
+            [](Task t) { t.resources = "cpus:1;mem:128", t.container.megabytes_max = UINT32_MAX; }),
+        {Images},
+        {CpuCgroup, CpuQuota},
+        {CpuQuota},
+        true}},
+      {"data.size",
+       {[](Spec s) {
+          s.task.data = {"data", 10};
+        },
+        {},
+        {DiskLimit}}},
+      {"ports with /udp",
+       {[](Spec s) {
+          s.task.private_network = true, s.task.private_ports = {{53, 53, "", true}};
+        },
+        {PrivateNetwork},
+        {Conntrack}}},
+      {"ports with an image", {with_image([](Task t) { t.ports = {{.inner = 80}}; }), {Images}}},
+      {"", {[](Spec) {}, {}}}};
+}
+
+Abilities agent_without(const std::set<Ability>& lacking) {
+  Abilities all{.user = "meseta"};
+  for (const services::AbilityTraits& one : services::ability_traits())
+    all.note(one.ability, !lacking.contains(one.ability),
+             {"no " + std::string(one.word), "get it"});
+  return all;
+}
+
+// Each set-up lacks nothing, one ability, or everything; once with Docker and once without.
+std::vector<std::set<Ability>> set_ups() {
+  std::vector<std::set<Ability>> all{{}};
+  std::set<Ability> everything;
+  for (const services::AbilityTraits& one : services::ability_traits()) {
+    if (one.ability == Ability::Docker) continue;
+    all.push_back({one.ability});
+    everything.insert(one.ability);
+  }
+  all.push_back(everything);
+  for (std::set<Ability> one : std::vector(all)) {
+    one.insert(Ability::Docker);
+    all.push_back(one);
+  }
+  return all;
+}
+
+ClusterImage cluster_of(const std::vector<Abilities>& agents, bool preempts = false) {
+  ClusterImage image{.now = Time{} + days(1)};
+  image.options.preemption.enabled = preempts;
+  const Resources total = unwrap(parse_resources("cpus:8;mem:4096;disk:100;ports:[2000-2009]"));
+  for (std::uint32_t i = 0; i < agents.size(); ++i) {
+    const std::string name = "host" + std::to_string(i);
+    const AgentId id{kImageEpoch, i};
+    image.agents.push_back(
+        {.id = name,
+         .registration = {.agent = id,
+                          .info = make_ref(AgentInfo{.hostname = Text(name), .resources = total}),
+                          .total = total}});
+    image.abilities.group_of[id] = i;
+    image.abilities.groups.push_back({agents[i], 1, name});
+  }
+  image.frameworks.push_back({.id = "f",
+                              .info = {.name = Text("shop"),
+                                       .roles = {Text("shop")},
+                                       .capabilities = {.reservation_refinement = true}}});
+  return image;
+}
+
+services::ServiceSpec spec_with(const KeyExample& example) {
+  services::ServiceSpec spec = services::spec_of("web", 1);
+  spec.task.resources = "cpus:0.1;mem:128";
+  spec.task.role = "shop";
+  example.write(spec);
+  return spec;
+}
+
+services::State state_with(const KeyExample& example) {
+  services::State state;
+  EXPECT_THAT(services::bring_up(state, {spec_with(example)}), HasSubstr("web: starts"));
+  if (example.is_of_compose) state.services.front().project.name = "shop";
+  return state;
+}
+
+// Returns the status of the service after five seconds, and after a minute.
+std::pair<services::ServiceStatus, services::ServiceStatus> run_on(const ClusterImage& cluster,
+                                                                   services::State state) {
+  ClusterCopy copy(cluster, {kImageEpoch, 0}, std::move(state),
+                   {.name = "shop", .in_cluster = true});
+  const auto status_after = [&](Duration span) {
+    static_cast<void>(
+        copy.run([] { return false; }, [&] { return copy.now() >= cluster.now + span; }));
+    return services::status_of(copy.state(), copy.state().services.front());
+  };
+  services::ServiceStatus early = status_after(seconds(5));
+  return {std::move(early), status_after(minutes(1))};
+}
+
+// Returns the abilities of `needed` that the set-up lacks, and that Docker does not replace.
+std::set<Ability> unmet_among(const std::set<Ability>& needed, const KeyExample& example,
+                              const std::set<Ability>& lacking) {
+  const bool in_docker =
+      !spec_with(example).task.image.empty() && !lacking.contains(Ability::Docker);
+  std::set<Ability> unmet;
+  for (const Ability one : needed) {
+    if (lacking.contains(one) && (!in_docker || example.also_in_docker.contains(one)))
+      unmet.insert(one);
+  }
+  return unmet;
+}
+
+bool names_one_of(const services::ConditionStatus* condition, const std::set<Ability>& unmet) {
+  return condition != nullptr && !condition->remedy.empty() &&
+         std::ranges::any_of(unmet, [&](Ability one) {
+           return condition->what.find("(no " + std::string(services::traits_of(one).word) + ")") !=
+                  std::string::npos;
+         });
+}
+
+TEST(Abilities, EachKeyInEachSetUpWorksOrSaysWithinFiveSecondsWhatIsMissing) {
+  const auto examples = key_examples();
+  for (const KeyNeed& need : services::key_needs()) {
+    ASSERT_TRUE(examples.contains(need.key)) << "add an example of " << need.key;
+    const KeyExample& example = examples.at(need.key);
+    for (const std::set<Ability>& lacking : set_ups()) {
+      const auto [early, late] = run_on(cluster_of({agent_without(lacking)}), state_with(example));
+      SCOPED_TRACE(std::string(need.key) + " without " + ::testing::PrintToString(lacking) + ": " +
+                   to_string(late));
+      if (const auto missing = unmet_among(example.essential, example, lacking); !missing.empty()) {
+        EXPECT_TRUE(names_one_of(find_condition(early, ConditionKind::NoAbleAgent), missing));
+        EXPECT_TRUE(late.instances.empty() && late.volumes.empty());
+        continue;
+      }
+      EXPECT_EQ(late.state, "ready");
+      const auto unenforced = unmet_among(example.enforcing, example, lacking);
+      EXPECT_EQ(late.conditions.size(), unenforced.empty() ? 0U : 1U);
+      EXPECT_EQ(names_one_of(find_condition(early, ConditionKind::NotEnforced), unenforced),
+                !unenforced.empty());
+    }
+  }
+}
+
+TEST(Abilities, AnInstanceGoesToTheOneAgentThatMeetsItsNeeds) {
+  const auto examples = key_examples();
+  for (const KeyNeed& need : services::key_needs()) {
+    for (const std::size_t good : {0U, 3U}) {
+      for (const bool preempts : {false, true}) {
+        std::vector agents(4, agent_without({need.ability, Ability::Docker}));
+        agents[good] = agent_without({});
+        const auto late =
+            run_on(cluster_of(agents, preempts), state_with(examples.at(need.key))).second;
+        ASSERT_EQ(late.instances.size(), 1U) << need.key << ": " << to_string(late);
+        EXPECT_EQ(late.instances.front().hostname, "host" + std::to_string(good)) << need.key;
+      }
+    }
+  }
+}
+
+TEST(Abilities, AnAgentThatReportsNothingIsTried) {
+  for (const auto& [key, example] : key_examples()) {
+    const auto late = run_on(cluster_of({Abilities()}), state_with(example)).second;
+    EXPECT_EQ(late.state, "ready") << key;
+    EXPECT_TRUE(late.conditions.empty()) << key;
+  }
+}
+
+TEST(Abilities, AnUpdateThatNoAgentCanRunStopsNoInstance) {
+  const auto examples = key_examples();
+  // A service with data must stay on its agent, so another agent does not help it.
+  for (const std::string_view key : {"", "data.size"}) {
+    const ClusterImage cluster = cluster_of({agent_without({Ability::OtherUsers})});
+    services::ServiceSpec spec = spec_with(examples.at(key));
+    spec.terms.update.order = services::UpdateTerms::Order::StopFirst;
+    services::State state;
+    services::Service& service = services::ready_service(state, spec);
+    service.instances.front().agent = {kImageEpoch, 0};
+    spec.task.user = "nobody";
+    services::bring_up(state, {spec});
+    ClusterImage running =
+        key.empty() ? cluster
+                    : cluster_of({agent_without({Ability::OtherUsers}), agent_without({})});
+    running.agents[0].registration.tasks.push_back(
+        {.framework = {kImageEpoch, 0},
+         .task =
+             make_ref(TaskInfo{.name = Text("web.1"),
+                               .agent = {kImageEpoch, 0},
+                               .resources = make_ref(unwrap(parse_resources("cpus:0.1;mem:128"))),
+                               .role = Text("shop")}),
+         .state = TaskState::Running});
+    state.launches = 1;
+
+    const auto late = run_on(running, std::move(state)).second;
+
+    EXPECT_EQ(late.healthy, 1U) << to_string(late);
+    EXPECT_EQ(late.updated, 0U);
+    EXPECT_NE(find_condition(late, ConditionKind::NoAbleAgent), nullptr) << to_string(late);
+  }
+}
+
+}  // namespace
+}  // namespace meseta::planning
