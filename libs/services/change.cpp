@@ -87,7 +87,7 @@ bool only_gains_defaults(TaskSpec stored, const TaskSpec& task) {
   return stored == task;
 }
 
-// Returns no text if nothing has changed, as does the next function.
+// Returns no text if the job is unchanged.
 std::optional<std::string> update_job(Service& job, const ServiceSpec& spec,
                                       const ImageChoice& image, bool is_new, bool follows) {
   const bool recurred = recurs(job);
@@ -129,6 +129,7 @@ std::string count_text(std::uint32_t before, std::uint32_t after) {
   return "; scales from " + std::to_string(before) + " to " + std::to_string(after);
 }
 
+// Returns no text if the service is unchanged.
 std::optional<std::string> update_service(Service& service, const ServiceSpec& spec,
                                           const ImageChoice& image, bool is_new) {
   const Terms before = std::exchange(service.terms, spec.terms);

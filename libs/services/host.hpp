@@ -23,6 +23,7 @@ struct Owner {
   std::string principal;
   // It is a namespace: its instances leave agents in time, and unknown ones are not killed.
   bool in_cluster = false;
+  std::string user = {};  // The user of tasks that name none. Empty: it is unknown.
 };
 
 // All that the tasks and the templates of an instance are made of.

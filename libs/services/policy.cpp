@@ -153,7 +153,10 @@ void ServicesPolicy::touch(Service& service) {
 }
 
 void ServicesPolicy::touch_all() {
-  for (Service& service : state_.services) touch(service);
+  for (Service& service : state_.services) {
+    service.usual_user = owner_.user;
+    touch(service);
+  }
 }
 
 // In the simulator this object outlives its process. It keeps only what is stored, so that faults

@@ -170,9 +170,11 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Time advance_runs(Service& job, Time now);
   [[nodiscard]] Time advance_service(Service& service, Time now);
   void publish(const Service& service);
+  [[nodiscard]] std::optional<Condition> missing_ability(const Service& service,
+                                                         const ClusterAbilities& cluster) const;
   // Returns true if the update would stop instances whose successors no agent could run.
   [[nodiscard]] bool update_awaits_abilities(const Service& service) const;
-  void review_findings(Service& service) const;
+  void review_findings(Service& service, Time now) const;
   [[nodiscard]] AddressPool& address_pool(Time now);
   [[nodiscard]] Publication publication_of(Service& service, Time now, Time& next);
 

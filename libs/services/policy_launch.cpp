@@ -48,7 +48,8 @@ std::vector<InstanceSlot> free_slots_of(const Service& service) {
 
 }  // namespace
 
-// It may use a volume that this state does not know, and a new one would start the service empty.
+// An unknown instance may use a volume that this state does not know, and a new volume would start
+// the service empty.
 bool ServicesPolicy::awaits_stray(Service& service) const {
   for (const auto& [task, stray] : state_.strays) {
     if (service_of(task) != service.name) continue;

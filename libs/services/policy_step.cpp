@@ -19,6 +19,7 @@
 #include "services/network/network_entry.hpp"
 #include "services/offers/agent_roster.hpp"
 #include "services/offers/agent_rules.hpp"
+#include "services/offers/misfits.hpp"
 #include "services/policy.hpp"
 #include "services/reconcile/ordering.hpp"
 #include "services/reconcile/reconciler.hpp"
@@ -72,6 +73,21 @@ Time watch_stall(Service& service, Time now) {
   // A service that has had its turn may wait for this one.
   if (!std::exchange(progress.stalled, now >= due) && progress.stalled) return now;
   return progress.stalled ? kTimeMax : due;
+}
+
+// An able agent can be full, or be ruled out by constraints, which only the offers show. If the
+// update has stopped instances by then, it fails as it would with failed launches, so that they
+// return.
+bool fail_update_without_agent(Service& service, Time now) {
+  if (!service.progress.stalled || service.terms.everywhere ||
+      !has_misfit(service, Misfit::Kind::Ability) || launched_version(service) != &service.target ||
+      service.stable->number == service.target.number ||
+      std::ranges::count_if(service.instances, &Instance::live) >= service.terms.instances)
+    return false;
+  service.failures = std::max(service.failures + 1, service.terms.update.failures_max) - 1;
+  note_failure(service, service.target.number, "no agent takes it: " + service.obstacle, now);
+  clear_misfits(service);
+  return true;
 }
 
 bool awaits_listings(const Service& service) {
@@ -215,8 +231,9 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
         std::exchange(service.unplaced, need.missing) < need.missing && service.has_slots();
     needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;
     if (asks) needs.push_back(std::move(need));
-    review_findings(service);
+    review_findings(service, now);
     service.due = std::min({service.due, watch_stall(service, now), paths_->next_look(service)});
+    if (fail_update_without_agent(service, now)) service.due = now;
     service.watchful =
         asks || service.stage == Service::Stage::Waiting || waits_for_others(service);
     publish(service);
@@ -236,25 +253,38 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
   return std::min(next, requests_.next());
 }
 
+std::optional<Condition> ServicesPolicy::missing_ability(const Service& service,
+                                                         const ClusterAbilities& cluster) const {
+  if (auto missing = find_missing_ability(service, cluster);
+      missing || !service.has_slots() || service.removed)
+    return missing;
+  return find_unable_home(service, cluster, [&](AgentId agent) {
+    return agents_->may_match(agent, service.target.task.constraints);
+  });
+}
+
 bool ServicesPolicy::update_awaits_abilities(const Service& service) const {
   const ClusterAbilities* const cluster = host_->abilities();
   if (cluster == nullptr || service.terms.job || service.removed ||
       std::ranges::none_of(service.instances, &Instance::live))
     return false;
   return cluster->is_awaited ? has_essential_needs(service, service.target.task)
-                             : find_missing_ability(service, *cluster).has_value();
+                             : missing_ability(service, *cluster).has_value();
 }
 
-void ServicesPolicy::review_findings(Service& service) const {
+void ServicesPolicy::review_findings(Service& service, Time now) const {
   std::vector<Condition>& all = service.findings;
   all.clear();
   if (const ClusterAbilities* const cluster = host_->abilities()) {
     all = review_limits(service, *cluster);
-    if (auto missing = find_missing_ability(service, *cluster))
+    if (auto missing = missing_ability(service, *cluster))
       all.insert(all.begin(), *std::move(missing));
   }
   if (const auto* const quotas = host_->quota_limits()) {
     if (auto exceeded = find_exceeded_quota(service, *quotas)) all.push_back(*std::move(exceeded));
+  }
+  if (host_->abilities() != nullptr) {
+    if (auto unoffered = watch_offers(service, now)) all.push_back(*std::move(unoffered));
   }
   if (service.target.task.priority.value_or(0) > 0 && !host_->master_preempts()) {
     all.push_back({ConditionKind::NoEffect,

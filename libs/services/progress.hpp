@@ -66,6 +66,7 @@ struct Progress {
   Time next_health_kill{INT64_MIN};     // None waits longer for the one before.
   Time stalled_since = kTimeMax;        // Its update has only waited for room since then,
   bool stalled = false;                 // and that is long ago.
+  Time unoffered_since = kTimeMax;      // It has lacked instances, and seen no offer, since then.
 };
 
 }  // namespace meseta::services

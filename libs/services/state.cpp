@@ -6,6 +6,7 @@
 
 #include "services/job_runs.hpp"
 #include "services/reconcile/instance_launch.hpp"
+#include "services/report/condition.hpp"
 
 namespace meseta::services {
 
@@ -14,7 +15,8 @@ namespace {
 // It has an instance, and its update cannot go on by itself. That can last for days.
 bool serves_while_stuck(const Service& service) {
   const bool rests = service.stage == Service::Stage::Stopped || service.canaries() > 0 ||
-                     service.progress.stalled;
+                     service.progress.stalled ||
+                     has_condition(service.findings, ConditionKind::NoAbleAgent);
   return !service.terms.job && service.stable && rests &&
          std::any_of(service.instances.begin(), service.instances.end(),
                      [](const Instance& one) { return one.listed(); });

@@ -150,6 +150,7 @@ struct Service {
   PathHome path_home = {};
   // Sentences that `up` and `ps` print, each with the time until which they do. Not stored.
   std::map<std::string, Time> notices = {};
+  std::string usual_user = {};  // `user` of the Owner, which the policy copies here. Not stored.
   std::vector<Condition> findings = {};  // See abilities/cluster_findings.hpp. Not stored.
 
   [[nodiscard]] const std::string& name_in_volumes() const {

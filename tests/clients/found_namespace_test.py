@@ -28,7 +28,7 @@ class FoundNamespace(NamespaceCase):
 
     def test_commands_take_the_only_namespace_unless_they_remove_or_a_folder_is_meant(self) -> None:
         self.local()
-        self.up(service(command="echo hello; exec sleep 600"), namespace="shop")
+        self.up(service(command="echo hello; exec sleep 600", resources="cpus:0.1"), namespace="shop")
         note = f"meseta: using the namespace shop at {self.masters}\n"
         for line in ("ps", "ps web --json", "history web", "data list", "why web", "exec web -- echo hi", "logs web"):
             self.assertEqual(self.apart(*line.split())[1], note, line)

@@ -50,6 +50,7 @@ class Routes(ApiCase):
         self.call("/shop/up", self.stack(service(instances=0)))
         restart = {**WEB, "request_id": "one"}
         first = self.call("/shop/restart", restart)
+        self.assertEqual(first.pop("effects"), [{"service": "web", "version": 2, "instances": 0, "keeps_transfers": True}])
         self.assertEqual(self.call("/shop/restart", restart), first)
         self.restart_master()
         self.assertEqual(self.call("/shop/restart", restart), first)

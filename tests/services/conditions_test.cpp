@@ -70,9 +70,28 @@ TEST(Conditions, AQuotaIsBlamedOnlyIfItHasNoRoomForTheInstance) {
   EXPECT_FALSE(is_blamed("batch", 3'000));
 }
 
+TEST(Conditions, AGuaranteeIsBlamedOnlyIfTheInstanceWouldFitWithoutIt) {
+  State state;
+  Service& web = ready_service(state, spec_of("web", 3));
+  web.unplaced = 1;
+  // The cluster has 4 CPUs, of which 2 are kept.
+  const auto is_blamed = [&](const std::string& role, std::int64_t used) {
+    const std::vector<QuotaLimit> quotas{
+        {role, "cpus", Quantity{2'000}, Quantity{used}, Quantity{2'000}}};
+    return find_exceeded_quota(web, quotas).has_value();
+  };
+
+  EXPECT_TRUE(is_blamed("shop", 2'000));
+  EXPECT_FALSE(is_blamed("shop", 1'000));
+  EXPECT_FALSE(is_blamed("shop", 3'500));
+  EXPECT_FALSE(is_blamed("*", 2'000));
+}
+
 TEST(Conditions, ALimitStaysUnenforcedUntilTheInstanceIsReplaced) {
   State state;
-  Service& web = ready_service(state, spec_of("web", 1));
+  ServiceSpec spec = spec_of("web", 1);
+  spec.task.resources = "mem:40";
+  Service& web = ready_service(state, spec);
   ClusterAbilities cluster{.groups = {{}}, .group_of = {{web.instances[0].agent, 0}}};
   cluster.groups[0].abilities.note(Ability::MemoryLimit, false, {"no cgroups"});
   ASSERT_EQ(review_limits(web, cluster).size(), 1U);

@@ -26,6 +26,12 @@ void note_addressed_namespace(const std::string& space) {
   if (!space.empty()) all.names.insert(space);
 }
 
+void forget_addressed_namespaces() {
+  AddressedNamespaces& all = addressed_namespaces();
+  const std::scoped_lock lock(all.mutex);
+  all.names.clear();
+}
+
 std::string addressed_namespace() {
   AddressedNamespaces& all = addressed_namespaces();
   const std::scoped_lock lock(all.mutex);

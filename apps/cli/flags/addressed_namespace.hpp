@@ -8,6 +8,8 @@ namespace meseta::cli {
 
 // Any thread may call both functions.
 void note_addressed_namespace(const std::string& space);
+// Call it when the command turns out to be about a state folder, after it has looked at namespaces.
+void forget_addressed_namespaces();
 // Empty if the program has talked to no namespace, or to several.
 [[nodiscard]] std::string addressed_namespace();
 

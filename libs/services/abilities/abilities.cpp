@@ -9,6 +9,7 @@ namespace {
 
 constexpr auto kAbilityTraits = std::to_array<AbilityTraits>({
     {Ability::Docker, "docker", "has no Docker"},
+    {Ability::DockerEngine, "docker_engine", "has no Docker engine"},
     {Ability::Images, "images", "cannot run images"},
     {Ability::Mounts, "mounts", "cannot mount folders"},
     {Ability::Networks, "networks", "has no CNI networks"},
@@ -18,6 +19,7 @@ constexpr auto kAbilityTraits = std::to_array<AbilityTraits>({
     {Ability::ProcessLimits, "process_limits", "cannot set the limits of processes"},
     {Ability::SharedMemory, "shared_memory", "cannot size shared memory"},
     {Ability::MemoryLimit, "memory_limit", "does not limit memory"},
+    {Ability::IsolatedCommands, "isolated_commands", "does not limit plain commands"},
     {Ability::CpuCgroup, "cpu_cgroup", "does not limit processors"},
     {Ability::CpuQuota, "cpu_quota", "does not limit processors"},
     {Ability::DiskLimit, "disk_limit", "does not limit the size of volumes"},

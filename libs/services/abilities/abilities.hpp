@@ -22,6 +22,7 @@ namespace meseta::services {
 // To add an ability, add a row in abilities.cpp, and let the agent report it.
 enum class Ability : std::uint8_t {
   Docker,
+  DockerEngine,
   Images,
   Mounts,
   Networks,
@@ -31,6 +32,7 @@ enum class Ability : std::uint8_t {
   ProcessLimits,
   SharedMemory,
   MemoryLimit,
+  IsolatedCommands,
   CpuCgroup,
   CpuQuota,
   DiskLimit,
@@ -86,12 +88,14 @@ struct ClusterAbilities {
   }
 };
 
-// The limit that a quota sets for one resource of a role and of the roles below it.
+// The limit that a quota sets for one resource of a role and of the roles below it. A guarantee
+// that the role does not use sets a limit for all other roles together.
 struct QuotaLimit {
   std::string role;
   std::string resource;
   Quantity limit;
-  Quantity used;  // By tasks and reservations. Offers do not count.
+  Quantity used;       // By tasks and reservations. Offers do not count.
+  Quantity kept = {};  // For a guarantee: what is kept free for all guarantees. 0 for a limit.
 
   friend bool operator==(const QuotaLimit&, const QuotaLimit&) = default;
 };

@@ -28,6 +28,12 @@ bool AgentFitness::is_awaited(AgentId agent) const {
 
 Misfit AgentFitness::misfit_of(AgentId agent) const {
   auto [why, remedy] = describe_lack(*find(agent).missing, task_, *cluster_->find(agent));
+  if (service_.terms.everywhere) {
+    remedy +=
+        (remedy.empty() ? "" : ", or ") + std::string("exclude such agents with `constraints`");
+  } else if (best_ != UINT32_MAX && !service_.has_slots()) {
+    remedy = "another agent could run it, but has not taken it; see `meseta agents`";
+  }
   return {Misfit::Kind::Ability, std::move(why), std::move(remedy)};
 }
 

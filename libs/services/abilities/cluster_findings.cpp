@@ -19,22 +19,7 @@ namespace meseta::services {
 namespace {
 
 constexpr std::size_t kLacksShownMax = 3;
-
-std::optional<Condition> find_unable_home(const Service& service, const ClusterAbilities& cluster) {
-  const TaskSpec& task = service.target.task;
-  for (const Instance& one : service.instances) {
-    const Abilities* const agent = one.live() ? cluster.find(one.agent) : nullptr;
-    const KeyNeed* const need =
-        agent == nullptr ? nullptr : fitness_of({service, task, *agent}).missing;
-    if (need == nullptr || one.version == service.target.number) continue;
-    auto [why, remedy] = describe_lack(*need, task, *agent);
-    return Condition{ConditionKind::NoAbleAgent,
-                     "`" + std::string(need->key) + "` cannot work where " + one.task.str() +
-                         " must stay: " + one.hostname + " " + why,
-                     std::move(remedy)};
-  }
-  return std::nullopt;
-}
+constexpr Duration kOfferPatience = seconds(4);
 
 std::uint32_t bits_of(KeyNeed::Weight weight) {
   std::uint32_t bits = 0;
@@ -89,8 +74,7 @@ std::optional<Condition> find_missing_ability(const Service& service,
   Condition found{.kind = ConditionKind::NoAbleAgent};
   for (const ClusterAbilities::Group& group : cluster.groups) {
     const KeyNeed* const need = fitness_of({service, task, group.abilities}).missing;
-    if (need == nullptr)
-      return service.has_slots() ? find_unable_home(service, cluster) : std::nullopt;
+    if (need == nullptr) return std::nullopt;
     auto [why, remedy] = describe_lack(*need, task, group.abilities);
     if (found.remedy.empty()) found.remedy = std::move(remedy);
     Unable& unable = reasons[why + ", which `" + std::string(need->key) + "` needs"];
@@ -105,6 +89,25 @@ std::optional<Condition> find_missing_ability(const Service& service,
                   " " + why;
   }
   return found;
+}
+
+std::optional<Condition> find_unable_home(const Service& service, const ClusterAbilities& cluster,
+                                          const std::function<bool(AgentId)>& may_match) {
+  const TaskSpec& task = service.target.task;
+  for (const Instance& one : service.instances) {
+    const Abilities* const agent = one.live() ? cluster.find(one.agent) : nullptr;
+    const KeyNeed* const need =
+        agent == nullptr ? nullptr : fitness_of({service, task, *agent}).missing;
+    if (need == nullptr || one.version == service.target.number) continue;
+    const bool is_surplus = !service.terms.everywhere && one.index >= service.terms.instances;
+    if (is_surplus || !may_match(one.agent)) continue;
+    auto [why, remedy] = describe_lack(*need, task, *agent);
+    return Condition{ConditionKind::NoAbleAgent,
+                     "`" + std::string(need->key) + "` cannot work where " + one.task.str() +
+                         " must stay: " + one.hostname + " " + why,
+                     std::move(remedy)};
+  }
+  return std::nullopt;
 }
 
 std::vector<Condition> review_limits(Service& service, const ClusterAbilities& cluster) {
@@ -148,16 +151,45 @@ std::optional<Condition> find_exceeded_quota(const Service& service,
       (!service.misfits.empty() && !has_misfit(service, Misfit::Kind::Resources)))
     return std::nullopt;
   const TaskSpec& task = version->task;
+  const auto covers = [&](const QuotaLimit& one) {
+    return one.role == task.role || is_ancestor(one.role, task.role);
+  };
   for (const QuotaLimit& quota : quotas) {
-    if (quota.role != task.role && !is_ancestor(quota.role, task.role)) continue;
     const Quantity needed = resources_of(task).scalars().get(ResourceName(quota.resource));
     if (needed == Quantity{} || quota.used + needed <= quota.limit) continue;
-    return Condition{ConditionKind::Quota,
-                     "no room: the quota of the role " + quota.role + " is " + quota.resource +
-                         ":" + meseta::to_string(quota.limit) + ", of which " +
-                         meseta::to_string(quota.used) + " is in use",
-                     "raise it with `meseta quota set`, or ask for less", quota.role};
+    if (quota.kept == Quantity{} && covers(quota)) {
+      return Condition{ConditionKind::Quota,
+                       "no room: the quota of the role " + quota.role + " is " + quota.resource +
+                           ":" + meseta::to_string(quota.limit) + ", of which " +
+                           meseta::to_string(quota.used) + " is in use",
+                       "raise it with `meseta quota set`, or ask for less", quota.role};
+    }
+    const auto is_own_guarantee = [&](const QuotaLimit& one) {
+      return one.kept > Quantity{} && one.resource == quota.resource && covers(one);
+    };
+    if (quota.kept > Quantity{} && quota.used + needed <= quota.limit + quota.kept &&
+        std::ranges::none_of(quotas, is_own_guarantee)) {
+      return Condition{ConditionKind::Quota,
+                       "no room: what is free of " + quota.resource +
+                           " is kept for the guarantee of the role " + quota.role,
+                       "lower or lend that with `meseta quota set`, or add an agent", quota.role};
+    }
   }
+  return std::nullopt;
+}
+
+std::optional<Condition> watch_offers(Service& service, Time now) {
+  const bool is_unexplained = service.unplaced > 0 && service.misfits.empty() &&
+                              service.waits.empty() &&
+                              !has_condition(service.findings, ConditionKind::NoAbleAgent) &&
+                              !has_condition(service.findings, ConditionKind::Quota);
+  Time& since = service.progress.unoffered_since;
+  since = is_unexplained ? std::min(since, now) : kTimeMax;
+  if (!is_unexplained) return std::nullopt;
+  if (now >= since + kOfferPatience)
+    return Condition{ConditionKind::NoRoom, "no room: the master offers it no agent",
+                     "see `meseta why " + service.name + "`"};
+  service.due = std::min(service.due, since + kOfferPatience);
   return std::nullopt;
 }
 

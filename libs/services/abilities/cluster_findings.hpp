@@ -2,6 +2,7 @@
 // abilities of its agents, its quotas, and whether its master preempts.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
@@ -11,10 +12,16 @@
 
 namespace meseta::services {
 
-// Returns a condition if no connected agent can run the target of the service, or if an instance
-// belongs to an agent that cannot. Agents whose abilities are unknown count as able.
+// Returns a condition if no connected agent can run the target of the service. Agents whose
+// abilities are unknown count as able.
 [[nodiscard]] std::optional<Condition> find_missing_ability(const Service& service,
                                                             const ClusterAbilities& cluster);
+
+// Returns a condition if the target of a service with slots cannot run where one of its instances
+// must stay. `may_match` says whether an agent can meet the constraints of the target.
+[[nodiscard]] std::optional<Condition> find_unable_home(
+    const Service& service, const ClusterAbilities& cluster,
+    const std::function<bool(AgentId)>& may_match);
 
 // Returns a condition for each key that is not enforced for some instance. It also notes in each
 // instance which limits it runs without, as an agent cannot add one to a running task.
@@ -24,5 +31,9 @@ namespace meseta::services {
 // Returns a condition if the service lacks an instance that a quota has no room for.
 [[nodiscard]] std::optional<Condition> find_exceeded_quota(const Service& service,
                                                            std::span<const QuotaLimit> quotas);
+
+// Returns a condition if the service has lacked an instance for some seconds, and has no other
+// explanation: no offer has come that could show one. Call it after the other findings are made.
+[[nodiscard]] std::optional<Condition> watch_offers(Service& service, Time now);
 
 }  // namespace meseta::services

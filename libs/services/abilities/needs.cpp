@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/resources/text_form.hpp"
 #include "services/reconcile/instance_launch.hpp"
 
 namespace meseta::services {
@@ -12,9 +13,9 @@ namespace {
 using Asked = const KeyNeed::Question&;
 using Weight = KeyNeed::Weight;
 
-// A file without `resources` gets these amounts, and has asked for no limit.
+// A file that does not name these amounts gets them, and has asked for no limit.
 constexpr Quantity kDefaultCpus{100};
-constexpr std::string_view kDefaultResources = "cpus:0.1;mem:128";
+constexpr Quantity kDefaultMegabytes{128'000};
 
 bool asks_for_docker(Asked q) { return q.task.containerizer == TaskSpec::Containerizer::Docker; }
 
@@ -24,10 +25,11 @@ bool has_image(Asked q) {
          std::ranges::any_of(q.task.before, has_own);
 }
 
-// An agent without mounts makes a link for a path in the sandbox.
+// An agent without mounts can link one path in the sandbox to another.
 bool mounts_volumes(Asked q) {
-  return std::ranges::any_of(q.task.volumes,
-                             [](const Volume& one) { return one.inner.starts_with('/'); });
+  return std::ranges::any_of(q.task.volumes, [](const Volume& one) {
+    return one.inner.starts_with('/') || one.host.starts_with('/');
+  });
 }
 
 bool mounts_data(Asked q) {
@@ -45,10 +47,10 @@ bool names_network(Asked q) {
          name != "default";
 }
 
-// In files of 0.1.0, `root` with an image means the user of the image, which any agent can run.
+// An agent that cannot run an image as its own user runs it as the usual user.
 bool names_other_user(Asked q) {
-  const std::string& user = q.task.user;
-  return !user.empty() && user != q.agent.user && (user != "root" || q.task.image.empty());
+  const std::string& user = q.task.user.empty() ? q.service.usual_user : q.task.user;
+  return !user.empty() && user != q.agent.user;
 }
 
 bool refers_to_secrets(Asked q) {
@@ -66,7 +68,15 @@ bool has_memory_limit(Asked q) {
 
 // Without `memory_limit`, the request is the limit.
 bool is_limited_by_request(Asked q) {
-  return q.task.container.megabytes_max == 0 && q.task.resources != kDefaultResources;
+  return q.task.container.megabytes_max == 0 &&
+         parse_resources(q.task.resources).value_or(Resources()).scalars().get(KnownName::Mem) !=
+             kDefaultMegabytes;
+}
+
+// The containerizer `process` passes any other task on to `mesos`.
+bool is_limited_plain_command(Asked q) {
+  return is_limited_by_request(q) && !has_image(q) && !mounts_volumes(q) && !mounts_data(q) &&
+         !names_network(q) && !q.task.private_network;
 }
 
 // In a services file `cpus` is a request, but in Compose it is a limit.
@@ -93,9 +103,11 @@ bool maps_ports(Asked q) {
          std::ranges::any_of(q.task.ports, is_mapped);
 }
 
-// Of the rows that are not essential, a later one weighs more than all earlier ones.
+// A row that is not essential weighs more in placement than all such rows before it.
 constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
     {"containerizer: docker", Ability::Docker, Weight::Essential, false, asks_for_docker},
+    {"image", Ability::DockerEngine, Weight::Essential, false,
+     [](Asked q) { return runs_in_docker(q.task, q.agent); }},
     {"image", Ability::Images, Weight::Essential, true, has_image},
     {"volumes", Ability::Mounts, Weight::Essential, true, mounts_volumes},
     {"data.path", Ability::Mounts, Weight::Essential, true, mounts_data},
@@ -111,6 +123,7 @@ constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
      [](Asked q) { return q.task.container.shared_megabytes != 0; }},
     {"memory_limit", Ability::MemoryLimit, Weight::Limit, true, has_memory_limit},
     {"mem", Ability::MemoryLimit, Weight::Limit, true, is_limited_by_request},
+    {"mem", Ability::IsolatedCommands, Weight::Limit, true, is_limited_plain_command},
     {"cpus", Ability::CpuCgroup, Weight::Limit, true, limits_cpus_in_compose},
     {"cpus", Ability::CpuQuota, Weight::Limit, false, limits_cpus_in_compose},
     {"data.size", Ability::DiskLimit, Weight::Limit, false, sizes_data},

@@ -17,11 +17,13 @@
 namespace meseta::services {
 
 struct KeyNeed {
+  // An agent without the ability gets no instance if the need is essential. Otherwise it comes
+  // after the agents in equally full places that have the ability.
   enum class Weight : std::uint8_t {
-    Essential,  // No instance goes to an agent without the ability.
-    Limit,      // Such an agent comes last. An instance there has a warning for as long as it runs.
-    Wanted,  // Such an agent comes last. An instance there has a warning while the agent lacks it.
-    Preferred,  // Such an agent comes last, without a warning.
+    Essential,
+    Limit,      // An instance that starts without the ability has a warning for as long as it runs.
+    Wanted,     // An instance has a warning while its agent lacks the ability.
+    Preferred,  // An instance has no warning.
   };
   struct Question {
     const Service& service;

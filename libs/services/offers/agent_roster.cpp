@@ -66,6 +66,13 @@ std::vector<AgentId> AgentRoster::matching(const Service& service, Time now) {
   return {all.begin(), all.end()};
 }
 
+bool AgentRoster::may_match(AgentId agent, const std::vector<Constraint>& constraints) {
+  const auto found = agents_.find(agent);
+  if (found == agents_.end() || !found->second.info) return true;
+  return std::ranges::all_of(
+      constraints, [&](const Constraint& one) { return filter_.holds(one, *found->second.info); });
+}
+
 std::string AgentRoster::hostname(AgentId agent) const {
   const auto found = agents_.find(agent);
   return found != agents_.end() && found->second.info ? found->second.info->hostname.str()

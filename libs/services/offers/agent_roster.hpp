@@ -34,6 +34,8 @@ class AgentRoster {
 
   // The agents that should have an instance of a service with `instances: all`, sorted.
   [[nodiscard]] std::vector<AgentId> matching(const Service& service, Time now);
+  // Returns false only if the agent is known not to meet the constraints.
+  [[nodiscard]] bool may_match(AgentId agent, const std::vector<Constraint>& constraints);
   [[nodiscard]] std::string hostname(AgentId agent) const;
   [[nodiscard]] bool has_gpus(AgentId agent) const;
   // Why it is not offered, such as `is away`. Empty if there is no known reason.

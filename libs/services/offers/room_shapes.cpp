@@ -88,7 +88,8 @@ bool RoomShapes::meets(const std::vector<Constraint>& constraints, const AgentIn
                      [&](const Constraint& one) { return filter_.holds(one, agent); });
 }
 
-bool RoomShapes::takes(const Need& need, const TaskSpec& task, const AgentInfo& agent) {
+bool RoomShapes::takes(const Need& need, const TaskSpec& task, AgentId id, const AgentInfo& agent) {
+  if (AgentFitness(host_.abilities(), *need.service, task).is_unable(id)) return false;
   const bool forbidden = rules_ != nullptr && !rules_->violation(*need.service, agent).empty();
   return !forbidden && meets(task.constraints, agent);
 }
@@ -113,15 +114,20 @@ bool RoomShapes::master_can_test(const Constraint& constraint) const {
 }
 
 std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
-                                                         const std::vector<Constraint>& constraints,
+                                                         std::vector<Constraint> constraints,
+                                                         const std::set<AgentId>& unable,
                                                          Time now) {
+  // A master can test a few names. For more agents, the groups name those that are left.
+  const bool names_unable = rules_ != nullptr || unable.size() <= kHostsMax;
+  for (auto id = unable.begin(); names_unable && id != unable.end(); ++id)
+    constraints.push_back(other_than("hostname", agents_.at(*id)->hostname.str()));
   if (rules_ != nullptr) {
     return rules_->groups(
         *need.service, [&](const AgentInfo& one) { return meets(constraints, one); }, now);
   }
-  if (constraints.empty()) return Groups();
+  if (names_unable && constraints.empty()) return Groups();
   const auto can_test = [this](const Constraint& one) { return master_can_test(one); };
-  if (constraints.size() <= kHostsMax &&
+  if (names_unable && constraints.size() <= kHostsMax &&
       std::all_of(constraints.begin(), constraints.end(), can_test)) {
     ConstraintGroup group;
     for (const Constraint& one : constraints) group.constraints.push_back(for_master(one));
@@ -130,7 +136,8 @@ std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
   std::set<std::string> matching;
   std::set<std::string> others;  // Agents can share a hostname.
   for (const auto& [id, agent] : agents_) {
-    (meets(constraints, *agent) ? matching : others).insert(agent->hostname.str());
+    (!unable.contains(id) && meets(constraints, *agent) ? matching : others)
+        .insert(agent->hostname.str());
   }
   Groups groups;
   for (const std::string& host : matching) {
@@ -155,14 +162,15 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   if (compares) need.unseen += count;
   InstanceCounts counts(service);
   std::vector<Constraint> conditions = conditions_of(service, task, counts);
+  std::set<AgentId> unable;
   const AgentFitness fitness(host_.abilities(), service, task);
   for (const auto& [id, agent] : agents_) {
     if ((task.private_network && !host_.network_obstacle(id).empty()) || fitness.is_unable(id))
-      conditions.push_back(other_than("hostname", agent->hostname.str()));
+      unable.insert(id);
   }
   DemandShape shape = shape_of(service.name, task, task.ports);
   shape.resources += disk_of(task.data.megabytes);
-  auto groups = groups_for(need, conditions, now);
+  auto groups = groups_for(need, conditions, unable, now);
   if (!groups) return;
   shape.constraints = *std::move(groups);
   // Each instance changes which places are open.
@@ -172,7 +180,7 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
 
   std::uint32_t fewest = told_ ? UINT32_MAX : 0;  // A full agent may never have been offered.
   for (const auto& [id, agent] : agents_) {
-    if (!told_ || !meets(conditions, *agent)) continue;
+    if (!told_ || unable.contains(id) || !meets(conditions, *agent)) continue;
     const std::string place = property_of(*agent, task.spread).value_or("");
     fewest = std::min(fewest, counts.places.staying.in(counts.places.number(place)));
   }
@@ -181,7 +189,7 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
     if (counts.places.staying.in(number) > fewest && !closed)
       conditions.push_back(other_than(task.spread, place));
   }
-  groups = groups_for(need, conditions, now);
+  groups = groups_for(need, conditions, unable, now);
   if (!groups) return;
   shape.constraints = *std::move(groups);
   need.rooms.back().preferred = make_ref(std::move(shape));
@@ -191,7 +199,7 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
 void RoomShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& volume) {
   const auto agent = agents_.find(volume.agent);
   const bool known = agent != agents_.end();
-  if (known && !takes(need, task, *agent->second)) return;
+  if (known && !takes(need, task, agent->first, *agent->second)) return;
   // Only all offers show that it was changed from outside.
   need.reviews = need.reviews || known || !told_;
   const auto with_ports = [&](const std::vector<Port>& ports) {
@@ -231,7 +239,7 @@ void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
       if (agent == agents_.end() || hosts[agent->second->hostname] > 1 ||
           need.rooms.size() == kHostsMax) {
         ++unnamed;
-      } else if (takes(need, task, *agent->second)) {
+      } else if (takes(need, task, agent->first, *agent->second)) {
         const std::string name =
             service.terms.everywhere ? meseta::to_string(slot.agent) : std::to_string(slot.index);
         DemandShape shape = shape_of(service.name + kSeatMark + name, task, task.ports);

@@ -41,12 +41,12 @@ class RoomShapes {
   using Groups = std::vector<ConstraintGroup>;
 
   [[nodiscard]] bool meets(const std::vector<Constraint>& constraints, const AgentInfo& agent);
-  [[nodiscard]] bool takes(const Need& need, const TaskSpec& task, const AgentInfo& agent);
+  [[nodiscard]] bool takes(const Need& need, const TaskSpec& task, AgentId id,
+                           const AgentInfo& agent);
   [[nodiscard]] bool master_can_test(const Constraint& constraint) const;
   // No value: no agent is known to match.
-  [[nodiscard]] std::optional<Groups> groups_for(Need& need,
-                                                 const std::vector<Constraint>& constraints,
-                                                 Time now);
+  [[nodiscard]] std::optional<Groups> groups_for(Need& need, std::vector<Constraint> constraints,
+                                                 const std::set<AgentId>& unable, Time now);
   void add_volume(Need& need, const TaskSpec& task, const DataVolume& volume);
 
   const Host& host_;

@@ -88,7 +88,14 @@ void add_lack_of_room(const Service& service, Conditions& all) {
       has_condition(all, ConditionKind::Quota) || (has_condition(all, ConditionKind::NoAbleAgent) &&
                                                    has_misfit(service, Misfit::Kind::Ability));
   if (service.obstacle.empty() || is_explained) return;
-  all.push_back({ConditionKind::NoRoom, "no room: " + service.obstacle, remedy_for_room(service)});
+  const auto is_unable = [](const auto& one) { return one.second.kind == Misfit::Kind::Ability; };
+  const bool lacks_ability =
+      !service.misfits.empty() && std::ranges::all_of(service.misfits, is_unable);
+  if (lacks_ability)
+    std::erase_if(all, [](const Condition& one) { return one.kind == ConditionKind::AgentRoom; });
+  all.push_back({ConditionKind::NoRoom,
+                 (lacks_ability ? "no place: " : "no room: ") + service.obstacle,
+                 remedy_for_room(service)});
 }
 
 std::string and_more_instances(std::ptrdiff_t count) {

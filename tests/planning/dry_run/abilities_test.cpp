@@ -78,7 +78,8 @@ std::map<std::string_view, KeyExample> key_examples() {
        {with_image([](Task t) { t.container.shared_megabytes = 9; }), {Images, SharedMemory}}},
       {"memory_limit",
        {with_image([](Task t) { t.container.megabytes_max = 200; }), {Images}, {MemoryLimit}}},
-      {"mem", {[](Spec s) { s.task.resources = "cpus:0.1;mem:40"; }, {}, {MemoryLimit}}},
+      {"mem",
+       {[](Spec s) { s.task.resources = "cpus:0.1;mem:40"; }, {}, {MemoryLimit, IsolatedCommands}}},
       {"cpus",
        {with_image(
             [](Task t) { t.resources = "cpus:1;mem:128", t.container.megabytes_max = UINT32_MAX; }),
@@ -166,9 +167,10 @@ services::State state_with(const KeyExample& example) {
 
 // Returns the status of the service after five seconds, and after a minute.
 std::pair<services::ServiceStatus, services::ServiceStatus> run_on(const ClusterImage& cluster,
-                                                                   services::State state) {
+                                                                   services::State state,
+                                                                   const std::string& user = "") {
   ClusterCopy copy(cluster, {kImageEpoch, 0}, std::move(state),
-                   {.name = "shop", .in_cluster = true});
+                   {.name = "shop", .in_cluster = true, .user = user});
   const auto status_after = [&](Duration span) {
     static_cast<void>(
         copy.run([] { return false; }, [&] { return copy.now() >= cluster.now + span; }));
@@ -184,6 +186,8 @@ std::set<Ability> unmet_among(const std::set<Ability>& needed, const KeyExample&
   const bool in_docker =
       !spec_with(example).task.image.empty() && !lacking.contains(Ability::Docker);
   std::set<Ability> unmet;
+  if (in_docker && lacking.contains(Ability::DockerEngine) && &needed == &example.essential)
+    unmet.insert(Ability::DockerEngine);
   for (const Ability one : needed) {
     if (lacking.contains(one) && (!in_docker || example.also_in_docker.contains(one)))
       unmet.insert(one);
@@ -227,7 +231,9 @@ TEST(Abilities, AnInstanceGoesToTheOneAgentThatMeetsItsNeeds) {
   for (const KeyNeed& need : services::key_needs()) {
     for (const std::size_t good : {0U, 3U}) {
       for (const bool preempts : {false, true}) {
-        std::vector agents(4, agent_without({need.ability, Ability::Docker}));
+        std::set lacking{need.ability};
+        if (need.ability != Ability::DockerEngine) lacking.insert(Ability::Docker);
+        std::vector agents(4, agent_without(lacking));
         agents[good] = agent_without({});
         const auto late =
             run_on(cluster_of(agents, preempts), state_with(examples.at(need.key))).second;
@@ -238,6 +244,23 @@ TEST(Abilities, AnInstanceGoesToTheOneAgentThatMeetsItsNeeds) {
   }
 }
 
+TEST(Abilities, TheUserOfTheNamespaceCountsForATaskThatNamesNone) {
+  const ClusterImage cluster = cluster_of({agent_without({Ability::OtherUsers})});
+  const services::State state = state_with(key_examples().at(""));
+
+  EXPECT_EQ(run_on(cluster, state, "meseta").second.state, "ready");
+  EXPECT_NE(find_condition(run_on(cluster, state, "root").first, ConditionKind::NoAbleAgent),
+            nullptr);
+}
+
+TEST(Abilities, AServiceThatIsOfferedNothingSaysSo) {
+  ClusterImage cluster = cluster_of({agent_without({})});
+  cluster.options.allocator.whitelist = {Text("another")};
+
+  EXPECT_THAT(run_on(cluster, state_with(key_examples().at(""))).second.detail,
+              HasSubstr("offers it no agent"));
+}
+
 TEST(Abilities, AnAgentThatReportsNothingIsTried) {
   for (const auto& [key, example] : key_examples()) {
     const auto late = run_on(cluster_of({Abilities()}), state_with(example)).second;
@@ -246,37 +269,68 @@ TEST(Abilities, AnAgentThatReportsNothingIsTried) {
   }
 }
 
-TEST(Abilities, AnUpdateThatNoAgentCanRunStopsNoInstance) {
+// The first agent runs version 1 of `web`, and cannot run what `change` makes of it as the user
+// `nobody`. Returns the status a minute after that update.
+services::ServiceStatus update_beside(const Abilities& other, services::ServiceSpec spec,
+                                      const std::function<void(services::ServiceSpec&)>& change) {
+  constexpr AgentId kFirst{kImageEpoch, 0};
+  ClusterImage cluster = cluster_of({agent_without({Ability::OtherUsers}), other});
+  cluster.agents[0].registration.tasks.push_back(
+      {.framework = {kImageEpoch, 0},
+       .task =
+           make_ref(TaskInfo{.name = Text("web.1"),
+                             .agent = kFirst,
+                             .resources = make_ref(unwrap(parse_resources(spec.task.resources))),
+                             .role = Text("shop")}),
+       .state = TaskState::Running});
+  spec.terms.update.order = services::UpdateTerms::Order::StopFirst;
+  services::State state{.launches = 1};
+  services::Instance& instance = services::ready_service(state, spec).instances.front();
+  instance.agent = kFirst;
+  instance.hostname = "host0";
+  spec.task.user = "nobody";
+  change(spec);
+  services::bring_up(state, {spec});
+  return run_on(cluster, std::move(state)).second;
+}
+
+services::Constraint on_host(const std::string& name) {
+  return {"hostname", services::Constraint::Kind::Equals, false, name};
+}
+
+TEST(Abilities, AnUpdateThatCannotStartStopsNoInstance) {
   const auto examples = key_examples();
-  // A service with data must stay on its agent, so another agent does not help it.
-  for (const std::string_view key : {"", "data.size"}) {
-    const ClusterImage cluster = cluster_of({agent_without({Ability::OtherUsers})});
-    services::ServiceSpec spec = spec_with(examples.at(key));
-    spec.terms.update.order = services::UpdateTerms::Order::StopFirst;
-    services::State state;
-    services::Service& service = services::ready_service(state, spec);
-    service.instances.front().agent = {kImageEpoch, 0};
-    spec.task.user = "nobody";
-    services::bring_up(state, {spec});
-    ClusterImage running =
-        key.empty() ? cluster
-                    : cluster_of({agent_without({Ability::OtherUsers}), agent_without({})});
-    running.agents[0].registration.tasks.push_back(
-        {.framework = {kImageEpoch, 0},
-         .task =
-             make_ref(TaskInfo{.name = Text("web.1"),
-                               .agent = {kImageEpoch, 0},
-                               .resources = make_ref(unwrap(parse_resources("cpus:0.1;mem:128"))),
-                               .role = Text("shop")}),
-         .state = TaskState::Running});
-    state.launches = 1;
-
-    const auto late = run_on(running, std::move(state)).second;
-
-    EXPECT_EQ(late.healthy, 1U) << to_string(late);
-    EXPECT_EQ(late.updated, 0U);
+  const auto unchanged = [](services::ServiceSpec&) {};
+  // A service with data must stay on its agent, so an able agent beside it does not help.
+  for (const auto& late :
+       {update_beside(agent_without({Ability::OtherUsers}), spec_with(examples.at("")), unchanged),
+        update_beside(agent_without({}), spec_with(examples.at("data.size")), unchanged)}) {
+    ASSERT_EQ(late.instances.size(), 1U) << to_string(late);
+    EXPECT_EQ(late.instances.front().task, "web.1");
     EXPECT_NE(find_condition(late, ConditionKind::NoAbleAgent), nullptr) << to_string(late);
   }
+}
+
+TEST(Abilities, AnUpdateWhoseConstraintsExcludeTheAbleAgentsFailsAndTheServiceReturns) {
+  const auto late = update_beside(
+      agent_without({}), spec_with(key_examples().at("")),
+      [](services::ServiceSpec& spec) { spec.task.constraints = {on_host("host0")}; });
+
+  EXPECT_EQ(late.state, "paused");
+  EXPECT_EQ(late.healthy, 1U);
+  EXPECT_THAT(late.detail, HasSubstr("host0 cannot run tasks as other users"));
+}
+
+TEST(Abilities, AnUpdateCanTakeAServiceOnAllAgentsAwayFromTheUnableOnes) {
+  services::ServiceSpec spec = spec_with(key_examples().at(""));
+  spec.terms.everywhere = true;
+  const auto late = update_beside(agent_without({}), spec, [](services::ServiceSpec& next) {
+    next.task.constraints = {on_host("host1")};
+  });
+
+  EXPECT_EQ(late.state, "ready") << to_string(late);
+  ASSERT_EQ(late.instances.size(), 1U);
+  EXPECT_EQ(late.instances.front().hostname, "host1");
 }
 
 }  // namespace

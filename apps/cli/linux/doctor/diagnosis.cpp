@@ -49,6 +49,7 @@ class Examination {
         add_condition(seen);
     }
     for (const SeenCondition& seen : cluster_.of_services) add_condition(seen);
+    for (const std::string& what : cluster_.unseen_services) skip(what);
     for (const auto& [space, what] : cluster_.problems)
       add("namespace", "namespace " + space, what, "See `meseta ps -n " + space + "`.");
     return std::move(diagnosis_);

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,7 +29,7 @@ struct DaemonReadings {
   double asked_at = 0;                    // Unix time on this computer, before and after.
   double answered_at = 0;
   bool misses_leader = false;  // An agent that the registry has, and the leader has not heard of.
-  // Those of a master, and of the agents that it leads. Absent if it does not tell them.
+  // The conditions of a master and of its agents. Absent if the master does not tell them.
   std::optional<std::vector<SeenCondition>> conditions = std::vector<SeenCondition>();
 
   [[nodiscard]] std::optional<double> metric(const std::string& key) const;
@@ -39,6 +40,8 @@ struct ClusterReadings {
   std::vector<DaemonReadings> daemons;
   std::vector<std::string> down_members;  // Machines whose etcd is no voter.
   std::vector<SeenCondition> of_services;
+  std::set<std::string>
+      unseen_services;  // Each names services whose conditions are not known, and why.
   std::map<std::string, std::string> problems;  // Of a namespace.
 };
 

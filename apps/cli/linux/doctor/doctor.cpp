@@ -150,11 +150,16 @@ class ClusterSurvey {
     const auto page = master_.get("/services", "instances=false");
     if (!page && master_.status() == 404) return {};  // An earlier release has no namespaces.
     TRY(page);
+    std::set<std::string> spaces;  // The ids of their frameworks.
     for (const Json space : list_in(*page, "namespaces")) {
       const std::string name = text_in(space, "namespace");
+      spaces.insert(text_in(space, "framework_id"));
       const std::string problems = separated(texts_in(space, "problems"), "; ");
       if (!problems.empty()) cluster_.problems[name] = problems;
       for (const Json service : list_in(space, "services")) {
+        if (!has_list(service, "conditions"))
+          cluster_.unseen_services.insert(
+              "most conditions of services, as the leader is of an earlier release");
         const services::ServiceStatus status = status_from(service);
         const auto* const suspect = find_condition(status, services::ConditionKind::Suspect);
         for (const services::ConditionStatus& one : status.conditions) {
@@ -165,7 +170,24 @@ class ClusterSurvey {
         }
       }
     }
+    note_state_folders(spaces);
     return {};
+  }
+
+  // The scheduler of a state folder has a failover timeout by which it is recognized.
+  void note_state_folders(const std::set<std::string>& spaces) {
+    const auto page = master_.get("/frameworks", "task_limit=1");
+    for (const Json one : page ? list_in(*page, "frameworks") : std::vector<Json>()) {
+      if (spaces.contains(text_in(one, "id")) || !is_set(one, "checkpoint") ||
+          static_cast<std::int64_t>(number_in(one, "failover_timeout")) !=
+              services::kFailoverTimeout / seconds(1) ||
+          !text_in(one, "webui_url").empty())
+        continue;
+      cluster_.unseen_services.insert(
+          "services in state folders, such as those of the framework '" + text_in(one, "name") +
+          "'; run `meseta ps` in their folder");
+      return;
+    }
   }
 
   [[nodiscard]] Result<void> ask(const std::string& address, DaemonReadings& daemon) const {

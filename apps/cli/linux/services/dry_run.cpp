@@ -116,7 +116,8 @@ Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
   change.state = *preview.after;
   change.owner = {.name = flags.get("framework").value_or(services::kFrameworkName),
                   .principal = master->principal(),
-                  .in_cluster = view && !view->space.empty()};
+                  .in_cluster = view && !view->space.empty(),
+                  .user = preview.user};
   if (change.owner.in_cluster) change.owner.name = view->space;
   if (view) change.framework_id = view->framework_id;
   const auto cluster = planning::read_cluster_image(
@@ -153,8 +154,15 @@ Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& 
   const auto time_max =
       duration_in(flags, "simulation-timeout", kUsualSimulationTime, {"0s", "1h"});
   TRY(time_max);
-  const auto preview = link.preview(asked);
+  auto preview = link.preview(asked);
   TRY(preview);
+  // The needs of a service depend on whether it is from Compose, which a master's copy does not
+  // say.
+  for (const services::ServiceSpec& spec : asked.change.stack.services) {
+    if (services::Service* const service =
+            preview->after ? preview->after->find(spec.name) : nullptr)
+      service->project = asked.change.stack.project;
+  }
   if (print_out(previewed_lines(*preview) + "\n", Met) != Met) return BadInput;
   planning::DryRunChange change{.domain_kind = flags.get("failure-domain").value_or(""),
                                 .time_max = *time_max};

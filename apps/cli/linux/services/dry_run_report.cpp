@@ -36,7 +36,6 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
     word = "no";
   }
   to.text += findings_text("Fits: " + word, dry_run.misfits);
-  if (!dry_run.warnings.empty()) to.text += findings_text("Warnings:", dry_run.warnings);
   if (dry_run.unrelated.empty()) return;
   to.text += findings_text("Incomplete already, and not in the file:", dry_run.unrelated);
 }
@@ -91,6 +90,7 @@ DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterI
   report_fit(dry_run, cluster.hides_victims, made);
   report_victims(dry_run.victims, made);
   report_losses(dry_run.losses, made);
+  if (!dry_run.warnings.empty()) made.text += findings_text("Warnings:", dry_run.warnings);
   for (const std::string& gap : cluster.gaps) made.text += findings_text("Left out: " + gap);
   if (dry_run.lacks_abilities)
     made.text += findings_text(

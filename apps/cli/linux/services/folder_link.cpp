@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "backends/linux/io/os/owner.hpp"
+#include "cli/flags/addressed_namespace.hpp"
 #include "cli/linux/services/scheduler_link.hpp"
 #include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -91,6 +92,7 @@ class FolderLink final : public SchedulerLink {
     const auto lines = services::make_change(asked.change, asked.facts, after);
     TRY(lines);
     ChangePreview preview{.lines = *lines, .before = present->state, .after = std::move(after)};
+    preview.user = own_user();
     preview.masters = present->framework.masters;
     auto plan = services::plan_data(asked.change.stack, present->state);
     TRY(plan);
@@ -108,6 +110,7 @@ class FolderLink final : public SchedulerLink {
     if (!start_ && !folder_->has_scheduler()) {
       return refuse("no scheduler runs in " + folder_->path() + "; start it with `meseta up -d`");
     }
+    forget_addressed_namespaces();
     ChangeRequest request{asked.change, asked.facts};
     // The format of a request cannot say that the file names no size.
     if (const auto present = stored()) {

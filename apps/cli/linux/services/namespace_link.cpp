@@ -191,7 +191,8 @@ class NamespaceLink final : public SchedulerLink {
                           .before = previewed_state(*answer, "before"),
                           .after = previewed_state(*answer, "after"),
                           .masters = client_.master().finder()->shown(),
-                          .left_behind = texts_in(*answer, "left_behind")};
+                          .left_behind = texts_in(*answer, "left_behind"),
+                          .user = text_in(*answer, "user")};
     for (const Json change : list_in(*answer, "changes")) {
       if (!is_set(change, "new"))
         preview.keys[text_in(change, "service")] = texts_in(change, "keys");

@@ -31,6 +31,7 @@ struct ChangePreview {
   std::string masters;  // Empty: the folder has none yet.
   // Sentences about data that the services would no longer see. A user hears them first.
   std::vector<std::string> left_behind;
+  std::string user = {};  // The user of tasks that name none. Empty: it is unknown.
 };
 
 struct PresentImage {

@@ -73,9 +73,10 @@ Result<std::string> explain_service(MasterQuery& master, const Flags& flags) {
   }
   if (flags.has("json")) return service_reason_json(*status, reason);
   std::string text = report_line(to_string(*status));
-  for (const std::string& line : WarningLines().next({&*status})) text += report_line(line);
   for (const std::string& problem : service->problems) text += report_line(problem);
-  return text + sentence;
+  text += sentence;
+  for (const std::string& line : WarningLines().next({&*status})) text += report_line(line);
+  return text;
 }
 
 Result<std::string> explain(MasterQuery& master, const Flags& flags) {

@@ -15,8 +15,9 @@ services::Abilities Containerizers::abilities() const {
   };
   const bool has_mesos = place_of("mesos") != tried_.end();
   services::Abilities all;
-  all.note(Ability::Docker, place_of("docker") != tried_.end(),
-           {"--containerizers lacks docker", "start an agent with --containerizers=docker,mesos"});
+  all.note(
+      Ability::Docker, place_of("docker") != tried_.end(),
+      {"--containerizers lacks docker", "install Docker, and set --containerizers=docker,mesos"});
   all.note(Ability::CpuQuota, limits_cpus_,
            {"its agent lacks --cgroups-enable-cfs", "start the agents with --cgroups-enable-cfs"});
   all.note(Ability::DiskLimit, limits_disk_,
@@ -52,12 +53,8 @@ services::Abilities Containerizers::abilities() const {
                                           {Ability::MemoryLimit, "cgroups/mem"},
                                           {Ability::CpuCgroup, "cgroups/cpu"}})
     note(ability, of_mesos_->has(isolator), isolator);
-  if (has_mesos && place_of("process") < place_of("mesos")) {
-    for (const Ability limit : {Ability::MemoryLimit, Ability::CpuCgroup}) {
-      all.note(limit, false,
-               {"process comes before mesos in --containerizers", "put mesos first there"});
-    }
-  }
+  all.note(Ability::IsolatedCommands, !has_mesos || place_of("mesos") < place_of("process"),
+           {"process comes before mesos in --containerizers", "put mesos first there"});
   return all;
 }
 

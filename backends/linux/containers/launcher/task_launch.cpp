@@ -29,6 +29,14 @@ bool asks_for_readable_sandbox(const ContainerConfig& container) {
 
 }  // namespace
 
+std::vector<std::string> TaskLaunch::warnings(const Containerizer& chosen,
+                                              const ContainerConfig& container) const {
+  if (!is_instance) return containerizers->warnings(chosen, container, fields);
+  ContainerConfig unlimited = container;
+  unlimited.wants.mem_max.reset();
+  return containerizers->warnings(chosen, unlimited, fields);
+}
+
 Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
   return steps.take("prepare", [&]() -> Result<Ready> {
     auto owner = owner_of(user);
@@ -94,9 +102,9 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
     return refuse(kept.error().message);
   }
   fault_point("launch: folder made");
-  auto warnings = containerizers->warnings(*accepted->containerizer, ready.container, fields);
+  auto ignored = warnings(*accepted->containerizer, ready.container);
   return Ready{std::move(ready), accepted->containerizer, std::move(accepted->plan),
-               *std::move(named), std::move(warnings)};
+               *std::move(named), std::move(ignored)};
 }
 
 }  // namespace meseta

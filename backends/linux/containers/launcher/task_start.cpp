@@ -3,6 +3,7 @@
 #include "api/framework_file.hpp"
 #include "api/group_labels.hpp"
 #include "backends/linux/containers/hooks/task_hooks.hpp"
+#include "backends/linux/containers/launcher/check_output.hpp"
 #include "backends/linux/containers/launcher/container_launcher.hpp"
 #include "backends/linux/containers/launcher/task_variables.hpp"
 #include "backends/linux/containers/secrets/executor_secrets.hpp"
@@ -57,9 +58,10 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
             .executor = launch->place.executor,
             .may_have_volumes = !container.persistent.empty(),
             .secrets = launch->secrets};
+  launch->is_instance = container.wants.mem_max && is_service_instance(*run.task);
   // TASK_STARTING is sent before the container is prepared.
   if (const Containerizer* const likely = containerizers_->foresee(container, launch->fields)) {
-    task.warnings = containerizers_->warnings(*likely, container, launch->fields);
+    task.warnings = launch->warnings(*likely, container);
   }
   tasks_.insert_or_assign(key, std::move(task));
   if (make_room_ && DiskRoom::of(launch->place.work).full()) {

@@ -2,6 +2,9 @@
 
 #include <unistd.h>
 
+#include <cerrno>
+#include <cstring>
+
 #include "backends/linux/containers/private_network/agent_network.hpp"
 #include "backends/linux/daemon/log/daemon_conditions.hpp"
 #include "backends/linux/daemon/process/local_agents.hpp"
@@ -23,7 +26,9 @@ services::Abilities lasting_abilities(const DaemonOptions& options, const HostLa
   all.user = own_user();
   const bool is_root = geteuid() == 0;
   const std::string as_root = "run an agent as root";
-  all.note(Ability::OtherUsers, is_root, {"its agent is not root, but " + all.user, as_root});
+  all.note(
+      Ability::OtherUsers, is_root,
+      {"its agent is not root, but " + all.user, as_root + ", or set `user: " + all.user + "`"});
   all.note(Ability::Secrets, options.sandboxes.secret_resolver != nullptr,
            {"its agent has neither --secrets-dir nor a module for secrets",
             "start an agent with --secrets-dir"});
@@ -38,6 +43,7 @@ AgentReporter::AgentReporter(const DaemonServices& services, const DaemonOptions
                              LocalAgents& agents)
     : services_(services),
       agents_(agents),
+      docker_socket_(options.docker.socket),
       lasting_(lasting_abilities(options, agents.launcher())) {
   report();
 }
@@ -47,8 +53,15 @@ void AgentReporter::report() {
   services::Abilities abilities = lasting_;
   abilities.note(Ability::Conntrack, !system_program("conntrack").empty(),
                  {"it lacks the program conntrack", "install the package conntrack there"});
-  const std::string trouble = agents_.status().degraded;
-  abilities.note(Ability::WorkingDisk, trouble.empty(), {trouble});
+  abilities.note(Ability::WorkingDisk, agents_.status().degraded.empty(),
+                 {"its disk is full, or it cannot write its checkpoint"});
+  // A connection would start an engine that an operator has stopped, if systemd holds its socket.
+  if (abilities.has.contains(Ability::Docker)) {
+    const bool has_socket = access(docker_socket_.c_str(), R_OK | W_OK) == 0;
+    abilities.note(Ability::DockerEngine, has_socket,
+                   {docker_socket_ + ": " + (has_socket ? "" : std::strerror(errno)),
+                    "start Docker there, and let the agent use its socket"});
+  }
   AgentReport next;
   JsonWriter json(next.abilities);
   json.open_object(JsonWriter::Shape::Flat);

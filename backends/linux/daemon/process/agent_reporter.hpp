@@ -20,6 +20,7 @@ class AgentReporter {
 
   DaemonServices services_;
   LocalAgents& agents_;
+  std::string docker_socket_;
   services::Abilities lasting_;  // What cannot change while the process runs.
 };
 

@@ -117,7 +117,7 @@ class Daemon {
   LocalAgents agents_;
   std::unique_ptr<NetworkLink> network_link_;   // Null without agents.
   std::unique_ptr<VolumeTransfers> transfers_;  // The same.
-  std::unique_ptr<AgentReporter> reporter_;     // The same.
+  std::unique_ptr<AgentReporter> reporter_;     // Null without agents.
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
   Login readers_;

@@ -44,6 +44,7 @@ void write_quota_limits(const std::vector<services::QuotaLimit>& limits, JsonWri
     json.key("resource").text(one.resource);
     json.key("limit").fixed(one.limit.milli, kDecimals);
     json.key("used").fixed(one.used.milli, kDecimals);
+    json.key("kept").fixed(one.kept.milli, kDecimals);
     json.close();
   }
   json.close();
@@ -55,8 +56,8 @@ std::vector<services::QuotaLimit> quota_limits_from(Json page) {
     const auto amount = [&](std::string_view key) {
       return Quantity{std::llround(number_in(one, key) * 1'000)};
     };
-    limits.push_back(
-        {text_in(one, "role"), text_in(one, "resource"), amount("limit"), amount("used")});
+    limits.push_back({text_in(one, "role"), text_in(one, "resource"), amount("limit"),
+                      amount("used"), amount("kept")});
   }
   return limits;
 }

@@ -1,5 +1,5 @@
 // AbilityPoll is how the scheduler of a state folder learns what the agents can do, and which
-// quotas there are. It asks the master of its subscription every few seconds.
+// quotas there are. It asks the master of its subscription every second.
 //
 // Mesos and masters before 0.4.0 have no such page. The scheduler then knows nothing, and learns
 // from its launches.

@@ -118,7 +118,7 @@ void ServicesScheduler::adopt(services::State state) {
   framework_.stop();
   tenure_->subscription.note_stopped();
   RealHost::Options host{
-      .owner = {.name = options_.name, .principal = options_.principal},
+      .owner = {.name = options_.name, .principal = options_.principal, .user = options_.user},
       .publication = [this] { return tenure_->listings->publication(); },
       .master_preempts = [this] { return framework_.preemption().enabled; },
       .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); },

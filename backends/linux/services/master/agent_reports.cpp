@@ -83,9 +83,11 @@ std::vector<services::QuotaLimit> AgentReports::quota_limits() const {
   const AllocatorBooks* const books = master_.allocator();
   if (books == nullptr || !books->quotas().any()) return limits;
   std::map<Text, Quantities> offered;
+  Quantities all_used;
   for (const Slot slot : master_.frameworks().ordered()) {
     const FrameworkRecord& framework = master_.frameworks()[slot];
     if (!framework.info) continue;
+    all_used += books->used(framework.id);
     for (const Text& role : framework.roles) {
       if (const Quantities some = books->offered(framework.id, role); !some.empty())
         offered[role] += some;
@@ -99,6 +101,14 @@ std::vector<services::QuotaLimit> AgentReports::quota_limits() const {
     const Quantities used = books->quotas().consumed(role) - in_offers;
     quota.limits.for_each([&](const ResourceName& name, Quantity limit) {
       limits.push_back({role.str(), std::string(name.view()), limit, used.get(name)});
+    });
+    if (books->quotas().lends(role)) return;
+    books->quotas().need(role).for_each([&](const ResourceName& name, Quantity) {
+      const Quantity all = books->capacity().get(name);
+      const Quantity kept = std::min(books->quotas().owed().get(name), all);
+      if (kept > Quantity{})
+        limits.push_back(
+            {role.str(), std::string(name.view()), all - kept, all_used.get(name), kept});
     });
   });
   return limits;

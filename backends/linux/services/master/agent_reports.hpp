@@ -20,20 +20,23 @@ class AgentReports {
   // Both arguments must outlive it.
   AgentReports(const Master& master, const SessionRouter& router);
 
-  // Returns the same object for as long as nothing has changed. The master must lead for this call
-  // and for the next two.
+  // Returns the same object for as long as nothing has changed. The master must lead.
   [[nodiscard]] std::shared_ptr<const services::ClusterAbilities> abilities();
+  // Returns an empty list unless the master leads.
   [[nodiscard]] std::vector<services::QuotaLimit> quota_limits() const;
-  // The page /abilities. It leaves out the agents if the parameter `revision` is the present one.
+  // Returns the page /abilities of a master that leads. It leaves out the agents if the parameter
+  // `revision` is the present one.
   [[nodiscard]] HttpResponse abilities_page(const HttpRequest& request, const Subject& reader);
 
-  // The page /conditions: those of this master, and if it leads, those of its agents.
+  // Returns the page /conditions, with the conditions of this master, and of its agents if it
+  // leads.
   [[nodiscard]] HttpResponse conditions_page(const std::string& address) const;
 
  private:
   const Master& master_;
   const SessionRouter& router_;
-  std::array<std::uint64_t, 5> counters_{};  // They change whenever an agent or a report does.
+  // The counters of the master and the router when `abilities_` was made.
+  std::array<std::uint64_t, 5> counters_{};
   std::shared_ptr<const services::ClusterAbilities> abilities_;
   std::vector<std::vector<std::string>> ids_;  // The ids of the agents of each group.
   std::string origin_;

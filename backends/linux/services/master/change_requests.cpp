@@ -173,6 +173,7 @@ void ChangeRequests::change(const Job& job) {
   } else if (const auto fits = check_disks(request.change, copy.state, master_); !fits) {
     return finish(job, refused(400, fits.error().message));
   }
+  job->copy.user = user;
   complete_images(request, copy.state);
   request.facts.author = caller.principal.empty() ? request.user : caller.principal;
   request.facts.at = {utc_now()};
@@ -203,6 +204,7 @@ void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
     services::State before = std::move(job->copy.state);
     if (!effects.empty()) write_effects(effects, json.key("effects"));
     if (!request.dry_run) return lines;
+    json.key("user").text(job->copy.user);
     TRY(write_dry_run(request.change, request.facts, std::move(before), unknown, json));
     return lines;
   };

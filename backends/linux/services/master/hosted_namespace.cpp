@@ -76,7 +76,10 @@ void HostedNamespace::run(services::State state) {
   framework_.stop();
   subscription_.note_stopped();
   RealHost::Options host{
-      .owner = {.name = head_.volume_name, .principal = head_.principal, .in_cluster = true},
+      .owner = {.name = head_.volume_name,
+                .principal = head_.principal,
+                .in_cluster = true,
+                .user = head_.user},
       .publication = [this] { return publication(); },
       .master_preempts = [this] { return framework_.preemption().enabled; },
       .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); },

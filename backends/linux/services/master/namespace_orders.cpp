@@ -29,8 +29,7 @@ std::string missing_abilities(const services::Change& change, const services::St
     const services::Service* const service = state.find(spec.name);
     if (service == nullptr) continue;
     if (auto missing = services::find_missing_ability(*service, *cluster))
-      lines +=
-          spec.name + ": warning: " + to_string(services::status_of(*std::move(missing))) + "\n";
+      lines += spec.name + ": " + to_string(services::status_of(*std::move(missing))) + "\n";
   }
   return lines;
 }
@@ -167,6 +166,7 @@ ChangeOutcome NamespaceScheduler::create(NamespaceOrder& order) {
   const auto bytes = admit(*head, state, 0);
   if (!bytes) return {Outcome::Refused, bytes.error().message};
   if (asked.check_only) return outcome_of_change(lines);
+  for (services::Service& service : state.services) service.usual_user = head->user;
   ChangeOutcome outcome{
       .text = *lines + missing_abilities(asked.change, state, shared_.cluster.abilities()),
       .effects = state.effects};

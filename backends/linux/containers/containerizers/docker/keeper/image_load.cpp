@@ -28,19 +28,14 @@ Result<void> upload_archive(Descriptor archive, std::uint64_t bytes, DockerEngin
 
 Result<bool> load_image(const std::string& folder, const std::string& name, DockerEngine& engine) {
   if (folder.empty() || ("/" + name + "/").find("/../") != std::string::npos) return false;
-  const std::size_t slash = name.rfind('/');
-  const std::string repository =
-      name.substr(0, name.find_first_of(":@", slash == std::string::npos ? 0 : slash));
-  for (const std::string& place : {name, name + ".tar", repository, repository + ".tar"}) {
+  for (const std::string& place : {name, name + ".tar"}) {
     const std::string path = folder + "/" + place;
     Descriptor archive(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
     struct stat about {};
     if (fstat(archive.get(), &about) != 0 || !S_ISREG(about.st_mode)) continue;
     const auto loaded =
         upload_archive(std::move(archive), static_cast<std::uint64_t>(about.st_size), engine);
-    // The file can also be a list of layers, which only the containerizer `mesos` reads.
-    if (!loaded && !place.ends_with(".tar")) continue;
-    if (!loaded) return refuse("image " + name + ": " + path + ": " + loaded.error().message);
+    if (!loaded) return refuse("Docker cannot load " + path + ": " + loaded.error().message);
     const auto known = engine.ask("GET", "/images/" + name + "/json");
     TRY(known);
     if (known->good()) return true;

@@ -9,8 +9,8 @@
 namespace meseta::docker {
 
 // Returns true if the engine has the image afterwards, and false if the folder has no archive with
-// that image. The archive has one of the names that pull/local_image.hpp lists. `name` must be a
-// valid reference to an image.
+// that image. The archive is called NAME or NAME.tar, with the tag if `name` has one: loading any
+// other archive would move the tags of other images.
 [[nodiscard]] Result<bool> load_image(const std::string& folder, const std::string& name,
                                       DockerEngine& engine);
 

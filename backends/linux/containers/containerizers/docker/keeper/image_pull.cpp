@@ -107,13 +107,15 @@ Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const i
   TRY(login);
   const auto turn = await_turn(plan.docker, to_string(*image), wish.forced, engine);
   TRY(turn);
+  std::string not_loaded;
   if (!wish.forced && wish.platform.empty()) {  // Another container may have pulled it meanwhile.
     const auto known = engine.ask("GET", "/images/" + name + "/json");
     TRY(known);
     if (known->good()) return {};
     const auto is_loaded = load_image(wish.folder, name, engine);
-    TRY(is_loaded);
-    if (*is_loaded) return {};
+    if (is_loaded.value_or(false)) return {};
+    // The archive can be meant for the containerizer `mesos`, which reads more formats.
+    if (!is_loaded) not_loaded = "; " + is_loaded.error().message;
   }
   for (int attempts = 1;; ++attempts) {
     const auto end = pull_once(pull_target(*image) + wish.platform,
@@ -121,7 +123,7 @@ Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const i
     TRY(end);
     if (end->error.empty()) return {};
     if (!end->is_passing() || attempts == kPullAttemptsMax) {
-      return refuse("image " + name + ": " + end->error);
+      return refuse("image " + name + ": " + end->error + not_loaded);
     }
     TRY(pause_pull(milliseconds(250 << attempts), engine));
   }
