@@ -31,7 +31,7 @@ Misfit AgentFitness::misfit_of(AgentId agent) const {
   if (service_.terms.everywhere) {
     remedy +=
         (remedy.empty() ? "" : ", or ") + std::string("exclude such agents with `constraints`");
-  } else if (best_ != UINT32_MAX && !service_.has_slots()) {
+  } else if (best_ != UINT32_MAX && !service_.has_slots() && task_.constraints.empty()) {
     remedy = "another agent could run it, but has not taken it; see `meseta agents`";
   }
   return {Misfit::Kind::Ability, std::move(why), std::move(remedy)};

@@ -31,12 +31,13 @@ struct KeyExample {
   bool is_of_compose = false;
 };
 
+auto with_image(const auto& change) {
+  return [change](services::ServiceSpec& s) { s.task.image = "nginx", change(s.task); };
+}
+
 std::map<std::string_view, KeyExample> key_examples() {
   using enum Ability;
   using Spec = services::ServiceSpec&;
-  const auto with_image = [](const auto& change) {
-    return [change](Spec s) { s.task.image = "nginx", change(s.task); };
-  };
   using Task = services::TaskSpec&;
   return {
       {"containerizer: docker",
@@ -319,6 +320,7 @@ TEST(Abilities, AnUpdateWhoseConstraintsExcludeTheAbleAgentsFailsAndTheServiceRe
   EXPECT_EQ(late.state, "paused");
   EXPECT_EQ(late.healthy, 1U);
   EXPECT_THAT(late.detail, HasSubstr("host0 cannot run tasks as other users"));
+  EXPECT_THAT(to_string(late), testing::Not(HasSubstr("another agent could run it")));
 }
 
 TEST(Abilities, AnUpdateCanTakeAServiceOnAllAgentsAwayFromTheUnableOnes) {
