@@ -99,7 +99,8 @@ class Page(BrowserCase):
         def asked() -> list[str]:
             return [one.split("/")[3] for one in self.script("return fetched")]
 
-        self.until(lambda: {one.split("?")[0] for one in asked()} - {"why"}, {"summary", "tasks", "services", "timeline"})
+        self.until(lambda: {one.split("?")[0].strip() for one in asked()} - {"why"},
+                   {"summary", "tasks", "services", "timeline", "conditions"})
         self.assertEqual([one for one in asked() if one.startswith("tasks") and "limit=101" not in one], [])
 
         self.until(lambda: self.rows("Latest tasks", "State"), [["running"]])

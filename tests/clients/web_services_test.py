@@ -62,6 +62,17 @@ class Services(BrowserCase, ServiceCase):
             self.until(lambda: self.script("return document.documentElement.scrollWidth") <= size[0], True)
             self.screenshot(f"namespace-{name}-{scheme}")
 
+    def test_the_overview_begins_with_the_conditions_of_services_and_daemons(self) -> None:
+        master = self.pair()
+        started(self, Daemon("agent", "--master", self.masters, "--hostname", "idle", *RESOURCES, "--enforce-container-disk-quota"))
+        self.start("up", self.file(service(agent_secrets={"TOKEN": "token"})))
+        self.open(master)
+        self.until(lambda: self.rows("Needs attention", "Subject", "Severity")[:1], [["shop/web", "error"]])
+        self.shows("[aria-label='Needs attention']", "--enforce-container-disk-quota has no effect")
+        self.click("shop/web")
+        self.until(lambda: self.rows("Conditions", "Condition", "Remedy"),
+                   [[one["what"], one["remedy"]] for one in self.ps()["conditions"]])
+
     def test_the_page_says_what_ps_says(self) -> None:
         master = self.pair()
         self.start("up", self.file(*TROUBLED, jobs=[{"name": "once", "instances": 2, "command": "exit $INDEX"}]))
