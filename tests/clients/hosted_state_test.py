@@ -111,7 +111,7 @@ class OneMaster(HostedCase):
         answer = self.call("/shop/down", down)
         self.until(lambda: not self.cluster.page("/state")["frameworks"])
         self.assertEqual(self.sql("SELECT CAST(name AS TEXT) FROM entry"), [("services.answer/shop/last",)])
-        self.assertEqual(self.call("/shop/down", down), answer)
+        self.assertEqual(self.call("/shop/down", down), {"lines": answer["lines"]})
 
     def test_what_a_backup_lacks_is_reported_and_stays(self) -> None:
         self.call("/shop/up", self.stack(service()))

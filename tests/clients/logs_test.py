@@ -195,7 +195,7 @@ class Jobs(LogsCase):
         self.meseta("restart", "j", status=1)
         failed = self.logs("j")
         self.assertRegex("\n".join(failed), r"^j\.\d \| 1 of 1$")
-        self.assertEqual(self.logs("j", "-f"), failed)
+        self.assertEqual(self.logs("j", "-f"), [*failed, "meseta: run 1 has failed: index 1: Command exited with status 1"])
         self.assertEqual(self.output_of("--index", "1"), ["1 of 1", "1 of 1"])
         (self.folder / "run").write_text("2")
         (self.folder / "mended").touch()
@@ -241,7 +241,8 @@ class Forgotten(LogsCase):
         self.until(lambda: sum(one["active"] for one in master.page("/slaves")["slaves"]) == 2)
         self.assertEqual(master.page("/tasks")["tasks"], [])
         self.assertEqual(self.logs("night"), [f"{night} | the cause"])
-        self.assertEqual(self.logs("night", "-f", "--since", "1h"), [f"{night} | the cause"])
+        self.assertEqual(self.logs("night", "-f", "--since", "1h"),
+                         [f"{night} | the cause", "meseta: run 1 has failed: Command exited with status 1"])
         self.assertEqual(self.logs(night), ["the cause"])
         self.assertEqual(sorted(self.logs("web")), ["web.1 | main", "web.1.ship | side"])
         self.assertEqual([self.logs(name) for name in ("web.ship", "web.1", "web.1.ship")], [["web.1.ship | side"], ["main"], ["side"]])

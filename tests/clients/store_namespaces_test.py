@@ -34,7 +34,7 @@ class InFolder(HostedCase):
 
         self.follow(*masters)
         self.assertEqual(self.shown("services", "other")[0]["name"], "web")
-        self.assertEqual(self.call("/shop/restart", restart), answer)
+        self.assertEqual(self.call("/shop/restart", restart), {"lines": answer["lines"]})
         self.assertEqual(self.shown("services")[0]["state"], "updating")
         for number in (5, 6):
             (self.folder / f"web.{number}").touch()
