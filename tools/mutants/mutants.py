@@ -92,8 +92,9 @@ def killer(output: str) -> str:
 class Program:
     """A test program with all mutants, with its duration and the mutants that it reaches."""
 
-    def __init__(self, command: list[str]) -> None:
+    def __init__(self, command: list[str], spare_seconds: int = SPARE_SECONDS) -> None:
         self.command = command
+        self.spare_seconds = spare_seconds
         with tempfile.NamedTemporaryFile() as reached:
             reached.truncate(1 << 16)
             since = time.monotonic()
@@ -107,7 +108,7 @@ class Program:
         """Returns the failure, or an empty text."""
         if not self.reached[number]:
             return ""
-        return run(self.command, {"MUTANT": str(number)}, 3 * self.seconds + SPARE_SECONDS)
+        return run(self.command, {"MUTANT": str(number)}, 3 * self.seconds + self.spare_seconds)
 
 
 class SeedSearch:
@@ -228,7 +229,8 @@ def by_hand(options: argparse.Namespace) -> int:
 
         def program_of(words: tuple[str, ...]) -> Program | SeedSearch:
             command = [linked[words[0]], *words[1:]]
-            return SeedSearch(command) if words[0] == "meseta" else Program(command)
+            # A hang does not count as caught here, so a busy machine must not look like one.
+            return SeedSearch(command) if words[0] == "meseta" else Program(command, SEARCH_SECONDS_MAX)
 
         programs = dict(zip(runs, pool.map(program_of, runs)))
         failures = list(pool.map(lambda number: programs[arguments_of(mistakes[number])].kill(number), mistakes))
