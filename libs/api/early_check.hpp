@@ -16,7 +16,7 @@ inline constexpr std::string_view kEarlyCheckFormat = "meseta check 1\n";
   return std::string(kEarlyCheckFormat) + failure;
 }
 
-// Returns how the check has failed, or nothing if the data are those of another message.
+// Returns the failure in the message of an early check, or nothing for any other message.
 [[nodiscard]] inline std::optional<std::string> read_early_check(std::string_view data) {
   constexpr std::size_t kFailureSizeMax = 500;
   if (!data.starts_with(kEarlyCheckFormat)) return std::nullopt;

@@ -99,7 +99,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   void on_absent_task(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_member_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
-  // Forgets the instance. `counts`: the end is one that the scheduler has not asked for.
+  // Forgets the instance. `counts` is true if the scheduler did not request its end.
   void on_end(Service& service, const Instance& instance, const StatusUpdate& status, bool counts,
               Time now);
   // Whether the end shows that the next launch must be another, and so is no failure.

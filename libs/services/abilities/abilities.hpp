@@ -60,7 +60,7 @@ struct Abilities {
 
   std::set<Ability> has = {};
   std::map<Ability, Lack> lacks = {};
-  std::string user = {};  // The user of the agent's process, as whom it can always run tasks.
+  std::string user = {};  // The agent runs as this user, so its tasks always can too.
 
   // Records that the agent has the ability, or else why it lacks it.
   void note(Ability ability, bool is_present, Lack lack);

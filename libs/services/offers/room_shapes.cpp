@@ -117,7 +117,7 @@ std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
                                                          std::vector<Constraint> constraints,
                                                          const std::set<AgentId>& unable,
                                                          Time now) {
-  // A master can test a few names. For more agents, the groups name those that are left.
+  // A master can exclude only a few names. Beyond that, the groups list the allowed agents.
   const bool names_unable = rules_ != nullptr || unable.size() <= kHostsMax;
   for (auto id = unable.begin(); names_unable && id != unable.end(); ++id)
     constraints.push_back(other_than("hostname", agents_.at(*id)->hostname.str()));

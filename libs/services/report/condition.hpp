@@ -83,7 +83,7 @@ void note_wait(Service& service, Condition wait);
 // Returns what is wrong, followed by the remedy if there is one.
 [[nodiscard]] std::string to_string(const ConditionStatus& condition);
 
-// Sets `since` of each condition: to that of the same kind and subject in `before`, else to `wall`.
+// A condition keeps its `since` if `before` has the same kind and subject. A new one gets `wall`.
 void date_conditions(const std::vector<ConditionStatus>& before, Time wall,
                      std::vector<ConditionStatus>& conditions);
 

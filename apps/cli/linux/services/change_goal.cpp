@@ -68,7 +68,7 @@ ChangeGoal::ChangeGoal(const services::Change& change,
     if (!of_all && !aims_.contains(effect.service)) continue;
     Aim& aim = aims_[effect.service];
     if (effect.version != 0) aim.version = effect.version;
-    // A file that names no number keeps the one that `meseta scale` has set.
+    // If the file omits `instances`, the service keeps the count from `meseta scale`.
     if (kind_ == GoalKind::Up && aim.instances && effect.instances != 0)
       aim.instances = effect.instances;
   }

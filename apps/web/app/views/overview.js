@@ -74,7 +74,7 @@ export function overview(app) {
     attention.show(allConditions(namespaces.services, ofDaemons));
     attention.node.hidden = attention.rows.length === 0;
   };
-  // A reader who may not see the daemons' conditions is not asked for them again.
+  // The page stops requesting the daemons' conditions once the master has refused them.
   let mayAsk = true;
   repeat(app.signal, CONDITIONS_POLL_MS, async () => {
     if (!mayAsk) return;

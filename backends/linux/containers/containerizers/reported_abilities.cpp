@@ -23,7 +23,7 @@ services::Abilities Containerizers::abilities() const {
   all.note(Ability::DiskLimit, limits_disk_,
            {"its agent lacks disk/du or --enforce-container-disk-quota",
             "add disk/du to --isolation, and set --enforce-container-disk-quota"});
-  // A module can run a task in any way, so nobody knows what it provides.
+  // A module can run a task in any way, so its abilities are unknown.
   const auto is_module = [](const Containerizer* one) {
     return api::fields::column_named(one->name()) == api::fields::Column::Module;
   };

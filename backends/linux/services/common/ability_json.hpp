@@ -18,7 +18,7 @@ void write_abilities(const services::Abilities& abilities, JsonWriter& json);
 [[nodiscard]] services::Abilities abilities_from(Json object);
 
 void write_quota_limits(const std::vector<services::QuotaLimit>& limits, JsonWriter& json);
-// Both read the page /abilities. The ids of agents are those of FrameworkCodec.
+// The next two functions parse the page /abilities. FrameworkCodec supplies the ids of agents.
 [[nodiscard]] std::vector<services::QuotaLimit> quota_limits_from(Json page);
 [[nodiscard]] services::ClusterAbilities cluster_abilities_from(Json page);
 
