@@ -32,7 +32,7 @@ Misfit AgentFitness::misfit_of(AgentId agent) const {
     remedy +=
         (remedy.empty() ? "" : ", or ") + std::string("exclude such agents with `constraints`");
   } else if (best_ != UINT32_MAX && !service_.has_slots() && task_.constraints.empty()) {
-    remedy = "another agent could run it, but has not taken it; see `meseta agents`";
+    remedy.clear();  // Other agents have the ability, so its lack here is not the whole cause.
   }
   return {Misfit::Kind::Ability, std::move(why), std::move(remedy)};
 }

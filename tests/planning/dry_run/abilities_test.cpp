@@ -254,6 +254,18 @@ TEST(Abilities, TheUserOfTheNamespaceCountsForATaskThatNamesNone) {
             nullptr);
 }
 
+TEST(Abilities, NoRemedyIsGivenForAnUnableAgentWhileTheAbleOnesAreTooSmall) {
+  services::State state = state_with(key_examples().at("user"));
+  state.services.front().target.task.resources = "cpus:50;mem:128";
+  const auto late =
+      run_on(cluster_of({agent_without({Ability::OtherUsers}), agent_without({})}), state).second;
+
+  const auto* const no_room = find_condition(late, ConditionKind::NoRoom);
+  ASSERT_NE(no_room, nullptr) << to_string(late);
+  EXPECT_THAT(no_room->what, HasSubstr("host1 lacks cpus"));
+  EXPECT_EQ(no_room->remedy, "");
+}
+
 TEST(Abilities, AServiceThatIsOfferedNothingSaysSo) {
   ClusterImage cluster = cluster_of({agent_without({})});
   cluster.options.allocator.whitelist = {Text("another")};
@@ -320,7 +332,6 @@ TEST(Abilities, AnUpdateWhoseConstraintsExcludeTheAbleAgentsFailsAndTheServiceRe
   EXPECT_EQ(late.state, "paused");
   EXPECT_EQ(late.healthy, 1U);
   EXPECT_THAT(late.detail, HasSubstr("host0 cannot run tasks as other users"));
-  EXPECT_THAT(to_string(late), testing::Not(HasSubstr("another agent could run it")));
 }
 
 TEST(Abilities, AnUpdateCanTakeAServiceOnAllAgentsAwayFromTheUnableOnes) {
