@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "engine/base/check.hpp"
 #include "services/reconcile/end_cause.hpp"
 
 namespace meseta::services {
@@ -40,6 +41,21 @@ void Instance::hear(const StatusUpdate& status, Time now) {
   const bool is_healthy = !checked || (passes && !port_closed);
   if (is_healthy != healthy) unchanged = now;
   healthy = is_healthy;
+}
+
+void Instance::note_lost() {
+  CHECK(!is_stopping());
+  phase = Phase::Lost;
+  draining = stop_blocked = false;
+  kill_at = kTimeMax;
+}
+
+void Instance::note_reachable() {
+  if (is_lost()) phase = has_run() ? Phase::Running : Phase::Launched;
+}
+
+void Instance::note_possible_start() {
+  if (is_starting()) phase = Phase::Running;
 }
 
 void Instance::stop() {

@@ -4,9 +4,10 @@
 //          \        |   ^
 //           +-----> Lost                     its agent is unreachable, and may reregister
 //
-// `phase` is the stored form of two things. What agents have reported is in has_run(), `healthy`
-// and `lost_since`. What the scheduler intends is in `departure`, `draining` and the phase
-// Stopping. No report takes an instance out of that phase.
+// `phase` is the stored form of two things, which the scheduler keeps apart and reads through the
+// methods of Instance. The observed state is what agents have reported, and only hear() and the
+// note_ methods change it. The intent is what the scheduler has decided. No report takes back the
+// intent to stop an instance.
 //
 // Only what visit_fields() names is stored: a restarted process begins with defaults for the rest.
 // So no stored time depends on the clock of another process.
@@ -97,24 +98,41 @@ struct Instance {
   std::string check_failure = {};  // How its latest health check has failed. Empty: it has passed.
   std::string warning = {};        // What its agent has said about fields that it ignores.
   std::uint32_t unenforced = 0;    // The limits that it runs without. See abilities/needs.hpp.
+  bool interrupted = false;  // True for a run that is being killed, but whose result still counts.
 
+  // These methods read the observed state. The first three are false once it is being stopped.
+  [[nodiscard]] bool is_starting() const { return phase == Phase::Launched; }
+  [[nodiscard]] bool is_running() const { return phase == Phase::Running; }
+  [[nodiscard]] bool is_lost() const { return phase == Phase::Lost; }
+  // Returns true if its agent is unreachable, whatever is intended for it.
+  [[nodiscard]] bool is_away() const { return is_lost() || lost_since != kTimeMax; }
+  // Returns true if its program is known to have started, whatever is intended for it.
+  [[nodiscard]] bool has_run() const { return live() ? is_running() : healthy || started; }
+
+  // These methods read the intent.
+  [[nodiscard]] bool is_stopping() const { return phase == Phase::Stopping; }
+  [[nodiscard]] bool is_to_be_killed() const { return is_stopping() || (interrupted && live()); }
   // Returns true if it only stands for a task that the state had given up, and that is killed.
   [[nodiscard]] bool given_up() const { return version == 0; }
+
   // It counts as one of the wanted instances.
-  [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }
-  // Returns true if its program is known to have started, whatever is intended for it.
-  [[nodiscard]] bool has_run() const {
-    return live() ? phase == Phase::Running : healthy || started;
-  }
+  [[nodiscard]] bool live() const { return is_starting() || is_running(); }
   // Clients are sent to it.
-  [[nodiscard]] bool listed() const { return phase == Phase::Running && healthy && !draining; }
+  [[nodiscard]] bool listed() const { return is_running() && healthy && !draining; }
   // Others may stop because of it.
   [[nodiscard]] bool reliable() const {
-    return phase == Phase::Running && confirmed && healthy && proven && failed_checks == 0;
+    return is_running() && confirmed && healthy && proven && failed_checks == 0;
   }
 
   // Takes an update that says that the task is on an agent, and has not ended.
   void hear(const StatusUpdate& status, Time now);
+  // Records that its agent is unreachable. It must not be stopping.
+  void note_lost();
+  // Records that its agent has reported again, without saying whether the task has started.
+  void note_reachable();
+  // Records that its program may have started, although no agent has said so.
+  void note_possible_start();
+
   // The next step of the policy kills it.
   void stop();
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/reconcile/reconciler.hpp"
 #include "services/time_zone.hpp"
 
 namespace meseta::services {
@@ -225,7 +226,7 @@ void abandon_run(Service& job, const std::string& why, Time wall) {
   std::vector<bool> launched(all.size());
   for (Instance& one : job.instances) {
     if (one.index < all.size()) launched[one.index] = true;
-    if (one.phase == Instance::Phase::Launched) one.phase = Instance::Phase::Running;
+    one.note_possible_start();
   }
   for (std::size_t index = 0; index < all.size(); ++index) {
     if (index_has_ended(all[index])) continue;
@@ -235,16 +236,14 @@ void abandon_run(Service& job, const std::string& why, Time wall) {
   if (std::all_of(all.begin(), all.end(), index_has_ended)) end_run(job, run);
 }
 
-Time advance_job(Service& job, Time now) { return advance_job(job, now, nullptr); }
+Time advance_job(Service& job, Time now) {
+  const Time next = advance_job(job, now, nullptr);
+  return std::min(next, reconcile(job, {.now = now}));
+}
 
 Time advance_job(Service& job, Time now, const Service* awaited) {
   record_run(job, now);
-  if (job.removed) {
-    for (Instance& run : job.instances) {
-      if (run.phase != Instance::Phase::Stopping) run.stop();
-    }
-    return kTimeMax;
-  }
+  if (job.removed) return kTimeMax;
   if (job.scheduled > now + kClockStepMax) job.scheduled = now;
   if (const Time next = next_run(job); now < next) return next;
   if (job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped) {

@@ -40,9 +40,10 @@ void note_run_preempted(Service& job, const Text& run);
 
 // Notes when the latest run has begun or ended. It must see the job Waiting between two runs.
 void record_run(Service& job, Time wall);
-// Follows the schedule, by the wall clock. Returns when it must be called again.
+// Follows the schedule, by the wall clock, and stops the runs of a removed job. Returns when it
+// must be called again.
 [[nodiscard]] Time advance_job(Service& job, Time now);
-// The same. `awaited`: the service or job that it waits for, if any.
+// This form only follows the schedule. `awaited` is the service or job that it waits for, if any.
 [[nodiscard]] Time advance_job(Service& job, Time now, const Service* awaited);
 // Records the times of its schedule up to `wall` as missed.
 void miss_runs(Service& job, Time wall, const std::string& why);

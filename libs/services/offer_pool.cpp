@@ -25,9 +25,8 @@ namespace meseta::services {
 namespace {
 
 bool starts_on(const Service& service, AgentId agent) {
-  return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
-    return one.phase == Instance::Phase::Launched && one.agent == agent;
-  });
+  return std::any_of(service.instances.begin(), service.instances.end(),
+                     [&](const Instance& one) { return one.is_starting() && one.agent == agent; });
 }
 
 // Ports up to kSystemPortMax go only to a service that names them.

@@ -1,13 +1,19 @@
 // OfferPool is the set of offers that the scheduler of services holds. It chooses the agent for
 // each new instance.
 //
-// Of the agents that fit it takes, in this order: one on which the service has not failed
-// (suspicion.hpp), one on which no launch of another has, one without planned maintenance, one in
-// the place with the fewest instances, one that enforces its limits (abilities/needs.hpp), one with
-// the fewest instances, and for a volume the emptiest
-// one (agent_fullness.hpp). Offers do not all come at once. So a second instance in a place, and
-// one on an agent where it has failed, waits until offers were collected for kGathering. An offer
-// on demand serves only the service that asked.
+// Among the agents that fit, the pool prefers these, in this order:
+//
+//  1. An agent on which the service has not failed (suspicion.hpp).
+//  2. An agent on which no launch of another service has failed.
+//  3. An agent without planned maintenance.
+//  4. An agent in the place with the fewest instances.
+//  5. An agent that enforces the limits of the service (abilities/needs.hpp).
+//  6. The agent with the fewest instances.
+//  7. For a volume, the emptiest agent (agent_fullness.hpp).
+//
+// Offers do not all come at once. So a second instance in a place, or an instance on an agent where
+// the service has failed, waits until offers were collected for kGathering. An offer on demand
+// serves only the service that asked for it.
 //
 // An offer of kept room (engine/event/declared_services.hpp) serves only its service too, and
 // before other offers. It is held for kKeptMin, and then for as long as keep() is called before

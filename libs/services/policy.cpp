@@ -46,7 +46,7 @@ bool may_have_run(const Instance& instance, const StatusUpdate& status) {
 // A task of an instance that stops was given up, and runs after all.
 void note_member(Instance& instance, const Text& task) {
   std::vector<Text>& members = instance.members;
-  if (instance.phase != Instance::Phase::Stopping || members.empty()) return;
+  if (!instance.is_stopping() || members.empty()) return;
   if (std::find(members.begin(), members.end(), task) != members.end()) return;
   members.push_back(task);
   instance.kill_at = kTimeMax;
@@ -275,7 +275,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
   } else if (instance == nullptr) {
     on_given_up(service, status, now, calls);
   } else if (instance->task == status.task && !instance->given_up()) {
-    const bool was_starting = instance->phase == Instance::Phase::Launched;
+    const bool was_starting = instance->is_starting();
     const std::uint32_t failed_checks = instance->failed_checks;
     instance->hear(status, now);
     if (instance->failed_checks > failed_checks && !status.message.empty()) {
@@ -283,8 +283,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
                             .text = status.task.str() + ": " + status.message.str(),
                             .at = host_->wall_time(now)});
     }
-    if (was_starting && instance->phase == Instance::Phase::Running)
-      note_start(*service, *instance);
+    if (was_starting && instance->is_running()) note_start(*service, *instance);
     if (status.state == TaskState::Running) {
       note_pulled(*service, *instance);
       if (DataVolume* const volume = volume_of(*service, instance->index)) volume->proven = true;

@@ -36,8 +36,8 @@ bool never_started(const Service& service, const Instance& ended, const StatusUp
 // Its successor must not start while it may run. With data the volume ensures that.
 bool must_be_seen_to_end(const Service& service, const Instance& instance,
                          const StatusUpdate& status) {
-  return !is_terminal(status.state) && instance.phase == Instance::Phase::Stopping &&
-         !instance.given_up() && service.stops_first() && !service.has_data() && !service.removed;
+  return !is_terminal(status.state) && instance.is_stopping() && !instance.given_up() &&
+         service.stops_first() && !service.has_data() && !service.removed;
 }
 
 StatusUpdate as_failed_check(StatusUpdate status) {
@@ -65,8 +65,7 @@ void ServicesPolicy::on_absent_task(Service& service, Instance& instance,
   CHECK(!is_present(status.state));
   if (is_terminal(status.state)) {
     // The end of a lost run shows that its agent is reachable again, and is the result of the run.
-    if (service.terms.job && instance.phase == Instance::Phase::Lost)
-      instance.phase = instance.has_run() ? Instance::Phase::Running : Instance::Phase::Launched;
+    if (service.terms.job) instance.note_reachable();
     if (instance.unhealthy && instance.task == status.task && status.state == TaskState::Killed)
       instance.end = as_failed_check(status);
   }
@@ -80,7 +79,7 @@ void ServicesPolicy::on_absent_task(Service& service, Instance& instance,
 // An instance has ended when all its tasks have. The first failure among them is the cause.
 void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
                                       const StatusUpdate& status, Time now) {
-  if (!is_terminal(status.state) && instance.phase != Instance::Phase::Stopping) {
+  if (!is_terminal(status.state) && !instance.is_stopping()) {
     if (status.task == instance.task) on_absent(service, instance, status, now);
     return;
   }
@@ -94,7 +93,7 @@ void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
       if (status.task != instance.task)
         instance.end->message = Text(status.task.str() + ": " + reason_in(status));
     }
-    if (instance.phase != Instance::Phase::Stopping) instance.stop();
+    if (!instance.is_stopping()) instance.stop();
   }
   if (!instance.members.empty()) return;
   if (!instance.end) return on_absent(service, instance, status, now);
@@ -103,14 +102,14 @@ void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
 
 void ServicesPolicy::on_absent(Service& service, Instance& instance, const StatusUpdate& status,
                                Time now) {
-  const bool is_lost = !is_terminal(status.state) && instance.phase != Instance::Phase::Stopping;
+  const bool is_lost = !is_terminal(status.state) && !instance.is_stopping();
   if (is_lost || must_be_seen_to_end(service, instance, status)) {
     agents_->note_failed(instance.agent);
     instance.lost_since = std::min(instance.lost_since, now);
     instance.unknown = false;
     if (service.terms.job || service.stops_first()) watch_silence_soon(now);
     if (!is_lost) return;
-    if (instance.phase != Instance::Phase::Lost) {
+    if (!instance.is_lost()) {
       PROBE("services: an instance is lost");
       note_event(service, {.kind = "move",
                            .text = "an instance on " + instance.hostname +
@@ -119,10 +118,7 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
                                         : " is lost"),
                            .at = host_->wall_time(now)});
     }
-    instance.phase = Instance::Phase::Lost;
-    instance.draining = instance.stop_blocked = false;
-    instance.kill_at = kTimeMax;
-    return;
+    return instance.note_lost();
   }
   on_end(service, instance, status, instance.live(), now);
 }

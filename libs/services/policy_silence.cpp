@@ -24,9 +24,8 @@ void add_claims(const Instance& instance, std::vector<Reconcile::Claim>& claims)
 }
 
 bool is_awaited(const Service& service, const Instance& instance) {
-  return instance.phase == Instance::Phase::Lost
-             ? service.terms.job || (service.stops_first() && service.has_slots())
-             : instance.lost_since != kTimeMax;
+  return instance.is_lost() ? service.terms.job || (service.stops_first() && service.has_slots())
+                            : instance.lost_since != kTimeMax;
 }
 
 // Returns whether it has given one up.
@@ -54,7 +53,7 @@ std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
   std::vector<Reconcile::Claim> claims;
   for (const Service& service : state_.services) {
     for (const Instance& instance : service.instances) {
-      if (instance.phase != Instance::Phase::Lost) add_claims(instance, claims);
+      if (!instance.is_lost()) add_claims(instance, claims);
     }
     for (const auto& [agent, prefetch] : service.progress.prefetches) {
       if (prefetch.task) add_claims(*prefetch.task, claims);
@@ -76,7 +75,7 @@ Time ServicesPolicy::watch_silence(Time now, Calls& calls) {
     for (Instance& instance : service.instances) {
       if (is_awaited(service, instance)) {
         add_claims(instance, questions);
-      } else if (!instance.confirmed && instance.phase != Instance::Phase::Lost) {
+      } else if (!instance.confirmed && !instance.is_lost()) {
         if (now >= subscribed_at_ + kSilenceWatch && !std::exchange(instance.unknown, true))
           touch(service);
         add_claims(instance, now < lost_at ? questions : lost);

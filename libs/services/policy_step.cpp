@@ -40,9 +40,7 @@ constexpr Duration kClockJumpMin = milliseconds(100);
 Time send_kills(Service& service, Time now, Calls& calls) {
   Time next = kTimeMax;
   for (Instance& instance : service.instances) {
-    // A run stays what it is, as it may finish before the kill arrives.
-    const bool is_late = service.terms.job && instance.departure.overdue && instance.live();
-    if (instance.phase != Instance::Phase::Stopping && !is_late) continue;
+    if (!instance.is_to_be_killed()) continue;
     if (instance.kill_at == kTimeMax || now >= instance.kill_at) {
       const std::vector<Text>& members = instance.members;
       if (members.empty() || std::count(members.begin(), members.end(), instance.task) > 0) {
@@ -62,7 +60,7 @@ Time watch_stall(Service& service, Time now) {
   constexpr Duration kStall = seconds(10);
   const auto moves = [](const Instance& one) {
     return one.draining || (one.live() && !one.proven) ||
-           (one.phase == Instance::Phase::Stopping && one.lost_since == kTimeMax);
+           (one.is_stopping() && one.lost_since == kTimeMax);
   };
   const bool waits = service.stage == Service::Stage::Rolling && service.stable &&
                      !service.terms.job && service.unplaced > 0 &&
@@ -313,6 +311,7 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
 Time ServicesPolicy::advance_runs(Service& job, Time now) {
   const Time wall = host_->wall_time(now);
   const Time late = ends_drains_ ? mark_departures(job, {*agents_, wall, true}) : kTimeMax;
+  const Time reconciled = reconcile(job, {.now = now});
   const bool rests = job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped;
   if (rests && !job.removed && next_run(job) <= wall) {
     const std::vector<Service*> followers = followers_of(state_, job);
@@ -330,7 +329,7 @@ Time ServicesPolicy::advance_runs(Service& job, Time now) {
   const Service* const awaited =
       job.stage == Service::Stage::Waiting ? state_.awaited_by(job) : nullptr;
   const Time due = std::min(late, advance_job(job, wall, awaited));
-  return due == kTimeMax ? kTimeMax : now + (due - wall);
+  return std::min(reconciled, due == kTimeMax ? kTimeMax : now + (due - wall));
 }
 
 Publication ServicesPolicy::publication_of(Service& service, Time now, Time& next) {

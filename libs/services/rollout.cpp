@@ -46,7 +46,7 @@ std::uint32_t launchable(const Service& service) {
   std::int64_t room = service.terms.instances + service.canaries() +
                       (service.stops_first() ? 0 : service.terms.update.at_once);
   for (const Instance& instance : service.instances) {
-    if (instance.phase != Instance::Phase::Lost) --room;
+    if (!instance.is_lost()) --room;
   }
   return static_cast<std::uint32_t>(std::max<std::int64_t>(std::min(missing, room), 0));
 }
@@ -56,7 +56,7 @@ bool is_complete(const Service& service) {
   std::uint32_t good = 0;
   std::uint32_t canaries = 0;
   for (const Instance& instance : service.instances) {
-    if (instance.phase == Instance::Phase::Lost) continue;
+    if (instance.is_lost()) continue;
     if (!is_acceptable(service, instance) || !instance.reliable() || instance.draining)
       return false;
     if (instance.departure.is_urgent() || instance.stale_since != kTimeMax) return false;

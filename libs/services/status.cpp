@@ -20,9 +20,9 @@ namespace {
 
 const char* instance_state(const Service& service, const Instance& instance) {
   if (instance.ended) return "ended";
-  if (instance.phase == Instance::Phase::Lost) return "unreachable";
+  if (instance.is_lost()) return "unreachable";
   if (instance.unknown) return "unknown";
-  if (instance.phase == Instance::Phase::Stopping) return "stopping";
+  if (instance.is_stopping()) return "stopping";
   if (instance.draining) return "draining";
   if (instance.healthy) return service.terms.job ? "running" : "healthy";
   return instance.proven ? "unhealthy" : "starting";
@@ -169,7 +169,7 @@ bool is_settled(const State& state, const Service& service) {
   if (service.terms.job) {
     return launchable_runs(service) == 0 &&
            std::all_of(service.instances.begin(), service.instances.end(),
-                       [](const Instance& run) { return run.phase == Instance::Phase::Running; });
+                       [](const Instance& run) { return run.is_running(); });
   }
   return (service.stage != Service::Stage::Rolling || service.canaries() > 0) &&
          is_complete(service);

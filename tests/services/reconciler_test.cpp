@@ -106,5 +106,39 @@ RC_GTEST_PROP(Reconciler, StopsAsManyUnwantedInstancesAsItsTermsAllow, ()) {
   }
 }
 
+class ReconcilerOfJobs : public testing::Test {
+ protected:
+  ReconcilerOfJobs() {
+    ServiceSpec spec = spec_of("job", 2);
+    spec.terms = {.job = true, .instances = 2};
+    bring_up(state_, {spec});
+    for (int i = 0; i < 2; ++i) add_instance(job(), job().target.number);
+  }
+  Service& job() { return *state_.find("job"); }
+  void step() { static_cast<void>(reconcile(job(), {.now = {}})); }
+
+  State state_;
+};
+
+TEST_F(ReconcilerOfJobs, KillsARunOnlyWhenItsDrainIsOverdueAndStillCountsItsResult) {
+  job().instances[0].departure = {.reason = StopReason::Drain};
+  job().instances[1].departure = {.reason = StopReason::Drain, .overdue = true};
+  step();
+
+  EXPECT_FALSE(job().instances[0].is_to_be_killed());
+  EXPECT_TRUE(job().instances[1].is_to_be_killed());
+  EXPECT_TRUE(job().instances[1].live());
+}
+
+TEST_F(ReconcilerOfJobs, StopsEvenTheLostRunsOfARemovedJob) {
+  job().instances[0].note_lost();
+  step();
+  EXPECT_TRUE(job().instances[0].is_lost());
+
+  job().removed = true;
+  step();
+  EXPECT_TRUE(std::ranges::all_of(job().instances, &Instance::is_stopping));
+}
+
 }  // namespace
 }  // namespace meseta::services

@@ -62,7 +62,7 @@ class BookedServices final : public services::AgentRules {
     std::vector<std::uint32_t> sites;
     for (const services::Instance& instance : service.instances) {
       // One that was given up has no host name.
-      if (instance.phase == services::Instance::Phase::Lost || instance.hostname.empty()) continue;
+      if (instance.is_lost() || instance.hostname.empty()) continue;
       sites.push_back(book_.site(Text(instance.hostname)));
     }
     std::vector<std::uint32_t>& booked = booked_[service.name];

@@ -24,9 +24,7 @@ std::map<std::string, services::DataVolume::Phase> volume_phases(const services:
   return phases;
 }
 
-bool is_out_of_reach(const services::Instance& one) {
-  return one.phase == services::Instance::Phase::Lost || one.lost_since != kTimeMax;
-}
+bool is_out_of_reach(const services::Instance& one) { return one.is_away(); }
 
 }  // namespace
 

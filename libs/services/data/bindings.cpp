@@ -13,8 +13,7 @@ auto place_among_bindings(Service& service, std::uint32_t index) {
 }
 
 bool may_have_started(const Instance& one) {
-  return one.started || one.healthy || one.phase == Instance::Phase::Running ||
-         one.phase == Instance::Phase::Lost;
+  return one.started || one.healthy || one.is_running() || one.is_lost();
 }
 
 // A free binding on its host, or else the lowest index without one.

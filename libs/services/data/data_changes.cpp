@@ -18,8 +18,7 @@ Result<std::string> forget_bindings(Service& service, const Change::Subject& sub
     return subject.index.value_or(one.index) == one.index;
   };
   for (const Instance& one : service.instances) {
-    if (!is_named(one) || one.phase == Instance::Phase::Lost || one.lost_since != kTimeMax)
-      continue;
+    if (!is_named(one) || one.is_away()) continue;
     return refuse(one.task.str() + " uses its folder on " + one.hostname +
                   "; name another with --index, or stop it first with `meseta scale " +
                   service.name + "=" + std::to_string(one.index) + "`");
@@ -190,7 +189,7 @@ Result<std::string> drop_data(Service& service, Change::Kind kind, const Change:
     ++count;
     if (forgets)
       std::erase_if(service.instances, [&](const Instance& one) {
-        return one.index == volume.index && one.phase == Instance::Phase::Lost;
+        return one.index == volume.index && one.is_lost();
       });
     if (volume.phase == DataVolume::Phase::Creating && !forgets) {
       return refuse("volume " + std::to_string(volume.index) + " of '" + service.name +

@@ -60,7 +60,7 @@ DataVolume& replace_volume(Service& service, std::uint32_t index, const std::str
   service.copies.push_back(std::exchange(volume, std::move(next)));
   // Nothing runs on the volume that is replaced, whatever a state from a backup says.
   std::erase_if(service.instances, [&](const Instance& one) {
-    return one.index == index && (one.phase == Instance::Phase::Lost || !one.confirmed);
+    return one.index == index && (one.is_lost() || !one.confirmed);
   });
   for (Instance& one : service.instances)
     one.first_on_volume = one.first_on_volume && one.index != index;

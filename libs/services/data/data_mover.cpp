@@ -20,7 +20,7 @@ constexpr Duration kStopPatience = minutes(10);  // Of a client. A move can wait
 constexpr std::uint32_t kBreaksMax = 10;
 constexpr std::size_t kProgressMax = 20'000;
 
-bool may_be_running(const Instance& one) { return one.phase != Instance::Phase::Lost; }
+bool may_be_running(const Instance& one) { return !one.is_lost(); }
 
 // A task that has the volume, as far as the scheduler knows. Null: none has.
 const Instance* user_of(const State& state, const Service& service, std::uint32_t index,

@@ -193,7 +193,7 @@ void DataOffers::grow(const Service& service, const DataVolume& volume, const Of
 void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool& offers,
                                  Time now) const {
   for (const Instance& instance : service.instances) {
-    if (instance.index != volume.index || instance.phase == Instance::Phase::Lost) continue;
+    if (instance.index != volume.index || instance.is_lost()) continue;
     volume.asked = kTimeMax;
     return;
   }

@@ -195,7 +195,7 @@ Time review_path_home(Service& service, Time now) {
   if (!home.hostname.empty() && !home.used) {
     const auto is_there = [&](const Instance& one) { return one.hostname == home.hostname; };
     home.used = std::ranges::any_of(service.instances, [&](const Instance& one) {
-      return is_there(one) && (one.started || one.phase == Instance::Phase::Running);
+      return is_there(one) && (one.started || one.is_running());
     });
     if (std::ranges::none_of(service.instances, is_there)) home.hostname.clear();
   }

@@ -83,9 +83,7 @@ const DataVolume& use_shared_volume(State& state, const std::string& name) {
 const Service* stopping_writer(const State& state, const Service& service, const TaskSpec& task) {
   if (service.project.empty()) return nullptr;
   const std::set<std::string> own = written_folders(service.name, task);
-  const auto runs = [](const Instance& one) {
-    return one.phase != Instance::Phase::Lost && one.lost_since == kTimeMax;
-  };
+  const auto runs = [](const Instance& one) { return !one.is_away(); };
   const auto is_own = [&](const std::string& folder) { return own.contains(folder); };
   for (const Service& other : state.services) {
     if (other.removed && std::ranges::any_of(other.instances, runs) &&
@@ -210,9 +208,7 @@ std::string unshared_volumes_text(const State& state, const Service& service) {
 
 Result<void> check_unshared(const State& state, Change::Kind kind, const Change::Subject& subject) {
   if (subject.index.value_or(0) != 0 || subject.old) return {};
-  const auto may_run = [](const Instance& one) {
-    return one.phase != Instance::Phase::Lost && one.lost_since == kTimeMax;
-  };
+  const auto may_run = [](const Instance& one) { return !one.is_away(); };
   for (const Service& other : state.services) {
     const bool wants = kind == Change::Kind::DeleteData && !other.removed;
     if (!shares_with(other, subject.name) ||

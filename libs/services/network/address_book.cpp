@@ -46,10 +46,8 @@ std::vector<Address> listed_addresses(const Service& service) {
   std::vector<Address> all;
   for (const bool unconfirmed : {false, true}) {
     for (const Instance& one : service.instances) {
-      const bool may_serve =
-          one.phase == Instance::Phase::Lost
-              ? one.healthy && !one.replaced
-              : one.phase == Instance::Phase::Running && one.proven && !one.draining;
+      const bool may_serve = one.is_lost() ? one.healthy && !one.replaced
+                                           : one.is_running() && one.proven && !one.draining;
       if (!(unconfirmed ? may_serve : one.listed())) continue;
       all.push_back({one.task.str(), one.version, one.index, one.hostname, one.address, one.ports,
                      unconfirmed});
@@ -188,7 +186,7 @@ Time AddressBook::follow(Service& service, Host& host, Time now, std::set<Text>&
     if (task == nullptr) continue;
     bool restarts = needs_restart(*task, instance);
     const bool refills = instance.refilled != digest(*task, true);
-    const bool runs = instance.phase == Instance::Phase::Running && instance.confirmed;
+    const bool runs = instance.is_running() && instance.confirmed;
     instance.stale_since =
         runs && (restarts || refills) ? std::min(instance.stale_since, now) : kTimeMax;
     if (runs && refills) {

@@ -50,8 +50,7 @@ std::optional<TaskSpec> with_port_check(const Version& version, const Instance& 
 }
 
 std::string port_advice(const Service& service, const Instance& instance) {
-  if (instance.phase != Instance::Phase::Running || !instance.checked || instance.healthy)
-    return "";
+  if (!instance.is_running() || !instance.checked || instance.healthy) return "";
   const Version* const version = service.version(instance.version);
   const auto port = std::find_if(instance.ports.begin(), instance.ports.end(), needs_mapping);
   if (version == nullptr || port == instance.ports.end() ||

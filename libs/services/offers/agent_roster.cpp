@@ -40,7 +40,7 @@ std::vector<AgentId> AgentRoster::matching(const Service& service, Time now) {
   if (service.removed) return {};
   std::set<AgentId> all;
   for (const Instance& instance : service.instances) {
-    if (instance.phase == Instance::Phase::Lost || instance.given_up()) continue;
+    if (instance.is_lost() || instance.given_up()) continue;
     all.insert(instance.agent);
     if (!told_) agents_[instance.agent].seen = now;
   }

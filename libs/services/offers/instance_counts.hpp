@@ -38,7 +38,7 @@ struct InstanceCounts {
     }
     const bool has_own_places = service.has_data() || service.has_bindings();
     for (const Instance& instance : service.instances) {
-      if (instance.phase == Instance::Phase::Lost || has_own_places) continue;
+      if (instance.is_lost() || has_own_places) continue;
       const bool acceptable = is_acceptable(service, instance);
       if (acceptable && !instance.departure.is_urgent()) ++serving;
       const bool stays = acceptable && instance.departure.reason == StopReason::None;

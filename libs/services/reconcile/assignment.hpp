@@ -1,4 +1,4 @@
-// An Assignment is what the scheduler intends for one live instance, before it asks the budget.
+// An Assignment is what the scheduler intends for one instance, before it asks the budget.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,12 @@ namespace meseta::services {
 
 enum class Intent : std::uint8_t {
   Keep,
-  Replace,  // Another instance is to have its slot. It stops when the budget allows that.
-  Retire,   // Its version is right, but it is not wanted. It stops when the budget allows that.
-  Leave,    // Its slot has gone with a drained agent. It stops when `at_least` allows that.
-  Remove,   // It has no slot, and stops whatever the budget says.
+  Replace,    // Another instance is to have its slot. It stops when the budget allows that.
+  Retire,     // Its version is right, but it is not wanted. It stops when the budget allows that.
+  Leave,      // Its slot has gone with a drained agent. It stops when `at_least` allows that.
+  Remove,     // It has no slot, and stops whatever the budget says.
+  Interrupt,  // It is a run whose drain is overdue. It is killed, but its result still counts.
+  Cancel,     // It is a run of a removed job. It is killed at once, even if its agent is away.
 };
 
 struct Assignment {

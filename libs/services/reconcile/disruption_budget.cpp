@@ -73,7 +73,7 @@ std::int64_t DisruptionBudget::down_without(const Instance& instance) const {
 
 bool take_health_turn(Service& service, Time now) {
   const auto is_under_way = [](const Instance& one) {
-    return one.phase == Instance::Phase::Stopping || (one.live() && !one.proven);
+    return one.is_stopping() || (one.live() && !one.proven);
   };
   const auto live = std::count_if(service.instances.begin(), service.instances.end(),
                                   [](const Instance& one) { return one.live(); });

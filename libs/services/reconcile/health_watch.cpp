@@ -29,7 +29,7 @@ void give_up_on(Service& service, Instance& instance, Time now) {
   std::string why = "not healthy within " + print_duration(service.terms.update.timeout.ns);
   if (const std::string advice = port_advice(service, instance); !advice.empty())
     why += ": " + advice;
-  const bool has_started = instance.phase == Instance::Phase::Running;
+  const bool has_started = instance.is_running();
   instance.stop();
   if (!has_started) return note_failed_launch(service, instance, std::move(why), now);
   note_failed_program(service, instance, now);
@@ -65,7 +65,7 @@ Time watch_health(Service& service, Time now) {
       next = std::min(next, next_health_turn(service, now));
       continue;
     }
-    if (instance->phase == Instance::Phase::Launched) next = now;
+    if (instance->is_starting()) next = now;
     give_up_on(service, *instance, now);
   }
   return next;

@@ -72,8 +72,7 @@ std::vector<InstanceSlot> empty_slots(const Service& service, std::span<const Ag
   std::vector<InstanceSlot> slots = slots_of(service, agents);
   for (const Instance& instance : service.instances) {
     const std::size_t slot = slot_of(service, agents, instance);
-    if (slot < slots.size() && instance.phase != Instance::Phase::Lost)
-      slots[slot].version = nullptr;
+    if (slot < slots.size() && !instance.is_lost()) slots[slot].version = nullptr;
   }
   std::erase_if(slots, [](const InstanceSlot& slot) { return slot.version == nullptr; });
   return slots;
@@ -121,7 +120,7 @@ Time review_vacancies(Service& service, std::span<const AgentId> agents, Time no
   std::vector<const Instance*> on(agents.size());
   for (const Instance& one : service.instances) {
     const std::size_t slot = slot_of(service, agents, one);
-    if (slot < on.size() && one.phase != Instance::Phase::Lost) on[slot] = &one;
+    if (slot < on.size() && !one.is_lost()) on[slot] = &one;
   }
   std::map<AgentId, Vacancy> before = std::exchange(service.progress.vacancies, {});
   std::size_t spare = std::max<std::size_t>(2, agents.size() / 10);
@@ -152,7 +151,7 @@ bool is_complete_but_for_passed(const Service& service, std::span<const AgentId>
                                     [&](AgentId agent) { return !is_passed(service, agent); });
   if (left == 0 || left == std::ssize(agents)) return false;
   for (const Instance& one : service.instances) {
-    if (one.phase == Instance::Phase::Lost || is_passed(service, one.agent)) continue;
+    if (one.is_lost() || is_passed(service, one.agent)) continue;
     if (!is_acceptable(service, one) || !one.reliable() || one.draining) return false;
     --left;
   }

@@ -15,9 +15,7 @@ std::vector<std::string> needs_of(const Service& service) {
   return names;
 }
 
-bool is_on_an_agent(const Instance& one) {
-  return one.phase != Instance::Phase::Lost && one.lost_since == kTimeMax;
-}
+bool is_on_an_agent(const Instance& one) { return !one.is_away(); }
 
 }  // namespace
 

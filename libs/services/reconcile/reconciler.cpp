@@ -10,6 +10,7 @@
 #include "services/reconcile/instance_slots.hpp"
 #include "services/reconcile/prefetch.hpp"
 #include "services/reconcile/replicas.hpp"
+#include "services/reconcile/run_slots.hpp"
 
 namespace meseta::services {
 
@@ -42,7 +43,10 @@ Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget&
   Instance& instance = *assignment.instance;
   const Intent intent = assignment.intent;
   const Time now = around.now;
-  CHECK(instance.live());
+  instance.interrupted = intent == Intent::Interrupt;
+  if (intent == Intent::Cancel) instance.stop();
+  if (intent == Intent::Cancel || intent == Intent::Interrupt) return kTimeMax;
+  CHECK(instance.live() || intent == Intent::Keep);
   const bool is_blocked = intent != Intent::Remove && budget.violates_at_least(instance);
   instance.stop_blocked = is_blocked && assignment.shows_block;
   if (intent == Intent::Keep || is_blocked) return retain(instance);
@@ -67,11 +71,18 @@ Time carry_out(Service& service, const Assignment& assignment, DisruptionBudget&
   return dismiss(instance, service.terms, around.publication, now);
 }
 
+Time carry_out_all(Service& service, Assignments all, const Surroundings& around) {
+  Time next = kTimeMax;
+  for (const Assignment& one : all.list)
+    next = std::min(next, carry_out(service, one, all.budget, around));
+  return next;
+}
+
 // A lost instance that is remembered can be used again when its agent reregisters. The others are
 // killed then.
 void forget_lost(Service& service) {
   if (service.has_bindings() && !service.removed) return;  // Each may still write to its folder.
-  const auto is_lost = [](const Instance& one) { return one.phase == Instance::Phase::Lost; };
+  const auto is_lost = [](const Instance& one) { return one.is_lost(); };
   constexpr std::ptrdiff_t kAgentsMax = 1'000;  // There `instances` falls with each that is lost.
   const bool follows_agents = service.terms.everywhere && !service.removed;
   auto surplus = std::count_if(service.instances.begin(), service.instances.end(), is_lost) -
@@ -104,8 +115,7 @@ void finish_update(Service& service) {
 void finish_if_complete(Service& service) {
   if (!is_complete(service)) return;
   for (Instance& instance : service.instances) {
-    if (instance.phase == Instance::Phase::Lost && service.terms.instances > 0)
-      instance.replaced = true;
+    if (instance.is_lost() && service.terms.instances > 0) instance.replaced = true;
   }
   finish_update(service);
 }
@@ -125,7 +135,8 @@ bool count_agents(Service& service, std::span<const AgentId> agents) {
 }  // namespace
 
 Time reconcile(Service& service, const Surroundings& around) {
-  CHECK(!service.terms.job);
+  // A job has no update, and its stage follows from the results of its runs.
+  if (service.terms.job) return carry_out_all(service, assign_runs(service), around);
   const Time now = around.now;
   const bool has_slots = service.has_slots();  // A failed check can roll the target back.
   const bool gets_agents = count_agents(service, around.agents);
@@ -134,8 +145,7 @@ Time reconcile(Service& service, const Surroundings& around) {
   if (has_slots) next = std::min(next, review_vacancies(service, around.agents, now));
   Assignments all = has_slots ? assign_slots(service, around.agents, around.in_use)
                               : assign_replicas(service, around.may_move);
-  for (const Assignment& one : all.list)
-    next = std::min(next, carry_out(service, one, all.budget, around));
+  next = std::min(next, carry_out_all(service, std::move(all), around));
   finish_if_complete(service);
   if (!has_slots) return std::min(next, choose_version(service, now));
   if (service.stage == Service::Stage::Rolling &&

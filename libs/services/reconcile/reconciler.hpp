@@ -1,9 +1,11 @@
-// The reconciler decides which instances of a service stop, and when an update is complete.
+// The reconciler decides which instances of a service or a job stop, and when an update is
+// complete.
 //
 //     stop_reasons.hpp         why an instance must go although its version is right
 //     health_watch.hpp         which instances are proven, and which have failed
-//     replicas.hpp or          which instances fill the slots, and so what is intended for each
-//       instance_slots.hpp
+//     replicas.hpp,            which instances fill the slots, and so what is intended for each
+//       instance_slots.hpp or
+//       run_slots.hpp
 //     disruption_budget.hpp    which of the unwanted instances may stop now
 //
 // Each step decides again, so a draining instance returns to service if it is needed. A new

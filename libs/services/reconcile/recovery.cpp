@@ -159,9 +159,7 @@ void adopt_peers(State& state, const ChangeFacts::RunningTask& running) {
 }
 
 // Instances whose agents are away may run.
-bool may_run(const Instance& one) {
-  return !one.ended && !one.replaced && one.phase != Instance::Phase::Stopping;
-}
+bool may_run(const Instance& one) { return !one.ended && !one.replaced && !one.is_stopping(); }
 
 // A folder on which nothing runs any more is older than one on which something does.
 void bind_running(Service& service) {
@@ -224,7 +222,7 @@ std::string difference_of(const State& state, const Service& service, Time wall)
   std::vector<Text> ended;
   std::vector<Text> silent;
   for (const Instance& one : service.instances) {
-    if (one.phase == Instance::Phase::Lost) continue;
+    if (one.is_lost()) continue;
     if (one.ended) ended.push_back(one.task);
     if (!one.ended && !one.confirmed) silent.push_back(one.task);
   }

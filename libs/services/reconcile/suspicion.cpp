@@ -31,14 +31,13 @@ bool stops_launches(const Suspect& suspect) {
 bool runs_elsewhere(const Service& service, const Instance& failed) {
   if (service.suspects.started_on.valid()) return true;
   return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
-    return one.phase == Instance::Phase::Running && one.version == failed.version &&
-           one.agent != failed.agent;
+    return one.is_running() && one.version == failed.version && one.agent != failed.agent;
   });
 }
 
 bool is_starting(const Service& service, std::uint32_t version) {
   return std::any_of(service.instances.begin(), service.instances.end(), [&](const Instance& one) {
-    return one.phase == Instance::Phase::Launched && one.version == version;
+    return one.is_starting() && one.version == version;
   });
 }
 

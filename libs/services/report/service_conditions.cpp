@@ -45,7 +45,7 @@ std::optional<Condition> move_of(const Service& service, const Instance& one) {
                                               ", as at_least is " +
                                               std::to_string(service.terms.at_least)};
   }
-  if (one.phase == Instance::Phase::Lost ? service.terms.job : one.lost_since != kTimeMax) {
+  if (one.is_lost() ? service.terms.job : one.lost_since != kTimeMax) {
     return Condition{ConditionKind::AgentAway,
                      "waits for " + one.task.str() + " on " + one.hostname + ", which is away"};
   }
