@@ -6,6 +6,7 @@
 #include "engine/base/try.hpp"
 #include "planning/dry_run/domain_losses.hpp"
 #include "planning/dry_run/shortage.hpp"
+#include "planning/dry_run/unchecked_needs.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "services/abilities/needs.hpp"
 #include "services/job_runs.hpp"
@@ -174,7 +175,11 @@ Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
     made.victims.push_back(victim_line(cluster, victim));
   if (!made.finished) return made;
   for (const services::Service& service : all) {
-    if (change.named.contains(service.name)) add_warnings(cluster, service, made);
+    if (change.named.contains(service.name)) {
+      add_warnings(cluster, service, made);
+      for (const std::string& need : unchecked_needs(service, cluster.abilities))
+        made.unchecked.push_back(service.name + ": " + need);
+    }
     if (service.removed || is_done(service)) continue;
     (judged.contains(service.name) ? made.misfits : made.unrelated)
         .push_back(service.name + ": " + shortage_of(copy, service));

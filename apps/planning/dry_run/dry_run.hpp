@@ -46,6 +46,7 @@ struct DryRun {
   std::vector<std::string> warnings = {};  // About limits that would not be enforced.
   // True if a service of the file needs an ability, and some agent has not said whether it has it.
   bool lacks_abilities = false;
+  std::vector<std::string> unchecked = {};  // The unchecked_needs() of the services of the file.
 };
 
 [[nodiscard]] Result<DryRun> try_change(ClusterImage cluster, DryRunChange change);

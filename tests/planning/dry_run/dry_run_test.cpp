@@ -61,6 +61,30 @@ TEST(DryRun, FitsOnlyIntoWhatOtherTasksLeave) {
               ElementsAre(StartsWith("web: lacks cpus:1 for 1 instance")));
 }
 
+TEST(DryRun, ListsWhatOnlyALaunchWouldLookUp) {
+  services::ServiceSpec spec = services::spec_of("web", 1);
+  const auto unchecked = [&](const std::string& usual_user) {
+    DryRunChange change{.named = {"web"}, .owner = {.user = usual_user}, .time_max = minutes(1)};
+    services::bring_up(change.state, {spec});
+    return unwrap(try_change(image_with_agents(1), std::move(change))).unchecked;
+  };
+  EXPECT_THAT(unchecked("root"), IsEmpty());
+  EXPECT_THAT(unchecked("1000"), ElementsAre("web: the user 1000"));
+  spec.task.image = "nginx";
+  spec.task.container.user = "1000:1000";
+  EXPECT_THAT(unchecked("ann"), IsEmpty());
+
+  spec.task.container.user = "www";
+  spec.task.sidecars = {{.name = "logs", .resources = "cpus:0.1;mem:32", .user = "log"}};
+  spec.task.volumes = {{"/srv/site", "/site"}, {"cache", "/cache"}};
+  spec.task.container.devices = {{"/dev/fuse", "/dev/fuse"}};
+  spec.task.uris = {"https://ann:sesame@example.com/a"};
+  EXPECT_THAT(unchecked("ann"),
+              ElementsAre("web: the user log", "web: the user www in its image",
+                          StartsWith("web: the host path /srv/site,"), "web: the device /dev/fuse",
+                          "web: the files of `uris`"));
+}
+
 TEST(DryRun, NamesOnlyTheVictimWithTheLowestPriority) {
   ClusterImage image = image_with_agents(1);
   add_batch_task(image, "low", -1);

@@ -28,14 +28,15 @@ void report_fit(const planning::DryRun& dry_run, bool hides_victims, DryRunRepor
   std::string word = "unknown; the time is over, see --simulation-timeout";
   if (dry_run.finished && dry_run.misfits.empty()) {
     to.fits = DryRunAnswer::Yes;
-    word = "yes";
+    word = dry_run.unchecked.empty() ? "yes" : "if these exist, which was not checked";
   } else if (dry_run.finished && hides_victims) {
     word = "unknown; only if the master preempts more than you can see";
   } else if (dry_run.finished) {
     to.fits = DryRunAnswer::No;
     word = "no";
   }
-  to.text += findings_text("Fits: " + word, dry_run.misfits);
+  to.text += findings_text("Fits: " + word,
+                           to.fits == DryRunAnswer::Yes ? dry_run.unchecked : dry_run.misfits);
   if (dry_run.unrelated.empty()) return;
   to.text += findings_text("Incomplete already, and not in the file:", dry_run.unrelated);
 }
@@ -97,8 +98,7 @@ DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterI
         "Left out: whether agents can run these services, which those before 0.4.0 do not report");
   if (cluster.gaps.empty() && !dry_run.lacks_abilities) made.sees_all = DryRunAnswer::Yes;
   made.text +=
-      "Assumed: programs work, their users and host paths exist, jobs finish, canaries are "
-      "promoted, other frameworks launch nothing";
+      "Assumed: programs work, jobs finish, canaries are promoted, other frameworks launch nothing";
   made.text += dry_run.victims.empty() ? ".\n" : " and set no limit of tasks away.\n";
   return made;
 }
