@@ -1,5 +1,6 @@
 """The keys with which a service describes its container mean the same in Docker, without it, and in a group."""
 
+import os
 import unittest
 import urllib.request
 
@@ -93,6 +94,12 @@ class ContainerKeys(JoinedCase):
         self.admin.file("two\n", "one")
         self.up(service("mesos", **KEYS, **KINDS["mesos"]))
         self.assertIn("two", self.said("mesos"))
+
+    def test_a_missing_device_is_reported_and_not_created(self) -> None:
+        device = "/dev/meseta-missing"
+        self.up(service("blind", image="box", containerizer="mesos", devices=[device]))
+        self.assertIn(f"the device {device} is ignored", self.admin.run("ps", "-n", "keys"))
+        self.assertFalse(os.path.exists(device))
 
     def test_capabilities_and_devices_need_a_grant(self) -> None:
         naming = {"image": "box", "capabilities": ["SYS_ADMIN"], "health": {"command": "busybox hostname other", "interval": "2s"},

@@ -1,6 +1,7 @@
 #include "backends/linux/containers/common/mounts.hpp"
 
 #include <sched.h>
+#include <sys/stat.h>
 
 #include <algorithm>
 #include <string_view>
@@ -109,6 +110,18 @@ void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan) {
   if (!there) plan.mounts.push_back(std::move(mount));
 }
 
+bool is_missing_device(const api::Container& wants, const Volume& volume) {
+  std::string path = tidy_path(volume.path);
+  struct stat devices {};
+  struct stat found {};
+  if (wants.image.empty() || volume.from != Volume::From::Host || !path.starts_with("/dev/") ||
+      stat("/dev", &devices) != 0 || stat(path.c_str(), &found) == 0)
+    return false;
+  // Other file systems are mounted below /dev, such as /dev/shm.
+  while (!path.empty() && stat(path.c_str(), &found) != 0) path.resize(path.rfind('/'));
+  return found.st_dev == devices.st_dev;
+}
+
 Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) {
   const std::vector<Volume>& volumes = container.wants.volumes;
   if (volumes.size() > kVolumesMax) return refuse("expected at most 256 volumes");
@@ -117,6 +130,7 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
     volume.path = tidy_path(volume.path);
     volume.target = tidy_path(volume.target);
     TRY(check_volume(volume, container, plan));
+    if (is_missing_device(container.wants, volume)) continue;
     const auto same = [&](const auto& other) { return other.target == volume.target; };
     if (std::any_of(mounts.begin(), mounts.end(), same)) {
       return refuse("volume " + volume.target + ": two volumes have this container_path");

@@ -20,6 +20,11 @@ namespace meseta {
 // Does nothing if the plan has a mount for the same target.
 void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan);
 
+// Returns true if a container with an image runs without this volume, because the host lacks its
+// device. Other missing paths are created, but a folder in /dev would take the place of the device.
+[[nodiscard]] bool is_missing_device(const api::Container& wants,
+                                     const api::Container::Volume& volume);
+
 // Adds the container's volumes: from the host, its sandbox, or its executor's sandbox. Refused:
 // other sources, paths with `..`, two volumes at one path, and volumes that hide the
 // sandbox.

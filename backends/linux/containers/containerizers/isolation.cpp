@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "backends/linux/containers/common/kill_cgroup.hpp"
+#include "backends/linux/containers/common/mounts.hpp"
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/common/network_members.hpp"
 #include "backends/linux/containers/common/secret_files.hpp"
@@ -163,6 +164,10 @@ std::vector<std::string> Isolation::warnings(const ContainerConfig& container) c
   };
   for (const ContainerRequest& request : container_requests()) {
     if (!request.essential && lacks(request, wants)) ignore(request.field, request.isolator);
+  }
+  for (const api::Container::Volume& volume : wants.volumes) {
+    if (is_missing_device(wants, volume))
+      all.push_back("the device " + volume.path + " is ignored: this machine does not have it");
   }
   constexpr std::int64_t kNone = INT64_MAX;
   if (wants.cpus_max.value_or(kNone) != kNone && !has("cgroups/cpu"))
