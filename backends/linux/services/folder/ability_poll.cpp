@@ -20,6 +20,7 @@ constexpr std::size_t kAbilityPageBytesMax = 64U << 20U;
 void AbilityPoll::follow(const std::string& leader) {
   const std::scoped_lock lock(mutex_);
   leader_ = leader;
+  reactor_.post([this] { poll(); });  // The first launches wait for the answer.
 }
 
 void AbilityPoll::poll() {

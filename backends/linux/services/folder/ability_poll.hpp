@@ -26,7 +26,7 @@ class AbilityPoll {
   AbilityPoll(Reactor& reactor, Caller caller, std::function<void(bool)> changed)
       : reactor_(reactor), caller_(std::move(caller)), changed_(std::move(changed)) {}
 
-  // Sets the master that has accepted a subscription. Any thread may call it.
+  // Sets the master that has accepted a subscription, and asks it. Any thread may call it.
   void follow(const std::string& leader);
   // Asks the master if that is due.
   void poll();
