@@ -27,6 +27,9 @@ enum class ErrorKind : std::uint8_t {
   NeedsTls,           // The server takes no plain connection.
   ConnectionRefused,  // The host answers, and no process listens on the port.
   TimedOut,           // The request may have had its effect.
+  Misdirected,        // The server has redirected the request to an address that gave no answer.
+  Interrupted,        // The connection was lost after the server had begun to answer.
+  TooLarge,           // The answer has more bytes than the client takes.
 };
 
 struct Error : Refusal {

@@ -54,7 +54,7 @@ Result<Conversion> checked_for_agent(State& m, Slot agent, const Operation& oper
   const Resources there = unused(m, agent);
   const Resources& total = m.allocator->total(m.agents[agent].id);
   auto conversion = conversion_of(operation, {.is_operator = true}, {there, total});
-  if (!conversion) return refuse(kInvalidOperation + conversion.error().message);
+  if (!conversion) return refuse("operation." + conversion.error().message);
   if (!there.contains(conversion->from)) {
     const std::string wanted = to_string(conversion->from);
     if (!total.contains(conversion->from)) {

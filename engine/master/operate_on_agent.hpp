@@ -12,9 +12,6 @@
 
 namespace meseta::master {
 
-// How the refusal of an invalid operation begins. Others are about resources that the agent lacks.
-inline constexpr const char* kInvalidOperation = "operation.";
-
 void on(State& m, const OperateOnAgent& call, const Turn& turn);
 
 }  // namespace meseta::master

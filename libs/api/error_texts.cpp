@@ -36,4 +36,26 @@ std::optional<std::uint64_t> exceeded_call_capacity(std::string_view text) {
   return read_number(text.substr(0, text.find(')'))).value_or(0);
 }
 
+std::optional<std::uint64_t> encoding_in_refusal(std::string_view text) {
+  constexpr std::string_view kWords = "'; expected ";
+  const std::size_t found = text.find(kWords);
+  if (!text.starts_with("The agent's protocol version is '") || found == std::string_view::npos)
+    return std::nullopt;
+  text.remove_prefix(found + kWords.size());
+  return read_number(text.substr(0, text.find(',')));
+}
+
+CommandEnd command_end_in(std::string_view message) {
+  constexpr std::string_view kExited = "Command exited with status ";
+  constexpr std::string_view kTerminated = "Command terminated with signal ";
+  if (message.starts_with(kTerminated)) return {.signal = message.substr(kTerminated.size())};
+  if (!message.starts_with(kExited)) return {};
+  message.remove_prefix(kExited.size());
+  return {.exit_status = read_number(message.substr(0, message.find_first_not_of("0123456789")))};
+}
+
+bool is_latest_known_state(std::string_view message) {
+  return message == "Reconciliation: Latest task state";
+}
+
 }  // namespace meseta::api

@@ -3,7 +3,7 @@
 //
 // An ERROR event has only a message, and one status of HTTP has several causes. So the words are a
 // part of the protocol: Mesos and earlier releases send them too, and they must not change. The
-// texts of task statuses and of pages are not here: a client compares them where it reads them.
+// same holds for the messages of task statuses that `meseta execute` reads.
 #pragma once
 
 #include <cstdint>
@@ -29,5 +29,19 @@ inline constexpr const char* kUsesTlsText = "This port uses TLS";
 
 // The capacity of the rate limit, if that is why a call was dropped.
 [[nodiscard]] std::optional<std::uint64_t> exceeded_call_capacity(std::string_view text);
+
+// Returns the encoding that a master of an earlier release expects, if that is why it has refused
+// an agent. Such a master names its encoding in no field.
+[[nodiscard]] std::optional<std::uint64_t> encoding_in_refusal(std::string_view text);
+
+// CommandEnd is what the message of a task's last status says about the end of its command.
+struct CommandEnd {
+  std::optional<std::uint64_t> exit_status = {};
+  std::string_view signal = {};  // The description from strsignal(). Empty if none is named.
+};
+[[nodiscard]] CommandEnd command_end_in(std::string_view message);
+
+// Returns true if the master has answered a reconciliation with the state that it knows.
+[[nodiscard]] bool is_latest_known_state(std::string_view message);
 
 }  // namespace meseta::api

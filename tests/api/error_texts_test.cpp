@@ -116,5 +116,17 @@ TEST(ErrorTexts, TheBodiesOfEndpointsAreThoseOfTheReleases) {
   EXPECT_EQ(classify_error(""), ErrorKind::Other);
 }
 
+TEST(ErrorTexts, TheRefusalOfAnOlderMasterNamesItsEncoding) {
+  EXPECT_EQ(encoding_in_refusal("The agent's protocol version is '20'; expected 12, that of"), 12U);
+  EXPECT_EQ(encoding_in_refusal("The agent's name is 'a'; expected 12, that of"), std::nullopt);
+}
+
+TEST(ErrorTexts, TheLastStatusOfACommandSaysHowItEnded) {
+  EXPECT_EQ(command_end_in("Command exited with status 3").exit_status, 3U);
+  EXPECT_EQ(command_end_in("Command terminated with signal Killed").signal, "Killed");
+  const CommandEnd other = command_end_in("Container exited with status 3");
+  EXPECT_TRUE(!other.exit_status && other.signal.empty());
+}
+
 }  // namespace
 }  // namespace meseta::api

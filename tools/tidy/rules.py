@@ -209,8 +209,7 @@ WORDS = [
 # No code decides by the wording of a message, so that any message can be reworded. These names hold messages.
 MESSAGE_NAMES = "message|why|what|detail|sentence|cause|failure|obstacle|refusal|error|remedy|problem|warning"
 # These read the texts of released programs and of Mesos, which cannot change.
-_CLASSIFIERS = ["services/report/released_texts.cpp", "services/reconcile/end_cause.cpp", "api/error_texts.cpp",
-                "cli/linux/cluster/single_task.cpp", "backends/linux/daemon/transport/remote_master.cpp"]
+_CLASSIFIERS = ["services/report/released_texts.cpp", "services/reconcile/end_cause.cpp", "api/error_texts.cpp"]
 # These read the texts of Docker, etcd, curl and libarchive.
 _READERS_OF_OTHERS = ["backends/linux/containers/containerizers/docker/keeper/image_pull.cpp",
                       "backends/linux/containers/containerizers/docker/keeper/launch.cpp",
@@ -222,7 +221,4 @@ _EDITORS = ["cli/flags/flags.cpp", "cli/linux/daemons/serve.cpp", "cli/linux/opt
             "cli/linux/registry/registry_place.cpp", "cli/linux/services/namespace_search.cpp", "planning/sweep/sweep_plan.cpp",
             "engine/demand/validation.cpp", "model/reader/build_policy.cpp", "model/reader/external_section.cpp",
             "model/reader/resource_texts.cpp", "model/reader/scalar_reader.cpp"]
-# These get a Refusal, which has no kind, and look for a constant that they share with its writer.
-_READERS_OF_CONSTANTS = ["cli/linux/cluster/master_query.cpp", "cli/plan/question_flags.cpp",
-                         "backends/linux/daemon/endpoints/operators/operator_session.cpp"]
-MESSAGE_READERS = {*_CLASSIFIERS, *_READERS_OF_OTHERS, *_EDITORS, *_READERS_OF_CONSTANTS}
+MESSAGE_READERS = {*_CLASSIFIERS, *_READERS_OF_OTHERS, *_EDITORS}

@@ -80,7 +80,7 @@ Result<planning::Question> read_question(const CommandLine& line, const Flags& f
   std::vector<std::string> overrides = flags.all("set");
   auto plan = planning::plan_trial(flags.argument(), overrides, &warnings);
   // A question about one moment needs no end of the run.
-  if (!plan && line.find("at") != nullptr && plan.error().message.ends_with(kRunNeverEnds)) {
+  if (!plan && line.find("at") != nullptr && lacks_duration(flags.argument(), overrides)) {
     const auto at = parse_duration(flags.get("at").value_or(""));
     const std::string duration = print_duration(std::max(at.value_or(0), hours(1).ns));
     overrides.push_back("duration=" + duration);

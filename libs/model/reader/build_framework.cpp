@@ -6,7 +6,6 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/build_custom_policy.hpp"
 #include "model/reader/builders.hpp"
-#include "model/reader/endless_run.hpp"
 #include "model/reader/resource_texts.hpp"
 #include "text/known_names.hpp"
 
@@ -190,7 +189,9 @@ void check_ends(const FrameworkSpec& made, const scenario::Framework& from,
     field = "policy", why = "has a custom policy";
   }
   if (why == nullptr) return;
-  building.refuse(from, field, "framework " + quote_input(made.name) + " " + why + kRunNeverEnds);
+  building.refuse(from, field,
+                  "framework " + quote_input(made.name) + " " + why +
+                      ", so the run never ends; expected a duration in the scenario");
 }
 
 FrameworkSpec build_framework(const scenario::Scenario& all, const scenario::Framework& from,

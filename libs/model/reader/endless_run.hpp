@@ -1,11 +1,14 @@
-// The refusal of a scenario whose run would never end. A caller that needs only a moment of the run
-// recognises it, and reads the scenario again with a duration.
+// A run without `duration` ends with its last task, so the reader refuses such a scenario if it has
+// a service. A caller that needs only one moment of the run reads it again with a duration.
 #pragma once
+
+#include <string>
+#include <vector>
 
 namespace meseta {
 
-// It follows the name of the framework, and the cause.
-inline constexpr const char* kRunNeverEnds =
-    ", so the run never ends; expected a duration in the scenario";
+// Returns true if the file can be parsed, and neither it nor an override sets `duration`.
+[[nodiscard]] bool lacks_duration(const std::string& path,
+                                  const std::vector<std::string>& overrides);
 
 }  // namespace meseta

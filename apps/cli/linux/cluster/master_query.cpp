@@ -244,6 +244,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
     const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLastSearch));
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
     MasterFinder::Miss miss = leader ? MasterFinder::Miss() : leader.error();
+    ErrorKind kind = ErrorKind::Other;
     if (leader) {
       leader_ = *leader;  // An attempt can make a client of its own for it.
       auto answer = attempt(client());
@@ -257,17 +258,18 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
       leader_.clear();
       finder_->put_last(*leader);
       miss.message = answer ? *leader + ": " + refusal_in(*answer) : answer.error().message;
-      // An error about another address means that a standby still redirects to the last leader.
-      miss.electing = answer || finder_->has_choice() || !miss.message.starts_with(*leader);
+      if (!answer) kind = answer.error().kind;
+      // A standby can still redirect to the last leader.
+      miss.electing = answer || finder_->has_choice() || kind == ErrorKind::Misdirected;
     }
     const std::string error = first_line_of(miss.message);
     // A master that loses its leadership answers with 503, too, and may have stored the change.
     if (leader && repeat == Repeat::Never) {
       return refuse(error + "; the change may have been applied, so check before you repeat it");
     }
-    if (error.find(HttpClient::kTooLongText) != std::string::npos) return refuse(error);
+    if (kind == ErrorKind::TooLarge) return refuse(error);
     if (!miss.electing) {
-      if (error.find(HttpClient::kLostText) != std::string::npos) return refuse(error);
+      if (kind == ErrorKind::Interrupted) return refuse(error);
       if (finder_->options().addresses.empty()) return refuse("cannot find a master: " + error);
       const auto& tls = finder_->options().caller.tls;
       if (tls && !tls->options().server_name.empty())
@@ -320,16 +322,18 @@ Result<void> MasterQuery::print(const std::string& path, const std::string& quer
     return refuse(std::string("cannot write to stdout: ") + std::strerror(errno));
   };
   const Duration timeout = finder_->options().timeout;
-  const auto attempt = [&](const HttpClient&) -> Result<HttpResponse> {
+  const auto attempt = [&](const HttpClient&) -> ErrorOr<HttpResponse> {
     const HttpClient master =
         timed_client(finder_, leader_, {.answer = timeout, .record = timeout});
     std::string held;
-    const auto take = [&](const std::string& part) -> Result<void> {
+    const auto take = [&](const std::string& part) -> ErrorOr<void> {
       held += part;
       if (!begun && held.size() < kHeldBytesMax) return {};
       const std::size_t line_end = held.rfind('\n');
       if (line_end == std::string::npos) {
-        return held.size() < kAnswerBytesMax ? Result<void>() : refuse(HttpClient::kTooLongText);
+        if (held.size() < kAnswerBytesMax) return {};
+        return refuse_as(ErrorKind::TooLarge,
+                         "the answer has more bytes than this client can take");
       }
       begun = true;
       TRY(write(held.substr(0, line_end)));

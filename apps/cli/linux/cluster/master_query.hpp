@@ -95,7 +95,7 @@ class MasterQuery {
   [[nodiscard]] const std::shared_ptr<MasterFinder>& finder() const { return finder_; }
 
  private:
-  using Attempt = std::function<Result<HttpResponse>(const HttpClient&)>;
+  using Attempt = std::function<ErrorOr<HttpResponse>(const HttpClient&)>;
 
   explicit MasterQuery(std::shared_ptr<MasterFinder> finder) : finder_(std::move(finder)) {}
   [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat, bool patient);

@@ -1,13 +1,13 @@
 #include "cli/linux/cluster/single_task.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
 #include <utility>
 
 #include "api/container_status.hpp"
+#include "api/error_texts.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/task_demand.hpp"
@@ -30,23 +30,14 @@ constexpr Duration kExitStatusWait = seconds(15);
 constexpr Duration kExecutorWait = seconds(30);
 constexpr Duration kTeardownWait = seconds(10);
 
-constexpr std::string_view kExited = "Command exited with status ";
-constexpr std::string_view kTerminated = "Command terminated with signal ";
 constexpr const char* kNoRoomMade = "no task is preempted for this one: ";
-constexpr std::string_view kLatestState = "Reconciliation: Latest task state";
 
 // Only the message of the update says how the task ended.
 int exit_status(std::string_view message) {
-  if (message.starts_with(kExited)) {
-    int status = kFailed;
-    std::from_chars(message.data() + kExited.size(), message.data() + message.size(), status);
-    return status;
-  }
-  if (message.starts_with(kTerminated)) {
-    message.remove_prefix(kTerminated.size());
-    for (int signal = 1; signal < NSIG; ++signal) {
-      if (message == strsignal(signal)) return kSignaled + signal;
-    }
+  const api::CommandEnd end = api::command_end_in(message);
+  if (end.exit_status) return static_cast<int>(*end.exit_status);
+  for (int signal = 1; signal < NSIG; ++signal) {
+    if (end.signal == strsignal(signal)) return kSignaled + signal;
   }
   return kFailed;
 }
@@ -190,7 +181,7 @@ void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
     return ask(calls);
   }
   // An answer to a reconciliation lacks the exit status. Wait for the agent's update, which has it.
-  if (status.message.view() == kLatestState &&
+  if (api::is_latest_known_state(status.message.view()) &&
       (status.state == TaskState::Failed || status.state == TaskState::Killed ||
        (preempts && status.state == TaskState::Lost))) {
     return calls.wake(now + kExitStatusWait);

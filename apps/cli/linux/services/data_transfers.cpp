@@ -51,7 +51,7 @@ Result<int> move_data(const Flags& flags) {
 // Returns why it has failed, or nothing.
 std::string download_archive(const HttpClient& agent, int file) {
   ByteCount count;
-  const auto take = [&](std::string_view part) -> Result<void> {
+  const auto take = [&](std::string_view part) -> ErrorOr<void> {
     count.add(part.size());
     while (!part.empty()) {
       const ssize_t size = ::write(file, part.data(), part.size());

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "api/error_texts.hpp"
 #include "backends/linux/daemon/transport/leader_search.hpp"
 #include "backends/linux/daemon/transport/peer_session.hpp"
 #include "backends/linux/daemon/transport/side_messages.hpp"
@@ -20,13 +21,11 @@ constexpr std::size_t kRememberedTextsMax = 100;
 constexpr Duration kFoundConnectionAgeMax = seconds(5);
 constexpr std::uint32_t kOldestMasterEncoding = 10;
 
-// An older master names its encoding only in the text of its refusal.
+// Returns the encoding of an older master that has refused the agent, if the agent can speak it.
 std::optional<std::uint32_t> encoding_of_older_master(const std::string& refusal) {
-  const std::string start = "The agent's protocol version is '" + peer_version() + "'; expected ";
-  for (std::uint32_t older = kOldestMasterEncoding; older < kEncoding; ++older) {
-    if (refusal.starts_with(start + std::to_string(older) + ",")) return older;
-  }
-  return std::nullopt;
+  const std::uint64_t older = api::encoding_in_refusal(refusal).value_or(0);
+  if (older < kOldestMasterEncoding || older >= kEncoding) return std::nullopt;
+  return static_cast<std::uint32_t>(older);
 }
 
 // Whether the text is new.

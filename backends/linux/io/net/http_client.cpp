@@ -15,6 +15,8 @@ namespace meseta {
 
 namespace {
 
+constexpr const char* kConnectionLost = "the connection was lost before the end of the answer";
+
 constexpr std::size_t kRedirectionsMax = 5;
 constexpr std::chrono::seconds kSilenceBeforeDoubt(2);
 
@@ -64,10 +66,11 @@ class Records final : public RecordStream {
     while (connection_->body().size() < bytes_max_ && read_some()) continue;
     return std::move(connection_->body());
   }
-  Result<void> pass_on(const HttpClient::TakePart& take) {
+  ErrorOr<void> pass_on(const HttpClient::TakePart& take) {
     while (!whole()) {
       if (const auto read = read_some(); !read) {
-        return refuse(address_ + ": " + HttpClient::kLostText + ": " + read.error().message);
+        return refuse_as(ErrorKind::Interrupted,
+                         address_ + ": " + kConnectionLost + ": " + read.error().message);
       }
       const std::string part = std::exchange(connection_->body(), {});
       if (!part.empty()) TRY(take(part));
@@ -157,35 +160,39 @@ class Records final : public RecordStream {
 };
 
 // The answer of the server at `address`, or of the one that it redirects to.
-Result<std::unique_ptr<Records>> follow(std::string address, HttpRequest request,
-                                        const Caller& caller, Duration timeout,
-                                        const HttpClient::IsReplaced& is_replaced) {
+ErrorOr<std::unique_ptr<Records>> follow(std::string address, HttpRequest request,
+                                         const Caller& caller, Duration timeout,
+                                         const HttpClient::IsReplaced& is_replaced) {
   for (std::size_t redirects = 0; redirects <= kRedirectionsMax; ++redirects) {
     auto answer = std::make_unique<Records>(caller, timeout, is_replaced);
     if (auto asked = answer->ask(address, request); !asked) {
-      return refuse(address + ": " + asked.error().message);
+      return refuse_as(redirects == 0 ? ErrorKind::Other : ErrorKind::Misdirected,
+                       address + ": " + asked.error().message);
     }
     const auto next = answer->redirection();
     if (!next) return answer;
     const std::size_t slash = std::min(next->find('/'), next->size());
     address = next->substr(0, slash);
-    if (!is_address(address)) return refuse("redirected to '" + address + "': expected HOST:PORT");
+    if (!is_address(address))
+      return refuse_as(ErrorKind::Misdirected,
+                       "redirected to '" + address + "': expected HOST:PORT");
     request.path = slash == next->size() ? "/" : next->substr(slash);  // With its query.
     request.query.clear();
   }
-  return refuse(address + ": more than " + std::to_string(kRedirectionsMax) +
-                " redirects: no master leads");
+  return refuse_as(
+      ErrorKind::Misdirected,
+      address + ": more than " + std::to_string(kRedirectionsMax) + " redirects: no master leads");
 }
 
 // The answer of the first server that can be reached.
-Result<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& addresses,
-                                         const HttpRequest& request, const Caller& caller,
-                                         Duration timeout,
-                                         const HttpClient::IsReplaced& is_replaced) {
+ErrorOr<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& addresses,
+                                          const HttpRequest& request, const Caller& caller,
+                                          Duration timeout,
+                                          const HttpClient::IsReplaced& is_replaced) {
   std::string errors;
   for (const std::string& address : addresses) {
     auto answer = follow(address, request, caller, timeout, is_replaced);
-    if (answer) return answer;
+    if (answer || addresses.size() == 1) return answer;
     errors += (errors.empty() ? "" : "; ") + answer.error().message;
   }
   return refuse(errors);
@@ -203,15 +210,18 @@ Result<HttpClient> HttpClient::of(const std::string& addresses, Caller caller, T
   return client;
 }
 
-Result<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
+ErrorOr<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
   const auto answer = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(answer);
   HttpResponse response = (*answer)->head();
   (*answer)->allow_bytes(bytes_max_);
   response.body = (*answer)->rest();
   if ((*answer)->whole()) return response;
-  if (response.body.size() < bytes_max_) return refuse(addresses_.front() + ": " + kLostText);
-  return refuse(addresses_.front() + ": " + kTooLongText + ": " + std::to_string(bytes_max_));
+  if (response.body.size() < bytes_max_)
+    return refuse_as(ErrorKind::Interrupted, addresses_.front() + ": " + kConnectionLost);
+  return refuse_as(ErrorKind::TooLarge,
+                   addresses_.front() + ": the answer has more bytes than this client can take: " +
+                       std::to_string(bytes_max_));
 }
 
 Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPart& next) const {
@@ -224,7 +234,7 @@ Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPa
   return response;
 }
 
-Result<HttpResponse> HttpClient::download(const HttpRequest& request, const TakePart& take) const {
+ErrorOr<HttpResponse> HttpClient::download(const HttpRequest& request, const TakePart& take) const {
   const auto asked = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(asked);
   Records& answer = **asked;
@@ -237,7 +247,7 @@ Result<HttpResponse> HttpClient::download(const HttpRequest& request, const Take
   return answer.head();
 }
 
-Result<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {
+ErrorOr<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {
   auto records = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(records);
   if ((*records)->head().status != 200) (*records)->read_body();

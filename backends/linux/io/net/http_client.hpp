@@ -14,7 +14,7 @@
 
 #include "backends/linux/io/net/caller.hpp"
 #include "backends/linux/io/net/http_message.hpp"
-#include "engine/base/result.hpp"
+#include "engine/base/error.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {
@@ -64,18 +64,16 @@ class HttpClient {
 
   // The most bytes of an answer to ask(), and of a record.
   void allow_bytes(std::size_t most) { bytes_max_ = most; }
-  // They are in the errors about a server that has begun to answer.
-  static constexpr const char* kLostText = "the connection was lost before the end of the answer";
-  static constexpr const char* kTooLongText = "the answer has more bytes than this client can take";
 
   // It is asked again and again while a master is silent. True ends the request or the stream.
   using IsReplaced = std::function<bool(const std::string& address)>;
   void give_up_if(IsReplaced is_replaced) { is_replaced_ = std::move(is_replaced); }
 
-  // Errors are those of the network: a response with any status is a result. Thread-safe.
-  [[nodiscard]] Result<HttpResponse> ask(const HttpRequest& request) const;
+  // Errors are those of the network: a response with any status is a result. Their kind is
+  // Misdirected, Interrupted, TooLarge or Other, here and in open() and download(). Thread-safe.
+  [[nodiscard]] ErrorOr<HttpResponse> ask(const HttpRequest& request) const;
   // With any status but 200 the stream has no records, and its head has the body.
-  [[nodiscard]] Result<std::unique_ptr<RecordStream>> open(const HttpRequest& request) const;
+  [[nodiscard]] ErrorOr<std::unique_ptr<RecordStream>> open(const HttpRequest& request) const;
   // With any status but 200 an error, which is the body of the response.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request) const;
   // Sends a body in parts, until `next` returns an empty one. The server can take any time to read
@@ -85,9 +83,9 @@ class HttpClient {
   [[nodiscard]] Result<HttpResponse> upload(const HttpRequest& request, const NextPart& next) const;
   // With status 200 `take` gets the body in parts, and the response has none. It is an error if the
   // body is not whole, or if `take` refuses a part. With another status the response has the body.
-  using TakePart = std::function<Result<void>(const std::string& part)>;
-  [[nodiscard]] Result<HttpResponse> download(const HttpRequest& request,
-                                              const TakePart& take) const;
+  using TakePart = std::function<ErrorOr<void>(const std::string& part)>;
+  [[nodiscard]] ErrorOr<HttpResponse> download(const HttpRequest& request,
+                                               const TakePart& take) const;
 
  private:
   std::vector<std::string> addresses_;

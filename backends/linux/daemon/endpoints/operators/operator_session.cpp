@@ -5,7 +5,7 @@
 
 #include "api/error_texts.hpp"
 #include "engine/base/try.hpp"
-#include "engine/master/operate_on_agent.hpp"
+#include "engine/master/conversion.hpp"
 
 namespace meseta {
 
@@ -88,11 +88,20 @@ Result<void> check_listed(const api::MasterChange& change, const ListedRoles& ro
   return {};
 }
 
-// A reply has only a text, so that tells a valid call for which resources are lacking.
-unsigned refusal_status(const api::MasterChange& change, std::string_view error) {
+// Returns true if the operation itself is invalid, and not only too large for its agent.
+bool is_invalid_operation(const Master& master, const OperateOnAgent& call) {
+  const auto slot = master.agents().find(call.agent);
+  if (slot == kNoSlot || master.agents()[slot].state != AgentState::Registered) return false;
+  const Resources& total = master.allocator()->total(master.agents()[slot].id);
+  return !master::conversion_of(call.operation, {.is_operator = true}, {total, total});
+}
+
+// A reply does not say whether the call was invalid, or only lacked resources.
+unsigned refusal_status(const Master& master, const api::MasterChange& change,
+                        std::string_view error) {
   if (is_change<KillFrameworkTask>(change) || is_change<MarkAgentGone>(change)) return 404;
-  if (is_change<OperateOnAgent>(change) && !error.starts_with(master::kInvalidOperation))
-    return 409;
+  if (const auto* const call = std::get_if<OperateOnAgent>(&change.message))
+    return is_invalid_operation(master, *call) ? 400 : 409;
   const bool too_high = api::classify_error(error) == ErrorKind::Unavailable;
   return change.has_quota && too_high ? 409 : 400;
 }
@@ -183,7 +192,7 @@ void OperatorSession::send(const Body& message) {
   if (reply.denied) return answer(refused(403, reply.error.str()));
   if (!unknown.empty())
     return answer(refused(is_change<MarkAgentGone>(change) ? 404 : 400, unknown));
-  answer(refused(refusal_status(change, reply.error.view()), reply.error.str()));
+  answer(refused(refusal_status(master_, change, reply.error.view()), reply.error.str()));
 }
 
 void OperatorSession::closed() {

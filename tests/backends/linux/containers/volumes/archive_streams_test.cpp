@@ -141,7 +141,7 @@ TEST_P(ArchiveStreamsTest, AnExportCanBeImported) {
   std::string archive;
   const auto keep = [&](const std::string& part) {
     archive += part;
-    return Result<void>();
+    return ErrorOr<void>();
   };
   EXPECT_EQ(download(keep), "200 ");
   EXPECT_EQ(download(keep, "/busy"), "409 " + refused(409, "It is in use").body);
@@ -171,7 +171,7 @@ TEST_P(ArchiveStreamsTest, ARefusedFetchLeavesTheFolder) {
 TEST_P(ArchiveStreamsTest, AClientNoticesAFailureInTheMiddle) {
   const auto shrink = [&](const std::string&) {
     std::filesystem::resize_file(from_.folder + "/file", 1);
-    return Result<void>();
+    return ErrorOr<void>();
   };
   EXPECT_THAT(download(shrink), ::testing::HasSubstr("lost before the end of the answer"));
   EXPECT_EQ(await(served_), "here: 'file': it has changed while it was read");

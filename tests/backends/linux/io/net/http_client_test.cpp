@@ -16,10 +16,12 @@ namespace {
 
 class HttpClientTest : public testing::Test {
  protected:
-  Result<HttpResponse> ask(const std::string& addresses, Duration timeout) {
+  ErrorOr<HttpResponse> ask(const std::string& addresses, Duration timeout,
+                            std::size_t bytes_max = HttpClient::kBytesMax) {
     auto asked = std::async(std::launch::async, [=] {
-      return HttpClient::of(addresses, {}, {.answer = timeout})
-          ->ask({.method = "GET", .path = "/"});
+      HttpClient client = *HttpClient::of(addresses, {}, {.answer = timeout});
+      client.allow_bytes(bytes_max);
+      return client.ask({.method = "GET", .path = "/"});
     });
     EXPECT_TRUE(eventually(reactor_, [&] {
       return asked.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
@@ -43,6 +45,26 @@ TEST_F(HttpClientTest, AServerThatDoesNotAnswerIsAnError) {
   const auto answer = ask(hung_address_, milliseconds(50));
   ASSERT_FALSE(answer);
   EXPECT_EQ(answer.error().message, hung_address_ + ": timed out");
+  EXPECT_EQ(answer.error().kind, ErrorKind::Other);
+}
+
+TEST_F(HttpClientTest, AnErrorAfterARedirectHasItsOwnKind) {
+  HttpServer standby{
+      reactor_, [](const HttpRequest&, const auto& exchange) {
+        exchange->answer({.status = 307, .headers = {{"Location", "//no address/"}}});
+      }};
+  const std::string address = "127.0.0.1:" + std::to_string(*standby.listen("127.0.0.1", 0));
+
+  EXPECT_TRUE(failed_as(ask(address, seconds(20)), ErrorKind::Misdirected));
+}
+
+TEST_F(HttpClientTest, AnAnswerAboveTheLimitHasItsOwnKind) {
+  HttpServer wordy{reactor_, [](const HttpRequest&, const auto& exchange) {
+                     exchange->answer({.body = std::string(std::size_t{4} << 20U, 'x')});
+                   }};
+  const std::string address = "127.0.0.1:" + std::to_string(*wordy.listen("127.0.0.1", 0));
+
+  EXPECT_TRUE(failed_as(ask(address, seconds(20), 100), ErrorKind::TooLarge));
 }
 
 TEST_F(HttpClientTest, TheNextAddressIsTriedAfterATimeout) {
