@@ -1,47 +1,70 @@
 #include "planning/dry_run/unchecked_needs.hpp"
 
 #include <algorithm>
-#include <set>
+#include <vector>
+
+#include "services/abilities/needs.hpp"
 
 namespace meseta::planning {
 
 namespace {
 
-// A task with an image runs as the user of that image, unless it names another one.
-std::set<std::string> users_on_agent(const services::Service& service) {
-  const services::TaskSpec& task = service.target.task;
-  std::set<std::string> users{task.user.empty() && task.image.empty() ? service.usual_user
-                                                                      : task.user};
-  for (const auto* const companions : {&task.sidecars, &task.before}) {
-    for (const services::Companion& one : *companions) users.insert(one.user);
+using Needs = std::set<std::string>;
+
+void add_user(const std::string& user, const services::ClusterAbilities& agents, Needs& needs) {
+  const auto runs_as_user = [&](const auto& group) { return group.abilities.user == user; };
+  if (!user.empty() && user != "root" && !std::ranges::all_of(agents.groups, runs_as_user))
+    needs.insert("the user " + user);
+}
+
+void add_secrets(const std::vector<services::NamedText>& environment, Needs& needs) {
+  for (const services::NamedText& one : environment) {
+    if (one.reference) needs.insert("the agent secret for " + one.name);
   }
-  users.erase("");
-  return users;
+}
+
+// Without an image, a mount also needs its target on the agent.
+void add_paths(const services::TaskSpec& task, Needs& needs) {
+  const auto add_target = [&](const std::string& path) {
+    if (task.image.empty() && path.starts_with('/')) needs.insert("the mount point " + path);
+  };
+  add_target(task.data.path);
+  for (const services::Volume& volume : task.volumes) {
+    add_target(volume.inner);
+    if (volume.host.starts_with('/'))
+      needs.insert("the host path " + volume.host + ", unless the agent can create it");
+  }
+  for (const services::Volume& device : task.container.devices)
+    needs.insert("the device " + device.host);
 }
 
 }  // namespace
 
-std::vector<std::string> unchecked_needs(const services::Service& service,
-                                         const services::ClusterAbilities& agents) {
+std::set<std::string> unchecked_needs(const services::Service& service,
+                                      const services::ClusterAbilities& agents) {
   const services::TaskSpec& task = service.target.task;
-  std::vector<std::string> needs;
-  for (const std::string& user : users_on_agent(service)) {
-    const auto runs_as_user = [&](const auto& group) { return group.abilities.user == user; };
-    if (user != "root" && !std::ranges::all_of(agents.groups, runs_as_user))
-      needs.push_back("the user " + user);
+  Needs needs;
+  // A task with an image runs as the user of that image, unless it names another one.
+  add_user(task.user.empty() && task.image.empty() ? service.usual_user : task.user, agents, needs);
+  add_secrets(task.environment, needs);
+  add_paths(task, needs);
+  // A registry has named the digest, so it has the image.
+  if (!task.image.empty() && service.target.image.digest.empty())
+    needs.insert("the image " + task.image);
+  for (const auto* const companions : {&task.sidecars, &task.before}) {
+    for (const services::Companion& one : *companions) {
+      add_user(one.user, agents, needs);
+      add_secrets(one.environment, needs);
+      if (!one.image.empty() && one.image != task.image) needs.insert("the image " + one.image);
+    }
   }
   // In an image, a number needs no account.
   const std::string& image_user = task.container.user;
   if (image_user != "root" && image_user.find_first_not_of("0123456789:") != std::string::npos)
-    needs.push_back("the user " + image_user + " in its image");
-  for (const services::Volume& volume : task.volumes) {
-    if (volume.host.starts_with('/'))
-      needs.push_back("the host path " + volume.host + ", unless the agent can create it");
-  }
-  for (const services::Volume& device : task.container.devices)
-    needs.push_back("the device " + device.host);
+    needs.insert("the user " + image_user + " in its image");
+  if (services::names_network(task)) needs.insert("the network " + task.network);
   // A URI can contain a password, so none is shown.
-  if (!task.uris.empty()) needs.emplace_back("the files of `uris`");
+  if (!task.uris.empty()) needs.insert("the files of `uris`");
   return needs;
 }
 

@@ -1,9 +1,10 @@
-// The unchecked needs of a service are the users, paths and files that it names, and that an agent
-// looks up only when it launches an instance. A dry run cannot know whether they exist.
+// The unchecked needs of a service are the users, images, paths, secrets and networks that it
+// names, and that an agent looks up only when it launches an instance. A dry run launches nothing,
+// so it cannot know whether they exist.
 #pragma once
 
+#include <set>
 #include <string>
-#include <vector>
 
 #include "services/abilities/abilities.hpp"
 #include "services/state.hpp"
@@ -11,7 +12,7 @@
 namespace meseta::planning {
 
 // Returns a phrase for each such need of the target version, such as `the user www`.
-[[nodiscard]] std::vector<std::string> unchecked_needs(const services::Service& service,
-                                                       const services::ClusterAbilities& agents);
+[[nodiscard]] std::set<std::string> unchecked_needs(const services::Service& service,
+                                                    const services::ClusterAbilities& agents);
 
 }  // namespace meseta::planning

@@ -41,12 +41,6 @@ bool mounts_folders(Asked q) {
                              [](const Volume& one) { return one.inner.starts_with('/'); });
 }
 
-bool names_network(Asked q) {
-  const std::string& name = q.task.network;
-  return !q.task.private_network && !name.empty() && name != "host" && name != "bridge" &&
-         name != "default";
-}
-
 // An agent that cannot run an image as its own user runs it as the usual user.
 bool names_other_user(Asked q) {
   const std::string& user = q.task.user.empty() ? q.service.usual_user : q.task.user;
@@ -76,7 +70,7 @@ bool is_limited_by_request(Asked q) {
 // The containerizer `process` passes any other task on to `mesos`.
 bool is_limited_plain_command(Asked q) {
   return is_limited_by_request(q) && !has_image(q) && !mounts_volumes(q) && !mounts_data(q) &&
-         !names_network(q) && !q.task.private_network;
+         !names_network(q.task) && !q.task.private_network;
 }
 
 // In a services file `cpus` is a request, but in Compose it is a limit.
@@ -98,7 +92,7 @@ bool has_private_udp(Asked q) {
 bool maps_ports(Asked q) {
   const auto is_mapped = [](const Port& one) { return one.inner != 0 && one.inner != one.host; };
   return !q.task.image.empty() && !q.task.is_group() && !q.task.private_network &&
-         !names_network(q) && q.task.network != "host" &&
+         !names_network(q.task) && q.task.network != "host" &&
          q.task.containerizer == TaskSpec::Containerizer::Any &&
          std::ranges::any_of(q.task.ports, is_mapped);
 }
@@ -112,7 +106,8 @@ constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
     {"volumes", Ability::Mounts, Weight::Essential, true, mounts_volumes},
     {"data.path", Ability::Mounts, Weight::Essential, true, mounts_data},
     {"data.folders", Ability::Mounts, Weight::Essential, true, mounts_folders},
-    {"network", Ability::Networks, Weight::Essential, true, names_network},
+    {"network", Ability::Networks, Weight::Essential, true,
+     [](Asked q) { return names_network(q.task); }},
     {"private_network", Ability::PrivateNetwork, Weight::Essential, false,
      [](Asked q) { return q.task.private_network; }},
     {"user", Ability::OtherUsers, Weight::Essential, false, names_other_user},
@@ -141,6 +136,12 @@ bool may_choose_docker(const TaskSpec& task) {
 }  // namespace
 
 std::span<const KeyNeed> key_needs() { return kKeyNeeds; }
+
+bool names_network(const TaskSpec& task) {
+  const std::string& name = task.network;
+  return !task.private_network && !name.empty() && name != "host" && name != "bridge" &&
+         name != "default";
+}
 
 bool runs_in_docker(const TaskSpec& task, const Abilities& agent) {
   return task.containerizer == TaskSpec::Containerizer::Docker ||

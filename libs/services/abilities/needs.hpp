@@ -40,6 +40,9 @@ struct KeyNeed {
 
 [[nodiscard]] std::span<const KeyNeed> key_needs();
 
+// Returns true if the task joins a network that must have been configured on its agent.
+[[nodiscard]] bool names_network(const TaskSpec& task);
+
 // Returns true if the task is given to Docker on this agent.
 [[nodiscard]] bool runs_in_docker(const TaskSpec& task, const Abilities& agent);
 

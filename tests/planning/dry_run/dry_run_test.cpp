@@ -70,19 +70,27 @@ TEST(DryRun, ListsWhatOnlyALaunchWouldLookUp) {
   };
   EXPECT_THAT(unchecked("root"), IsEmpty());
   EXPECT_THAT(unchecked("1000"), ElementsAre("web: the user 1000"));
+  spec.task.volumes = {{"/srv/site", "/site"}, {"cache", "cache"}};
+  EXPECT_THAT(unchecked("root"), ElementsAre(StartsWith("web: the host path /srv/site,"),
+                                             "web: the mount point /site"));
+
+  spec.task.volumes.clear();
   spec.task.image = "nginx";
   spec.task.container.user = "1000:1000";
-  EXPECT_THAT(unchecked("ann"), IsEmpty());
+  EXPECT_THAT(unchecked("ann"), ElementsAre("web: the image nginx"));
 
   spec.task.container.user = "www";
-  spec.task.sidecars = {{.name = "logs", .resources = "cpus:0.1;mem:32", .user = "log"}};
-  spec.task.volumes = {{"/srv/site", "/site"}, {"cache", "/cache"}};
-  spec.task.container.devices = {{"/dev/fuse", "/dev/fuse"}};
+  spec.task.sidecars = {
+      {.name = "logs", .image = "tail", .resources = "cpus:0.1;mem:32", .user = "log"}};
+  spec.task.environment = {{.name = "KEY", .text = "key", .reference = true}};
+  spec.task.network = "backend";
+  spec.task.container.devices = {{"/dev/fuse", "/dev/a"}, {"/dev/fuse", "/dev/b"}};
   spec.task.uris = {"https://ann:sesame@example.com/a"};
   EXPECT_THAT(unchecked("ann"),
-              ElementsAre("web: the user log", "web: the user www in its image",
-                          StartsWith("web: the host path /srv/site,"), "web: the device /dev/fuse",
-                          "web: the files of `uris`"));
+              ElementsAre("web: the agent secret for KEY", "web: the device /dev/fuse",
+                          "web: the files of `uris`", "web: the image nginx", "web: the image tail",
+                          "web: the network backend", "web: the user log",
+                          "web: the user www in its image"));
 }
 
 TEST(DryRun, NamesOnlyTheVictimWithTheLowestPriority) {

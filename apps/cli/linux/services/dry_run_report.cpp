@@ -98,7 +98,8 @@ DryRunReport report_of(const planning::DryRun& dry_run, const planning::ClusterI
         "Left out: whether agents can run these services, which those before 0.4.0 do not report");
   if (cluster.gaps.empty() && !dry_run.lacks_abilities) made.sees_all = DryRunAnswer::Yes;
   made.text +=
-      "Assumed: programs work, jobs finish, canaries are promoted, other frameworks launch nothing";
+      "Assumed: programs start and work, jobs finish, canaries are promoted, other frameworks "
+      "launch nothing";
   made.text += dry_run.victims.empty() ? ".\n" : " and set no limit of tasks away.\n";
   return made;
 }
