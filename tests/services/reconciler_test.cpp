@@ -1,5 +1,6 @@
 #include "services/reconcile/reconciler.hpp"
 
+#include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>

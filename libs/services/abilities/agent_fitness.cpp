@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/check.hpp"
+
 namespace meseta::services {
 
 AgentFitness::AgentFitness(const ClusterAbilities* cluster, const Service& service,
@@ -27,7 +29,9 @@ bool AgentFitness::is_awaited(AgentId agent) const {
 }
 
 Misfit AgentFitness::misfit_of(AgentId agent) const {
-  auto [why, remedy] = describe_lack(*find(agent).missing, task_, *cluster_->find(agent));
+  const KeyNeed* const missing = find(agent).missing;
+  CHECK(missing != nullptr);
+  auto [why, remedy] = describe_lack(*missing, task_, *cluster_->find(agent));
   if (service_.terms.everywhere) {
     remedy +=
         (remedy.empty() ? "" : ", or ") + std::string("exclude such agents with `constraints`");
