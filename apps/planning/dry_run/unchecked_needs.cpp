@@ -19,23 +19,31 @@ void add_user(const std::string& user, const services::ClusterAbilities& agents,
 
 void add_secrets(const std::vector<services::NamedText>& environment, Needs& needs) {
   for (const services::NamedText& one : environment) {
-    if (one.reference) needs.insert("the agent secret for " + one.name);
+    if (one.reference) needs.insert("the agent secret " + one.text);
   }
 }
 
-// Without an image, a mount also needs its target on the agent.
+// Without an image, an agent creates neither the source of a mount nor its target.
 void add_paths(const services::TaskSpec& task, Needs& needs) {
   const auto add_target = [&](const std::string& path) {
     if (task.image.empty() && path.starts_with('/')) needs.insert("the mount point " + path);
   };
+  const char* const unless = task.image.empty() ? "" : ", unless the agent can create it";
   add_target(task.data.path);
   for (const services::Volume& volume : task.volumes) {
     add_target(volume.inner);
-    if (volume.host.starts_with('/'))
-      needs.insert("the host path " + volume.host + ", unless the agent can create it");
+    if (volume.host.starts_with('/')) needs.insert("the host path " + volume.host + unless);
   }
   for (const services::Volume& device : task.container.devices)
     needs.insert("the device " + device.host);
+}
+
+// An agent can pass on only the rights that its own process has.
+void add_rights(const services::ContainerSettings& container, Needs& needs) {
+  for (const std::string& name : container.capabilities)
+    needs.insert("the agent's right to give the capability " + name);
+  for (const services::ContainerSettings::Rlimit& limit : container.rlimits)
+    needs.insert("the agent's right to set the limit " + limit.name + " as high as asked");
 }
 
 }  // namespace
@@ -48,6 +56,7 @@ std::set<std::string> unchecked_needs(const services::Service& service,
   add_user(task.user.empty() && task.image.empty() ? service.usual_user : task.user, agents, needs);
   add_secrets(task.environment, needs);
   add_paths(task, needs);
+  add_rights(task.container, needs);
   // A registry has named the digest, so it has the image.
   if (!task.image.empty() && service.target.image.digest.empty())
     needs.insert("the image " + task.image);

@@ -1,6 +1,6 @@
-// The unchecked needs of a service are the users, images, paths, secrets and networks that it
-// names, and that an agent looks up only when it launches an instance. A dry run launches nothing,
-// so it cannot know whether they exist.
+// The unchecked needs of a service are the users, images, paths, secrets, networks and rights that
+// it names, and that an agent looks up only when it launches an instance. A dry run launches
+// nothing, so it cannot know whether they exist.
 #pragma once
 
 #include <set>

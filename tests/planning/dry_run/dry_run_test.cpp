@@ -11,6 +11,7 @@ namespace meseta::planning {
 namespace {
 
 using testing::ElementsAre;
+using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::StartsWith;
 
@@ -71,14 +72,20 @@ TEST(DryRun, ListsWhatOnlyALaunchWouldLookUp) {
   EXPECT_THAT(unchecked("root"), IsEmpty());
   EXPECT_THAT(unchecked("1000"), ElementsAre("web: the user 1000"));
   spec.task.volumes = {{"/srv/site", "/site"}, {"cache", "cache"}};
-  EXPECT_THAT(unchecked("root"), ElementsAre(StartsWith("web: the host path /srv/site,"),
-                                             "web: the mount point /site"));
+  EXPECT_THAT(unchecked("root"),
+              ElementsAre("web: the host path /srv/site", "web: the mount point /site"));
 
   spec.task.volumes.clear();
   spec.task.image = "nginx";
   spec.task.container.user = "1000:1000";
   EXPECT_THAT(unchecked("ann"), ElementsAre("web: the image nginx"));
 
+  spec.task.container.capabilities = {"SYS_RESOURCE"};
+  spec.task.container.rlimits = {{"NOFILE", 9, 9}};
+  EXPECT_THAT(unchecked("ann"),
+              ElementsAre(HasSubstr("SYS_RESOURCE"), HasSubstr("NOFILE"), "web: the image nginx"));
+
+  spec.task.container = {};
   spec.task.container.user = "www";
   spec.task.sidecars = {
       {.name = "logs", .image = "tail", .resources = "cpus:0.1;mem:32", .user = "log"}};
@@ -87,10 +94,25 @@ TEST(DryRun, ListsWhatOnlyALaunchWouldLookUp) {
   spec.task.container.devices = {{"/dev/fuse", "/dev/a"}, {"/dev/fuse", "/dev/b"}};
   spec.task.uris = {"https://ann:sesame@example.com/a"};
   EXPECT_THAT(unchecked("ann"),
-              ElementsAre("web: the agent secret for KEY", "web: the device /dev/fuse",
+              ElementsAre("web: the agent secret key", "web: the device /dev/fuse",
                           "web: the files of `uris`", "web: the image nginx", "web: the image tail",
                           "web: the network backend", "web: the user log",
                           "web: the user www in its image"));
+}
+
+template <class Settings>
+int field_count(const Settings& settings) {
+  int count = 0;
+  Settings::visit_fields(settings, [&](const char*, const auto&) { ++count; });
+  return count;
+}
+
+// A dry run says "yes" about any field that unchecked_needs() overlooks.
+TEST(DryRun, EachFieldOfATaskHasBeenReviewedForUncheckedNeeds) {
+  const char* const advice = "If a launch can refuse the new field, list it in unchecked_needs().";
+  EXPECT_EQ(field_count(services::TaskSpec()), 29) << advice;
+  EXPECT_EQ(field_count(services::ContainerSettings()), 14) << advice;
+  EXPECT_EQ(field_count(services::Companion()), 8) << advice;
 }
 
 TEST(DryRun, NamesOnlyTheVictimWithTheLowestPriority) {

@@ -16,6 +16,7 @@
 #include <csignal>
 
 #include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/named_limits.hpp"
 
 namespace meseta::init {
 
@@ -25,11 +26,16 @@ constexpr int kCapabilitiesMax = 64;
 
 bool has(std::uint64_t set, int capability) { return (set >> capability & 1U) != 0; }
 
+std::string name_of_limit(int resource) {
+  const auto* const found = std::ranges::find(kNamedLimits, resource, &NamedLimit::resource);
+  return found == std::end(kNamedLimits) ? std::to_string(resource) : found->name;
+}
+
 void set_limits(const ContainerPlan& plan, const ErrorPipe& errors) {
   for (const ContainerPlan::Limit& limit : plan.limits) {
     const rlimit both{.rlim_cur = limit.soft, .rlim_max = limit.hard};
     errors.check(setrlimit(static_cast<__rlimit_resource_t>(limit.resource), &both) == 0,
-                 "limit " + std::to_string(limit.resource));
+                 "cannot set the limit " + name_of_limit(limit.resource));
   }
 }
 

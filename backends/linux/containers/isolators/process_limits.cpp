@@ -5,29 +5,15 @@
 #include <algorithm>
 #include <iterator>
 
+#include "backends/linux/containers/common/named_limits.hpp"
+
 namespace meseta {
-
-namespace {
-
-struct NamedLimit {
-  const char* name;
-  int resource;
-};
-constexpr NamedLimit kLimits[]{
-    {"AS", RLIMIT_AS},           {"CORE", RLIMIT_CORE},         {"CPU", RLIMIT_CPU},
-    {"DATA", RLIMIT_DATA},       {"FSIZE", RLIMIT_FSIZE},       {"LOCKS", RLIMIT_LOCKS},
-    {"MEMLOCK", RLIMIT_MEMLOCK}, {"MSGQUEUE", RLIMIT_MSGQUEUE}, {"NICE", RLIMIT_NICE},
-    {"NOFILE", RLIMIT_NOFILE},   {"NPROC", RLIMIT_NPROC},       {"RSS", RLIMIT_RSS},
-    {"RTPRIO", RLIMIT_RTPRIO},   {"RTTIME", RLIMIT_RTTIME},     {"SIGPENDING", RLIMIT_SIGPENDING},
-    {"STACK", RLIMIT_STACK}};
-
-}  // namespace
 
 Result<void> ProcessLimits::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   for (const api::Container::Limit& limit : container.wants.limits) {
-    const auto* const known = std::find_if(std::begin(kLimits), std::end(kLimits),
+    const auto* const known = std::find_if(std::begin(kNamedLimits), std::end(kNamedLimits),
                                            [&](auto& each) { return limit.name == each.name; });
-    if (known == std::end(kLimits)) return refuse("unknown limit RLMT_" + limit.name);
+    if (known == std::end(kNamedLimits)) return refuse("unknown limit RLMT_" + limit.name);
     if (limit.soft.has_value() != limit.hard.has_value()) {
       return refuse("RLMT_" + limit.name + ": expected both soft and hard, or neither");
     }
