@@ -98,7 +98,7 @@ class ContainerKeys(JoinedCase):
     def test_a_missing_device_is_reported_and_not_created(self) -> None:
         device = "/dev/meseta-missing"
         self.up(service("blind", image="box", containerizer="mesos", devices=[device]))
-        self.assertIn(f"the device {device} is ignored", self.admin.run("ps", "-n", "keys"))
+        self.assertIn(f"the device {device} is ignored", self.admin.attempt("ps", "-n", "keys").stderr)
         self.assertFalse(os.path.exists(device))
 
     def test_capabilities_and_devices_need_a_grant(self) -> None:
