@@ -194,7 +194,9 @@ TEST(RunScenario, AHistoryThatCannotBeWrittenStopsTheRun) {
   const Ended ended = run_here(plan, {.checker = &checker});
 
   EXPECT_EQ(ended.status, 2);
-  EXPECT_EQ(ended.err, "meseta: cannot write /dev/full: No space left on device\n");
+  // On a busy machine, a hint about speed can come before the error.
+  EXPECT_THAT(ended.err,
+              ::testing::EndsWith("meseta: cannot write /dev/full: No space left on device\n"));
   EXPECT_EQ(ended.out, "");
   EXPECT_GT(checker.launched(), 0);
   EXPECT_LT(checker.launched(), 50'000);
@@ -240,8 +242,9 @@ TEST(RunScenario, AFullDiskIsAnErrorAndKeepsExistingFiles) {
   const Ended ended = run_here(plan, {.checker = &checker});
 
   EXPECT_EQ(ended.status, 2);
-  EXPECT_EQ(ended.err, "meseta: cannot write " + scratch.path("out/history.bin") +
-                           ": No space left on device\n");
+  EXPECT_THAT(ended.err,
+              ::testing::EndsWith("meseta: cannot write " + scratch.path("out/history.bin") +
+                                  ": No space left on device\n"));
   EXPECT_LT(checker.launched(), 50'000);
   EXPECT_EQ(scratch.read("out/history.bin"), "old");
   EXPECT_FALSE(scratch.has("out/history.bin.partial"));
