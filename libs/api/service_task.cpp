@@ -86,6 +86,12 @@ class ServiceTaskWriter {
   void write_health(mesos::v1::HealthCheck& to) const {
     const services::Health& health = task_.health;
     to.set_type(static_cast<mesos::v1::HealthCheck::Type>(health.kind));
+    if (!health.arguments.empty()) {
+      mesos::v1::CommandInfo& command = *to.mutable_command();
+      command.set_shell(false);
+      command.set_value(health.arguments.front());
+      return command.mutable_arguments()->Assign(health.arguments.begin(), health.arguments.end());
+    }
     if (health.kind == CheckKind::Command) return to.mutable_command()->set_value(health.target);
     const std::uint32_t port = listens_on(instance_.ports[health.port]);
     if (health.kind == CheckKind::Tcp) return to.mutable_tcp()->set_port(port);

@@ -56,6 +56,18 @@ struct ContainerSettings {
     }
   };
 
+  // A name with its value.
+  struct Pair {
+    std::string name;
+    std::string value;
+
+    friend bool operator==(const Pair&, const Pair&) = default;
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      visit_all(v, self.name, self.value);
+    }
+  };
+
   std::vector<Mount> mounts;
   std::vector<std::string> entrypoint;
   std::string folder;
@@ -72,6 +84,20 @@ struct ContainerSettings {
   // The folders that are in other volumes than `data_folders`. No file names these, but they follow
   // when a Compose service mounts data that were deployed apart.
   std::vector<SharedFolder> other_data = {};
+  std::vector<std::string> dropped_capabilities = {};  // Sorted names such as `CHOWN`, or `ALL`.
+  bool no_new_privileges = false;
+  std::uint32_t processes_max = 0;     // 0: no limit.
+  std::uint32_t millicpus_max = 0;     // 0: no limit.
+  std::string hostname = {};           // Empty: the name of the service, with a number.
+  std::vector<Pair> extra_hosts = {};  // Host names, each with an address or `host-gateway`.
+  std::vector<std::string> dns = {};   // The addresses of name servers. Empty: those of the agent.
+  std::vector<std::string> dns_search = {};
+  std::vector<std::string> dns_options = {};
+  std::vector<Pair> sysctls = {};   // Ordered by name.
+  bool init = false;                // True if the program must not be the first process.
+  std::string stop_signal = {};     // A name such as `QUIT`. Empty: the signal of the image.
+  std::vector<Pair> subpaths = {};  // Paths of data folders, each with the part that is mounted.
+  bool all_gpus = false;            // True if an instance takes all GPUs of its agent.
 
   [[nodiscard]] bool empty() const { return *this == ContainerSettings(); }
 
@@ -82,6 +108,10 @@ struct ContainerSettings {
               self.shared_megabytes, self.tmpfs, self.rlimits, self.read_only, self.capabilities,
               self.devices, self.data_folders, self.data_of);
     visit_for_identity(v, self.other_data);
+    visit_for_compose(v, self.dropped_capabilities, self.no_new_privileges, self.processes_max,
+                      self.millicpus_max, self.hostname, self.extra_hosts, self.dns,
+                      self.dns_search, self.dns_options, self.sysctls, self.init, self.stop_signal,
+                      self.subpaths, self.all_gpus);
   }
 };
 

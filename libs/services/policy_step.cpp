@@ -284,6 +284,9 @@ void ServicesPolicy::review_findings(Service& service, Time now) const {
   if (host_->abilities() != nullptr) {
     if (auto unoffered = watch_offers(service, now)) all.push_back(*std::move(unoffered));
   }
+  for (const std::string& warning : service.terms.warnings) {
+    if (!service.removed) all.push_back({.kind = ConditionKind::MayNotWork, .what = warning});
+  }
   if (service.target.task.priority.value_or(0) > 0 && !host_->master_preempts()) {
     all.push_back({ConditionKind::NoEffect,
                    "its `priority` stops no other task, as the master does not preempt",

@@ -111,6 +111,11 @@ struct Terms {
   std::vector<std::string> aliases;
   std::vector<std::string> allowed;  // Other namespaces, sorted.
   std::vector<PublishedPort> published;
+  std::vector<JoinedNetwork> networks = {};  // Ordered by name. Empty: the one of its namespace.
+  bool may_finish = false;  // True if an instance that exits with 0 by itself is not replaced.
+  // The items of `depends_on` that need only run, and need not pass the check of their image.
+  std::vector<std::string> only_started = {};
+  std::vector<std::string> warnings = {};  // Sentences that say why the service may not work.
 
   friend bool operator==(const Terms&, const Terms&) = default;
   template <class Self, class V>
@@ -120,6 +125,7 @@ struct Terms {
     visit_later(v, self.everywhere, self.at_once, self.time_zone, self.zone_rule);
     visit_for_availability(v, self.at_least);
     visit_for_network(v, self.aliases, self.allowed, self.published);
+    visit_for_compose(v, self.networks, self.may_finish, self.only_started, self.warnings);
   }
 };
 
@@ -155,6 +161,18 @@ struct Project {
   }
 };
 
+// What a registry asks of those who pull from it.
+struct RegistryLogin {
+  std::string registry;
+  std::string secret;
+
+  friend bool operator==(const RegistryLogin&, const RegistryLogin&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.registry, self.secret);
+  }
+};
+
 struct ServiceSpec {
   std::string name;
   TaskSpec task;
@@ -163,6 +181,7 @@ struct ServiceSpec {
   bool keeps_size = false;   // The file names no `data.size`, so the present size stays.
   // The volumes of Compose that `task` does not describe fully.
   std::vector<ComposeVolume> compose_volumes = {};
+  std::vector<RegistryLogin> logins = {};  // For its images. Empty: the stored ones stay.
 
   friend bool operator==(const ServiceSpec&, const ServiceSpec&) = default;
   template <class Self, class V>
@@ -170,6 +189,7 @@ struct ServiceSpec {
     visit_all(v, self.name, self.task, self.terms);
     visit_for_availability(v, self.keeps_scale);
     visit_for_identity(v, self.keeps_size, self.compose_volumes);
+    visit_for_compose(v, self.logins);
   }
 };
 

@@ -85,6 +85,18 @@ struct PathHome {
   }
 };
 
+// An instance of a service that has exited with 0 by itself, and is not replaced.
+struct FinishedInstance {
+  std::uint32_t version = 0;
+  std::uint32_t index = 0;
+  AgentId agent;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.version, self.index, self.agent);
+  }
+};
+
 // A service or a job.
 struct Service {
   enum class Stage : std::uint8_t { Waiting, Rolling, Done, Stopped };
@@ -151,7 +163,9 @@ struct Service {
   // Sentences that `up` and `ps` print, each with the time until which they do. Not stored.
   std::map<std::string, Time> notices = {};
   std::string usual_user = {};  // `user` of the Owner, which the policy copies here. Not stored.
-  std::vector<Condition> findings = {};  // See abilities/cluster_findings.hpp. Not stored.
+  std::vector<Condition> findings = {};         // See abilities/cluster_findings.hpp. Not stored.
+  std::vector<FinishedInstance> finished = {};  // See reconcile/finished_instances.hpp.
+  std::vector<RegistryLogin> logins = {};       // For its images, ordered by registry.
 
   [[nodiscard]] const std::string& name_in_volumes() const {
     return volume_name.empty() ? name : volume_name;
@@ -182,6 +196,7 @@ struct Service {
     visit_for_network(v, self.address, self.index_addresses);
     visit_for_copies(v, self.transfers, self.copies, self.journal);
     visit_for_identity(v, self.project, self.data_names, self.volume_name, self.path_home);
+    visit_for_compose(v, self.finished, self.logins);
   }
 };
 

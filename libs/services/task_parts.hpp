@@ -64,6 +64,22 @@ struct PublishedPort {
   }
 };
 
+// A part of the private network that a service has joined. Two services reach each other only if
+// they share one.
+struct JoinedNetwork {
+  std::string name;
+  bool internal = false;  // True if this network does not lead to the outside.
+  bool external = false;  // True if the file expects other namespaces in this network.
+  std::vector<std::string> aliases = {};      // More names of the service in this network, sorted.
+  std::vector<std::string> shared_with = {};  // The namespaces of other accounts that may join.
+
+  friend bool operator==(const JoinedNetwork&, const JoinedNetwork&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.name, self.internal, self.external, self.aliases, self.shared_with);
+  }
+};
+
 struct Volume {
   std::string host;
   std::string inner;
@@ -77,6 +93,9 @@ struct Volume {
 };
 
 struct Health {
+  // Whether the HEALTHCHECK of the image counts. With any value but Unnamed, `kind` is None.
+  enum class OfImage : std::uint8_t { Unnamed, Used, Disabled };
+
   CheckKind kind = CheckKind::None;
   std::string target;      // The path of an HTTP check, or the command.
   std::uint32_t port = 0;  // An index into the task's ports.
@@ -84,12 +103,20 @@ struct Health {
   Duration timeout;
   Duration grace;
   std::uint32_t failures_max = 0;
+  std::vector<std::string> arguments = {};  // A command for which no shell is needed, or empty.
+  // If the check of the image is used, the times and `failures_max` replace those of the image,
+  // unless they are 0.
+  OfImage of_image = OfImage::Unnamed;
+  Duration grace_interval = {};  // The interval of the image's check during `grace`.
+
+  [[nodiscard]] bool follows_image() const { return of_image == OfImage::Used; }
 
   friend bool operator==(const Health&, const Health&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.kind, self.target, self.port, self.interval, self.timeout, self.grace,
               self.failures_max);
+    visit_for_compose(v, self.arguments, self.of_image, self.grace_interval);
   }
 };
 

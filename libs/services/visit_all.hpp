@@ -13,7 +13,8 @@ inline constexpr std::uint32_t kAvailabilityEncoding = 16;
 inline constexpr std::uint32_t kNetworkEncoding = 17;
 inline constexpr std::uint32_t kCopiesEncoding = 18;
 inline constexpr std::uint32_t kIdentityEncoding = 20;  // Only scenarios have used 19.
-inline constexpr std::uint32_t kStateEncoding = 20;     // The latest. See state_encoding.hpp.
+inline constexpr std::uint32_t kComposeEncoding = 21;
+inline constexpr std::uint32_t kStateEncoding = 21;  // The latest. See state_encoding.hpp.
 
 template <class V, class... Fields>
 void visit_all(V& v, Fields&... fields) {
@@ -45,6 +46,11 @@ void visit_for_copies(V& v, Fields&... fields) {
 template <class V, class... Fields>
 void visit_for_identity(V& v, Fields&... fields) {
   (visit_since(kIdentityEncoding, v, "", fields), ...);
+}
+
+template <class V, class... Fields>
+void visit_for_compose(V& v, Fields&... fields) {
+  (visit_since(kComposeEncoding, v, "", fields), ...);
 }
 
 }  // namespace meseta::services

@@ -1,5 +1,6 @@
 // What an instance of a service or a run of a job is made of.
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "engine/resources/text_cursor.hpp"
@@ -146,18 +147,51 @@ std::vector<services::Volume> build_volumes(const scenario::ServiceOrJob& from,
   return made;
 }
 
+// A time that the file does not name is that of the image.
+services::Health build_image_health(const scenario::ServiceOrJob& service,
+                                    const Building& building) {
+  using OfImage = services::Health::OfImage;
+  const scenario::Health& from = service.health();
+  if (service.image().empty())
+    building.refuse(from, {}, "the service has no image with a HEALTHCHECK; expected an image");
+  for (const std::string key :
+       {"port", "interval", "timeout", "grace", "failures", "grace_interval"}) {
+    if (!building.places.given(from, key) || (from.image() && key != "port")) continue;
+    building.refuse(from, key,
+                    key + " has no effect with " + (from.image() ? "image" : "disable") +
+                        "; expected only one of them");
+  }
+  if (from.disable()) return {.of_image = OfImage::Disabled};
+  const auto named = [&](const char* key, std::int64_t value) {
+    return building.places.given(from, key) ? value : 0;
+  };
+  return {.interval = nanoseconds(named("interval", from.interval())),
+          .timeout = nanoseconds(named("timeout", from.timeout())),
+          .grace = nanoseconds(named("grace", from.grace())),
+          .failures_max = static_cast<std::uint32_t>(named("failures", from.failures())),
+          .of_image = OfImage::Used,
+          .grace_interval = nanoseconds(from.grace_interval())};
+}
+
 services::Health build_health(const scenario::ServiceOrJob& service, const Building& building) {
   if (!service.has_health()) return {};
   const scenario::Health& from = service.health();
-  if (int{!from.http().empty()} + int{from.tcp()} + int{!from.command().empty()} != 1) {
-    building.refuse(from, {}, "expected exactly one of http, tcp and command in health");
+  const std::array kinds{!from.http().empty(),      from.tcp(),   !from.command().empty(),
+                         !from.arguments().empty(), from.image(), from.disable()};
+  if (std::ranges::count(kinds, true) != 1) {
+    building.refuse(
+        from, {}, "expected exactly one of http, tcp and command in health, or image, or disable");
   }
+  if (from.image() || from.disable()) return build_image_health(service, building);
+  if (from.grace_interval() != 0)
+    building.refuse(from, "grace_interval", "grace_interval is given without image; expected both");
   services::Health made{.kind = from.tcp() ? CheckKind::Tcp : CheckKind::Command,
                         .target = from.http() + from.command(),
                         .interval = nanoseconds(from.interval()),
                         .timeout = nanoseconds(from.timeout()),
                         .grace = nanoseconds(from.grace()),
-                        .failures_max = from.failures()};
+                        .failures_max = from.failures(),
+                        .arguments = {from.arguments().begin(), from.arguments().end()}};
   if (!from.http().empty()) made.kind = CheckKind::Http;
   if (made.kind == CheckKind::Http && !made.target.starts_with('/')) {
     building.refuse(from, "http",

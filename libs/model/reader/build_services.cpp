@@ -34,7 +34,7 @@ std::vector<std::string> defined_names(const Definitions& definitions) {
 
 void refuse_keys_of_the_other(const Definition& from, bool job, const Building& building) {
   const std::vector<const char*> of_services{"data",     "ports",   "health",  "update", "spread",
-                                             "at_least", "publish", "aliases", "allow"};
+                                             "at_least", "publish", "aliases", "allow",  "restart"};
   const std::vector<const char*> of_jobs{"schedule", "retries", "timeout", "at_once", "time_zone"};
   for (const char* const key : job ? of_services : of_jobs) {
     if (!building.places.given(from, key)) continue;
@@ -72,7 +72,15 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
                        .everywhere = building.places.given(from, "instances: all"),
                        .at_once = from.at_once(),
                        .time_zone = from.time_zone(),
-                       .at_least = from.at_least()};
+                       .at_least = from.at_least(),
+                       .may_finish = from.restart() == Definition::ON_FAILURE,
+                       .only_started = sorted_names(from.only_started()),
+                       .warnings = {from.warnings().begin(), from.warnings().end()}};
+  for (const std::string& name : made.only_started) {
+    if (std::ranges::count(made.depends_on, name) > 0) continue;
+    building.refuse(from, "only_started",
+                    quote_input(name) + " is not in depends_on; expected it there too");
+  }
   if (!made.time_zone.empty()) {
     const auto rule = zone_rule_of(made.time_zone);
     made.zone_rule = rule.value_or("");

@@ -145,6 +145,7 @@ struct ShortFormWalk {
         if (entry.key == "sidecars" || entry.key == "before") expand_program(item, true);
       }
       if (only_lists) continue;
+      if (entry.key == "health") expand_program(value, false);
       if (entry.key == "resources") expand_resources(value, findings);
       if (entry.key == "command" && value.kind == YamlNode::Kind::List &&
           program.find("arguments") == nullptr) {

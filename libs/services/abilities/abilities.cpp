@@ -24,6 +24,11 @@ constexpr auto kAbilityTraits = std::to_array<AbilityTraits>({
     {Ability::CpuQuota, "cpu_quota", "does not limit processors"},
     {Ability::DiskLimit, "disk_limit", "does not limit the size of volumes"},
     {Ability::Conntrack, "conntrack", "cannot move UDP flows away from a stopped instance"},
+    {Ability::ImageChecks, "image_checks", "does not run the HEALTHCHECK of images"},
+    {Ability::OwnExits, "own_exits", "does not say whether a program has exited by itself"},
+    {Ability::ProcessCount, "process_count", "does not limit the number of processes"},
+    {Ability::HostNames, "host_names", "cannot give a container a host name"},
+    {Ability::NetworkParts, "network_parts", "does not keep networks apart"},
     {Ability::WorkingDisk, "working_disk", "is degraded"},
 });
 

@@ -37,6 +37,11 @@ enum class Ability : std::uint8_t {
   CpuQuota,
   DiskLimit,
   Conntrack,
+  ImageChecks,
+  OwnExits,
+  ProcessCount,
+  HostNames,
+  NetworkParts,
   WorkingDisk,
 };
 

@@ -72,6 +72,20 @@ std::vector<std::string> changed_keys(const TaskSpec& a, const TaskSpec& b) {
   compare_setting("read_only", &ContainerSettings::read_only);
   compare_setting("capabilities", &ContainerSettings::capabilities);
   compare_setting("devices", &ContainerSettings::devices);
+  compare_setting("dropped_capabilities", &ContainerSettings::dropped_capabilities);
+  compare_setting("no_new_privileges", &ContainerSettings::no_new_privileges);
+  compare_setting("pids_limit", &ContainerSettings::processes_max);
+  compare_setting("cpu_limit", &ContainerSettings::millicpus_max);
+  compare_setting("hostname", &ContainerSettings::hostname);
+  compare_setting("extra_hosts", &ContainerSettings::extra_hosts);
+  compare_setting("dns", &ContainerSettings::dns);
+  compare_setting("dns_search", &ContainerSettings::dns_search);
+  compare_setting("dns_options", &ContainerSettings::dns_options);
+  compare_setting("sysctls", &ContainerSettings::sysctls);
+  compare_setting("init", &ContainerSettings::init);
+  compare_setting("stop_signal", &ContainerSettings::stop_signal);
+  compare_setting("subpaths", &ContainerSettings::subpaths);
+  compare_setting("all_gpus", &ContainerSettings::all_gpus);
   return keys;
 }
 

@@ -44,6 +44,7 @@ constexpr auto kConditionTraits = std::to_array<ConditionTraits>({
     {ConditionKind::NotEnforced, "not_enforced", kWarningSeverity, false},
     {ConditionKind::FieldIgnored, "field_ignored", kWarningSeverity, false},
     {ConditionKind::NoEffect, "no_effect", kWarningSeverity, false},
+    {ConditionKind::MayNotWork, "may_not_work", kWarningSeverity, false},
     {ConditionKind::Notice, "notice", kWarningSeverity, false},
 });
 

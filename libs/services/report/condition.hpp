@@ -52,6 +52,7 @@ enum class ConditionKind : std::uint8_t {
   NotEnforced,
   FieldIgnored,
   NoEffect,
+  MayNotWork,
   Notice,
 };
 
