@@ -24,6 +24,7 @@ if(reader)
                           endless_run external_section full_detail services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
   if(MESETA_WITH_LINUX)
-    meseta_library(model_convert FOLDER convert DEPS model_reader COLD convert/* INTERNAL compose_outline)
+    meseta_library(model_convert FOLDER convert DEPS model_reader COLD convert/*
+                   INTERNAL compose_file compose_outline)
   endif()
 endif()

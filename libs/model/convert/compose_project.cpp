@@ -7,7 +7,6 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/convert/compose_data.hpp"
-#include "model/convert/compose_outline.hpp"
 #include "model/convert/compose_service.hpp"
 #include "model/convert/compose_variables.hpp"
 #include "services/stack.hpp"
@@ -469,30 +468,10 @@ class ComposeProject {
 
 }  // namespace
 
-Result<StackDraft> convert_compose(YamlNode& root, const ForeignFile& file, ForeignNotes& notes) {
-  const std::filesystem::path folder = file.folder;
-  ComposeVariables variables(file.variables, notes);
-  const auto defaults =
-      variables.parse(file.files.read(folder / ".env").value_or(""), folder / ".env");
-  TRY(defaults);
-  variables.add(*defaults);
-  const ForeignValue whole(root, notes);
-  const std::string given_name = variables.find("COMPOSE_PROJECT_NAME").value_or("");
-  const std::string outline = outline_of(root);
-  const std::string unnamed =
-      file.default_space.empty() ? folder.filename().string() : file.default_space;
-  variables.add(
-      {{"COMPOSE_PROJECT_NAME", file.space == unnamed ? unnamed : whole["name"].text(unnamed)}});
-  TRY(variables.interpolate(root, {.file = file.name}));
-  if (whole["include"].given())
-    whole["include"].obstruct("convert the output of `docker compose config`");
-  for (const char* const ending : {".override.yaml", ".override.yml"}) {
-    const std::string other = std::filesystem::path(file.name).stem().string() + ending;
-    if (file.files.read(folder / other))
-      whole["version"].obstruct(other +
-                                " is left out: convert the output of `docker compose config`");
-  }
-  return ComposeProject(whole, file, variables).convert(given_name, outline);
+Result<StackDraft> convert_compose_project(const ForeignValue& root, const ForeignFile& file,
+                                           ComposeVariables& variables,
+                                           const ComposeIdentity& identity) {
+  return ComposeProject(root, file, variables).convert(identity.given_name, identity.outline);
 }
 
 }  // namespace meseta::convert

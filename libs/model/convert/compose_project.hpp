@@ -2,13 +2,22 @@
 // files: dependencies, variables, volumes and secrets.
 #pragma once
 
+#include "model/convert/compose_variables.hpp"
 #include "model/convert/conversion.hpp"
 #include "model/convert/service_draft.hpp"
 
 namespace meseta::convert {
 
-// Replaces the variables in `root`.
-[[nodiscard]] Result<StackDraft> convert_compose(YamlNode& root, const ForeignFile& file,
-                                                 ForeignNotes& notes);
+// What tells a project from others, beside the `name` in its file.
+struct ComposeIdentity {
+  std::string given_name;  // COMPOSE_PROJECT_NAME, as the user has set it.
+  std::string outline;
+};
+
+// The variables in `root` have been replaced.
+[[nodiscard]] Result<StackDraft> convert_compose_project(const ForeignValue& root,
+                                                         const ForeignFile& file,
+                                                         ComposeVariables& variables,
+                                                         const ComposeIdentity& identity);
 
 }  // namespace meseta::convert

@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "engine/base/try.hpp"
-#include "model/convert/compose_project.hpp"
+#include "model/convert/compose_file.hpp"
 #include "model/convert/marathon_group.hpp"
 #include "model/reader/foreign_format.hpp"
 #include "model/reader/services_file.hpp"
