@@ -99,6 +99,9 @@ struct Instance {
   std::string warning = {};        // What its agent has said about fields that it ignores.
   std::uint32_t unenforced = 0;    // The limits that it runs without. See abilities/needs.hpp.
   bool interrupted = false;  // True for a run that is being killed, but whose result still counts.
+  // True if it was launched with `restart: on_failure`, on an agent that can tell an exit from a
+  // stop.
+  bool may_finish = false;
 
   // These methods read the observed state. The first three are false once it is being stopped.
   [[nodiscard]] bool is_starting() const { return phase == Phase::Launched; }
@@ -143,6 +146,7 @@ struct Instance {
     visit_later(v, self.index, self.peers, self.filled, self.refilled, self.members, self.end,
                 self.replaced);
     visit_for_network(v, self.private_address);
+    visit_for_compose(v, self.may_finish);
   }
 };
 

@@ -28,10 +28,11 @@ struct LaterFieldFinder {
   void operator()(const char* name, const std::optional<T>& value) {
     if (value) (*this)(name, *value);
   }
-  // They are many, and only one has a later field.
+  // Instances are many, and only two of their fields are later ones.
   void operator()(const char* /*name*/, const std::vector<Instance>& instances) {
     for (const Instance& one : instances) {
       if (one.private_address != 0) needed = std::max(needed, kNetworkEncoding);
+      if (one.may_finish) needed = std::max(needed, kComposeEncoding);
     }
   }
 
