@@ -1,6 +1,7 @@
 #include "model/reader/build_service_container.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <filesystem>
 #include <set>
@@ -10,6 +11,8 @@
 #include "engine/resources/text_form.hpp"
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/resource_texts.hpp"
+#include "services/abilities/container_rights.hpp"
+#include "services/abilities/needs.hpp"
 
 namespace meseta {
 
@@ -34,6 +37,40 @@ std::string known_name(std::string name, std::string_view names) {
   const bool is_known =
       name.find(' ') == std::string::npos && names.find(" " + name + " ") != std::string_view::npos;
   return is_known ? name : "";
+}
+
+// Returns the usual name of a signal of Linux without `SIG`, or an empty text for an unknown one.
+std::string stop_signal_name(std::string name) {
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"HUP",  "INT",  "QUIT", "ILL",    "TRAP",   "ABRT",  "BUS",  "FPE",  "KILL", "USR1", "SEGV",
+       "USR2", "PIPE", "ALRM", "TERM",   "STKFLT", "CHLD",  "CONT", "STOP", "TSTP", "TTIN", "TTOU",
+       "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "IO",   "PWR",  "SYS"});
+  constexpr std::size_t kRealTimeMin = 34;
+  constexpr std::size_t kRealTimeMax = 64;
+  for (char& c : name) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  if (name.starts_with("SIG")) name.erase(0, 3);
+  for (std::size_t number = 1; number <= kNames.size(); ++number) {
+    const std::string_view usual = kNames.at(number - 1);
+    if (name == usual || name == std::to_string(number)) return std::string(usual);
+  }
+  for (std::size_t number = kRealTimeMin; number <= kRealTimeMax; ++number) {
+    // Docker counts from the nearer end.
+    const bool is_low = number - kRealTimeMin <= kRealTimeMax - number;
+    const std::size_t distance = is_low ? number - kRealTimeMin : kRealTimeMax - number;
+    std::string usual = is_low ? "RTMIN" : "RTMAX";
+    if (distance != 0) usual += (is_low ? "+" : "-") + std::to_string(distance);
+    if (name == usual || name == std::to_string(number)) return usual;
+  }
+  return {};
+}
+
+bool is_control_character(unsigned char c) { return std::iscntrl(c) != 0; }
+
+// Without a network, a task has Docker's bridge only if it certainly runs in Docker.
+bool has_own_network(const services::TaskSpec& task) {
+  const bool is_bridged = task.network == "bridge" || (task.network.empty() && !task.ports.empty());
+  return task.private_network || services::names_network(task) ||
+         (is_bridged && task.containerizer == services::TaskSpec::Containerizer::Docker);
 }
 
 // The second is empty if there is no colon.
@@ -61,7 +98,16 @@ class ContainerSettingsBuilder {
     add_capabilities();
     set_program();
     set_memory();
+    set_cpu_limit();
+    set_hostname();
+    set_stop_signal();
+    add_sysctls();
+    add_subpaths();
+    set_gpus();
     to_.read_only = from_.read_only();
+    to_.no_new_privileges = from_.no_new_privileges();
+    to_.processes_max = from_.pids_limit();
+    to_.init = from_.init();
   }
 
  private:
@@ -125,11 +171,14 @@ class ContainerSettingsBuilder {
 
   void add_devices() {
     for (int i = 0; i < from_.devices_size(); ++i) {
-      const auto [host, inner] = around_colon(from_.devices(i));
+      std::string text = from_.devices(i);
+      const bool read_only = text.ends_with(":ro");
+      if (read_only) text.resize(text.size() - 3);
+      const auto [host, inner] = around_colon(text);
       if (!container_path(host).starts_with("/dev/"))
         return refuse_item("devices", i, from_.devices(i), "a path in /dev");
-      to_.devices.push_back(
-          {container_path(host), take_target("devices", i, inner.empty() ? host : inner)});
+      to_.devices.push_back({container_path(host),
+                             take_target("devices", i, inner.empty() ? host : inner), read_only});
     }
   }
 
@@ -165,6 +214,112 @@ class ContainerSettingsBuilder {
       refuse_item("capabilities", i, from_.capabilities(i), "a name such as NET_ADMIN");
     }
     to_.capabilities.assign(names.begin(), names.end());
+    names.clear();
+    for (int i = 0; i < from_.dropped_capabilities_size(); ++i) {
+      const std::string& text = from_.dropped_capabilities(i);
+      if (!names.insert(known_name(text, " ALL" + std::string(kCapabilityNames))).first->empty())
+        continue;
+      refuse_item("dropped_capabilities", i, text, "ALL, or a name such as NET_RAW");
+    }
+    const std::string all(services::kAllCapabilities);
+    if (names.contains(all)) names = {all};
+    to_.dropped_capabilities.assign(names.begin(), names.end());
+  }
+
+  [[nodiscard]] Quantity requested(KnownName name) const {
+    return parse_resources(task_.resources).value_or(Resources()).scalars().get(name);
+  }
+
+  void set_cpu_limit() {
+    to_.millicpus_max = static_cast<std::uint32_t>(from_.cpu_limit());
+    if (from_.cpu_limit() == 0 || from_.cpu_limit() >= requested(KnownName::Cpus).milli) return;
+    building_.refuse(from_, "cpu_limit",
+                     "cpu_limit is below cpus of resources, which is " +
+                         to_string(requested(KnownName::Cpus)) + "; expected at least as much");
+  }
+
+  void set_gpus() {
+    to_.all_gpus = from_.all_gpus();
+    if (!to_.all_gpus || requested(KnownName::Gpus) > Quantity{}) return;
+    building_.refuse(from_, "all_gpus",
+                     "all_gpus is given without gpus in resources; expected the fewest that an "
+                     "instance needs, as in resources: gpus:1");
+  }
+
+  void set_hostname() {
+    constexpr std::size_t kBytesMax = 64;  // The limit of Linux.
+    const auto is_plain = [](unsigned char c) {
+      return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
+    };
+    to_.hostname = from_.hostname();
+    if (to_.hostname.size() <= kBytesMax && std::ranges::all_of(to_.hostname, is_plain)) return;
+    building_.refuse(from_, "hostname",
+                     "hostname is " + quote_input(to_.hostname) +
+                         "; expected at most 64 letters, digits and -._");
+  }
+
+  void set_stop_signal() {
+    if (from_.stop_signal().empty()) return;
+    to_.stop_signal = stop_signal_name(from_.stop_signal());
+    if (!to_.stop_signal.empty()) return;
+    building_.refuse(from_, "stop_signal",
+                     "stop_signal is " + quote_input(from_.stop_signal()) +
+                         "; expected a signal such as QUIT, SIGQUIT or 3");
+  }
+
+  void add_sysctls() {
+    using services::SysctlScope;
+    constexpr std::size_t kValueBytesMax = 1'024;
+    for (const scenario::Variable& one : from_.sysctls()) {
+      const SysctlScope scope = services::scope_of_sysctl(one.name());
+      const std::string name = "the sysctl " + quote_input(one.name());
+      const std::string& value = one.value();
+      if (scope == SysctlScope::Machine) {
+        building_.refuse(one, {},
+                         name +
+                             " does not belong to a container; expected one of its namespaces, "
+                             "such as net.core.somaxconn, kernel.shmmax or fs.mqueue.msg_max");
+      } else if (scope == SysctlScope::Network && !has_own_network(task_)) {
+        building_.refuse(one, {},
+                         name +
+                             " would change the network of the agent; expected a service in "
+                             "the private network, or with a named network");
+      } else if (value.empty() || value.size() > kValueBytesMax ||
+                 std::ranges::any_of(value,
+                                     [](char c) { return c != '\t' && is_control_character(c); })) {
+        building_.refuse(
+            one, {},
+            name + " is " + quote_input(value) + "; expected one line of at most 1024 bytes");
+      } else {
+        to_.sysctls.push_back({one.name(), value});
+      }
+    }
+    std::ranges::sort(to_.sysctls, {}, &ContainerSettings::Pair::name);
+  }
+
+  void add_subpaths() {
+    constexpr std::size_t kBytesMax = 1'024;
+    std::set<std::string> paths;
+    for (const scenario::Variable& one : from_.subpaths()) {
+      const std::string path = container_path(one.name());
+      const std::string& text = one.value();
+      // The added name tells the whole folder, such as `.`, from a path that is refused.
+      const std::string part = container_path("/" + text + "/part");
+      if (std::ranges::count(to_.data_folders, path, &services::Volume::inner) == 0 ||
+          !paths.insert(path).second) {
+        building_.refuse(one, {},
+                         "subpaths names " + quote_input(one.name()) +
+                             "; expected a path of data.folders, and each only once");
+      } else if (part.empty() || text.starts_with('/') || text.size() > kBytesMax ||
+                 std::ranges::any_of(text, is_control_character)) {
+        building_.refuse(one, {},
+                         "the subpath is " + quote_input(text) +
+                             "; expected a relative path without .. and colons, as in site/www");
+      } else if (const std::size_t end = part.rfind('/'); end != 0) {
+        to_.subpaths.push_back({path, part.substr(1, end - 1)});
+      }
+    }
+    std::ranges::sort(to_.subpaths, {}, &ContainerSettings::Pair::name);
   }
 
   void set_program() {
@@ -188,9 +343,8 @@ class ContainerSettingsBuilder {
     to_.shared_megabytes = from_.shm_size();
     to_.megabytes_max =
         building_.places.given(from_, "memory_limit: none") ? UINT32_MAX : from_.memory_limit();
-    const Resources requested = parse_resources(task_.resources).value_or(Resources());
     if (to_.megabytes_max == 0 ||
-        std::int64_t{to_.megabytes_max} * 1'000 >= requested.scalars().get(KnownName::Mem).milli) {
+        std::int64_t{to_.megabytes_max} * 1'000 >= requested(KnownName::Mem).milli) {
       return;
     }
     building_.refuse(from_, "memory_limit",
@@ -221,9 +375,28 @@ void build_service_container(const scenario::ServiceOrJob& from, bool has_namesp
                              const Building& building, services::TaskSpec& task) {
   ContainerSettingsBuilder(from, building, task).build();
   if (task.container.empty() || (has_namespace && !task.image.empty())) return;
-  for (const std::string key :
-       {"mounts", "secret_files", "entrypoint", "working_dir", "image_user", "memory_limit",
-        "shm_size", "tmpfs", "rlimits", "read_only", "capabilities", "devices", "data"}) {
+  for (const std::string key : {"mounts",
+                                "secret_files",
+                                "entrypoint",
+                                "working_dir",
+                                "image_user",
+                                "memory_limit",
+                                "shm_size",
+                                "tmpfs",
+                                "rlimits",
+                                "read_only",
+                                "capabilities",
+                                "devices",
+                                "dropped_capabilities",
+                                "no_new_privileges",
+                                "pids_limit",
+                                "cpu_limit",
+                                "hostname",
+                                "sysctls",
+                                "init",
+                                "stop_signal",
+                                "all_gpus",
+                                "data"}) {
     if (!building.places.given(from, key) && !building.places.given(from, key + ": none")) continue;
     return building.refuse(from, key,
                            (key == "data" ? "data.folders" : key) +

@@ -74,6 +74,22 @@ TEST(ServicesFiles, AnotherWayToWriteThemIsNoNewVersion) {
               "  ports: [{port: 80, protocol: tcp}]"));
 }
 
+TEST(ServicesFiles, AnotherWayToWriteTheRightsOfAContainerIsNoNewVersion) {
+  const auto container = [](const std::string& keys) {
+    return spec_in("namespace: a\n" + web("data: {folders: ['a:/a', 'b:/b']}, " + keys))
+        .task.container;
+  };
+  const auto made = container(
+      "dropped_capabilities: [kill, all], stop_signal: 3, subpaths: {/a/: ./x//y/, /b: .}, "
+      "sysctls: {kernel.shmmni: 1, fs.mqueue.msg_max: 2}, devices: ['/dev/sda:ro']");
+  EXPECT_TRUE(made == container("dropped_capabilities: [ALL], stop_signal: SIGQUIT, "
+                                "subpaths: {/a: x/y}, devices: ['/dev/sda:/dev/sda:ro'], "
+                                "sysctls: {fs.mqueue.msg_max: 2, kernel.shmmni: 1}"));
+  EXPECT_EQ(made.subpaths.at(0).value, "x/y");
+  EXPECT_TRUE(made.devices.at(0).read_only);
+  EXPECT_EQ(container("stop_signal: 37").stop_signal, "RTMIN+3");
+}
+
 TEST(ServicesFiles, HealthChecksNameTheirPort) {
   const std::string ports = "ports: [{port: 53, protocol: udp}, 80, {port: 90, name: admin}], ";
   EXPECT_EQ(spec_in(web(ports + "health: {tcp: true}")).task.health.port, 1);
@@ -110,6 +126,19 @@ TEST(ServicesFiles, RefusalsNameThePlaceAndTheCause) {
            {web("rlimits: {nofile: '9:8'}"), "in rising order"},
            {web("capabilities: [NET_ADMN]"), "a name such as NET_ADMIN"},
            {web("devices: [/etc/shadow]"), "a path in /dev"},
+           {web("dropped_capabilities: [EVERY]"), "ALL, or a name such as NET_RAW"},
+           {web("pids_limit: 9"), "pids_limit needs a namespace"},
+           {web("cpu_limit: 0.5, resources: 'cpus:1'"), "is below cpus of resources, which is 1"},
+           {web("all_gpus: true"), "all_gpus is given without gpus"},
+           {web("hostname: 'a b'"), "at most 64 letters"},
+           {web("stop_signal: SIGNONE"), "expected a signal such as QUIT"},
+           {web("stop_signal: 32"), "expected a signal such as QUIT"},
+           {web("sysctls: {vm.max_map_count: 1}"), "does not belong to a container"},
+           {web("sysctls: {net.core.somaxconn: 1}"), "would change the network of the agent"},
+           {web("sysctls: {kernel.shmmax: ''}"), "expected one line"},
+           {web("subpaths: {/a: b}"), "expected a path of data.folders"},
+           {web("data: {folders: ['a:/a']}, subpaths: {/a: b/../..}"), "without .. and colons"},
+           {web("data: {folders: ['a:/a']}, subpaths: {/a: /b}"), "expected a relative path"},
            {web("memory_limit: 1MB"), "is below mem"},
            {web("user: a, image_user: b"), "expected one of them"},
            {web("publish: [80]"), "is for the private network"},
