@@ -9,6 +9,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/reader/build_service_names.hpp"
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/resource_texts.hpp"
 #include "services/abilities/container_rights.hpp"
@@ -374,6 +375,7 @@ std::string container_path(const std::string& text) {
 void build_service_container(const scenario::ServiceOrJob& from, bool has_namespace,
                              const Building& building, services::TaskSpec& task) {
   ContainerSettingsBuilder(from, building, task).build();
+  build_service_names(from, has_namespace, building, task);
   if (task.container.empty() || (has_namespace && !task.image.empty())) return;
   for (const std::string key : {"mounts",
                                 "secret_files",

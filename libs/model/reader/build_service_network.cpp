@@ -61,13 +61,69 @@ void build_private_ports(const scenario::ServiceOrJob& from, const Building& bui
   add_checked_port(from, building, spec);
 }
 
+// `from` is a service or one of its networks.
+template <class Message>
+std::vector<std::string> build_aliases(const Message& from, const Building& building) {
+  for (int i = 0; i < from.aliases_size(); ++i) {
+    if (services::is_network_name(from.aliases(i)) && services::ip_in(from.aliases(i)) == 0)
+      continue;
+    building.findings.refuse(building.places.of_item(from, "aliases", i),
+                             "the alias is " + quote_input(from.aliases(i)) +
+                                 "; expected a name of at most 189 letters, digits and -._");
+  }
+  return sorted_names(from.aliases());
+}
+
+std::vector<std::string> build_namespaces(
+    const google::protobuf::Message& from, const char* key,
+    const google::protobuf::RepeatedPtrField<std::string>& names, const Building& building) {
+  for (int i = 0; i < names.size(); ++i) {
+    if (is_label(names[i])) continue;
+    building.findings.refuse(
+        building.places.of_item(from, key, i),
+        quote_input(names[i]) + " cannot be a namespace; expected a name such as blog");
+  }
+  return sorted_names(names);
+}
+
+std::vector<services::JoinedNetwork> build_joined_networks(const scenario::ServiceOrJob& from,
+                                                           const Building& building) {
+  constexpr std::size_t kSharingsMax = 100;  // Each takes an element in all routers, per instance.
+  std::vector<services::JoinedNetwork> made;
+  std::size_t sharings = 0;
+  for (const scenario::JoinedNetwork& one : from.networks()) {
+    if (!services::is_network_name(one.name())) {
+      building.refuse(one, "name",
+                      "the network is " + quote_input(one.name()) +
+                          "; expected a name of at most 189 letters, digits and -._");
+    } else if (std::ranges::count(made, one.name(), &services::JoinedNetwork::name) > 0) {
+      building.refuse(one, "name",
+                      "the network " + one.name() + " is named twice; expected each network once");
+    }
+    made.push_back(
+        {.name = one.name(),
+         .internal = one.internal(),
+         .external = one.external(),
+         .aliases = build_aliases(one, building),
+         .shared_with = build_namespaces(one, "shared_with", one.shared_with(), building)});
+    sharings += made.back().shared_with.size();
+  }
+  if (sharings > kSharingsMax) {
+    building.refuse(from, "networks",
+                    "shared_with has " + std::to_string(sharings) +
+                        " items in all networks together; expected at most 100");
+  }
+  std::ranges::sort(made, {}, &services::JoinedNetwork::name);
+  return made;
+}
+
 }  // namespace
 
 void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
                            const Building& building, services::ServiceSpec& spec) {
   spec.task.private_network = is_private && from.network() != "host";
   if (!spec.task.private_network) {
-    for (const std::string key : {"publish", "aliases", "allow"}) {
+    for (const std::string key : {"publish", "aliases", "allow", "networks"}) {
       if (!building.places.given(from, key)) continue;
       building.refuse(from, key,
                       key + " is for the private network; expected " +
@@ -80,21 +136,9 @@ void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
                     "network is " + quote_input(from.network()) +
                         " in a file with private_network; expected host, or no network");
   }
-  for (int i = 0; i < from.aliases_size(); ++i) {
-    if (services::is_network_name(from.aliases(i)) && services::ip_in(from.aliases(i)) == 0)
-      continue;
-    building.findings.refuse(building.places.of_item(from, "aliases", i),
-                             "the alias is " + quote_input(from.aliases(i)) +
-                                 "; expected a name of at most 189 letters, digits and -._");
-  }
-  for (int i = 0; i < from.allow_size(); ++i) {
-    if (is_label(from.allow(i))) continue;
-    building.findings.refuse(
-        building.places.of_item(from, "allow", i),
-        quote_input(from.allow(i)) + " cannot be a namespace; expected a name such as blog");
-  }
-  spec.terms.aliases = sorted_names(from.aliases());
-  spec.terms.allowed = sorted_names(from.allow());
+  spec.terms.aliases = build_aliases(from, building);
+  spec.terms.allowed = build_namespaces(from, "allow", from.allow(), building);
+  spec.terms.networks = build_joined_networks(from, building);
   spec.terms.published = build_published(from, building);
   build_private_ports(from, building, spec);
 }
