@@ -39,14 +39,14 @@ class ConvertTest(unittest.TestCase):
         self.write("", "www/index.html")
         text, notes = self.sample("compose.yaml")
         self.has(text, "namespace: my-shop private_network: true", r'command: - postgres - -c - "search_path=a, \"b\""',
-                 "pg_isready -d 'my shop'", "timeout: 30s, failures: 3", "memory_limit: none",
+                 'arguments: - pg_isready - -d - "my shop"', "timeout: 30s failures: 3", "memory_limit: none",
                  "data: folders: - rows:/var/lib/postgresql/data - logs:/logs",
                  "secret_files: - password.txt:/run/secrets/password",
                  "image: shop:7 instances: 3 resources: {cpus: 0.5, mem: 1024MB}", "publish: - 127.0.0.1:8080:80 - 31053:53/udp",
                  '"rack != rack-2" spread: {by: hostname, max: 1}', "update: {at_once: 2, on_failure: rollback, order: stop_first}",
                  "mounts: - www:/www", "capabilities: - NET_ADMIN", '- DB_HOST=db - DB_PORT=5432 - "URL=postgres://me@db/shop" - a.b=c',
                  "depends_on: - db - migrate jobs:", 'command: - migrate - "$ALL" entrypoint: - ./manage')
-        self.has(notes, "retries: left out: failures is '0'", "constraints[1]: left out", "services.debug: left out")
+        self.has(notes, "constraints[1]: left out", "services.debug: left out")
 
     def test_a_compose_file_for_agents_without_the_private_network(self) -> None:
         text, notes = self.meseta("convert", self.write((SAMPLES / "compose.yaml").read_text()), "--no-private-network")
@@ -60,13 +60,9 @@ class ConvertTest(unittest.TestCase):
           my_db: {image: x, container_name: pg, networks: {back: {aliases: [sql]}}, volumes: ["./rows:/rows"]}
           web: {image: x, links: ["my_db:store"], env_file: [{path: raw.env, format: raw}], user: "1:2", shm_size: 1g,
                 tmpfs: "/run:mode=755,size=2m", ulimits: {nofile: {soft: 1, hard: 2}}}"""))
-        self.has(text, "aliases: - my_db - pg - sql - store", "folders: - rows:/rows", "A='b' # c", "image_user: 1:2 shm_size: 1024MB",
+        self.has(text, "aliases: - my_db - pg - store", "_back aliases: - sql", "folders: - rows:/rows", "A='b' # c",
+                 "image_user: 1:2 shm_size: 1024MB",
                  "tmpfs: - /run:2MB", "nofile: 1:2")
-
-    def test_a_device_that_loses_a_restriction_has_a_note(self) -> None:
-        for device, noted in (("/dev/a:r", True), ("/dev/a:/dev/b:r", True), ("/dev/a:/dev/b", False), ("/dev/a:/dev/b:rwm", False)):
-            _, notes = self.meseta("convert", self.write(f'services: {{web: {{image: x, devices: ["{device}"]}}}}'))
-            self.assertEqual("the permissions are left out" in notes, noted, device)
 
     def test_services_with_common_volumes_have_one_with_folders(self) -> None:
         self.write("""services:

@@ -4,12 +4,11 @@
 #include <set>
 #include <utility>
 
+#include "model/convert/compose_table.hpp"
+
 namespace meseta::convert {
 
 namespace {
-
-constexpr const char* kEmptyVolume =
-    "a new volume is empty and has 1GB, unless the file names a size under `x-meseta`";
 
 // By source. Volumes keep their names.
 std::map<std::string, std::string> folder_names(const std::vector<const ComposeData::Use*>& uses) {
@@ -65,17 +64,13 @@ void ComposeData::write_unwritten(const Use& use, bool is_shared, StackDraft& st
   ServiceDraft& to = *stack.find(use.service);
   if (!use.copy.empty()) {
     if (to.append("mounts", text_node(use.copy), use.from) && !use.read_only)
-      use.from.note("is read-only");
+      report(ComposeCase::FilesAreCopied, use.from);
   } else if (use.source.starts_with('.')) {
-    return obstruct_unless_deployed(
-        use, use.source + " has no files; put them there, or into the image", to, stack);
+    return obstruct_unless_deployed(use, text_of(ComposeCase::NoFiles, {use.source}), to, stack);
   } else if (is_shared) {
-    return obstruct_unless_deployed(
-        use, "no service writes to it; remove `ro` where the image has its files", to, stack);
+    return obstruct_unless_deployed(use, text_of(ComposeCase::NoWriter), to, stack);
   } else {
-    use.from.note(
-        "no service writes to it, so the files of the image are there, unless the project has this "
-        "volume already");
+    report(ComposeCase::UnwrittenVolume, use.from);
   }
   describe(use, to);
 }
@@ -120,16 +115,15 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
         write_unwritten(*use, is_shared, stack);
         continue;
       }
-      obstruct_unless_deployed(
-          *use, "a volume belongs to a service with one instance; mount it in such a service, too",
-          *stack.find(use->service), stack);
+      obstruct_unless_deployed(*use, text_of(ComposeCase::NoKeeper), *stack.find(use->service),
+                               stack);
     }
     return;
   }
   const Use& first = **owner;
   ServiceDraft& keeper = *stack.find(first.service);
   const std::string size = size_of(uses);
-  if (first.size.empty()) first.from.note(kEmptyVolume);
+  if (!keeper.has_one_instance()) report(ComposeCase::VolumeForEachReplica, first.from);
   if (uses.size() == 1 && !stack.private_network) {  // Folders need agents that are root.
     keeper.set("data", map_node({{"path", first.target}, {"size", size}}), first.from);
     return describe(first, keeper);
@@ -150,7 +144,7 @@ void ComposeData::write_group(const std::vector<const Use*>& uses, StackDraft& s
   }
   for (const Use* const use : uses) {
     if (use->source.starts_with('.') && use->copy.empty())
-      use->from.note(use->source + " has no files here, so it is a folder in a volume");
+      report(ComposeCase::FolderBecomesVolume, use->from, {use->source});
     if (names.at(use->source) != use->source || !use->size.empty() || !use->name.empty())
       describe(*use, *stack.find(use->service));
   }

@@ -7,7 +7,13 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/convert/compose_data.hpp"
+#include "model/convert/compose_health.hpp"
+#include "model/convert/compose_networks.hpp"
+#include "model/convert/compose_notes.hpp"
+#include "model/convert/compose_ports.hpp"
+#include "model/convert/compose_rights.hpp"
 #include "model/convert/compose_service.hpp"
+#include "model/convert/compose_table.hpp"
 #include "model/convert/compose_variables.hpp"
 #include "services/stack.hpp"
 #include "text/shell_word.hpp"
@@ -26,34 +32,6 @@ using ComposeEnvironment = std::map<std::string, ComposeSetting>;
 std::string prefix_of_used(std::string name) {
   for (char& c : name) c = c == '-' ? '_' : static_cast<char>(std::toupper(c));
   return name;
-}
-
-// As in `redis://db/0` and `db:5432`, or alone in a variable such as `PGHOST`.
-bool names_host(const std::string& variable, const std::string& value, const std::string& host) {
-  for (const char* const word :
-       {"HOST", "HOSTS", "HOSTNAME", "SERVER", "ADDR", "ADDRESS", "URL", "URI"}) {
-    if (value == host && variable.ends_with(word)) return true;
-  }
-  const auto is_inner = [](char c) {
-    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_' || c == '.';
-  };
-  const std::string text = "  " + value + "  ";
-  for (std::size_t at = text.find(host, 2); at != std::string::npos; at = text.find(host, at + 1)) {
-    const std::size_t end = at + host.size();
-    if (end + 2 > text.size() || is_inner(text[at - 1]) || is_inner(text[end])) continue;
-    const bool in_url = text[at - 1] == '@' || text.compare(at - 2, 2, "//") == 0;
-    if (text[end] == ':' ? '0' <= text[end + 1] && text[end + 1] <= '9'
-                         : in_url && text[end] != '@')
-      return true;
-  }
-  return false;
-}
-
-bool checks_host(const ForeignValue& service, const std::string& host) {
-  const ForeignValue test = service["healthcheck"]["test"];
-  std::string line = " " + test.peek();
-  for (const ForeignValue& word : test.items()) line += " " + word.peek();
-  return names_host("", line, host) || (line + " ").find(" -h " + host + " ") != std::string::npos;
 }
 
 // Each line is `NAME=value`, as it stands.
@@ -79,6 +57,39 @@ std::string size_under_extension(const ForeignValue& extension) {
   return "";
 }
 
+// Returns true for a label from which Traefik or caddy-docker-proxy would make a route.
+bool is_route_label(const std::string& label) {
+  const std::string name = label.substr(0, label.find_first_of(".=_"));
+  return name == "caddy" || (name == "traefik" && !label.starts_with("traefik.enable=false"));
+}
+
+void note_route_labels(const ForeignValue& labels) {
+  const auto is_item = [](const ForeignValue& one) { return is_route_label(one.peek()); };
+  const auto is_entry = [](const ForeignValue& one) {
+    return is_route_label(one.key() + "=" + one.peek());
+  };
+  if (std::ranges::none_of(labels.items(), is_item) &&
+      std::ranges::none_of(labels.entries(), is_entry))
+    return;
+  labels.skip();
+  report(ComposeCase::RoutesByLabels, labels);
+}
+
+// Returns true for `ro`. The other options have keys in the long syntax.
+bool read_mount_option(const std::string& option, const ForeignValue& from) {
+  if (option == "z" || option == "Z") {
+    report_as("volumes.bind.selinux", from);
+  } else if (option == "nocopy") {
+    report_as("volumes.volume.nocopy", from);
+  } else if (option.ends_with("shared") || option.ends_with("slave")) {
+    report_as("volumes.bind.propagation", from);
+  } else if (option != "ro" && option != "rw" && option != "cached" && option != "delegated" &&
+             option != "consistent" && !option.ends_with("private")) {
+    from.note("the option " + quote_input(option) + " is left out");
+  }
+  return option == "ro";
+}
+
 class ComposeProject {
  public:
   ComposeProject(ForeignValue root, const ForeignFile& file, ComposeVariables& variables)
@@ -99,31 +110,28 @@ class ComposeProject {
         if (other["condition"].is("service_completed_successfully")) jobs.insert(other.key());
       }
     }
-    for (const ForeignValue& service : all) add_service(service, jobs.contains(service.key()));
+    ComposeNetworks networks(root_, name_in_docker(given_name),
+                             file_.private_network && file_.with_project);
+    for (const ForeignValue& service : all)
+      add_service(service, jobs.contains(service.key()), networks);
     data_.write_to(stack_);
     if (file_.with_project && !left_out_.empty())
       stack_.project.entries.push_back({.key = "left_out", .value = list_node(left_out_)});
+    networks.write_to(stack_, file_.text);
     for (const ForeignValue& service : all) {
       ServiceDraft* const draft = stack_.find(service.key());
       if (draft == nullptr) continue;
-      add_names(service, *draft);
+      add_subpaths(service, *draft);
       add_dependencies(service, *draft);
       TRY(add_environment(service, *draft));
     }
-    if (file_.private_network) {
-      if (root_["networks"].entries().size() > 1)
-        root_["networks"].note("become one network, in which all services reach each other");
-      root_["networks"].skip();
-    }
     for (const ForeignValue& volume : root_["volumes"].entries()) {
-      if (volume.entries().empty()) volume.skip();
       volume["driver"].skip_if("local");
-      if (volume["external"].is_true() || volume["driver_opts"].given()) {
-        volume.obstruct(
-            "its files are elsewhere, and the service would start without them; mount them on the "
-            "agents, and name that absolute path");
-      }
+      if (volume["external"].is_true() || volume["driver_opts"].given())
+        report_as("/volumes.*.external", volume);
     }
+    if (!file_.with_project) report(ComposeCase::OlderMaster, root_);
+    complete_compose_notes(root_, file_.with_project, stack_);
     return std::move(stack_);
   }
 
@@ -146,6 +154,14 @@ class ComposeProject {
                                {"earlier_namespace", has_moved ? earlier_space_ : ""}});
   }
 
+  // Returns the name that Docker would put before those of the project's networks.
+  [[nodiscard]] std::string name_in_docker(const std::string& given_name) const {
+    for (const std::string& name : {file_.space, given_name, root_["name"].peek()}) {
+      if (!name.empty()) return name;
+    }
+    return std::filesystem::path(file_.folder).filename();
+  }
+
   [[nodiscard]] std::string path_in_result(const std::string& path) const {
     if (path.starts_with('/')) return path;
     if (path.starts_with('~')) return variables_.find("HOME").value_or("") + path.substr(1);
@@ -162,78 +178,47 @@ class ComposeProject {
            std::find_first_of(own.begin(), own.end(), active.begin(), active.end()) != own.end();
   }
 
-  void add_service(const ForeignValue& from, bool job) {
+  void add_service(const ForeignValue& from, bool job, const ComposeNetworks& networks) {
     if (!is_in_active_profile(from)) {
       left_out_.push_back(label_like(from.key()));
       return from.leave_out("none of its profiles is in COMPOSE_PROFILES");
     }
     if (from["extends"].given())
       from["extends"].obstruct("convert the output of `docker compose config`");
+    if (from["provider"].given()) report_as("provider", from["provider"]);
     if (!from["image"].given() && !from["build"].given()) return from.leave_out("it has no image");
     ServiceDraft to(stack_.free_name(from.key()), job, file_.private_network);
     if (!to.set("image", text_node(from["image"].text(earlier_space_ + "-" + to.name())), from))
       return from.skip();
-    if (to.name() != from.key()) from.note("has the name " + to.name());
-    if (from["build"].given()) note_build(from, to.name());
-    convert_compose_service(from, to);
-    if (from["volumes_from"].given()) from["volumes_from"].obstruct("name the volumes in both");
+    if (to.name() != from.key()) report(ComposeCase::Renamed, from, {to.name()});
+    if (job && !from["deploy"]["mode"].is("replicated-job")) report(ComposeCase::BecomesJob, from);
+    if (!from["image"].given()) obstruct_build(from["build"], to.name());
+    const NewerKeys newer(to, file_.with_project);
+    convert_compose_service(from, to, newer);
+    convert_compose_rights(from, to, newer);
+    convert_compose_ports(from, networks.is_closed(from), to);
+    convert_compose_resolver(from, newer);
+    checks_[from.key()] = convert_compose_health(from, to, newer);
+    convert_compose_restart(from, to, newer);
+    note_route_labels(from["labels"]);
+    note_route_labels(from["deploy"]["labels"]);
+    if (from["volumes_from"].given()) report_as("volumes_from", from["volumes_from"]);
     for (const ForeignValue& volume : from["volumes"].items()) add_volume(volume, from, to);
     hosts_[from.key()] = from.key();
-    names_.insert(to.name());
     for (const char* const key : {"container_name", "hostname"}) {
       if (!from[key].peek().empty()) hosts_.emplace(from[key].peek(), from.key());
     }
     stack_.add(from.key(), std::move(to));
   }
 
-  static void note_build(const ForeignValue& from, const std::string& name) {
-    const ForeignValue build = from["build"];
-    if (from["image"].given()) return build.leave_out("the image must be in its registry");
+  static void obstruct_build(const ForeignValue& build, const std::string& name) {
     std::string command = "docker build -t REGISTRY/" + name;
     const std::filesystem::path context = build.text(build["context"].text("."));
     if (build["dockerfile"].given())
       command += " -f " + shell_word((context / build["dockerfile"].text()).string());
     if (build["target"].given()) command += " --target " + shell_word(build["target"].text());
-    build.obstruct("nothing is built; run `" + command + " " + shell_word(context.string()) +
-                   " && docker push REGISTRY/" + name + "`, and add `image: REGISTRY/" + name +
-                   "`");
-  }
-
-  void add_alias(const std::string& name, const ForeignValue& from, ServiceDraft& to) {
-    if (name.empty() || !to.is_private() || to.is_job()) return;
-    from.skip();
-    if (names_.insert(name).second) {
-      to.append("aliases", text_node(name), from);
-    } else if (name != to.name() && hosts_[name] != to.name()) {
-      from.note(quote_input(name) + " leads only to the first service with that name");
-    }
-    hosts_[name] = to.name();
-  }
-
-  void add_names(const ForeignValue& from, ServiceDraft& to) {
-    if (!file_.private_network) return;
-    if (from.key() != to.name()) add_alias(from.key(), from["image"], to);
-    for (const char* const key : {"container_name", "hostname"})
-      add_alias(from[key].peek(), from[key], to);
-    for (const ForeignValue& item : from["networks"].items()) item.skip();
-    for (const ForeignValue& network : from["networks"].entries()) {
-      for (const ForeignValue& alias : network["aliases"].items())
-        add_alias(alias.peek(), alias, to);
-      const std::string& address = network["ipv4_address"].peek();
-      if (!address.empty() && file_.text.find(address) != file_.text.rfind(address))
-        network["ipv4_address"].obstruct("no address is fixed; use the name " + to.name() +
-                                         " for it");
-    }
-    if (!from["hostname"].peek().empty() && !to.is_job())
-      from["hostname"].note("leads to the service, but an instance calls itself " + to.name() +
-                            "-N");
-    if (!to.has_one_instance() && checks_host(from, from.key()))
-      from["healthcheck"].obstruct("its name leads only to healthy instances; check localhost");
-    for (const ForeignValue& link : from["links"].items()) {
-      const std::vector<std::string> parts = parts_between(':', link.peek());
-      ServiceDraft* const other = stack_.find(parts.front());
-      if (other != nullptr && parts.size() > 1) add_alias(parts.back(), link, *other);
-    }
+    command += " " + shell_word(context.string()) + " && docker push REGISTRY/" + name;
+    report(ComposeCase::NoImage, build, {command, "REGISTRY/" + name});
   }
 
   // Returns the path as `./x` if it lies in the folder of the project, or else nothing.
@@ -248,9 +233,8 @@ class ComposeProject {
     to.append("volumes", text_node(path + ":" + use.target + (use.read_only ? ":ro" : "")),
               use.from);
     const std::string relative = as_relative(path);
-    if (!relative.empty())
-      use.from.note("is a path of the agents; " + relative +
-                    " would be sent along, or be a volume");
+    if (!relative.empty()) report(ComposeCase::PathOfAgents, use.from, {relative});
+    if (path.ends_with("/docker.sock")) report(ComposeCase::DockerSocket, use.from);
     const bool is_file = file_.is_file && file_.is_file(path);
     // If the same folder has been a volume under its relative path, it stays one.
     use.source = is_file ? std::filesystem::path(path).lexically_normal().string() : relative;
@@ -273,23 +257,15 @@ class ComposeProject {
     if (content == PathContent::Nothing || !use.copy.empty()) return data_.add(std::move(use));
     if (content == PathContent::TooLarge) {
       const std::string shown = use.source.substr(0, use.source.size() - 1);
-      data_.obstruct_unless_deployed(
-          use,
-          shown +
-              " has over 250 files or 1MB; put it into the image, or name an absolute "
-              "path that each agent has",
-          to, stack_);
+      data_.obstruct_unless_deployed(use, text_of(ComposeCase::TooManyFiles, {shown}), to, stack_);
       if (!file_.asks_cluster)
         to.append("volumes", text_node(both + (use.read_only ? ":ro" : "")), use.from);
       return;
     }
-    if (file_.files.read(path).value_or("").find("resolver 127.0.0.11") != std::string::npos) {
-      use.from.obstruct(
-          "names are in /etc/hosts, and no server is at 127.0.0.11; their addresses never "
-          "change, so write them into proxy_pass without a variable");
-    }
+    if (file_.files.read(path).value_or("").find("resolver 127.0.0.11") != std::string::npos)
+      report(ComposeCase::DockerResolver, use.from);
     if (to.append("mounts", text_node(both), use.from) && !use.read_only)
-      use.from.note("is read-only, unless it is a volume in the cluster already");
+      report(ComposeCase::FilesAreCopied, use.from);
     if (is_piped || !file_.is_file || !file_.is_file(path)) data_.describe(use, to);
   }
 
@@ -300,24 +276,28 @@ class ComposeProject {
       const std::vector<std::string> parts = parts_between(':', other.peek());
       const std::string above = parts.size() > 1 ? parts[1] : other["target"].peek();
       if (above.empty() || !target.starts_with(above + "/")) continue;
-      return from.obstruct("the volume at " + above + " would hide it; give it a name");
+      return report(ComposeCase::HiddenVolume, from, {above});
     }
-    from.leave_out("the volume has no name, so its files are lost with each instance");
+    from.skip();
+    report(is_switched_on(service["read_only"]) ? ComposeCase::AnonymousVolumeIsReadOnly
+                                                : ComposeCase::AnonymousVolume,
+           from);
   }
 
   void add_volume(const ForeignValue& from, const ForeignValue& service, ServiceDraft& to) {
     std::vector<std::string> parts = parts_between(':', from.text());
     const bool binds = from["type"].is("bind");
-    if (from["type"].is("tmpfs")) {
-      const std::string size = compose_size(from["tmpfs"]["size"].text());
-      to.append("tmpfs", text_node(from["target"].text() + (size.empty() ? "" : ":" + size)), from);
-      return;
-    }
+    if (from["type"].is("tmpfs")) return convert_compose_tmpfs_mount(from, to);
     if (!from.is_text()) {
-      if (!binds && !from["type"].is("volume")) return;
-      from["bind"]["create_host_path"].skip();
+      if (!binds && !from["type"].is("volume")) {
+        from.skip();
+        return report(ComposeCase::OtherMount, from);
+      }
+      for (const char* const usual : {"private", "rprivate"})
+        from["bind"]["propagation"].skip_if(usual);
+      from["bind"]["recursive"].skip_if("enabled");
       parts = {from["source"].text(), from["target"].text(),
-               from["read_only"].is_true() ? "ro" : "rw"};
+               is_switched_on(from["read_only"]) ? "ro" : "rw"};
     }
     if (parts.size() == 1 || parts[0].empty())
       return add_anonymous(parts[parts.size() == 1 ? 0 : 1], from, service);
@@ -329,23 +309,32 @@ class ComposeProject {
       use.name = name;
     use.size =
         size_under_extension(from["x-meseta"].otherwise(root_["volumes"][parts[0]]["x-meseta"]));
-    for (const std::string& option : parts_between(',', parts.size() == 3 ? parts[2] : "rw")) {
-      use.read_only = use.read_only || option == "ro";
-      if (option != "ro" && option != "rw")
-        from.note("the option " + quote_input(option) + " is left out");
-    }
+    for (const std::string& option : parts_between(',', parts.size() == 3 ? parts[2] : "rw"))
+      use.read_only = read_mount_option(option, from) || use.read_only;
     binds || parts[0].find_first_of("./~") == 0 ? add_bind(std::move(use), to)
                                                 : data_.add(std::move(use));
+  }
+
+  // The paths must be among those of `data`, which is written after all services.
+  void add_subpaths(const ForeignValue& from, ServiceDraft& to) const {
+    for (const ForeignValue& volume : from["volumes"].items()) {
+      const ForeignValue part = volume["volume"]["subpath"];
+      if (volume.is_read() || part.text().empty()) continue;
+      NewerKeys(to, file_.with_project)
+          .set("subpaths." + volume["target"].peek(), text_node(part.text()), part);
+    }
   }
 
   // Compose waits only for the start. The health of that service may need this one.
   bool may_wait_for_health(const std::string& id, const ForeignValue& service,
                            const ForeignValue& from) {
     const ServiceDraft* const other = stack_.find(id);
-    if (other == nullptr || other->is_job() || !other->has("health")) return true;
+    if (other == nullptr) return true;
+    if (other->is_job()) report(ComposeCase::WaitsForJob, from, {quote_input(id)});
+    if (checks_.at(id) != ComposeCheck::OfFile) return true;
     const bool is_checked = checks_host(root_["services"][id], service.key());
-    from.note(is_checked ? "left out: the health check of " + quote_input(id) + " needs it"
-                         : "waits until " + quote_input(id) + " is healthy, not only started");
+    report(is_checked ? ComposeCase::CheckNeedsDependent : ComposeCase::WaitsForHealth, from,
+           {quote_input(id)});
     return !is_checked;
   }
 
@@ -354,14 +343,19 @@ class ComposeProject {
     for (const char* const key : {"depends_on", "links"}) {
       for (const ForeignValue& item : from[key].items()) all.push_back(item);
     }
+    std::set<std::string> seen;
     for (const ForeignValue& one : all) {
       const std::string id = one.key().empty() ? parts_between(':', one.text()).front() : one.key();
-      one.skip();
+      const std::string condition = one["condition"].text("service_started");
       const bool uses = !file_.private_network;
-      if (!uses && !one["condition"].is("service_healthy") && !may_wait_for_health(id, from, one))
+      const bool needs_start = !uses && condition == "service_started";
+      if (!seen.insert(id).second || (needs_start && !may_wait_for_health(id, from, one)) ||
+          !stack_.let_wait(to, id, uses, one))
         continue;
-      if (!stack_.let_wait(to, id, uses, one) || !uses || stack_.find(id)->is_job()) continue;
-      one.note(quote_input(id) + " is no host name; its address is " + address_of(id));
+      const ServiceDraft& other = *stack_.find(id);
+      if (needs_start && checks_.at(id) == ComposeCheck::OfImage) to.await_only_start(other.name());
+      if (uses && !other.is_job())
+        one.note(quote_input(id) + " is no host name; its address is " + address_of(id));
     }
   }
 
@@ -412,7 +406,10 @@ class ComposeProject {
   void add_granted_file(const std::string& kind, const ForeignValue& from, ServiceDraft& to) const {
     const std::string name = from.text(from["source"].text());
     const std::string source = root_[kind][name]["file"].text();
-    if (source.empty()) return from.obstruct(quote_input(name) + " has no file; give it one");
+    if (source.empty()) {
+      root_[kind][name].skip();
+      return report_as("/secrets.*.environment", from);
+    }
     const std::string target =
         std::filesystem::path(kind == "secrets" ? "/run/secrets" : "/") / from["target"].text(name);
     to.append(kind == "secrets" ? "secret_files" : "mounts",
@@ -459,8 +456,8 @@ class ComposeProject {
   const ForeignFile& file_;
   ComposeVariables& variables_;
   StackDraft stack_;
-  std::map<std::string, std::string> hosts_;  // The service for each host name.
-  std::set<std::string> names_;               // In the private network.
+  std::map<std::string, std::string> hosts_;    // The service for each host name.
+  std::map<std::string, ComposeCheck> checks_;  // By the id of each converted service.
   ComposeData data_;
   std::string earlier_space_;          // The namespace that 0.3.0 would choose.
   std::vector<std::string> left_out_;  // The services whose profiles are not active.

@@ -87,6 +87,9 @@ Result<Conversion> convert_file(const ForeignFile& file) {
   if (!file.space.empty()) stack->space = file.space;
   ForeignValue(*root, notes).note_unread();
   Conversion made{stack->text(), lines_of(notes.lines, file), lines_of(notes.obstacles, file)};
+  std::vector<std::string> warnings = lines_of(notes.warnings, file);
+  for (std::string& line : warnings) line.insert(0, "warning: ");
+  made.notes.insert(made.notes.begin(), warnings.begin(), warnings.end());
   for (const StackDraft::Cure& one : stack->cures) {
     made.cures.emplace(lines_of({notes.obstacles.at(one.obstacle)}, file).front(),
                        Conversion::Cure{one.service, one.target});

@@ -39,7 +39,7 @@ struct ForeignFile {
 
 struct Conversion {
   std::string text;
-  std::vector<std::string> notes;      // `FILE:LINE: key: what`
+  std::vector<std::string> notes;      // `FILE:LINE: key: what`, the first ones after `warning: `
   std::vector<std::string> obstacles;  // The same, for what keeps the result from working.
   // An obstacle in this map is none if the service has data at this path of its container.
   struct Cure {

@@ -89,6 +89,11 @@ void ForeignValue::leave_out(const std::string& why) const {
   note("left out: " + why);
 }
 
+void ForeignValue::reject(const std::string& why) const {
+  if (given()) notes_->rejected.insert(node_);
+  note("left out: " + why);
+}
+
 void ForeignValue::obstruct(const std::string& why) const {
   skip();
   notes_->obstacles.emplace_back(line_, path_.empty() ? why : path_ + ": " + why);
@@ -98,10 +103,20 @@ void ForeignValue::note(const std::string& what) const {
   notes_->lines.emplace_back(line_, path_.empty() ? what : path_ + ": " + what);
 }
 
+void ForeignValue::warn(const std::string& what) const {
+  notes_->warnings.emplace_back(line_, path_ + ": " + what);
+  if (given()) notes_->warned.emplace(node_, what);
+}
+
+std::vector<std::string> ForeignValue::warnings() const {
+  std::vector<std::string> all;
+  const auto [first, last] = notes_->warned.equal_range(node_);
+  for (auto one = first; one != last; ++one) all.push_back(one->second);
+  return all;
+}
+
 void ForeignValue::note_unread() const {
-  const bool empty = peek().empty() && node_->items.empty() && node_->entries.empty();
-  if (empty || !yaml_bool(peek()).value_or(true) || notes_->read.contains(node_) ||
-      key_.starts_with("x-"))
+  if (is_empty() || !yaml_bool(peek()).value_or(true) || is_read() || key_.starts_with("x-"))
     return;
   if (!is_partly_read(*node_, *notes_)) return note("left out");
   for (const ForeignValue& item : items()) item.note_unread();

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -19,6 +20,9 @@ struct ForeignNotes {
   std::set<const YamlNode*> read;  // With all below them.
   Lines lines;
   Lines obstacles;
+  Lines warnings;
+  std::multimap<const YamlNode*, std::string> warned;  // The same warnings, without their keys.
+  std::set<const YamlNode*> rejected;                  // The values that could not be converted.
 };
 
 class ForeignValue {
@@ -31,9 +35,15 @@ class ForeignValue {
   [[nodiscard]] std::vector<ForeignValue> items() const;
   [[nodiscard]] std::vector<ForeignValue> entries() const;
   [[nodiscard]] const std::string& key() const { return key_; }
+  [[nodiscard]] const std::string& path() const { return path_; }
 
   [[nodiscard]] bool given() const { return node_->kind != YamlNode::Kind::Null; }
   [[nodiscard]] bool is_text() const { return node_->kind == YamlNode::Kind::Scalar; }
+  [[nodiscard]] bool is_empty() const {
+    return peek().empty() && node_->items.empty() && node_->entries.empty();
+  }
+  [[nodiscard]] bool is_read() const { return notes_->read.contains(node_); }
+  [[nodiscard]] bool is_rejected() const { return notes_->rejected.contains(node_); }
   [[nodiscard]] const std::string& peek() const { return node_->text; }
   [[nodiscard]] ForeignValue otherwise(const ForeignValue& other) const {
     return given() ? *this : other;
@@ -47,12 +57,17 @@ class ForeignValue {
   void skip() const { notes_->read.insert(node_); }
   void skip_if(const std::string& text) const;
   void leave_out(const std::string& why) const;
+  // Leaves out a value that the converter has tried to convert.
+  void reject(const std::string& why) const;
   // The result will not work as the source does. `why` says what to do.
   void obstruct(const std::string& why) const;
   // Returns the index of the latest obstacle of the file.
   [[nodiscard]] std::size_t last_obstacle() const { return notes_->obstacles.size() - 1; }
 
   void note(const std::string& what) const;
+  // A warning is a note that comes before the others. `what` continues a sentence about the key.
+  void warn(const std::string& what) const;
+  [[nodiscard]] std::vector<std::string> warnings() const;
   // Values that are empty or false ask for nothing.
   void note_unread() const;
 

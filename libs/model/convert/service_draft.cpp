@@ -85,7 +85,7 @@ bool ServiceDraft::is_valid(const YamlNode& service, const ForeignValue& from) c
   const auto read = parse_stack({.text = yaml_text(root)});
   if (read) return true;
   const std::string& error = read.error().message;
-  from.note("left out: " + error.substr(error.find(' ') + 1));  // Without the place.
+  from.reject(error.substr(error.find(' ') + 1));  // Without the place.
   return false;
 }
 
@@ -184,6 +184,8 @@ std::string StackDraft::text() const {
     if (!service.variables_.empty()) value_at(node, "environment") = list_node(service.variables_);
     for (const auto& [name, used] : service.awaited_) {
       append_at(node, used ? "uses" : "depends_on", text_node(name));
+      if (!used && service.only_started_.contains(name))
+        append_at(node, "only_started", text_node(name));
     }
     append_at(root, service.job_ ? "jobs" : "services", std::move(node));
   }

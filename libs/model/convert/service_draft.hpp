@@ -47,6 +47,8 @@ class ServiceDraft {
   void copy(const std::string& path, const ForeignValue& from, const std::string& unit = "");
   void set_variable(const std::string& name, const std::string& value, const ForeignValue& from);
   bool add_port(Port port, const ForeignValue& from);
+  // If the service depends on the one with this name, that one need only have started.
+  void await_only_start(const std::string& name) { only_started_.insert(name); }
 
  private:
   friend class StackDraft;
@@ -58,6 +60,7 @@ class ServiceDraft {
   bool is_private_;
   std::vector<std::string> variables_;
   std::map<std::string, bool> awaited_;  // True: it is also used.
+  std::set<std::string> only_started_;
 };
 
 class StackDraft {

@@ -22,6 +22,7 @@ using google::protobuf::Message;
 constexpr std::size_t kLineMax = 255;
 constexpr std::size_t kPathMax = 4096;
 constexpr std::size_t kLongTextMax = 32'768;
+constexpr std::size_t kLongItemMax = 131'071;  // The longest argument that Linux gives a program.
 
 // Enumerators are written in lower case. Number 0 means that the field was not given.
 std::string word_of(const EnumDescriptor& type, int index) {
@@ -72,7 +73,7 @@ std::string text_in_words(scenario::Form form) {
     case scenario::PATH:
       return "a path";
     case scenario::LONG_TEXT:
-      return "a text of at most 32768 bytes";
+      return "a text of at most 32768 bytes, or of 131071 in a list";
     case scenario::JSON:
       return "a map, as for the flag of Mesos";
     default:
@@ -228,7 +229,8 @@ class ScalarReader {
       case scenario::PATH:
         return !text.empty() && is_line(text, kPathMax);
       case scenario::LONG_TEXT:
-        return text.size() <= kLongTextMax && text.find('\0') == std::string::npos;
+        return text.size() <= (field_.is_repeated() ? kLongItemMax : kLongTextMax) &&
+               text.find('\0') == std::string::npos;
       case scenario::RESOURCES:
         return accepted(check_resources(text));
       case scenario::ALTERNATIVES:
