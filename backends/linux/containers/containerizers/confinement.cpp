@@ -1,12 +1,18 @@
 #include "backends/linux/containers/containerizers/confinement.hpp"
 
+#include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/net.h>
+#include <linux/seccomp.h>
 #include <sched.h>
 #include <sys/capability.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
+#include <cstddef>
 #include <cstring>
 #include <filesystem>
 #include <mutex>
@@ -22,7 +28,6 @@ namespace meseta {
 
 namespace {
 
-// Only programs of the machine's own architecture run.
 constexpr const char* kConfinedCalls =
     // Files.
     "read write readv writev pread64 pwrite64 preadv pwritev preadv2 pwritev2 open openat openat2 "
@@ -65,7 +70,17 @@ constexpr const char* kConfinedCalls =
     "select pselect6 poll ppoll epoll_create epoll_create1 epoll_ctl epoll_wait epoll_pwait "
     "epoll_pwait2 eventfd eventfd2 socketpair bind listen accept accept4 connect shutdown "
     "getsockname getpeername getsockopt setsockopt sendto sendmsg sendmmsg recvfrom recvmsg "
-    "recvmmsg ";
+    "recvmmsg "
+    // The names that some of these calls have for 32-bit x86 programs.
+    "_llseek _newselect chown32 clock_getres_time64 clock_gettime64 clock_nanosleep_time64 "
+    "fadvise64_64 fchown32 fcntl64 fstat64 fstatat64 fstatfs64 ftruncate64 futex_time64 getegid32 "
+    "geteuid32 getgid32 getgroups32 getresgid32 getresuid32 getuid32 io_pgetevents_time64 ipc "
+    "lchown32 lstat64 mmap2 mq_timedreceive_time64 mq_timedsend_time64 ppoll_time64 "
+    "pselect6_time64 recvmmsg_time64 rt_sigtimedwait_time64 sched_rr_get_interval_time64 "
+    "semtimedop_time64 sendfile64 setfsgid32 setfsuid32 setgid32 setgroups32 setregid32 "
+    "setresgid32 setresuid32 setreuid32 setuid32 sigprocmask sigreturn stat64 statfs64 "
+    "timer_gettime64 timer_settime64 timerfd_gettime64 timerfd_settime64 truncate64 ugetrlimit "
+    "utimensat_time64 waitpid recv send ";
 
 constexpr unsigned kNewNamespaces = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER |
                                     CLONE_NEWPID | CLONE_NEWNET | CLONE_NEWCGROUP;
@@ -88,7 +103,28 @@ std::string confined_profile() {
   for (const unsigned family : {AF_UNIX, AF_INET, AF_INET6, AF_NETLINK})
     rules.push_back(allowed_if("socket", "EQ", family));
   return R"({"defaultAction": "SCMP_ACT_ERRNO", "defaultErrnoRet": )" + std::to_string(ENOSYS) +
-         R"(, "syscalls": )" + json_array(rules) + "}";
+         R"(, "archMap": [{"architecture": "SCMP_ARCH_X86_64", )"
+         R"("subArchitectures": ["SCMP_ARCH_X86"]}], "syscalls": )" +
+         json_array(rules) + "}";
+}
+
+// A 32-bit x86 program can also make a socket with socketcall(2), whose arguments no filter can
+// read. libseccomp then allows every family. These instructions come before its filter, and leave
+// such a program only socket(2).
+std::string socketcall_filter() {
+  constexpr std::uint32_t kSocketcall = 102;
+  constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS;
+  constexpr std::uint16_t kIfEqual = BPF_JMP | BPF_JEQ | BPF_K;  // Or else skip `jf` instructions.
+  constexpr auto kCode = std::to_array<sock_filter>({
+      {.code = kLoad, .k = offsetof(seccomp_data, arch)},
+      {.code = kIfEqual, .jf = 5, .k = AUDIT_ARCH_I386},
+      {.code = kLoad, .k = offsetof(seccomp_data, nr)},
+      {.code = kIfEqual, .jf = 3, .k = kSocketcall},
+      {.code = kLoad, .k = offsetof(seccomp_data, args)},
+      {.code = kIfEqual, .jf = 1, .k = SYS_SOCKET},
+      {.code = BPF_RET | BPF_K, .k = SECCOMP_RET_ERRNO | ENOSYS},
+  });
+  return {reinterpret_cast<const char*>(kCode.data()), sizeof kCode};
 }
 
 std::uint64_t confined_capabilities() {
@@ -166,7 +202,7 @@ Result<std::uint64_t> added_capabilities(const api::Container& wants, const Cont
 Result<void> confine(ContainerPlan& plan, std::uint64_t added) {
   static const Result<std::string> kFilter = compile_seccomp_profile(confined_profile(), 0);
   TRY(kFilter);
-  if (plan.seccomp.empty() && added == 0) plan.seccomp = *kFilter;
+  if (plan.seccomp.empty() && added == 0) plan.seccomp = socketcall_filter() + *kFilter;
   plan.no_new_privileges = true;
   if (geteuid() != 0) return {};  // Then the task has no capabilities anyway.
   plan.bounding = plan.bounding.value_or(~std::uint64_t{0}) & (confined_capabilities() | added);
