@@ -54,6 +54,7 @@ Result<void> DataPlanner::run() {
   for (std::size_t i = 0; i < specs_.size() && !is_literal; ++i) {
     TRY(check_replicas(i));
     TRY(write_mounts(i));
+    settle_subpaths(i);
   }
   for (std::size_t i = 0; i < specs_.size(); ++i) write_size(specs_[i], sizes[i]);
   if (of_project_) name_places();

@@ -7,6 +7,7 @@
 //  2. A new folder goes into a volume that its services use already, if there is one.
 //  3. A new service that mounts the data of one that has left the file is that service under a new
 //     name. It gets the volumes, and the old one stops.
+//  4. A mount that an earlier release has deployed without its subpath stays the whole volume.
 #pragma once
 
 #include <map>

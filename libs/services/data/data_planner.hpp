@@ -74,6 +74,13 @@ class DataPlanner {
   [[nodiscard]] std::uint64_t size_of_sources(const std::string& owner) const;
   void write_size(ServiceSpec& spec, std::uint32_t named);
 
+  // data_subpaths.cpp leaves out the subpaths that would hide the data of a service.
+
+  // Returns true if an earlier release, which knew no subpaths, has deployed this mount.
+  [[nodiscard]] bool was_mounted_without_subpath(const DataUse& use) const;
+  bool keeps_whole_volume(const DataUse& use, const std::string& subpath);
+  void settle_subpaths(std::size_t index);
+
   // data_left_behind.cpp reports data that stay unused while a service gets an empty folder.
 
   // Returns true if a user could expect the new folder to have the data of the unused place.

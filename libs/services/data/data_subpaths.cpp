@@ -1,0 +1,63 @@
+// How a DataPlanner keeps a service on its whole volume, although the file names a subpath.
+#include <algorithm>
+
+#include "services/data/data_planner.hpp"
+
+namespace meseta::services {
+
+// Services of earlier releases have no project.
+bool DataPlanner::was_mounted_without_subpath(const DataUse& use) const {
+  const Service* const holder = holder_for(use.found->owner);
+  if (holder == nullptr) return false;
+  const std::string& name = specs_[use.service].name;
+  const auto mounts_whole = [&](const Service& service) {
+    const auto is_it = [&](const DataMount& one) {
+      return heir_of(one.place.owner) == use.found->owner && one.place.folder == use.found->folder;
+    };
+    const TaskSpec& task = service.target.task;
+    return heir_of(service.name) == name && service.project.empty() &&
+           task.container.subpaths.empty() &&
+           std::ranges::any_of(mounts_of(service.name, task), is_it);
+  };
+  // After `meseta down`, only the services that have volumes are remembered.
+  const bool is_forgotten = holder->removed && holder->project.empty() && is_new(name) &&
+                            catalog_.contains({holder->name, use.found->folder}) &&
+                            holder->target.task.container.subpaths.empty();
+  return is_forgotten || std::ranges::any_of(state_.services, mounts_whole);
+}
+
+// The owner of the volume remembers the decision as a name that has no place. So it lasts as long
+// as the data do, and another subpath in the file takes effect.
+bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subpath) {
+  const std::string& name = specs_[use.service].name;
+  const std::string& target = use.volume.target;
+  if (use.found->folder.empty()) {
+    note(name, "warning: " + target + " shows the whole volume and not its subpath " + subpath +
+                   ", as the volume was made without folders");
+    return true;
+  }
+  if (!of_project_) return false;
+  // No source of a volume has a colon.
+  const std::string mark = "whole:" + use.found->folder + ":" + target + ":" + subpath;
+  const Service* const holder = holder_for(use.found->owner);
+  const bool is_marked =
+      holder != nullptr && std::ranges::count(holder->data_names, mark, &DataName::source) > 0;
+  if (!is_marked && !was_mounted_without_subpath(use)) return false;
+  if (!is_marked) plan_.names[use.found->owner].push_back({.source = mark, .stored = false});
+  note(name, target + " still shows the whole volume and not its subpath " + subpath +
+                 ", as it was deployed that way; to change that, move the files into a folder "
+                 "with another name, and make that the subpath");
+  return true;
+}
+
+void DataPlanner::settle_subpaths(std::size_t index) {
+  std::erase_if(specs_[index].task.container.subpaths, [&](const ContainerSettings::Pair& one) {
+    const auto use = std::ranges::find_if(uses_, [&](const DataUse& other) {
+      return other.service == index && other.found && other.volume.target == one.name;
+    });
+    // Without a use, the plan has kept another mount at this path, and has said so.
+    return use == uses_.end() || keeps_whole_volume(*use, one.value);
+  });
+}
+
+}  // namespace meseta::services
