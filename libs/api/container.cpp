@@ -1,9 +1,11 @@
 #include "api/container.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <cstdlib>
 #include <limits>
+#include <utility>
 
 #include "api/container_labels.hpp"
 #include "api/group_container.hpp"
@@ -205,6 +207,20 @@ void read_container_label(const std::string& key, const std::string& value, Cont
   if (key == kImageUserLabel) to.image_user = value;
   if (key == kReadOnlyLabel) to.read_only = value == "true";
   if (key == kCapabilityLabel) to.added_capabilities.push_back(value);
+  if (key == kOnlyRestrictsLabel) to.only_restricts = value == "true";
+  if (key == kNoNewPrivilegesLabel) to.no_new_privileges = value == "true";
+  if (key == kStopSignalLabel) to.stop_signal = value;
+  if (key == kReadOnlyDeviceLabel) to.read_only_devices.push_back(value);
+  if (key == kPidsLimitLabel) {
+    const char* const end = value.data() + value.size();
+    const auto [rest, error] = std::from_chars(value.data(), end, to.processes_max);
+    if (error != std::errc() || rest != end) to.impossible = key + ": expected a number";
+  }
+  if (key == kSysctlLabel) {
+    const std::size_t equals = value.find('=');
+    if (equals == std::string::npos) to.impossible = key + ": expected NAME=VALUE";
+    to.sysctls.emplace_back(value.substr(0, equals), value.substr(equals + 1));
+  }
   if (key != kTmpfsLabel) return;
   const std::size_t colon = value.find(':');
   to.tmpfs.emplace_back(value.substr(0, colon),
@@ -224,10 +240,22 @@ Text with_confined_label(const Text& payload) {
   return Text(payload.str() + kSuffix);
 }
 
+// A confined task gains no privileges on an agent of any release.
+Text without_uri_of_privileges(const Text& payload) {
+  mesos::v1::TaskInfo info;
+  if (payload.view().find(kNoNewPrivilegesUri) == std::string_view::npos ||
+      !info.ParsePartialFromString(payload.str()) || !info.has_command())
+    return payload;
+  auto& uris = *info.mutable_command()->mutable_uris();
+  const auto is_it = [](const auto& uri) { return uri.value() == kNoNewPrivilegesUri; };
+  uris.erase(std::remove_if(uris.begin(), uris.end(), is_it), uris.end());
+  return Text(info.SerializePartialAsString());
+}
+
 }  // namespace
 
 void confine(TaskInfo& task) {
-  task.payload = with_confined_label<mesos::v1::TaskInfo>(task.payload);
+  task.payload = with_confined_label<mesos::v1::TaskInfo>(without_uri_of_privileges(task.payload));
 }
 
 void confine(ExecutorInfo& executor) {
@@ -276,6 +304,7 @@ Container container_of(const TaskInfo& task, const Container& defaults) {
   }
   for (const mesos::v1::Label& label : info.labels().labels())
     read_container_label(label.key(), label.value(), container);
+  if (container.only_restricts) container.kept_capabilities = std::exchange(container.bounding, {});
   container.confined = is_confined(info.labels());
   container.cpus_max = limit_on(info, "cpus");
   container.mem_max = limit_on(info, "mem");

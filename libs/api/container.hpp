@@ -126,6 +126,14 @@ struct Container {
   bool read_only = false;
   std::vector<std::pair<std::string, std::uint64_t>> tmpfs;  // With their bytes.
   std::vector<std::string> added_capabilities;
+  bool only_restricts = false;
+  // With `only_restricts` this holds the bounding capabilities, in place of `bounding`.
+  std::optional<std::uint64_t> kept_capabilities;
+  bool no_new_privileges = false;
+  std::uint32_t processes_max = 0;  // 0: the limit of the agent.
+  std::string stop_signal;          // Empty: the signal of the image.
+  std::vector<std::pair<std::string, std::string>> sysctls;
+  std::vector<std::string> read_only_devices;
 };
 
 // These add kConfinedLabel.

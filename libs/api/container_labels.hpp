@@ -1,6 +1,9 @@
-// Container labels say what the API of Mesos has no field for. Docker has parameters for all but
-// the first and the last two. Those for paths and capabilities can be repeated.
+// Container labels say what the API of Mesos has no field for. Where Docker has a parameter, the
+// label is only for the Mesos containerizer. Those for paths, capabilities and sysctls can be
+// repeated.
 #pragma once
+
+#include <array>
 
 namespace meseta::api {
 
@@ -18,7 +21,29 @@ inline constexpr const char* kDataFolderLabel = "meseta.data_folder";
 // persistent volume or of a host path.
 inline constexpr const char* kLastingMountsLabel = "meseta.lasting_mounts";
 
-// As in group_labels.hpp.
+// `PATH:PART`: at this path of a data folder, the container sees only the folder PART of it.
+inline constexpr const char* kSubpathLabel = "meseta.subpath";
+// With the value `true`, `limits.cpus` and `bounding_capabilities` can only lower what the agent
+// would give to the task. An agent that does not know this label applies the fields as they are.
+inline constexpr const char* kOnlyRestrictsLabel = "meseta.only_restricts";
+inline constexpr const char* kNoNewPrivilegesLabel = "meseta.no_new_privileges";
+inline constexpr const char* kPidsLimitLabel = "meseta.pids_limit";
+inline constexpr const char* kStopSignalLabel = "meseta.stop_signal";
+inline constexpr const char* kSysctlLabel = "meseta.sysctl";  // `NAME=VALUE`
+// The path on the host of a device, or of a folder of devices, to which the task cannot write.
+inline constexpr const char* kReadOnlyDeviceLabel = "meseta.read_only_device";
+
+// As in group_labels.hpp. An older agent names the URI, so each later key has one with its name.
 inline constexpr const char* kContainerLabelsUri = "/meseta/these-keys-need-a-newer-agent";
+inline constexpr const char* kSubpathUri = "/meseta/subpaths-need-a-newer-agent";
+inline constexpr const char* kNoNewPrivilegesUri = "/meseta/no_new_privileges-needs-a-newer-agent";
+inline constexpr const char* kPidsLimitUri = "/meseta/pids_limit-needs-a-newer-agent";
+inline constexpr const char* kStopSignalUri = "/meseta/stop_signal-needs-a-newer-agent";
+inline constexpr const char* kSysctlUri = "/meseta/sysctls-need-a-newer-agent";
+inline constexpr const char* kReadOnlyDeviceUri = "/meseta/read-only-devices-need-a-newer-agent";
+// This agent skips these URIs.
+inline constexpr std::array kKnownContainerUris{
+    kContainerLabelsUri, kSubpathUri, kNoNewPrivilegesUri, kPidsLimitUri,
+    kStopSignalUri,      kSysctlUri,  kReadOnlyDeviceUri};
 
 }  // namespace meseta::api

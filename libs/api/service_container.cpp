@@ -1,9 +1,11 @@
 #include "api/service_container.hpp"
 
+#include <algorithm>
 #include <limits>
 
 #include "api/container_labels.hpp"
 #include "mesos/v1/mesos.pb.h"
+#include "services/abilities/container_rights.hpp"
 
 namespace meseta::api {
 
@@ -14,6 +16,33 @@ void add_container_label(const char* key, const std::string& value, mesos::v1::T
   mesos::v1::Label& label = *to.mutable_labels()->add_labels();
   label.set_key(key);
   label.set_value(value);
+}
+
+void require_newer_agent(const char* uri, mesos::v1::TaskInfo& to) {
+  const auto is_it = [&](const auto& one) { return one.value() == uri; };
+  if (std::ranges::none_of(to.command().uris(), is_it))
+    to.mutable_command()->add_uris()->set_value(uri);
+}
+
+// An older agent would ignore the label, so it gets a URI that it cannot fetch.
+void add_newer_label(const char* key, const char* uri, const std::string& value,
+                     mesos::v1::TaskInfo& to) {
+  if (value.empty()) return;
+  add_container_label(key, value, to);
+  require_newer_agent(uri, to);
+}
+
+// Returns true if the container has one of the keys for which kContainerLabelsUri stands.
+bool has_first_container_keys(const services::ContainerSettings& from) {
+  return !from.mounts.empty() || !from.entrypoint.empty() || !from.folder.empty() ||
+         !from.user.empty() || from.megabytes_max != 0 || from.shared_megabytes != 0 ||
+         !from.tmpfs.empty() || !from.rlimits.empty() || from.read_only ||
+         !from.capabilities.empty() || !from.devices.empty() || !from.data_folders.empty() ||
+         !from.other_data.empty();
+}
+
+std::string pids_limit_text(const services::ContainerSettings& from) {
+  return from.processes_max == 0 ? "" : std::to_string(from.processes_max);
 }
 
 void write_mount(const services::ContainerSettings::Mount& from, mesos::v1::TaskInfo& to) {
@@ -46,7 +75,55 @@ void write_settings_for_docker(const services::ContainerSettings& from, mesos::v
   }
   for (const std::string& name : from.capabilities) add("cap-add", "CAP_" + name);
   for (const services::Volume& device : from.devices)
-    add("device", device.host + ":" + device.inner);
+    add("device", device.host + ":" + device.inner + (device.read_only ? ":r" : ""));
+  for (const std::string& name : from.dropped_capabilities)
+    add("cap-drop", name == services::kAllCapabilities ? name : "CAP_" + name);
+  add("security-opt", from.no_new_privileges ? "no-new-privileges" : "");
+  add("pids-limit", pids_limit_text(from));
+  add("init", from.init ? "true" : "");
+  add("stop-signal", from.stop_signal.empty() ? "" : "SIG" + from.stop_signal);
+  // Only a task in the private network has a host name already. Elsewhere the field would be
+  // refused in the network of the host, where the engine takes the parameter.
+  const bool is_private = to.container().has_hostname();
+  if (!is_private) add("hostname", from.hostname);
+  if (is_private && !from.hostname.empty()) to.mutable_container()->set_hostname(from.hostname);
+  for (const auto& [name, value] : from.sysctls) {
+    add("sysctl", name + "=" + value);
+    // An older agent overwrites these two when it connects the container.
+    if (is_private &&
+        (name == "net.ipv4.ip_unprivileged_port_start" || name == "net.ipv4.ping_group_range"))
+      require_newer_agent(kSysctlUri, to);
+  }
+}
+
+// Older agents know this field too. The names that it lacks are among the added capabilities.
+void write_kept_capabilities(const services::ContainerSettings& from, mesos::v1::TaskInfo& to) {
+  if (from.dropped_capabilities.empty()) return;
+  auto& set = *to.mutable_container()->mutable_linux_info()->mutable_bounding_capabilities();
+  for (const std::string& name : services::kept_capabilities(from)) {
+    auto capability = mesos::v1::CapabilityInfo::UNKNOWN;
+    if (mesos::v1::CapabilityInfo::Capability_Parse(name, &capability))
+      set.add_capabilities(capability);
+  }
+}
+
+// `init` needs nothing here, as the first process of a container with an image is meseta-init.
+void write_restrictions_for_mesos(const services::ContainerSettings& from,
+                                  mesos::v1::TaskInfo& to) {
+  write_kept_capabilities(from, to);
+  add_newer_label(kNoNewPrivilegesLabel, kNoNewPrivilegesUri, from.no_new_privileges ? "true" : "",
+                  to);
+  add_newer_label(kPidsLimitLabel, kPidsLimitUri, pids_limit_text(from), to);
+  add_newer_label(kStopSignalLabel, kStopSignalUri, from.stop_signal, to);
+  for (const services::Volume& device : from.devices) {
+    if (device.read_only)
+      add_newer_label(kReadOnlyDeviceLabel, kReadOnlyDeviceUri, device.host, to);
+  }
+  for (const auto& [name, value] : from.sysctls) {
+    add_newer_label(kSysctlLabel, kSysctlUri, name + "=" + value, to);
+    if (services::scope_of_sysctl(name) == services::SysctlScope::Ipc)
+      to.mutable_container()->mutable_linux_info()->set_ipc_mode(mesos::v1::LinuxInfo::PRIVATE);
+  }
 }
 
 void write_settings_for_mesos(const services::ContainerSettings& from, mesos::v1::TaskInfo& to) {
@@ -56,7 +133,10 @@ void write_settings_for_mesos(const services::ContainerSettings& from, mesos::v1
   add_container_label(kReadOnlyLabel, from.read_only ? "true" : "", to);
   for (const auto& [path, megabytes] : from.tmpfs)
     add_container_label(kTmpfsLabel, path + ":" + std::to_string(megabytes), to);
-  for (const std::string& name : from.capabilities) add_container_label(kCapabilityLabel, name, to);
+  for (const std::string& name : services::granted_capabilities(from))
+    add_container_label(kCapabilityLabel, name, to);
+  if (!from.hostname.empty()) to.mutable_container()->set_hostname(from.hostname);
+  write_restrictions_for_mesos(from, to);
   for (const services::Volume& device : from.devices) {
     mesos::v1::Volume& volume = *to.mutable_container()->add_volumes();
     volume.set_mode(mesos::v1::Volume::RW);
@@ -71,6 +151,11 @@ void write_setting_limits(const services::ContainerSettings& from, mesos::v1::Ta
                                                 ? std::numeric_limits<double>::infinity()
                                                 : from.megabytes_max);
   }
+  constexpr double kMillicpusPerCpu = 1'000;
+  if (from.millicpus_max != 0)
+    (*to.mutable_limits())["cpus"].set_value(from.millicpus_max / kMillicpusPerCpu);
+  if (from.millicpus_max != 0 || !from.dropped_capabilities.empty())
+    add_container_label(kOnlyRestrictsLabel, "true", to);
   mesos::v1::ContainerInfo& container = *to.mutable_container();
   if (from.shared_megabytes != 0) {
     container.mutable_linux_info()->set_ipc_mode(mesos::v1::LinuxInfo::PRIVATE);
@@ -98,7 +183,9 @@ void write_container_settings(const services::ContainerSettings& from, mesos::v1
     words.insert(words.end(), command.arguments().begin(), command.arguments().end());
     command.mutable_arguments()->Assign(words.begin(), words.end());
   }
-  command.add_uris()->set_value(kContainerLabelsUri);
+  if (has_first_container_keys(from)) require_newer_agent(kContainerLabelsUri, to);
+  for (const auto& [path, part] : from.subpaths)
+    add_newer_label(kSubpathLabel, kSubpathUri, path + ":" + part, to);
   for (const services::ContainerSettings::Mount& mount : from.mounts) write_mount(mount, to);
   in_docker ? write_settings_for_docker(from, to) : write_settings_for_mesos(from, to);
   write_setting_limits(from, to);

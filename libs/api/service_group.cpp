@@ -1,10 +1,12 @@
 #include "api/service_group.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "api/group_labels.hpp"
 #include "api/refill.hpp"
 #include "api/service_task.hpp"
+#include "engine/resources/text_form.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
@@ -55,6 +57,12 @@ void become_companion(const services::Companion& one, services::TaskSpec& task,
   task.health = {};
   task.container.entrypoint.clear();
   task.container.megabytes_max = 0;
+  task.container.stop_signal.clear();
+  if (std::uint32_t& limit = task.container.millicpus_max; limit != 0) {
+    // A task is refused if its limit is below its request.
+    const Quantity own = parse_resources(one.resources).value_or(Resources()).cpus();
+    limit = static_cast<std::uint32_t>(std::clamp<std::int64_t>(own.milli, limit, UINT32_MAX));
+  }
   instance.port_closed = false;
   if (!one.image.empty() && one.image != task.image) {
     task.image = one.image;
@@ -122,6 +130,8 @@ struct ServiceGroupWriter {
       executor.mutable_container()->set_type(mesos::v1::ContainerInfo::MESOS);
       *executor.mutable_container()->mutable_network_infos() = info.container().network_infos();
       info.mutable_container()->clear_network_infos();
+      if (info.container().has_hostname())
+        executor.mutable_container()->set_hostname(info.container().hostname());
     }
     return Text(info.SerializePartialAsString());
   }

@@ -43,6 +43,15 @@ Misfit lack_of(const std::string& resource, const TaskSpec& task, const Resource
   return misfit;
 }
 
+// Returns the amounts that an instance takes of this offer. `agents` has the total resources of the
+// agents that the master has named.
+template <class Agents>
+Quantities amounts_in(const Offer& offer, const TaskSpec& task, const Agents& agents) {
+  const auto known = agents.find(offer.agent);
+  const AgentInfo& agent = known == agents.end() ? *offer.info : *known->second;
+  return (resources_of(task) + further_gpus(task, agent)).scalars();
+}
+
 }  // namespace
 
 struct OfferPool::Candidate {
@@ -141,7 +150,7 @@ std::set<std::string> OfferPool::keepers() const {
 
 std::size_t OfferPool::widen(std::size_t kept, const TaskSpec& task, std::uint64_t turn) {
   Held& from = held_[kept];
-  const Quantities amounts = resources_of(task).scalars();
+  const Quantities amounts = amounts_in(from.offer, task, agents_);
   if (share_of(from.offer.resources, amounts, task.ports, turn)) return kept;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     Held& to = held_[i];
@@ -308,7 +317,7 @@ void OfferPool::set_fullness(std::vector<Candidate>& candidates, std::uint32_t m
 std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec& task,
                                                 std::uint32_t count, std::uint64_t turn, Time now) {
   if (held_.empty()) return {};
-  const Quantities amounts = resources_of(task).scalars();
+  Quantities amounts = resources_of(task).scalars();
   const Resources disk = disk_of(task.data.megabytes);
   InstanceCounts counts(service);
   const AgentFitness fitness = fitness_for(service, task);
@@ -318,6 +327,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
   for (auto next = left.best(); next && placed.size() < count; next = left.best()) {
     const Candidate* const best = &all[*next];
     Offer& offer = held_[best->offer].offer;
+    if (task.container.all_gpus) amounts = amounts_in(offer, task, agents_);
     auto share = offer.resources.contains(disk)
                      ? share_of(offer.resources - disk, amounts, task.ports, turn + placed.size())
                      : refuse("unreserved disk for the data");
@@ -380,7 +390,7 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
     return {};
   if (!held.keeper.empty()) offer = widen(offer, task, turn);
   Offer& from = held_[offer].offer;
-  const Quantities amounts = resources_of(task).scalars();
+  const Quantities amounts = amounts_in(from, task, agents_);
   auto share = share_of(from.resources, amounts, same_ports(task.ports, ports), turn);
   if (!share) share = share_of(from.resources, amounts, task.ports, turn);
   if (!share) {

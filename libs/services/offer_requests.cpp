@@ -18,7 +18,7 @@ namespace {
 std::optional<CountedShape> copies_for(const Service& service, std::size_t count) {
   const TaskSpec& task = launched_version(service)->task;
   const bool compares = !task.constraints.empty() || !task.spread.empty() ||
-                        !task.container.data_of.empty() ||
+                        !task.container.data_of.empty() || task.container.all_gpus ||
                         (!service.project.empty() && !task.volumes.empty());
   if (compares || count > OfferRequests::kCopiesMax) return {};
   return CountedShape{make_ref(shape_of(service.name, task, task.ports)),

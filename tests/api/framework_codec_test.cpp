@@ -70,6 +70,31 @@ TEST_F(FrameworkCodecTest, AnAgentThatCannotWriteATemplateFailsToFetch) {
   EXPECT_EQ(launch(spec, true).command().uris_size(), 0);
 }
 
+// An older agent fails to fetch each URI that it does not know.
+TEST_F(FrameworkCodecTest, OnlyKeysThatAnOlderAgentWouldIgnoreKeepATaskFromIt) {
+  const auto uris = [&](const services::ContainerSettings& container, bool docker) {
+    return launch({.image = "web", .container = container}, docker).command().uris_size();
+  };
+  for (const services::ContainerSettings& known :
+       {services::ContainerSettings{.dropped_capabilities = {"ALL"}},
+        {.millicpus_max = 500},
+        {.hostname = "mail"},
+        {.init = true}}) {
+    EXPECT_EQ(uris(known, true) + uris(known, false), 0);
+  }
+  for (const services::ContainerSettings& of_docker :
+       {services::ContainerSettings{.no_new_privileges = true},
+        {.processes_max = 9},
+        {.sysctls = {{"kernel.shmmax", "9"}}},
+        {.stop_signal = "QUIT"}}) {
+    EXPECT_EQ(uris(of_docker, true), 0);
+    EXPECT_EQ(uris(of_docker, false), 1);
+  }
+  EXPECT_EQ(uris({.subpaths = {{"/www", "site"}}}, true), 1);
+  EXPECT_EQ(uris({.devices = {{"/dev/sda", "/dev/sda", true}}}, false),
+            uris({.devices = {{"/dev/sda", "/dev/sda"}}}, false) + 1);
+}
+
 TEST_F(FrameworkCodecTest, ASubscriptionHasTheIdInBothPlaces) {
   const Call call = write(Subscribe{.info = make_ref(FrameworkInfo{.roles = {Text("web")}})});
   EXPECT_EQ(call.framework_id().value(), kFramework);

@@ -1,5 +1,6 @@
 #include "services/offer_pool.hpp"
 
+#include <gmock/gmock.h>
 #include <rapidcheck/gtest.h>
 
 #include "engine/resources/text_form.hpp"
@@ -72,6 +73,16 @@ TEST_F(OfferPoolTest, SpreadsByPlaceAndThenByHost) {
   offer("d", "cpus:9");
   task_.spread = "rack";
   EXPECT_EQ(place(4), "acbc");
+}
+
+TEST_F(OfferPoolTest, AnInstanceWithAllGpusTakesOnlyAnAgentWhoseGpusAreAllFree) {
+  tell_totals({{'a', "cpus:9;gpus:4"}, {'b', "cpus:9;gpus:2"}, {'c', "cpus:9"}});
+  offer("a", "cpus:9;gpus:3");
+  offer("b", "cpus:9;gpus:2");
+  offer("c", "cpus:9");
+  task_.resources = "cpus:1;gpus:1";
+  task_.container.all_gpus = true;
+  EXPECT_THAT(place(2), testing::AllOf(testing::StartsWith("b: "), testing::HasSubstr("gpus")));
 }
 
 TEST_F(OfferPoolTest, ASecondInstanceInAPlaceWaitsForMoreOffers) {

@@ -34,8 +34,12 @@ void add_paths(const services::TaskSpec& task, Needs& needs) {
     add_target(volume.inner);
     if (volume.host.starts_with('/')) needs.insert("the host path " + volume.host + unless);
   }
-  for (const services::Volume& device : task.container.devices)
+  for (const services::Volume& device : task.container.devices) {
     needs.insert("the device " + device.host);
+    if (device.read_only) needs.insert("a cgroup that makes " + device.host + " read-only");
+  }
+  for (const auto& [path, part] : task.container.subpaths)
+    needs.insert("the folder " + part + " in the data at " + path);
 }
 
 // An agent can pass on only the rights that its own process has.
@@ -44,6 +48,8 @@ void add_rights(const services::ContainerSettings& container, Needs& needs) {
     needs.insert("the agent's right to give the capability " + name);
   for (const services::ContainerSettings::Rlimit& limit : container.rlimits)
     needs.insert("the agent's right to set the limit " + limit.name + " as high as asked");
+  for (const auto& [name, value] : container.sysctls)
+    needs.insert("a kernel that takes the sysctl " + name + " with its value");
 }
 
 }  // namespace

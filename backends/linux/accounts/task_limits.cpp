@@ -9,6 +9,7 @@
 #include "engine/base/try.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "services/abilities/container_rights.hpp"
 #include "services/reconcile/instance_launch.hpp"
 
 namespace meseta::accounts {
@@ -73,8 +74,10 @@ Result<void> check_container(const Rights& rights, const api::Container& wants,
   const std::pair<bool, const char*> privileges[]{
       {wants.docker.privileged, "docker.privileged"},
       {!wants.docker.parameters.empty(), "docker.parameters"},
-      {wants.capabilities || wants.bounding, "linux_info: a set of capabilities"},
+      {wants.capabilities || wants.bounding || wants.kept_capabilities,
+       "linux_info: a set of capabilities"},
       {!wants.added_capabilities.empty(), "capabilities by a label"},
+      {!wants.sysctls.empty(), "sysctls by a label"},
       {wants.share_pid_namespace, "linux_info.share_pid_namespace"},
       {wants.share_ipc_namespace, "linux_info.ipc_mode"},
       {wants.seccomp_unconfined || !wants.seccomp.empty(), "linux_info.seccomp"},
@@ -188,8 +191,12 @@ Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
   for (const services::Volume& volume : task.volumes) TRY(check_mounted_path(rights, volume.host));
   for (const services::Volume& device : task.container.devices)
     TRY(check_mounted_path(rights, device.host));
-  if (!task.container.capabilities.empty())
+  if (!services::granted_capabilities(task.container).empty())
     return not_granted(rights, "capabilities", "--privileged");
+  for (const auto& [name, value] : task.container.sysctls) {
+    if (!services::is_harmless_sysctl(name))
+      return not_granted(rights, "sysctls: " + quote_input(name), "--privileged");
+  }
   for (const auto& limit : task.container.rlimits) {
     // With these a task would run before those of other teams.
     if (limit.name == "NICE" || limit.name == "RTPRIO")

@@ -4,7 +4,6 @@
 #include <array>
 
 #include "engine/resources/text_form.hpp"
-#include "services/reconcile/instance_launch.hpp"
 
 namespace meseta::services {
 
@@ -13,8 +12,7 @@ namespace {
 using Asked = const KeyNeed::Question&;
 using Weight = KeyNeed::Weight;
 
-// A file that does not name these amounts gets them, and has asked for no limit.
-constexpr Quantity kDefaultCpus{100};
+// A file that does not name this amount gets it, and has asked for no limit.
 constexpr Quantity kDefaultMegabytes{128'000};
 
 bool asks_for_docker(Asked q) { return q.task.containerizer == TaskSpec::Containerizer::Docker; }
@@ -73,10 +71,9 @@ bool is_limited_plain_command(Asked q) {
          !names_network(q.task) && !q.task.private_network;
 }
 
-// In a services file `cpus` is a request, but in Compose it is a limit.
-bool limits_cpus_in_compose(Asked q) {
-  return !q.service.project.empty() &&
-         resources_of(q.task).scalars().get(KnownName::Cpus) > kDefaultCpus;
+// The isolators of the private network and of CNI give a container its host name themselves.
+bool names_host_in_network_of_agent(Asked q) {
+  return !q.task.container.hostname.empty() && !q.task.private_network && !names_network(q.task);
 }
 
 // Compose has no sizes, so its users expect no limit.
@@ -119,9 +116,12 @@ constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
     {"memory_limit", Ability::MemoryLimit, Weight::Limit, true, has_memory_limit},
     {"mem", Ability::MemoryLimit, Weight::Limit, true, is_limited_by_request},
     {"mem", Ability::IsolatedCommands, Weight::Limit, true, is_limited_plain_command},
-    {"cpus", Ability::CpuCgroup, Weight::Limit, true, limits_cpus_in_compose},
-    {"cpus", Ability::CpuQuota, Weight::Limit, false, limits_cpus_in_compose},
+    {"cpu_limit", Ability::CpuCgroup, Weight::Limit, true,
+     [](Asked q) { return q.task.container.millicpus_max != 0; }},
+    {"pids_limit", Ability::ProcessCount, Weight::Limit, true,
+     [](Asked q) { return q.task.container.processes_max != 0; }},
     {"data.size", Ability::DiskLimit, Weight::Limit, false, sizes_data},
+    {"hostname", Ability::HostNames, Weight::Wanted, true, names_host_in_network_of_agent},
     {"ports with /udp", Ability::Conntrack, Weight::Wanted, false, has_private_udp},
     {"ports with an image", Ability::Docker, Weight::Preferred, false, maps_ports},
     {"", Ability::WorkingDisk, Weight::Preferred, false, [](Asked) { return true; }},

@@ -10,6 +10,7 @@
 #include "services/offers/agent_rules.hpp"
 #include "services/offers/instance_counts.hpp"
 #include "services/offers/instance_shape.hpp"
+#include "services/reconcile/instance_launch.hpp"
 
 namespace meseta::services {
 
@@ -159,7 +160,11 @@ std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
 void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count, Time now) {
   const Service& service = *need.service;
   const bool compares = !task.spread.empty() || !task.data.empty();
-  if (compares) need.unseen += count;
+  if (compares || task.container.all_gpus) need.unseen += count;
+  if (task.container.all_gpus) {  // No shape can ask for another amount on each agent.
+    need.reviews = true;
+    return;
+  }
   InstanceCounts counts(service);
   std::vector<Constraint> conditions = conditions_of(service, task, counts);
   std::set<AgentId> unable;
@@ -206,6 +211,7 @@ void RoomShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& 
     DemandShape shape =
         shape_of(need.service->name + kSeatMark + std::to_string(volume.index), task, ports);
     shape.resources += disk_with_volume(owner_, task, volume);
+    if (known) shape.resources += further_gpus(task, *agent->second);
     shape.constraints = {only_host(known ? agent->second->hostname.str() : volume.hostname)};
     return make_ref(std::move(shape));
   };
@@ -243,6 +249,7 @@ void RoomShapes::add_slots(Need& need, std::span<const InstanceSlot> empty) {
         const std::string name =
             service.terms.everywhere ? meseta::to_string(slot.agent) : std::to_string(slot.index);
         DemandShape shape = shape_of(service.name + kSeatMark + name, task, task.ports);
+        shape.resources += further_gpus(task, *agent->second);
         shape.constraints = {only_host(agent->second->hostname.str())};
         need.rooms.push_back({.role = task.role, .copies = {make_ref(std::move(shape)), 1}});
       }

@@ -43,6 +43,15 @@ Resources resources_of(const TaskSpec& task) {
   return all;
 }
 
+Resources further_gpus(const TaskSpec& task, const AgentInfo& agent) {
+  Resources further;
+  if (!task.container.all_gpus) return further;
+  const Quantity requested = resources_of(task).gpus();
+  if (agent.resources.gpus() > requested)
+    further.add(Resource::of(KnownName::Gpus, agent.resources.gpus() - requested));
+  return further;
+}
+
 std::vector<const Companion*> companions_of(const TaskSpec& task) {
   std::vector<const Companion*> all;
   all.reserve(task.before.size() + task.sidecars.size());
@@ -76,6 +85,12 @@ Operation launch_of(const TaskSpec& task, const Instance& instance, const Resour
     other.payload = payloads.companions[i];
     other.supervision = nullptr;
     group.tasks.push_back(make_ref(std::move(other)));
+  }
+  if (task.container.all_gpus) {
+    const Resources gpus =
+        left.filter([](const Resource& one) { return one.name.is(KnownName::Gpus); });
+    main.resources = make_ref(*main.resources + gpus);
+    left -= gpus;
   }
   group.tasks.push_back(make_ref(std::move(main)));
   group.executor = make_ref(

@@ -13,6 +13,8 @@ inline constexpr const char* kIdleCommand = "exec sleep 2147483647";
 
 // The scalars that one instance needs, with its steps and sidecars but without its volume.
 [[nodiscard]] Resources resources_of(const TaskSpec& task);
+// Returns the GPUs that an instance with `all_gpus` takes on this agent beyond resources_of().
+[[nodiscard]] Resources further_gpus(const TaskSpec& task, const AgentInfo& agent);
 // Its steps, then its sidecars.
 [[nodiscard]] std::vector<const Companion*> companions_of(const TaskSpec& task);
 

@@ -28,7 +28,6 @@ struct KeyExample {
   std::set<Ability> essential;
   std::set<Ability> enforcing = {};
   std::set<Ability> also_in_docker = {};
-  bool is_of_compose = false;
 };
 
 auto with_image(const auto& change) {
@@ -81,13 +80,11 @@ std::map<std::string_view, KeyExample> key_examples() {
        {with_image([](Task t) { t.container.megabytes_max = 200; }), {Images}, {MemoryLimit}}},
       {"mem",
        {[](Spec s) { s.task.resources = "cpus:0.1;mem:40"; }, {}, {MemoryLimit, IsolatedCommands}}},
-      {"cpus",
-       {with_image(
-            [](Task t) { t.resources = "cpus:1;mem:128", t.container.megabytes_max = UINT32_MAX; }),
-        {Images},
-        {CpuCgroup, CpuQuota},
-        {CpuQuota},
-        true}},
+      {"cpu_limit",
+       {with_image([](Task t) { t.container.millicpus_max = 500; }), {Images}, {CpuCgroup}}},
+      {"pids_limit",
+       {with_image([](Task t) { t.container.processes_max = 9; }), {Images}, {ProcessCount}}},
+      {"hostname", {with_image([](Task t) { t.container.hostname = "a"; }), {Images}, {HostNames}}},
       {"data.size",
        {[](Spec s) {
           s.task.data = {"data", 10};
@@ -162,7 +159,6 @@ services::ServiceSpec spec_with(const KeyExample& example) {
 services::State state_with(const KeyExample& example) {
   services::State state;
   EXPECT_THAT(services::bring_up(state, {spec_with(example)}), HasSubstr("web: starts"));
-  if (example.is_of_compose) state.services.front().project.name = "shop";
   return state;
 }
 

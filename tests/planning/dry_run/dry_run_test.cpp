@@ -85,6 +85,14 @@ TEST(DryRun, ListsWhatOnlyALaunchWouldLookUp) {
   EXPECT_THAT(unchecked("ann"),
               ElementsAre(HasSubstr("SYS_RESOURCE"), HasSubstr("NOFILE"), "web: the image nginx"));
 
+  spec.task.container = {.devices = {{"/dev/sda", "/dev/a", true}},
+                         .sysctls = {{"kernel.shmmax", "9"}},
+                         .subpaths = {{"/www", "site"}}};
+  EXPECT_THAT(unchecked("ann"),
+              ElementsAre(HasSubstr("/dev/sda read-only"), HasSubstr("kernel.shmmax"),
+                          "web: the device /dev/sda", "web: the folder site in the data at /www",
+                          "web: the image nginx"));
+
   spec.task.container = {};
   spec.task.container.user = "www";
   spec.task.sidecars = {
@@ -111,7 +119,7 @@ int field_count(const Settings& settings) {
 TEST(DryRun, EachFieldOfATaskHasBeenReviewedForUncheckedNeeds) {
   const char* const advice = "If a launch can refuse the new field, list it in unchecked_needs().";
   EXPECT_EQ(field_count(services::TaskSpec()), 29) << advice;
-  EXPECT_EQ(field_count(services::ContainerSettings()), 14) << advice;
+  EXPECT_EQ(field_count(services::ContainerSettings()), 28) << advice;
   EXPECT_EQ(field_count(services::Companion()), 8) << advice;
 }
 

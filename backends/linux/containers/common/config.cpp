@@ -64,6 +64,11 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
   return config;
 }
 
+std::int64_t cpus_limit_milli(const ContainerConfig& container, bool has_quota) {
+  const std::int64_t most = container.wants.cpus_max.value_or(container.cpus_milli);
+  return has_quota && container.wants.only_restricts ? std::min(most, container.cpus_milli) : most;
+}
+
 std::int64_t updated_memory_max(const ContainerConfig& container) {
   constexpr std::int64_t kMegabytesMax = 1 << 30;  // The Docker engine cannot remove a limit.
   const std::int64_t most = std::min(container.wants.mem_max.value_or(0) / 1'000, kMegabytesMax);

@@ -62,6 +62,10 @@ struct ContainerConfig {
 // With the task's description of its container, or `otherwise` if it has none.
 [[nodiscard]] ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise);
 
+// Returns the thousandths of CPUs to which the container is limited, if it is limited at all.
+// `has_quota` is true on an agent that limits each container to its request.
+[[nodiscard]] std::int64_t cpus_limit_milli(const ContainerConfig& container, bool has_quota);
+
 // The hard limit of its memory after an update, in bytes.
 [[nodiscard]] std::int64_t updated_memory_max(const ContainerConfig& container);
 

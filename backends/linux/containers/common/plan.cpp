@@ -186,6 +186,32 @@ bool read_gpus(std::string_view name, Words& words, ContainerPlan& plan) {
   return true;
 }
 
+// False: the line is about something else.
+bool read_volume_or_sysctl(std::string_view name, Words& words, ContainerPlan& plan) {
+  if (name == "sysctl") {
+    const std::string setting = words.text();
+    plan.sysctls.emplace_back(setting, words.text());
+  } else if (name == "persistent") {
+    plan.volumes.push_back(read_volume(words));
+  } else if (name == "subpath" && !plan.volumes.empty()) {
+    plan.volumes.back().subpath = words.text();
+  } else {
+    return false;
+  }
+  return true;
+}
+
+std::string volumes_and_sysctls_text(const ContainerPlan& plan) {
+  std::string text;
+  for (const PlannedVolume& volume : plan.volumes) {
+    text += "persistent " + volume_words(volume) + "\n";
+    if (!volume.subpath.empty()) text += "subpath " + percent_encoded(volume.subpath) + "\n";
+  }
+  for (const auto& [name, value] : plan.sysctls)
+    text += "sysctl " + percent_encoded(name) + " " + percent_encoded(value) + "\n";
+  return text;
+}
+
 void read_line(ContainerPlan& plan, Words& words) {
   const std::string_view name = words.word();
   if (name == "follows" && !plan.mounts.empty()) {
@@ -199,7 +225,7 @@ void read_line(ContainerPlan& plan, Words& words) {
     if (name == kLists[list]) return lists_of(plan)[list]->push_back(words.text());
   }
   if (read_image(name, words, plan) || read_gpus(name, words, plan)) return;
-  if (name == "persistent") return plan.volumes.push_back(read_volume(words));
+  if (read_volume_or_sysctl(name, words, plan)) return;
   if (name == "module_sandbox") {
     plan.module_sandbox = words.text();
   } else if (name == "shared_sandbox") {
@@ -297,7 +323,7 @@ std::string to_text(const ContainerPlan& plan) {
              percent_encoded(mount.target) + " " + percent_encoded(mount.source));
     if (mount.follows) line("follows", "1");
   }
-  for (const PlannedVolume& volume : plan.volumes) line("persistent", volume_words(volume));
+  text += volumes_and_sysctls_text(plan);
   word("program", plan.program);
   word("secrets", plan.secrets);
   word("parent", plan.parent);

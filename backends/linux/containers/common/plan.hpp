@@ -92,6 +92,7 @@ struct ContainerPlan {
   std::string terminal;          // Its first size, `ROWS,COLUMNS`; empty: the task has none.
   std::string folder;  // Working folder of the task, in the container; empty: the sandbox.
   std::vector<Limit> limits;
+  std::vector<std::pair<std::string, std::string>> sysctls;  // Names with dots, and their values.
   // Capabilities of the task, a bit each, and those that it could ever get. Nullopt: as its user.
   std::optional<std::uint64_t> capabilities;
   std::optional<std::uint64_t> bounding;

@@ -26,6 +26,9 @@ struct PlannedVolume {
   bool read_only = false;
   bool shared = false;  // Other containers can have it at the same time.
   State state = State::Given;
+  // The folder below source() that is mounted in its place. Empty: source() is mounted. Containers
+  // can turn this path into a link at any time, so only init::open_subpath() may follow it.
+  std::string subpath = {};
 
   [[nodiscard]] bool in_sandbox() const { return !target.starts_with('/'); }
   [[nodiscard]] std::string source() const { return inner.empty() ? folder : folder + "/" + inner; }

@@ -191,6 +191,8 @@ std::vector<std::string> Containerizers::warnings(const Containerizer& chosen,
   if (container.has_gpus && !isolates_gpus_) {
     all.emplace_back("resources: gpus are only counted: cards of its own need --isolation=gpu/cdi");
   }
+  if (chosen.name() == kDocker && limits_disk_ && container.disk_bytes > 0)
+    all.emplace_back("resources: disk is only counted: Docker's sandbox has no limit");
   if (chosen.name() != kMesos) return all;
   for (std::string& text : of_mesos_->warnings(container)) all.push_back(std::move(text));
   return all;

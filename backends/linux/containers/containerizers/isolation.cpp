@@ -19,6 +19,7 @@
 #include "backends/linux/containers/containerizers/container_network.hpp"
 #include "backends/linux/containers/containerizers/known_isolators.hpp"
 #include "backends/linux/containers/containerizers/requests.hpp"
+#include "backends/linux/containers/containerizers/restrictions.hpp"
 #include "backends/linux/containers/isolators/network/listening_ports.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -58,6 +59,7 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   const IsolatorTools tools{options, Cgroups(read_file("/proc/self/mountinfo").value_or(""),
                                              options.cgroups_root, options.cgroup_home)};
   const auto isolation = std::make_shared<Isolation>();
+  isolation->cgroups_ = tools.cgroups;
   isolation->networks_defined_ = !options.cni.config_folder.empty();
   while (!names.empty()) {
     const std::string_view name = take_name(names);
@@ -174,6 +176,7 @@ std::vector<std::string> Isolation::warnings(const ContainerConfig& container) c
     ignore("limits.cpus", "cgroups/cpu");
   if (wants.mem_max.value_or(kNone) != kNone && !has("cgroups/mem"))
     ignore("limits.mem", "cgroups/mem");
+  if (wants.processes_max != 0 && !has("cgroups/pids")) ignore("pids_limit", "cgroups/pids");
   return all;
 }
 
@@ -200,6 +203,7 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
   }
   const auto added = added_capabilities(container.wants, plan);
   TRY(added);
+  TRY(plan_restrictions(container, *added, cgroups_, plan));
   if (container.wants.confined) TRY(confine(plan, *added));
   if (freezer_) static_cast<void>(cgroup_in(*freezer_, container.id, plan));
   return plan;

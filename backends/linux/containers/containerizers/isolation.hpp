@@ -74,6 +74,7 @@ class Isolation {
   std::vector<Named> isolators_;
   // Finds all processes of a container that has no namespace of processes.
   std::optional<Cgroups::Controller> freezer_;
+  Cgroups cgroups_{"", ""};  // For the controllers that only some containers need.
   bool networks_defined_ = false;
   // Why the agent cannot provide an isolator on request.
   std::map<std::string_view, std::string> obstacles_;

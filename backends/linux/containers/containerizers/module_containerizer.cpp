@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/containers/containerizers/restrictions.hpp"
+
 namespace meseta {
 
 namespace {
@@ -29,6 +31,7 @@ const char* unseen_wish(const ContainerConfig& container) {
   if (!wants.networks.empty()) return "networks";
   if (!wants.limits.empty()) return "limits";
   if (wants.capabilities || wants.bounding) return "capabilities";
+  if (has_restrictions(wants) || wants.processes_max != 0) return "the restrictions of a service";
   if (!wants.seccomp.empty()) return "seccomp profiles";
   // They would run on the host, outside of what the module's command makes.
   if (container.checks_by_command) return "checks by a command";

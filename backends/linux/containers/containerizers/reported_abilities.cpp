@@ -51,7 +51,9 @@ services::Abilities Containerizers::abilities() const {
                                           {Ability::ProcessLimits, "posix/rlimits"},
                                           {Ability::SharedMemory, "namespaces/ipc"},
                                           {Ability::MemoryLimit, "cgroups/mem"},
-                                          {Ability::CpuCgroup, "cgroups/cpu"}})
+                                          {Ability::CpuCgroup, "cgroups/cpu"},
+                                          {Ability::ProcessCount, "cgroups/pids"},
+                                          {Ability::HostNames, "namespaces/uts"}})
     note(ability, of_mesos_->has(isolator), isolator);
   all.note(Ability::IsolatedCommands, !has_mesos || place_of("mesos") < place_of("process"),
            {"process comes before mesos in --containerizers", "put mesos first there"});

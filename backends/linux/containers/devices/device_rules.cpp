@@ -64,7 +64,9 @@ std::vector<DeviceSetting> device_settings(const DeviceRules& rules) {
 
 // Version 2 has no list. The kernel runs a program whenever a device is opened or made, which
 // returns 1 to allow it. Register 1 points to its argument, a bpf_cgroup_dev_ctx.
-std::string device_program(const DeviceRules& rules) {
+//
+// Unless `decides`, the program only refuses, and leaves all other accesses to one that follows it.
+std::string device_program(const DeviceRules& rules, bool decides = true) {
   constexpr auto kLoad = BPF_LDX | BPF_MEM | BPF_W;
   constexpr auto kSet = BPF_ALU64 | BPF_MOV | BPF_K;
   constexpr auto kSkipUnless = BPF_JMP | BPF_JNE | BPF_K;  // `off` instructions.
@@ -90,11 +92,14 @@ std::string device_program(const DeviceRules& rules) {
     program.push_back({.code = kSkipUnless, .dst_reg = BPF_REG_3, .off = 4, .imm = first});
     program.push_back({.code = kSkipUnless, .dst_reg = BPF_REG_2, .off = 3, .imm = kind});
     program.push_back({.code = kSkipIfAny, .dst_reg = BPF_REG_5, .off = 1, .imm = closed});
-    program.push_back({.code = kSet, .dst_reg = BPF_REG_0, .imm = 1});
+    program.push_back(decides ? bpf_insn{.code = kSet, .dst_reg = BPF_REG_0, .imm = 1}
+                              : bpf_insn{.code = BPF_JMP | BPF_JA, .off = 1});
     program.push_back(kReturn);
   }
-  program.push_back({.code = kSet, .dst_reg = BPF_REG_0, .imm = rules.others_closed ? 0 : 1});
-  program.push_back(kReturn);
+  if (decides) {
+    program.push_back({.code = kSet, .dst_reg = BPF_REG_0, .imm = rules.others_closed ? 0 : 1});
+    program.push_back(kReturn);
+  }
   return {reinterpret_cast<const char*>(program.data()), program.size() * sizeof(bpf_insn)};
 }
 
@@ -124,6 +129,16 @@ void plan_device_rules(const DeviceRules& rules, int version, ContainerPlan::Cgr
   std::erase_if(cgroup.settings, is_device_setting);
   if (rules.others_closed) cgroup.settings.emplace_back("devices.deny", "a");
   for (DeviceSetting& each : device_settings(rules)) cgroup.settings.push_back(std::move(each));
+}
+
+void forbid_writing(const DeviceNumber& number, int version, ContainerPlan::Cgroup& cgroup) {
+  const DeviceRules rules{.granted = {{.number = number, .access = "rm"}}};
+  if (accesses_by(rules).at(number) == kAllAccesses) return;
+  if (version == 1) {
+    cgroup.settings.emplace_back("devices.deny", to_string(number) + " w");
+    return;
+  }
+  cgroup.device_filter.insert(0, device_program(rules, cgroup.device_filter.empty()));
 }
 
 bool has_device_rules(const ContainerPlan::Cgroup& cgroup) {

@@ -19,6 +19,8 @@ namespace meseta {
 
 // Replaces the rules that were planned before.
 void plan_device_rules(const DeviceRules& rules, int version, ContainerPlan::Cgroup& cgroup);
+// Closes a device for writing, unless it is harmless. Call it after plan_device_rules(), if at all.
+void forbid_writing(const DeviceNumber& number, int version, ContainerPlan::Cgroup& cgroup);
 // Whether the plan has rules already.
 [[nodiscard]] bool has_device_rules(const ContainerPlan::Cgroup& cgroup);
 // For a cgroup with processes. Only what is granted may differ from its first rules. A device that

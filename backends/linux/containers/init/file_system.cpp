@@ -107,6 +107,9 @@ int open_in_parent(const std::string& parent, const std::string& path, const Ids
 int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
   if (mount.kind == Mount::Kind::Sandbox) return open_in_sandbox(plan, mount, root);
   if (mount.kind == Mount::Kind::Parent) return open_in_parent(plan.parent, mount.source, owner);
+  if (const PlannedVolume* const volume = subpath_at(plan, mount.target);
+      volume != nullptr && mount.kind == Mount::Kind::Provided)
+    return open_subpath(*volume).release();
   for (const PlannedVolume& volume : plan.volumes) {
     if (mount.kind == Mount::Kind::Provided && mount.source == volume.source())
       return open_volume(volume);

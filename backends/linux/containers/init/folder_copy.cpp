@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -80,6 +81,22 @@ struct FolderCopy {
   }
 };
 
+// A folder that another user than root owns keeps its owner and mode.
+bool move_entries(int folder, const std::string& from, int to) {
+  struct stat source {};
+  struct stat target {};
+  const auto names = names_in(folder, from);
+  if (!names || fstatat(folder, from.c_str(), &source, 0) != 0 || fstat(to, &target) != 0)
+    return false;
+  for (const std::string& name : *names) {
+    const std::string path = from + "/" + name;
+    if (renameat2(folder, path.c_str(), to, name.c_str(), RENAME_NOREPLACE) != 0 && errno != EEXIST)
+      return false;
+  }
+  return target.st_uid != 0 || (fchmod(to, source.st_mode & 07777U) == 0 &&
+                                fchown(to, source.st_uid, source.st_gid) == 0);
+}
+
 }  // namespace
 
 std::optional<std::vector<std::string>> names_in(int folder, const std::string& path,
@@ -104,26 +121,15 @@ bool copy_folder(int from, int to, const Ids& reader) {
   return all.copy(".") && (all.entries == 0 || syncfs(to) == 0);
 }
 
-// A volume that another user than root owns keeps its owner and mode.
 bool finish_copy(int folder) {
-  struct stat copy {};
-  struct stat data {};
-  if (fstatat(folder, "copy", &copy, 0) != 0) return errno == ENOENT;
-  if (fstatat(folder, "data", &data, 0) != 0) {
+  struct stat about {};
+  if (fstatat(folder, "copy", &about, 0) != 0) return errno == ENOENT;
+  const Descriptor data(openat(folder, "data", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (data.get() < 0)
     return errno == ENOENT && renameat(folder, "copy", folder, "data") == 0 && fsync(folder) == 0;
-  }
-  const auto names = names_in(folder, "copy");
-  if (!names) return false;
-  for (const std::string& name : *names) {
-    const int moved = renameat2(folder, ("copy/" + name).c_str(), folder, ("data/" + name).c_str(),
-                                RENAME_NOREPLACE);
-    if (moved != 0 && errno != EEXIST) return false;
-  }
-  if (data.st_uid == 0 && (fchmodat(folder, "data", copy.st_mode & 07777U, 0) != 0 ||
-                           fchownat(folder, "data", copy.st_uid, copy.st_gid, 0) != 0)) {
-    return false;
-  }
-  return renameat(folder, "copy", folder, "draft") == 0;
+  return move_entries(folder, "copy", data.get()) && renameat(folder, "copy", folder, "draft") == 0;
 }
+
+bool move_draft(int folder, int to) { return move_entries(folder, "draft", to); }
 
 }  // namespace meseta::init

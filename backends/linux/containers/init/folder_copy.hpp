@@ -22,5 +22,8 @@ namespace meseta::init {
 // Moves the entries of `copy` in `folder`, if there is one, into `data`, which containers may have
 // mounted. A crash can interrupt it. It may leave a folder `draft`. False: see errno.
 [[nodiscard]] bool finish_copy(int folder);
+// Moves the entries of `draft` in `folder` into the folder `to`, in the same way. It follows no
+// link in `to`, which containers can change. False: see errno.
+[[nodiscard]] bool move_draft(int folder, int to);
 
 }  // namespace meseta::init

@@ -57,6 +57,7 @@ void add_own_login(ContainerPlan& plan) {
 void add(ContainerPlan image, ContainerPlan& plan) {
   plan.layers = std::move(image.layers);
   if (!plan.image.folder.empty()) image.image.folder = plan.image.folder;  // That of the task.
+  if (!plan.image.stop_signal.empty()) image.image.stop_signal = plan.image.stop_signal;
   plan.image = std::move(image.image);
 }
 
@@ -98,7 +99,7 @@ void pull_image(const std::string& folder, ContainerPlan& plan, const ErrorPipe&
   if (status != 0) errors.fail(text.empty() ? "the image could not be pulled" : text);
   auto image = parse_container_plan(text);
   if (!image || image->layers.empty()) errors.fail("the image has no layers");
-  if (stop_signal_of(*image) == 0) {
+  if (plan.image.stop_signal.empty() && stop_signal_of(*image) == 0) {
     errors.fail("StopSignal of the image: '" + image->image.stop_signal +
                 "': expected a signal such as SIGQUIT or 3");
   }

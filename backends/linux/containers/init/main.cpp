@@ -49,6 +49,7 @@
 #include "backends/linux/containers/init/progress.hpp"
 #include "backends/linux/containers/init/relay.hpp"
 #include "backends/linux/containers/init/restart_pause.hpp"
+#include "backends/linux/containers/init/sysctls.hpp"
 #include "backends/linux/containers/init/terminal.hpp"
 #include "backends/linux/containers/init/waiting.hpp"
 
@@ -204,6 +205,7 @@ void add_console(Task& task) {
   task.relay->enter();
   enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
   enter_hostname(task.folder, task.plan, errors);
+  set_sysctls(task.plan, errors);
   if ((task.plan.namespaces & CLONE_NEWNS) != 0) {
     add_console(task);
     enter_file_system(task.plan, task.requested_user, errors);
@@ -269,8 +271,12 @@ std::string run_container(Task task) {
   report(task.progress.text() + protocol::kStarted);
   close(protocol::kReportPipe);
   int status = 0;
-  // An inner init expects SIGTERM, and sends the image's signal itself.
-  if (!has_inner_init(task.plan)) read_image(task.folder, task.plan);
+  // An inner init expects SIGTERM, and sends the stop signal itself.
+  if (has_inner_init(task.plan)) {
+    task.plan.image.stop_signal.clear();
+  } else {
+    read_image(task.folder, task.plan);
+  }
   const bool killed =
       wait_for(first, task.signals, AgentWatch(task.life), task.output, relay, task.plan, status);
   end_all(task.plan.cgroups);

@@ -14,6 +14,7 @@
 #include "backends/linux/containers/init/folder_copy.hpp"
 #include "backends/linux/containers/init/image.hpp"
 #include "backends/linux/containers/init/mount_calls.hpp"
+#include "backends/linux/containers/init/persistent_volumes.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 
@@ -40,8 +41,13 @@ void fill_volume(const ContainerPlan& plan, const ContainerPlan::Mount& mount, c
   errors.check(folder >= 0 && flock(folder, LOCK_EX) == 0 && finish_copy(folder), what);
   remove_tree(path + "/draft");
   const Descriptor files = open_in_image(plan, mount.target, owner, root);
-  if (struct stat data{}; fstatat(folder, "data", &data, 0) == 0) {
-    const auto names = names_in(folder, "data", 1);
+  const PlannedVolume* const with_subpath = subpath_at(plan, mount.target);
+  const Descriptor mounted = with_subpath == nullptr
+                                 ? Descriptor(openat(folder, "data", O_PATH | O_CLOEXEC))
+                                 : open_subpath(*with_subpath);
+  if (with_subpath != nullptr && mounted.get() < 0) errors.fail(subpath_error(*with_subpath));
+  if (struct stat data{}; fstat(mounted.get(), &data) == 0) {
+    const auto names = names_in(mounted.get(), ".", 1);
     const bool writes = owner.uid == 0 || owner.uid == data.st_uid;
     if (files.get() < 0 || !writes || !names || !names->empty()) return;
   }
@@ -56,7 +62,10 @@ void fill_volume(const ContainerPlan& plan, const ContainerPlan::Mount& mount, c
     remove_tree(path + "/draft");
     errors.fail(what + ": cannot copy the image's files: " + why);
   }
-  errors.check(renameat(folder, "draft", folder, "copy") == 0 && finish_copy(folder), what);
+  errors.check(with_subpath == nullptr
+                   ? renameat(folder, "draft", folder, "copy") == 0 && finish_copy(folder)
+                   : move_draft(folder, mounted.get()),
+               what);
   remove_tree(path + "/draft");
 }
 

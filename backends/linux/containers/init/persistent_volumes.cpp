@@ -63,6 +63,16 @@ bool make_volume_entry(const ContainerPlan& plan, const PlannedVolume& volume, b
   return Descriptor(make_beneath(above.get(), name, of_folder, 0755)).get() >= 0;
 }
 
+// Only a writer creates the folder. A reader would keep out the files of the writer's image.
+std::string prepare_subpath(const PlannedVolume& volume, const Ids& user, int source) {
+  if (!volume.read_only) Descriptor(make_beneath(source, volume.subpath, true, 0755));
+  const Descriptor folder = open_subpath(volume);
+  struct stat about {};
+  if (folder.get() < 0 || fstat(folder.get(), &about) != 0) return subpath_error(volume);
+  const bool is_closed = (about.st_mode & S_IXOTH) == 0;
+  return is_closed || open_volume_to(user, volume, folder.get()) ? "" : subpath_error(volume);
+}
+
 }  // namespace
 
 bool links_volumes(const ContainerPlan& plan) {
@@ -75,6 +85,23 @@ bool is_data_folder(const ContainerPlan& plan, const PlannedVolume& volume) {
 
 int open_volume(const PlannedVolume& volume) {
   return open_beneath(AT_FDCWD, volume.source().c_str(), O_PATH, RESOLVE_NO_SYMLINKS);
+}
+
+Descriptor open_subpath(const PlannedVolume& volume) {
+  const Descriptor whole(open_volume(volume));
+  if (whole.get() < 0) return Descriptor();
+  return Descriptor(open_beneath(whole.get(), volume.subpath.c_str(), O_RDONLY | O_DIRECTORY,
+                                 RESOLVE_BENEATH | RESOLVE_NO_MAGICLINKS | RESOLVE_NO_XDEV));
+}
+
+std::string subpath_error(const PlannedVolume& volume) {
+  const std::string why = errno == EXDEV ? "a link leads out of the volume" : strerror(errno);
+  return "the subpath " + volume.subpath + " at " + volume.target + ": " + why;
+}
+
+const PlannedVolume* subpath_at(const ContainerPlan& plan, const std::string& target) {
+  const auto found = std::ranges::find(plan.volumes, target, &PlannedVolume::target);
+  return found == plan.volumes.end() || found->subpath.empty() ? nullptr : &*found;
 }
 
 std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volume, const Ids& user,
@@ -94,6 +121,7 @@ std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volum
     source = Descriptor(make_beneath(whole.get(), volume.inner, true, 0755));
   }
   if (source.get() < 0) return failed(volume.inner);
+  if (!volume.subpath.empty()) return prepare_subpath(volume, user, source.get());
   const bool of_folder = is_folder(source.get());
   // The modes of folders that another user has closed stay as they are.
   struct stat part {};

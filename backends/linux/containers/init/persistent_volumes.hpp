@@ -7,6 +7,7 @@
 
 #include "backends/linux/containers/common/plan.hpp"
 #include "backends/linux/containers/init/privileges.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
 
@@ -21,5 +22,12 @@ namespace meseta::init {
 
 // A descriptor of O_PATH for what is mounted. -1: see errno.
 [[nodiscard]] int open_volume(const PlannedVolume& volume);
+
+// Opens the subpath of the volume for reading. It follows only relative links that stay in the
+// volume. If it fails, subpath_error() says why.
+[[nodiscard]] Descriptor open_subpath(const PlannedVolume& volume);
+[[nodiscard]] std::string subpath_error(const PlannedVolume& volume);
+// Returns the volume with a subpath that the container has at this path, or null.
+[[nodiscard]] const PlannedVolume* subpath_at(const ContainerPlan& plan, const std::string& target);
 
 }  // namespace meseta::init

@@ -31,7 +31,7 @@ CpuCgroup::Settings CpuCgroup::settings_of(const ContainerConfig& container) con
   const bool first = controller_.version == 1;
   Settings settings{
       {first ? "cpu.shares" : "cpu.weight", std::to_string(first ? shares : weight_of(shares))}};
-  const std::int64_t most = container.wants.cpus_max.value_or(container.cpus_milli);
+  const std::int64_t most = cpus_limit_milli(container, quota_);
   const bool limited = quota_ || container.wants.cpus_max;
   if (!limited || most == std::numeric_limits<std::int64_t>::max()) {
     if (container.had_cpus_max) {

@@ -34,6 +34,8 @@ std::vector<std::string> TaskLaunch::warnings(const Containerizer& chosen,
   if (!is_instance) return containerizers->warnings(chosen, container, fields);
   ContainerConfig unlimited = container;
   unlimited.wants.mem_max.reset();
+  unlimited.wants.cpus_max.reset();
+  unlimited.wants.processes_max = 0;
   return containerizers->warnings(chosen, unlimited, fields);
 }
 

@@ -28,7 +28,7 @@ struct TaskLaunch {
   std::optional<ExecutorTokens> tokens;  // To give an executor its token; none: it is a command.
   api::fields::UnmetFields fields;
   std::shared_ptr<ExecutorSecrets> secrets;  // Null: no executor, or no store of secrets.
-  bool is_instance = false;  // True if the task is an instance of a service with a memory limit.
+  bool is_instance = false;  // True if the task is an instance of a service with a limit.
 
   // Returns what `chosen` ignores of the container. The scheduler of a service reports a memory
   // limit that is not enforced itself, and also knows when that changes.

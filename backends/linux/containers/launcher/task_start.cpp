@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "api/command.hpp"
 #include "api/container_labels.hpp"
 #include "api/framework_file.hpp"
@@ -58,7 +60,9 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
             .executor = launch->place.executor,
             .may_have_volumes = !container.persistent.empty(),
             .secrets = launch->secrets};
-  launch->is_instance = container.wants.mem_max && is_service_instance(*run.task);
+  const api::Container& wants = container.wants;
+  launch->is_instance = (wants.mem_max || wants.cpus_max || wants.processes_max != 0) &&
+                        is_service_instance(*run.task);
   // TASK_STARTING is sent before the container is prepared.
   if (const Containerizer* const likely = containerizers_->foresee(container, launch->fields)) {
     task.warnings = launch->warnings(*likely, container);
@@ -110,8 +114,9 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
 Result<void> ContainerLauncher::join_group(NodeId agent, const RunTask& run,
                                            ContainerLaunch& launch) {
   ContainerConfig& container = launch.container;
-  std::erase_if(launch.command.files,
-                [](const auto& file) { return file.uri == api::kContainerLabelsUri; });
+  std::erase_if(launch.command.files, [](const auto& file) {
+    return std::ranges::count(api::kKnownContainerUris, file.uri) > 0;
+  });
   const auto terms = GroupTerms::of(*run.task, container);
   TRY(terms);
   if (container.parent.empty() || !run.task->group) return {};

@@ -29,13 +29,6 @@ netlink::Mac mac_of_end(Ip address, bool in_router) {
   return mac;
 }
 
-// As Docker has them, so that an image needs no capability for port 80 or for ping.
-Result<netlink::Socket> prepare_container_namespace() {
-  static_cast<void>(set_network_setting("ipv4/ip_unprivileged_port_start", "0"));
-  static_cast<void>(set_network_setting("ipv4/ping_group_range", "0 2147483647"));
-  return netlink::Socket::open();
-}
-
 }  // namespace
 
 std::optional<Membership> Membership::in(const std::string& folder) {
@@ -73,7 +66,7 @@ Result<void> Membership::update_names(const std::string& folder,
 Result<void> Membership::connect(const std::string& folder) const {
   const auto container = NetworkNamespace::open(NetworkFolder(folder).namespace_path());
   TRY(container);
-  auto inner = container->run(prepare_container_namespace);
+  auto inner = container->run([] { return netlink::Socket::open(); });
   TRY(inner);
   const auto routes = netlink::routes(*inner);
   TRY(routes);

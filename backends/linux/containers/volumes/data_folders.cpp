@@ -5,6 +5,7 @@
 #include <system_error>
 
 #include "api/container_labels.hpp"
+#include "backends/linux/containers/common/mounts.hpp"
 #include "backends/linux/containers/volumes/guard_file.hpp"
 #include "backends/linux/containers/volumes/volume_folders.hpp"
 #include "backends/linux/containers/volumes/volume_note.hpp"
@@ -59,6 +60,18 @@ Result<PlannedVolume> data_folder_in(const std::string& label, const ContainerCo
   return place;
 }
 
+Result<void> apply_subpath(const std::string& label, std::vector<PlannedVolume>& places) {
+  const std::size_t colon = label.find(':');
+  const auto place = std::ranges::find(places, label.substr(0, colon), &PlannedVolume::target);
+  if (colon == std::string::npos || place == places.end() ||
+      !is_plain_path(label.substr(colon + 1))) {
+    return refuse(std::string(api::kSubpathLabel) + " is " + quote_input(label) +
+                  "; expected the path of a data folder, a colon, and a relative path without ..");
+  }
+  place->subpath = label.substr(colon + 1);
+  return {};
+}
+
 }  // namespace
 
 bool has_data_folders(const std::string& volume_id) {
@@ -78,6 +91,9 @@ Result<std::vector<PlannedVolume>> data_folders_of(const ContainerConfig& contai
     auto place = data_folder_in(value, container);
     TRY(place);
     places.push_back(*std::move(place));
+  }
+  for (const auto& [key, value] : container.labels) {
+    if (key == api::kSubpathLabel) TRY(apply_subpath(value, places));
   }
   return places;
 }

@@ -4,7 +4,7 @@
 //     VOLUME/NAME/data    what containers see, as with a local named volume
 //
 // No container gets more of such a volume. So none can turn a folder into a link before the Docker
-// engine opens it as root.
+// engine opens it as root. That is not so for a subpath below `data`: see PlannedVolume.
 #pragma once
 
 #include <vector>

@@ -10,6 +10,7 @@
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/containerizers/docker/parameter_values.hpp"
+#include "backends/linux/containers/isolators/network/private_network.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
@@ -255,6 +256,11 @@ Result<void> set_private_network(const ContainerConfig& container, DockerBody& b
     if (std::ranges::any_of(container.wants.volumes, covers)) continue;
     body.host.add_text(
         "Binds", NetworkFolder::of(container.id).path() + "/" + name + ":/etc/" + name + ":ro");
+  }
+  for (const auto& [path, value] : kPrivateNetworkSettings) {
+    std::string name = std::string("net/") + path;
+    std::ranges::replace(name, '/', '.');
+    body.host.put("Sysctls", name, json_quoted(value));
   }
   body.order(keeper_protocol::kAwaitsNetwork, "true");
   return {};

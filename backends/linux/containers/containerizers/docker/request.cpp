@@ -29,7 +29,7 @@ void set_resources(const ContainerConfig& container, const DockerOptions& option
                    JsonObject& host) {
   const std::int64_t cpus = container.cpus_milli;
   host.set_number("CpuShares", std::max(cpus * kSharesPerCpu / 1'000, kSharesMin));
-  const std::int64_t cpus_max = container.wants.cpus_max.value_or(cpus);
+  const std::int64_t cpus_max = cpus_limit_milli(container, options.cfs_quota);
   if ((options.cfs_quota || container.wants.cpus_max) && cpus_max != kNoLimit) {
     host.set_number("CpuPeriod", kPeriodMicros);
     host.set_number("CpuQuota", std::max(cpus_max * (kPeriodMicros / 1'000), kQuotaMin));

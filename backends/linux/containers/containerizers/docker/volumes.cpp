@@ -43,6 +43,14 @@ void add_mount(const std::string& source, const std::string& target, bool read_o
   host.add("Mounts", mount.text());
 }
 
+// The engine would follow links in a subpath. So the keeper opens it, and replaces this mount.
+void add_placeholder(const std::string& target, JsonObject& host) {
+  JsonObject mount;
+  mount.set_text("Type", "tmpfs");
+  mount.set_text("Target", target);
+  host.add("Mounts", mount.text());
+}
+
 // Binds have no options.
 void add_volume_with_options(const Volume& volume, const std::string& target, JsonObject& host) {
   JsonObject driver;
@@ -161,6 +169,12 @@ Result<void> set_volumes(const ContainerConfig& container, const std::string& in
   });
   std::string driver;
   for (const Volume& volume : container.wants.volumes) {
+    const auto place = std::ranges::find(container.places, volume.target, &PlannedVolume::target);
+    if (place != container.places.end() && !place->subpath.empty()) {
+      add_placeholder(volume.target, body.host);
+      body.order(keeper_protocol::kLastingMount, volume.target);
+      continue;
+    }
     TRY(add_volume(volume, container, inside, body));
     if (has_lasting_mounts && volume.secret.kind == api::Secret::Kind::None &&
         (volume.from == Volume::From::Host || volume.from == Volume::From::Provided))

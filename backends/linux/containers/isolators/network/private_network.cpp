@@ -6,6 +6,7 @@
 #include "backends/linux/containers/isolators/uts_namespace.hpp"
 #include "backends/linux/containers/private_network/agent_network.hpp"
 #include "backends/linux/containers/private_network/membership.hpp"
+#include "backends/linux/io/os/network_namespace.hpp"
 
 namespace meseta {
 
@@ -33,6 +34,13 @@ Result<void> PrivateNetwork::connect(const ContainerPlan& plan) const {
   const ContainerPlan::Network& network = plan.network;
   if (network.private_address.empty()) return {};
   TRY(network_->admit(network.folder, network.private_address, plan.hostname));
+  const auto container = NetworkNamespace::open(NetworkFolder(network.folder).namespace_path());
+  TRY(container);
+  TRY(container->run([] {
+    for (const auto& [name, value] : kPrivateNetworkSettings)
+      static_cast<void>(set_network_setting(name, value));
+    return Result<void>();
+  }));
   const auto member = private_network::Membership::in(network.folder);
   return member ? member->connect(network.folder) : refuse(network.folder + ": cannot be read");
 }

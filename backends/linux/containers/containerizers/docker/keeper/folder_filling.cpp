@@ -32,15 +32,20 @@ Result<void> fill_data_folder(const ContainerPlan& plan, const std::string& requ
   if (folder < 0 || flock(folder, LOCK_EX) != 0 || !init::finish_copy(folder))
     return refuse(strerror(errno));
   remove_tree(path + "/draft");
-  const auto names = init::names_in(folder, "data", 1);
+  const bool is_whole = volume.subpath.empty();
+  const Descriptor mounted =
+      is_whole ? Descriptor(init::open_volume(volume)) : init::open_subpath(volume);
+  const auto names = init::names_in(mounted.get(), ".", 1);
   if (!names || !names->empty()) return {};
   if (mkdirat(folder, "draft", 0755) != 0 || fchmodat(folder, "draft", 0755, 0) != 0)
     return refuse(strerror(errno));
   TRY(copy_by_engine(plan, request, volume.target, path + "/draft", engine));
   const auto copied = init::names_in(folder, "draft", 1);
-  if ((copied && !copied->empty() && syncfs(folder) != 0) ||
-      renameat(folder, "draft", folder, "copy") != 0 || !init::finish_copy(folder))
-    return refuse(strerror(errno));
+  if (copied && !copied->empty() && syncfs(folder) != 0) return refuse(strerror(errno));
+  const bool is_moved =
+      is_whole ? renameat(folder, "draft", folder, "copy") == 0 && init::finish_copy(folder)
+               : init::move_draft(folder, mounted.get());
+  if (!is_moved) return refuse(strerror(errno));
   remove_tree(path + "/draft");
   return {};
 }

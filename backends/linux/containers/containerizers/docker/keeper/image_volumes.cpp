@@ -17,6 +17,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/volume_rescue.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/containers/init/mount_points.hpp"
+#include "backends/linux/containers/init/persistent_volumes.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "engine/base/try.hpp"
 
@@ -31,8 +32,22 @@ std::string path_of_descriptor(const Descriptor& file) {
 }  // namespace
 
 tl::unexpected<Refusal> ImageVolumes::Folder::refusal(const std::string& why) const {
+  if (is_subpath) return refuse("the subpath " + inner + " at " + target + ": " + why);
   return refuse("the image has a volume at " + target + ", whose files cannot be kept in " +
                 mount_target + ": " + why + "; mount the data at " + target + " itself");
+}
+
+Result<void> ImageVolumes::open_subpaths(const ContainerPlan& plan) {
+  for (const PlannedVolume& volume : plan.volumes) {
+    if (volume.subpath.empty()) continue;
+    Folder folder{
+        {.target = volume.target, .inner = volume.subpath, .read_only = volume.read_only}};
+    folder.is_subpath = true;
+    folder.own = init::open_subpath(volume);
+    if (folder.own.get() < 0) return refuse(init::subpath_error(volume));
+    folders_.push_back(std::move(folder));
+  }
+  return {};
 }
 
 Result<void> ImageVolumes::find(const std::string& state, const std::string& request,
@@ -40,16 +55,24 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
                                 DockerEngine& engine) {
   const auto parsed = parse_json(state);
   TRY(parsed);
+  TRY(open_subpaths(plan));
   for (const CoveredFolder& covered : covered_folders(*parsed, request)) {
     if (std::ranges::count(targets, as_folder(covered.mount_target), as_folder) == 0) continue;
     Folder folder{covered};
     const std::string& source = folder.mount_source;
     const std::string& inner = folder.inner;
-    if (geteuid() != 0 && !folder.read_only) return folder.refusal("the agent is not root");
-    TRY(check_nothing_held(folder.host_path(), engine));
-    std::error_code ignored;  // The next call reports the reason.
-    std::filesystem::create_directories(source, ignored);
-    folder.mount = Descriptor(open(source.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
+    const PlannedVolume* const with_subpath = init::subpath_at(plan, folder.mount_target);
+    if (with_subpath != nullptr) {
+      folder.mount_source = with_subpath->source();
+      folder.read_only = with_subpath->read_only;
+      folder.mount = init::open_subpath(*with_subpath);
+    } else {
+      if (geteuid() != 0 && !folder.read_only) return folder.refusal("the agent is not root");
+      TRY(check_nothing_held(folder.host_path(), engine));
+      std::error_code ignored;  // The next call reports the reason.
+      std::filesystem::create_directories(source, ignored);
+      folder.mount = Descriptor(open(source.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
+    }
     if (folder.mount.get() < 0) return folder.refusal(strerror(errno));
     if (const std::string copy = displaced_copy(folder.mount, inner); !copy.empty()) {
       return refuse("an earlier instance had other files at " + folder.target + ", which are in " +
@@ -74,7 +97,8 @@ Result<void> ImageVolumes::find(const std::string& state, const std::string& req
 Result<void> ImageVolumes::Folder::fill(const std::string& request, const ContainerPlan& plan,
                                         const std::string& draft, DockerEngine& engine) {
   struct stat about {};
-  if (read_only || fstat(own.get(), &about) != 0 || about.st_uid != 0 || has_entries(own))
+  if (is_subpath || read_only || fstat(own.get(), &about) != 0 || about.st_uid != 0 ||
+      has_entries(own))
     return {};
   if (mkdir(draft.c_str(), 0755) != 0 || chmod(draft.c_str(), 0755) != 0)
     return refusal(strerror(errno));
@@ -106,7 +130,10 @@ Result<std::string> ImageVolumes::add_to(const std::string& request, const Conta
     JsonObject mount =
         bound_volume(path_of_descriptor(links_) + "/" + link, folder.target, folder.read_only);
     mount.put("VolumeOptions", "NoCopy", "true");
-    member_of(host, "Mounts", JsonValue::Kind::Array).items.push_back(*parse_json(mount.text()));
+    auto& mounts = member_of(host, "Mounts", JsonValue::Kind::Array).items;
+    std::erase_if(mounts,
+                  [&](const JsonValue& one) { return value_at(one, "Target") == folder.target; });
+    mounts.push_back(*parse_json(mount.text()));
   }
   return compact(*body);
 }

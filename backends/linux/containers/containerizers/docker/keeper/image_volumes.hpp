@@ -6,6 +6,7 @@
 //
 // Another container can replace that folder by a symbolic link at any time. So this process opens
 // the folder without following links, and gives the engine a path below /proc/PID/fd to mount.
+// The subpath of a data folder is mounted in the same way, in place of a tmpfs in the request.
 #pragma once
 
 #include <string>
@@ -38,11 +39,14 @@ class ImageVolumes {
   struct Folder : CoveredFolder {
     Descriptor mount = Descriptor();  // The source of the mount.
     Descriptor own = Descriptor();
+    bool is_subpath = false;  // True if no volume of the image is meant, and `inner` is a subpath.
 
     [[nodiscard]] tl::unexpected<Refusal> refusal(const std::string& why) const;
     [[nodiscard]] Result<void> fill(const std::string& request, const ContainerPlan& plan,
                                     const std::string& draft, DockerEngine& engine);
   };
+
+  [[nodiscard]] Result<void> open_subpaths(const ContainerPlan& plan);
 
   std::vector<Folder> folders_;
   Descriptor links_;  // A folder with a link to each descriptor.
