@@ -25,7 +25,7 @@ if(reader)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
   if(MESETA_WITH_LINUX)
     meseta_library(model_convert FOLDER convert DEPS model_reader COLD convert/*
-                   INTERNAL compose_file compose_outline
+                   INTERNAL compose_documents compose_file compose_inputs compose_merge compose_outline draft_log
                             compose_health compose_networks compose_notes compose_ports compose_rights compose_service compose_table compose_values)
   endif()
 endif()

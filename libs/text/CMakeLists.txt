@@ -7,6 +7,6 @@ find_package(simdjson REQUIRED)
 find_package(yaml-cpp REQUIRED)
 find_package(ZLIB REQUIRED)
 meseta_library(text DEPS engine_event PkgConfig::RE2 simdjson::simdjson yaml-cpp ZLIB::ZLIB
-               INTERNAL input_file page_values simple_yaml text_stream utc_time yaml_stream
+               INTERNAL foreign_yaml input_file page_values simple_yaml text_stream utc_time yaml_stream
                COLD flag_value known_names raw_terminal readable screen shell_word terminal utc_time wrapping yaml_text
                EXCEPTIONS yaml)

@@ -131,6 +131,10 @@ std::string shortened_path(const std::string& path) {
 }
 
 Result<std::string> DiskFiles::read(const std::string& path) {
+  return read_input(path, kFileBytesMax);
+}
+
+Result<std::string> read_input(const std::string& path, std::size_t bytes_max) {
   const auto refuse_with = [&](int error) {
     return refuse("cannot read " + path + ": " + std::strerror(error) +
                   "; expected a readable file");
@@ -146,10 +150,13 @@ Result<std::string> DiskFiles::read(const std::string& path) {
   // A text that grows needs twice the memory. Pipes have no size.
   std::error_code unknown;
   const std::uintmax_t size = std::filesystem::file_size(path, unknown);
-  if (!unknown) bytes.reserve(std::min<std::uintmax_t>(size, kFileBytesMax) + kChunk);
+  if (!unknown) bytes.reserve(std::min<std::uintmax_t>(size, bytes_max) + kChunk);
   for (;;) {
     const std::size_t used = bytes.size();
-    if (used > kFileBytesMax) return refuse(path + ": " + too_large(kFileBytesMax));
+    // Endless input then takes little more memory than the limit.
+    if (unknown && used > bytes_max / 16 && bytes_max < kFileBytesMax)
+      bytes.reserve(bytes_max + kChunk);
+    if (used > bytes_max) return refuse(path + ": " + too_large(bytes_max));
     bytes.resize(used + kChunk);
     const std::size_t got = std::fread(bytes.data() + used, 1, kChunk, file.get());
     bytes.resize(used + got);
@@ -157,7 +164,7 @@ Result<std::string> DiskFiles::read(const std::string& path) {
     if (std::ferror(file.get()) != 0) return refuse_with(errno);
     break;
   }
-  auto content = unpacked(std::move(bytes));
+  auto content = unpacked(std::move(bytes), bytes_max);
   if (!content) return refuse(path + ": " + content.error().message);
   return utf8_text(*std::move(content));
 }

@@ -4,7 +4,10 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <cstddef>
 #include <string>
+
+#include "engine/base/result.hpp"
 
 namespace meseta {
 
@@ -14,5 +17,8 @@ namespace meseta {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   return file < 0 && path == "/dev/stdin" ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0) : file;
 }
+
+// Reads a file as DiskFiles does, but refuses one that has more than `bytes_max`.
+[[nodiscard]] Result<std::string> read_input(const std::string& path, std::size_t bytes_max);
 
 }  // namespace meseta

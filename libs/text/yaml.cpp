@@ -13,7 +13,10 @@
 #include <span>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "text/base64.hpp"
+#include "text/foreign_yaml.hpp"
 #include "text/simple_yaml.hpp"
 #include "text/text_encoding.hpp"
 #include "text/yaml_stream.hpp"
@@ -24,6 +27,7 @@ namespace {
 
 constexpr std::size_t kStreamDepthMax = 200;
 constexpr std::size_t kSimpleBytesMin = 8192;  // For less, yaml-cpp is fast enough.
+constexpr std::string_view kStandardTag = "tag:yaml.org,2002:";  // What `!!` stands for.
 
 // Thrown by the tree builder to stop the parser. Caught in this file.
 struct Stop {
@@ -38,10 +42,22 @@ std::size_t depth_of(const YamlNode& node) {
   return node.kind == YamlNode::Kind::List || node.kind == YamlNode::Kind::Map ? below + 1 : 0;
 }
 
+// Gives a scalar the meaning of its standard tag. `type` is `str` for the tag `!!str`.
+void apply_standard_tag(std::string_view type, YamlNode& node) {
+  node.quoted = type == "str" || type == "binary";
+  if (type == "null") node = {.place = node.place};
+  if (type != "binary") return;
+  auto bytes = from_base64(node.text);
+  if (!bytes || find_non_utf8(*bytes) != std::string_view::npos)
+    throw Stop{node.place, "the value of !!binary is no text; expected UTF-8 in base64"};
+  node.text = *std::move(bytes);
+}
+
 // Builds the tree from the events of the parser, with a stack of open maps and lists.
 class TreeBuilder final : public YAML::EventHandler {
  public:
-  explicit TreeBuilder(std::int32_t override_index) : override_index_(override_index) {}
+  TreeBuilder(std::int32_t override_index, MergeTags* tags)
+      : override_index_(override_index), tags_(tags) {}
   explicit TreeBuilder(const YamlSink& sink) : sink_(&sink), depth_max_(kStreamDepthMax) {}
 
   [[nodiscard]] YamlNode take() { return std::move(root_); }
@@ -82,6 +98,8 @@ class TreeBuilder final : public YAML::EventHandler {
     YamlNode node = make(YamlNode::Kind::Scalar, mark, tag == "!" ? "" : tag);
     node.text = value;
     node.quoted = tag == "!";
+    if (tags_ != nullptr && tag.starts_with(kStandardTag))
+      apply_standard_tag(std::string_view(tag).substr(kStandardTag.size()), node);
     add(std::move(node), anchor);
   }
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
@@ -116,7 +134,11 @@ class TreeBuilder final : public YAML::EventHandler {
       throw Stop{last_place_, "there are too many keys and values; expected at most " +
                                   std::to_string(kYamlNodesMax)};
     }
-    if (!tag.empty() && tag != "?" && sink_ == nullptr) {
+    if (tags_ != nullptr && (tag == "!reset" || tag == "!override")) {
+      (*tags_)[{last_place_.line, last_place_.column}] =
+          tag == "!reset" ? MergeTag::Reset : MergeTag::Override;
+    } else if (!tag.empty() && tag != "?" && sink_ == nullptr &&
+               (tags_ == nullptr || !tag.starts_with(kStandardTag))) {
       throw Stop{place(mark), "YAML tags such as " + quote_input(tag) +
                                   " are not supported; expected only the value"};
     }
@@ -227,6 +249,7 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   std::int32_t override_index_ = -1;
+  MergeTags* tags_ = nullptr;       // Null unless the text is a ForeignYaml.
   const YamlSink* sink_ = nullptr;  // Null: the text is read strictly.
   std::size_t depth_max_ = kYamlDepthMax;
   std::size_t nodes_ = 0;
@@ -346,7 +369,7 @@ class StreamBuffer final : public std::streambuf {
 };
 
 Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
-                             const Sources& sources) {
+                             const Sources& sources, MergeTags* tags = nullptr) {
   const auto refuse_there = [&](TextPlace place, const std::string& message) {
     place.override_index = override_index;
     return refuse(sources.describe(place) + ": " + message);
@@ -366,7 +389,7 @@ Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
   if (override_index < 0 && text.size() >= kSimpleBytesMin) {
     if (auto root = parse_simple_yaml(text)) return *std::move(root);
   }
-  TreeBuilder builder(override_index);
+  TreeBuilder builder(override_index, tags);
   try {
     TextStream whole{std::string(text)};
     StreamBuffer buffer(whole, builder);
@@ -451,6 +474,13 @@ std::optional<bool> yaml_bool(std::string_view text) {
 
 Result<YamlNode> parse_yaml(std::string_view text, const Sources& sources) {
   return build_nodes(text, -1, sources);
+}
+
+Result<ForeignYaml> parse_foreign_yaml(std::string_view text, const Sources& sources) {
+  MergeTags tags;
+  auto root = build_nodes(text, -1, sources, &tags);
+  TRY(root);
+  return ForeignYaml{*std::move(root), std::move(tags)};
 }
 
 Result<YamlNode> parse_override(std::string_view value, std::int32_t index,

@@ -1,38 +1,145 @@
 #include "model/convert/compose_file.hpp"
 
+#include <cctype>
 #include <filesystem>
 
 #include "engine/base/try.hpp"
-#include "model/convert/compose_outline.hpp"
-#include "model/convert/compose_project.hpp"
-#include "model/convert/compose_variables.hpp"
+#include "model/convert/compose_documents.hpp"
+#include "model/convert/compose_inputs.hpp"
+#include "model/convert/compose_merge.hpp"
 
 namespace meseta::convert {
 
-Result<StackDraft> convert_compose(YamlNode& root, const ForeignFile& file, ForeignNotes& notes) {
-  const std::filesystem::path folder = file.folder;
-  ComposeVariables variables(file.variables, notes);
-  const auto defaults =
-      variables.parse(file.files.read(folder / ".env").value_or(""), folder / ".env");
-  TRY(defaults);
-  variables.add(*defaults);
-  const ForeignValue whole(root, notes);
-  const std::string given_name = variables.find("COMPOSE_PROJECT_NAME").value_or("");
-  const std::string outline = outline_of(root);
-  const std::string unnamed =
-      file.default_space.empty() ? folder.filename().string() : file.default_space;
-  variables.add(
-      {{"COMPOSE_PROJECT_NAME", file.space == unnamed ? unnamed : whole["name"].text(unnamed)}});
-  TRY(variables.interpolate(root, {.file = file.name}));
-  if (whole["include"].given())
-    whole["include"].obstruct("convert the output of `docker compose config`");
-  for (const char* const ending : {".override.yaml", ".override.yml"}) {
-    const std::string other = std::filesystem::path(file.name).stem().string() + ending;
-    if (file.files.read(folder / other))
-      whole["version"].obstruct(other +
-                                " is left out: convert the output of `docker compose config`");
+namespace {
+
+constexpr const char* kProjectVariable = "COMPOSE_PROJECT_NAME";
+
+// Returns the name as Compose puts it into COMPOSE_PROJECT_NAME: `My.Shop` becomes `myshop`.
+std::string as_compose_names(const std::string& name) {
+  std::string kept;
+  for (const unsigned char c : name) {
+    if (std::isalnum(c) != 0 || (!kept.empty() && (c == '_' || c == '-')))
+      kept += static_cast<char>(std::tolower(c));
   }
-  return convert_compose_project(whole, file, variables, {given_name, outline});
+  return kept.empty() ? name : kept;
+}
+
+std::string name_without_key(const ForeignFile& file) {
+  return file.default_space.empty() ? std::filesystem::path(file.folder).filename().string()
+                                    : file.default_space;
+}
+
+// Returns the value of COMPOSE_PROJECT_NAME if the user has not set it.
+Result<std::string> name_in_files(const ComposeDocuments& documents, const ForeignFile& file,
+                                  const ComposeVariables& variables) {
+  std::string name = name_without_key(file);
+  if (file.space == name) return name;
+  for (const ComposeDocument& document : documents.all()) {
+    const YamlNode* const given = document.root.find("name");
+    if (given == nullptr) continue;
+    // The notes on this value are made when the whole document gets its variables.
+    ForeignNotes unused;
+    ComposeVariables own(variables.values(), unused);
+    own.add({{kProjectVariable, name}});
+    YamlNode value = *given;
+    TRY(own.interpolate(value, {.file = document.name}, document.lines_before));
+    if (!value.text.empty()) name = value.text;
+  }
+  return as_compose_names(name);
+}
+
+// Returns the value that 0.3.0 gave COMPOSE_PROJECT_NAME.
+std::string earlier_variable(const YamlNode& root, const ForeignFile& file,
+                             const ComposeVariables& variables) {
+  const std::string unnamed = name_without_key(file);
+  const YamlNode* const name = root.find("name");
+  const bool is_named = name != nullptr && !name->text.empty() && file.space != unnamed;
+  return variables.find(kProjectVariable).value_or(is_named ? name->text : unnamed);
+}
+
+// 0.3.0 refused these projects, so they have no deployment that would have to stay as it is.
+void obstruct_alone(const ForeignValue& root, const ForeignFile& file) {
+  const std::filesystem::path stem = file.folder / std::filesystem::path(file.name).stem();
+  const auto exists = [&](const char* ending) {
+    return file.is_file && file.is_file(stem.string() + ending);
+  };
+  if (root["include"].given() || exists(".override.yaml") || exists(".override.yml"))
+    root.obstruct("the file cannot be deployed alone");
+}
+
+void remove_key(YamlNode& map, const char* key) {
+  std::erase_if(map.entries, [&](const YamlEntry& entry) { return entry.key == key; });
+}
+
+Result<YamlNode> whole_project(const ComposeDocuments& documents, const ForeignFile& file,
+                               ForeignNotes& notes) {
+  YamlNode root = without_merging(documents);
+  if (file.alone) obstruct_alone({root, notes}, file);
+  notes.read.clear();  // These have addresses in a tree that is about to change.
+  notes.indexes.clear();
+  if (!file.alone) remove_key(root, "include");
+  if (!documents.needs_merging()) return root;
+  auto merged = merged_by_compose(documents, file);
+  TRY(merged);
+  if (std::optional<YamlNode>& project = *merged) {
+    // Compose writes a name even if no file has one, but then the folder names the project.
+    remove_key(*project, "name");
+    for (const YamlEntry& entry : root.entries) {
+      if (entry.key == "name") project->entries.push_back(entry);
+    }
+    return *std::move(project);
+  }
+  const std::string what =
+      documents.all().size() > 1 ? "merge " + documents.all()[1].name : "apply `extends`";
+  notes.obstacles.emplace_back(1, "Docker's Compose is needed to " + what +
+                                      "; install `docker compose`, or `docker-compose` of " +
+                                      "version 2 or later");
+  if (YamlNode* const services = root.find("services")) {
+    for (YamlEntry& service : services->entries) remove_key(service.value, "extends");
+  }
+  return root;
+}
+
+// Returns the inputs that a file which is read alone does without.
+std::vector<std::string> further_inputs_of(const ForeignFile& file) {
+  ForeignNotes unused;
+  const auto inputs = inputs_of(file, unused);
+  if (!inputs) return {"COMPOSE_ENV_FILES"};
+  std::vector<std::string> names;
+  for (const std::string& path : inputs->overrides)
+    names.push_back(std::filesystem::path(path).lexically_proximate(file.folder));
+  if (!inputs->env_choice.empty()) names.push_back(inputs->env_choice);
+  return names;
+}
+
+}  // namespace
+
+Result<ComposeFile> read_compose(ForeignYaml yaml, const ForeignFile& file, ForeignNotes& notes) {
+  auto inputs = file.alone ? inputs_alone(file, notes) : inputs_of(file, notes);
+  TRY(inputs);
+  ComposeFile read{.variables = {std::move(inputs->variables), notes},
+                   .further_inputs = further_inputs_of(file)};
+  read.identity.given_name = read.variables.find(kProjectVariable).value_or("");
+  read.identity.earlier_name = earlier_variable(yaml.root, file, read.variables);
+  ComposeDocuments documents(file);
+  documents.add_first(std::move(yaml));
+  for (const std::string& path : inputs->overrides) TRY(documents.add_override(path));
+  const auto name = name_in_files(documents, file, read.variables);
+  TRY(name);
+  const std::string value = read.identity.given_name.empty() ? *name : read.identity.given_name;
+  read.variables.set(kProjectVariable, file.alone ? read.identity.earlier_name : value);
+  if (value != read.identity.earlier_name && file.text.find(kProjectVariable) != std::string::npos)
+    read.further_inputs.push_back(std::string(kProjectVariable) + "=" + value);
+  TRY(documents.complete(read.variables));
+  if (documents.needs_merging() && read.further_inputs.empty())
+    read.further_inputs.emplace_back("`include` and `extends`");
+  auto root = whole_project(documents, file, notes);
+  TRY(root);
+  read.root = *std::move(root);
+  read.identity.outline = documents.outline();
+  read.texts = documents.texts();
+  for (const ComposeDocument& one : documents.all()) read.owners[one.lines_before] = one.name;
+  return read;
 }
 
 }  // namespace meseta::convert

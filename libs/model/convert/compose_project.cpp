@@ -22,28 +22,28 @@ namespace meseta::convert {
 
 namespace {
 
+constexpr std::size_t kVariablesMax = 1000;  // For one service.
+
 struct ComposeSetting {
   std::string value;
   ForeignValue from;
 };
 using ComposeEnvironment = std::map<std::string, ComposeSetting>;
 
+// Returns the longest parts of the text that have only the characters of host names.
+std::set<std::string> host_like_words(std::string text) {
+  const auto separates = [](unsigned char c) {
+    return std::isalnum(c) == 0 && c != '-' && c != '_' && c != '.';
+  };
+  std::ranges::replace_if(text, separates, ' ');
+  const std::vector<std::string> words = parts_between(' ', text);
+  return {words.begin(), words.end()};
+}
+
 // `MY_DB` for `my-db`, as `uses` names its variables.
 std::string prefix_of_used(std::string name) {
   for (char& c : name) c = c == '-' ? '_' : static_cast<char>(std::toupper(c));
   return name;
-}
-
-// Each line is `NAME=value`, as it stands.
-Result<ComposeVariables::Values> raw_variables(const std::string& text) {
-  ComposeVariables::Values values;
-  for (std::string line : parts_between('\n', text)) {
-    if (line.ends_with('\r')) line.pop_back();
-    const std::size_t equals = line.find('=');
-    if (equals != std::string::npos && !line.starts_with('#'))
-      values[line.substr(0, equals)] = line.substr(equals + 1);
-  }
-  return values;
 }
 
 // Other extensions are for other programs, but a key under this one must not be ignored.
@@ -95,10 +95,9 @@ class ComposeProject {
   ComposeProject(ForeignValue root, const ForeignFile& file, ComposeVariables& variables)
       : root_(std::move(root)), file_(file), variables_(variables), data_(file.with_project) {}
 
-  // `given_name` is COMPOSE_PROJECT_NAME, as the user has set it.
-  Result<StackDraft> convert(const std::string& given_name, const std::string& outline) {
+  Result<StackDraft> convert(const ComposeIdentity& identity) {
     root_["version"].skip();
-    name_project(given_name, outline);
+    name_project(identity);
     stack_.private_network = file_.private_network;
     const std::vector<ForeignValue> all = root_["services"].entries();
     if (all.size() > services::kServicesMax)
@@ -110,7 +109,7 @@ class ComposeProject {
         if (other["condition"].is("service_completed_successfully")) jobs.insert(other.key());
       }
     }
-    ComposeNetworks networks(root_, name_in_docker(given_name),
+    ComposeNetworks networks(root_, name_in_docker(identity.given_name),
                              file_.private_network && file_.with_project);
     for (const ForeignValue& service : all)
       add_service(service, jobs.contains(service.key()), networks);
@@ -137,20 +136,29 @@ class ComposeProject {
 
  private:
   // 0.3.0 let the file's name come before the variable.
-  void name_project(const std::string& given_name, const std::string& outline) {
-    earlier_space_ =
-        label_like(root_["name"].text(variables_.find("COMPOSE_PROJECT_NAME").value_or("")));
-    const std::string own = given_name.empty() ? root_["name"].text() : given_name;
-    const std::string name =
-        label_like(own.empty() ? std::filesystem::path(file_.folder).filename().string() : own);
+  void name_project(const ComposeIdentity& identity) {
+    earlier_space_ = label_like(root_["name"].text(identity.earlier_name));
+    const std::string own =
+        identity.given_name.empty() ? root_["name"].text() : identity.given_name;
+    const std::string written =
+        own.empty() ? std::filesystem::path(file_.folder).filename().string() : own;
+    const std::string name = label_like(written);
+    // `é` can be one character, or `e` and an accent. Only the second form leaves a letter.
+    if (file_.space.empty() &&
+        std::ranges::any_of(written, [](unsigned char c) { return c > 127; })) {
+      root_["name"].note(quote_input(written) + " becomes " + quote_input(name) +
+                         ", but other systems can encode its letters so that it becomes another " +
+                         "project; write `name: " + name + "`");
+    }
     stack_.space = own.empty() && !file_.default_space.empty() ? file_.default_space : name;
     const bool has_moved = file_.space.empty() && label_like(stack_.space) != earlier_space_;
     if (!file_.with_project) return;
     stack_.project = map_node({{"name", name},
                                {"from_folder", own.empty() ? "true" : ""},
                                {"names_namespace", file_.space.empty() ? "" : "true"},
-                               {"outline", own.empty() ? outline : ""},
-                               {"file", std::filesystem::path(file_.name).filename()},
+                               {"outline", own.empty() ? identity.outline : ""},
+                               {"file", std::filesystem::path(file_.name).filename().string() +
+                                            (file_.alone ? kAloneSuffix : "")},
                                {"earlier_namespace", has_moved ? earlier_space_ : ""}});
   }
 
@@ -172,9 +180,13 @@ class ComposeProject {
 
   [[nodiscard]] bool is_in_active_profile(const ForeignValue& from) const {
     const std::vector<std::string> own = from["profiles"].texts();
-    const std::vector<std::string> active =
+    std::vector<std::string> active =
         parts_between(',', variables_.find("COMPOSE_PROFILES").value_or(""));
-    return own.empty() || active.front() == "*" ||
+    for (std::string& name : active) {
+      name.erase(name.find_last_not_of(" \t") + 1);
+      name.erase(0, name.find_first_not_of(" \t"));
+    }
+    return own.empty() || std::ranges::count(active, "*") > 0 ||
            std::find_first_of(own.begin(), own.end(), active.begin(), active.end()) != own.end();
   }
 
@@ -183,8 +195,7 @@ class ComposeProject {
       left_out_.push_back(label_like(from.key()));
       return from.leave_out("none of its profiles is in COMPOSE_PROFILES");
     }
-    if (from["extends"].given())
-      from["extends"].obstruct("convert the output of `docker compose config`");
+    if (from["extends"].given()) from["extends"].obstruct("the file cannot be deployed alone");
     if (from["provider"].given()) report_as("provider", from["provider"]);
     if (!from["image"].given() && !from["build"].given()) return from.leave_out("it has no image");
     ServiceDraft to(stack_.free_name(from.key()), job, file_.private_network);
@@ -365,20 +376,37 @@ class ComposeProject {
     return prefix + "_HOST" + (service.has("ports") ? ":" + prefix + "_PORT" : "");
   }
 
-  Result<void> read_env_file(const ForeignValue& from, ComposeEnvironment& all) {
+  Result<void> read_env_file(const ForeignValue& from, ComposeVariables::OfService& known,
+                             ComposeEnvironment& all) {
     const std::string path =
         (std::filesystem::path(file_.folder) / from.text(from["path"].text())).lexically_normal();
     const bool required = !from["required"].given() || from["required"].is_true();
     const auto text = file_.files.read(path);
+    if (file_.is_file && file_.is_file(path)) TRY(text);
     if (!text && required) from.obstruct(text.error().message);
-    const auto values = from["format"].is("raw") ? raw_variables(text.value_or(""))
-                                                 : variables_.parse(text.value_or(""), path);
+    const auto values = variables_.parse(text.value_or(""), path, &known, from["format"].is("raw"));
     TRY(values);
-    for (const auto& [name, value] : *values)
+    for (const auto& [name, value] : *values) {
+      known.from_files[name] = value;
       all.insert_or_assign(name, ComposeSetting{value, from});
+    }
     if (!values->empty())
       from.note("its values are now in `environment`; move passwords to `secrets`");
     return {};
+  }
+
+  // The files can refer to the variables in `all`, which also win over theirs.
+  Result<void> read_env_files(const ForeignValue& from, ComposeEnvironment& all) {
+    if (!from.given()) return {};
+    ComposeVariables::OfService known;
+    for (const auto& [name, setting] : all) known.environment[name] = setting.value;
+    ComposeEnvironment of_files;
+    for (const ForeignValue& item : from.is_text() ? std::vector{from} : from.items())
+      TRY(read_env_file(item, known, of_files));
+    all.merge(of_files);
+    if (all.size() <= kVariablesMax) return {};
+    return refuse(file_.name + ": env_file gives a service " + std::to_string(all.size()) +
+                  " variables; expected at most 1000");
   }
 
   void read_variables(const ForeignValue& from, ComposeEnvironment& all) const {
@@ -420,8 +448,9 @@ class ComposeProject {
   void follow_addresses(ComposeEnvironment& all, ServiceDraft& to) {
     std::vector<std::string> replaced;
     for (const auto& [name, setting] : all) {
-      for (const auto& [host, id] : hosts_) {
-        if (!names_host(name, setting.value, host)) continue;
+      for (const std::string& host : host_like_words(setting.value)) {
+        if (!hosts_.contains(host) || !names_host(name, setting.value, host)) continue;
+        const std::string& id = hosts_.at(host);
         const ServiceDraft& other = *stack_.find(id);
         const bool used =
             &other != &to && !other.is_job() && stack_.let_wait(to, id, true, setting.from);
@@ -441,9 +470,8 @@ class ComposeProject {
 
   Result<void> add_environment(const ForeignValue& from, ServiceDraft& to) {
     ComposeEnvironment all;
-    if (from["env_file"].is_text()) TRY(read_env_file(from["env_file"], all));
-    for (const ForeignValue& item : from["env_file"].items()) TRY(read_env_file(item, all));
     read_variables(from["environment"], all);
+    TRY(read_env_files(from["env_file"], all));
     for (const char* const kind : {"secrets", "configs"}) {
       for (const ForeignValue& item : from[kind].items()) add_granted_file(kind, item, to);
     }
@@ -468,7 +496,7 @@ class ComposeProject {
 Result<StackDraft> convert_compose_project(const ForeignValue& root, const ForeignFile& file,
                                            ComposeVariables& variables,
                                            const ComposeIdentity& identity) {
-  return ComposeProject(root, file, variables).convert(identity.given_name, identity.outline);
+  return ComposeProject(root, file, variables).convert(identity);
 }
 
 }  // namespace meseta::convert

@@ -12,6 +12,7 @@ namespace meseta::convert {
 struct ComposeIdentity {
   std::string given_name;  // COMPOSE_PROJECT_NAME, as the user has set it.
   std::string outline;
+  std::string earlier_name;  // The value that 0.3.0 gave COMPOSE_PROJECT_NAME.
 };
 
 // The variables in `root` have been replaced.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <filesystem>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
@@ -12,6 +13,9 @@ namespace {
 
 constexpr int kSubstitutionDepthMax = 16;
 constexpr std::size_t kInsertedBytesMax = 16U << 20U;
+constexpr std::size_t kParsedBytesMax = 32U
+                                        << 20U;  // An env file counts each time that it is read.
+constexpr std::size_t kFileVariablesMax = 100'000;
 
 std::string_view take_front(std::string_view& text, std::size_t size) {
   const std::string_view front = text.substr(0, size);
@@ -45,11 +49,57 @@ std::string escaped_in_value(char c, char quote) {
   return known == std::string_view::npos ? std::string{'\\', c} : std::string{"\n\r\t\\"[known]};
 }
 
+// The line is `NAME=value`, as it stands.
+void take_raw_line(std::string_view& text, ComposeVariables::Values& values) {
+  std::string_view line = take_front(text, text.find('\n'));
+  if (line.ends_with('\r')) line.remove_suffix(1);
+  const std::size_t equals = line.find('=');
+  if (equals != std::string_view::npos)
+    values[std::string(line.substr(0, equals))] = line.substr(equals + 1);
+}
+
 }  // namespace
 
+ComposeVariables ComposeVariables::inner_scope() {
+  ComposeVariables inner({}, notes_);
+  inner.outer_ = this;
+  return inner;
+}
+
+Result<void> ComposeVariables::add_files(const std::vector<std::string>& paths, FileReader& files) {
+  OfService earlier;
+  for (const std::string& path : paths) {
+    const auto text = files.read(path);
+    TRY(text);
+    const auto values = parse(*text, path, &earlier);
+    TRY(values);
+    for (const auto& [name, value] : *values) earlier.from_files[name] = value;
+  }
+  add(std::move(earlier.from_files));
+  return {};
+}
+
 std::optional<std::string> ComposeVariables::find(const std::string& name) const {
-  if (values_.contains(name)) return values_.at(name);
-  return earlier_.contains(name) ? std::optional(earlier_.at(name)) : std::nullopt;
+  if (auto value = outer_ == nullptr ? std::nullopt : outer_->find(name)) return value;
+  for (const Values* const values :
+       {&values_, service_ == nullptr ? nullptr : &service_->environment, &earlier_,
+        service_ == nullptr ? nullptr : &service_->from_files}) {
+    if (values != nullptr && values->contains(name)) return values->at(name);
+  }
+  return std::nullopt;
+}
+
+Result<void> ComposeVariables::count_inserted(std::size_t bytes) {
+  std::size_t& sum = outermost().inserted_bytes_;
+  sum += bytes;
+  if (sum > kInsertedBytesMax) return refuse("the variables are too large; expected at most 16 MB");
+  return {};
+}
+
+Result<std::string> ComposeVariables::insert(const std::string& name) {
+  std::string value = find(name).value_or("");
+  TRY(count_inserted(value.size()));
+  return value;
 }
 
 Result<std::string> ComposeVariables::substitute(std::string_view term, int depth) {
@@ -70,7 +120,9 @@ Result<std::string> ComposeVariables::substitute(std::string_view term, int dept
                   (term.empty() ? "" : " (" + std::string(term) + ")") +
                   "; expected it in the environment or in .env");
   }
-  notes_.lines.emplace_back(line_, "the variable " + name + " is not set, and counts as empty");
+  notes_.lines.emplace_back(line_, "the variable " + name +
+                                       (env_file_.empty() ? "" : " in " + env_file_) +
+                                       " is not set, and counts as empty");
   return "";
 }
 
@@ -91,20 +143,25 @@ Result<std::string> ComposeVariables::expand(std::string_view text, int depth) {
     }
     const auto value = substitute(*term, depth);
     TRY(value);
-    inserted_bytes_ += value->size();
-    if (inserted_bytes_ > kInsertedBytesMax)
-      return refuse("the variables are too large; expected at most 16 MB");
+    TRY(count_inserted(value->size()));
     made += *value;
   }
 }
 
-Result<void> ComposeVariables::interpolate(YamlNode& node, const Sources& sources) {
-  for (YamlNode& item : node.items) TRY(interpolate(item, sources));
-  for (YamlEntry& entry : node.entries) TRY(interpolate(entry.value, sources));
+Result<void> ComposeVariables::interpolate(YamlNode& node, const Sources& sources,
+                                           std::uint32_t lines_before) {
+  for (YamlNode& item : node.items) TRY(interpolate(item, sources, lines_before));
+  for (YamlEntry& entry : node.entries) TRY(interpolate(entry.value, sources, lines_before));
+  if (node.text.find('$') == std::string::npos) return {};
   line_ = node.place.line;
   auto text = expand(node.text, 0);
-  if (!text) return refuse(sources.describe(node.place) + ": " + text.error().message);
+  line_ = 1;
+  if (!text) {
+    return refuse(sources.describe({node.place.line - lines_before, node.place.column}) + ": " +
+                  text.error().message);
+  }
   node.text = *std::move(text);
+  node.quoted = true;  // The value of a variable is a text, even if it looks like a number.
   return {};
 }
 
@@ -126,38 +183,57 @@ Result<std::string> ComposeVariables::take_value(std::string_view& text) {
   return refuse("the value ends within quotes; expected a closing quote");
 }
 
+Result<void> ComposeVariables::take_line(std::string_view& text) {
+  if (text.starts_with("export ")) take_front(text, text.find_first_not_of(' ', 6));
+  const std::string name(take_front(text, text.find_first_of("=: \t\r\n")));
+  take_front(text, text.find_first_not_of(" \t"));
+  const std::string_view sign = take_front(text, 1);
+  if (sign == "=" || sign == ":") {
+    const auto value = take_value(text);
+    TRY(value);
+    earlier_[name] = *value;
+  } else if (sign.find_first_not_of("\r\n") != std::string_view::npos) {
+    return refuse("the name has a blank; expected NAME=value");
+  } else if (const auto value = find(name)) {
+    TRY(count_inserted(value->size()));
+    earlier_[name] = *value;
+  }
+  return {};
+}
+
 Result<ComposeVariables::Values> ComposeVariables::parse(std::string_view text,
-                                                         const std::string& path) {
+                                                         const std::string& path,
+                                                         const OfService* service, bool is_raw) {
+  std::size_t& parsed_bytes = outermost().parsed_bytes_;
+  parsed_bytes += text.size();
+  if (parsed_bytes > kParsedBytesMax)
+    return refuse(path + ": the env files are too large; expected at most 32 MB for all services");
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
   const std::string_view whole = text;
-  earlier_.clear();
-  for (;;) {
+  env_file_ = std::filesystem::path(path).filename();
+  service_ = service;
+  std::string error;
+  std::size_t begin = 0;
+  while (error.empty()) {
     take_front(text, text.find_first_not_of(" \t\r\n"));
-    if (text.empty()) return std::exchange(earlier_, {});
+    if (text.empty()) break;
+    begin = whole.size() - text.size();
     if (text.starts_with('#')) {
       take_front(text, text.find_first_of("\r\n"));
-      continue;
+    } else if (is_raw) {
+      take_raw_line(text, earlier_);
+    } else if (const auto taken = take_line(text); !taken) {
+      error = taken.error().message;
     }
-    const auto refusal =
-        [&, before = whole.substr(0, whole.size() - text.size())](const std::string& why) {
-          return refuse(path + ":" +
-                        std::to_string(std::count(before.begin(), before.end(), '\n') + 1) + ": " +
-                        why);
-        };
-    if (text.starts_with("export ")) take_front(text, text.find_first_not_of(' ', 6));
-    const std::string name(take_front(text, text.find_first_of("=: \t\r\n")));
-    take_front(text, text.find_first_not_of(" \t"));
-    const std::string_view sign = take_front(text, 1);
-    if (sign == "=" || sign == ":") {
-      const auto value = take_value(text);
-      if (!value) return refusal(value.error().message);
-      earlier_[name] = *value;
-    } else if (sign.find_first_not_of("\r\n") != std::string_view::npos) {
-      return refusal("the name has a blank; expected NAME=value");
-    } else if (const auto value = find(name)) {
-      earlier_[name] = *value;
-    }
+    if (earlier_.size() > kFileVariablesMax)
+      error = "there are too many variables; expected at most 100000";
   }
+  env_file_.clear();
+  service_ = nullptr;
+  Values values = std::exchange(earlier_, {});
+  if (error.empty()) return values;
+  const auto line = std::ranges::count(whole.substr(0, begin), '\n') + 1;
+  return refuse(path + ":" + std::to_string(line) + ": " + error);
 }
 
 }  // namespace meseta::convert

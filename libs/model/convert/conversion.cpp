@@ -5,6 +5,8 @@
 
 #include "engine/base/try.hpp"
 #include "model/convert/compose_file.hpp"
+#include "model/convert/compose_inputs.hpp"
+#include "model/convert/draft_log.hpp"
 #include "model/convert/marathon_group.hpp"
 #include "model/reader/foreign_format.hpp"
 #include "model/reader/services_file.hpp"
@@ -49,53 +51,112 @@ void shorten_whole_numbers(YamlNode& node) {
   }
 }
 
-std::vector<std::string> lines_of(const ForeignNotes::Lines& notes, const ForeignFile& file) {
+std::vector<std::string> lines_of(const ForeignNotes::Lines& notes, const LineOwners& owners) {
   std::vector<std::string> all;
-  for (const auto& [line, what] : std::set(notes.begin(), notes.end()))
-    all.push_back(without_controls(file.name + ":" + std::to_string(line) + ": " + what));
+  for (const auto& [line, what] : std::set(notes.begin(), notes.end())) {
+    const auto& [lines_before, name] = *std::prev(owners.lower_bound(std::max(line, 1U)));
+    all.push_back(without_controls(name + ":" + std::to_string(line - lines_before) + ": " + what));
+  }
   return all;
+}
+
+// Other files can give the services of a file with one of Compose's own names their images.
+ForeignFormat format_of_file(const std::string& name, const YamlNode& root) {
+  const YamlNode* const services = root.find("services");
+  const bool is_compose = has_default_name(name) && root.find("namespace") == nullptr &&
+                          services != nullptr && services->kind == YamlNode::Kind::Map;
+  return is_compose ? ForeignFormat::Compose : format_of(root);
+}
+
+constexpr const char* kExpectedKinds =
+    "; expected a Compose file whose `services` have images, or an app or a group of Marathon";
+
+// Calls `draft` once or twice, as DraftLog says. Each call begins with the notes that there are
+// now.
+Result<Conversion> convert_tree(const YamlNode& root, const ForeignFile& file,
+                                const LineOwners& owners, ForeignNotes& notes,
+                                const std::function<Result<StackDraft>()>& draft) {
+  const ForeignNotes before = notes;
+  DraftLog log;
+  for (bool is_last = false;; is_last = true) {
+    notes = before;
+    notes.log = &log;
+    auto stack = draft();
+    notes.log = nullptr;
+    TRY(stack);
+    if (stack->ids().empty()) {
+      notes.lines.insert(notes.lines.end(), notes.obstacles.begin(), notes.obstacles.end());
+      return refuse(file.name + ": no service can be converted" +
+                    (notes.lines.empty() ? kExpectedKinds : ": " + notes.lines.back().second));
+    }
+    if (!file.space.empty()) stack->space = file.space;
+    const ServicesFile result{.name = "the result of " + file.name, .text = stack->text()};
+    if (const auto read = parse_stack(result); !read) {
+      if (is_last) return tl::unexpected(read.error());
+      log.judge();
+      continue;
+    }
+    ForeignValue(root, notes).note_unread();
+    Conversion made{result.text, lines_of(notes.lines, owners), lines_of(notes.obstacles, owners)};
+    std::vector<std::string> warnings = lines_of(notes.warnings, owners);
+    for (std::string& line : warnings) line.insert(0, "warning: ");
+    made.notes.insert(made.notes.begin(), warnings.begin(), warnings.end());
+    for (const StackDraft::Cure& one : stack->cures) {
+      made.cures.emplace(lines_of({notes.obstacles.at(one.obstacle)}, owners).front(),
+                         Conversion::Cure{one.service, one.target});
+    }
+    return made;
+  }
+}
+
+Result<Conversion> convert_compose(ForeignYaml yaml, const ForeignFile& file) {
+  ForeignNotes notes;
+  const auto read = read_compose(std::move(yaml), file, notes);
+  TRY(read);
+  ForeignFile whole = file;
+  whole.text = read->texts;
+  auto made = convert_tree(read->root, file, read->owners, notes, [&] {
+    ComposeVariables variables = read->variables;
+    return convert_compose_project({read->root, notes}, whole, variables, read->identity);
+  });
+  if (made) made->further_inputs = read->further_inputs;
+  return made;
 }
 
 }  // namespace
 
+bool is_compose_file(const std::string& name, const std::string& text) {
+  const auto yaml = parse_foreign_yaml(text, {.file = name});
+  return yaml && format_of_file(name, yaml->root) == ForeignFormat::Compose;
+}
+
 Result<Conversion> convert_file(const ForeignFile& file) {
-  auto root = parse_yaml(file.text, {.file = file.name});
-  if (!root) root = parse_yaml(without_surrogates(file.text), {.file = file.name});
-  const ForeignFormat format = root ? format_of(*root) : format_of_text(file.text);
-  const std::string expected =
-      "; expected a Compose file whose `services` have images, or an app or a group of Marathon";
+  auto yaml = parse_foreign_yaml(file.text, {.file = file.name});
+  if (!yaml && file.text.find("\\u") != std::string::npos)
+    yaml = parse_foreign_yaml(without_surrogates(file.text), {.file = file.name});
+  const ForeignFormat format =
+      yaml ? format_of_file(file.name, yaml->root) : format_of_text(file.text);
   if (format == ForeignFormat::Kubernetes) {
-    return refuse(file.name + ": a file of Kubernetes cannot be converted" + expected);
+    return refuse(file.name + ": a file of Kubernetes cannot be converted" + kExpectedKinds);
   }
-  TRY(root);
+  TRY(yaml);
+  if (format == ForeignFormat::Compose) return convert_compose(*std::move(yaml), file);
   if (format == ForeignFormat::None) {
     const bool own = parse_stack({.text = file.text}).has_value();
     return refuse(file.name +
                   (own ? ": this is a services file already" : ": unknown kind of file") +
-                  expected);
+                  kExpectedKinds);
   }
-  if (format == ForeignFormat::Marathon) shorten_whole_numbers(*root);
+  if (!yaml->tags.empty()) {
+    return refuse(file.name + ":" + std::to_string(yaml->tags.begin()->first.first) +
+                  ": only Compose files can have !reset and !override; expected only the value");
+  }
+  YamlNode& root = yaml->root;
+  shorten_whole_numbers(root);
   ForeignNotes notes;
-  auto stack = format == ForeignFormat::Compose ? convert_compose(*root, file, notes)
-                                                : convert_marathon({*root, notes});
-  TRY(stack);
-  if (stack->ids().empty()) {
-    notes.lines.insert(notes.lines.end(), notes.obstacles.begin(), notes.obstacles.end());
-    return refuse(file.name + ": no service can be converted" +
-                  (notes.lines.empty() ? expected : ": " + notes.lines.back().second));
-  }
-  if (!file.space.empty()) stack->space = file.space;
-  ForeignValue(*root, notes).note_unread();
-  Conversion made{stack->text(), lines_of(notes.lines, file), lines_of(notes.obstacles, file)};
-  std::vector<std::string> warnings = lines_of(notes.warnings, file);
-  for (std::string& line : warnings) line.insert(0, "warning: ");
-  made.notes.insert(made.notes.begin(), warnings.begin(), warnings.end());
-  for (const StackDraft::Cure& one : stack->cures) {
-    made.cures.emplace(lines_of({notes.obstacles.at(one.obstacle)}, file).front(),
-                       Conversion::Cure{one.service, one.target});
-  }
-  TRY(parse_stack({.name = "the result of " + file.name, .text = made.text}));
-  return made;
+  return convert_tree(root, file, {{0, file.name}}, notes, [&] {
+    return convert_marathon({root, notes});
+  });
 }
 
 }  // namespace meseta::convert

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,13 @@ enum class PathContent : std::uint8_t {
   Placeholders,  // A folder with only such files as `.gitkeep`.
 };
 
+// The files that Docker's Compose is to merge. They name no other files than each other, and their
+// variables have been replaced.
+struct MergeRequest {
+  std::map<std::string, std::string> texts;  // By the name of the file.
+  std::vector<std::string> order;            // The first file, and then the files that override it.
+};
+
 struct ForeignFile {
   std::string name;
   std::string text;
@@ -33,8 +41,13 @@ struct ForeignFile {
   std::function<PathContent(const std::string& path)> content_of;  // For absolute paths.
   // Returns true if the absolute path exists and is no folder. Can be null.
   std::function<bool(const std::string& path)> is_file = {};
-  bool with_project = true;   // False for a master before 0.4.0, which knows no projects.
-  bool asks_cluster = false;  // True if the caller finds out whether Conversion::cures hold.
+  bool with_project = true;         // False for a master before 0.4.0, which knows no projects.
+  bool asks_cluster = false;        // True if the caller finds out whether Conversion::cures hold.
+  std::string current_folder = {};  // Absolute. Empty: it is `folder`.
+  // Returns the merged file, or nothing if Docker's Compose is not installed. Can be null.
+  std::function<Result<std::optional<std::string>>(const MergeRequest&)> merge = {};
+  // True to read a Compose file as 0.3.0 did: with no other Compose file, and always with `.env`.
+  bool alone = false;
 };
 
 struct Conversion {
@@ -47,8 +60,17 @@ struct Conversion {
     std::string target;
   };
   std::multimap<std::string, Cure> cures = {};
+  // The files and variables that make a difference, but not with ForeignFile::alone.
+  std::vector<std::string> further_inputs = {};
 };
 
+// The end of `project.file` if the file was converted alone. No name of a file has a slash.
+inline constexpr const char* kAloneSuffix = "/alone";
+
+[[nodiscard]] bool is_compose_file(const std::string& name, const std::string& text);
 [[nodiscard]] Result<Conversion> convert_file(const ForeignFile& file);
+// Returns the Compose file that is meant in `around.current_folder` if the user names none, or an
+// empty text if there is none.
+[[nodiscard]] Result<std::string> default_compose_file(const ForeignFile& around);
 
 }  // namespace meseta::convert

@@ -7,6 +7,7 @@ namespace meseta::convert {
 namespace {
 
 constexpr std::size_t kShownKeyBytesMax = 100;
+constexpr std::size_t kSearchedEntriesMax = 32;  // A larger map gets an index.
 
 bool is_partly_read(const YamlNode& node, const ForeignNotes& notes) {
   return notes.read.contains(&node) ||
@@ -35,6 +36,13 @@ ForeignValue ForeignValue::part(const YamlEntry& entry) const {
 
 ForeignValue ForeignValue::operator[](const std::string& key) const {
   static const YamlNode kMissing;
+  if (node_->entries.size() > kSearchedEntriesMax) {
+    auto& index = notes_->indexes[node_];
+    if (index.empty()) {
+      for (const YamlEntry& entry : node_->entries) index.emplace(entry.key, &entry);
+    }
+    return index.contains(key) ? part(*index.at(key)) : part(kMissing, "." + key, line_);
+  }
   for (const YamlEntry& entry : node_->entries) {
     if (entry.key == key) return part(entry);
   }

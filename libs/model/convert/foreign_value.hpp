@@ -14,8 +14,14 @@
 
 namespace meseta::convert {
 
+class DraftLog;
+
 struct ForeignNotes {
   using Lines = std::vector<std::pair<std::uint32_t, std::string>>;  // With those of the file.
+
+  DraftLog* log = nullptr;  // Null: each value for a draft is judged by itself.
+  // The entries of the large maps in which a key has been looked up.
+  std::map<const YamlNode*, std::map<std::string_view, const YamlEntry*>> indexes;
 
   std::set<const YamlNode*> read;  // With all below them.
   Lines lines;
@@ -70,6 +76,8 @@ class ForeignValue {
   [[nodiscard]] std::vector<std::string> warnings() const;
   // Values that are empty or false ask for nothing.
   void note_unread() const;
+
+  [[nodiscard]] DraftLog* log() const { return notes_->log; }
 
  private:
   [[nodiscard]] ForeignValue part(const YamlNode& node, const std::string& step,

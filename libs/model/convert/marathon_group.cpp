@@ -1,13 +1,18 @@
 #include "model/convert/marathon_group.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
+#include "engine/base/try.hpp"
 #include "model/convert/marathon_app.hpp"
 #include "services/stack.hpp"
 
 namespace meseta::convert {
 
 namespace {
+
+// Three times what 1000 apps can have, as an app and its groups can name the same dependency.
+constexpr std::size_t kDependencyPairsMax = 300'000;
 
 // Ids are absolute, and end with a slash. So a group's id is a prefix of those of its apps.
 struct MarathonMember {
@@ -36,23 +41,42 @@ void collect_members(const ForeignValue& from, const std::string& group, Maratho
   collect_members(from["groups"], id, all);
 }
 
-std::vector<std::string> apps_below(const std::string& id, const StackDraft& stack) {
-  std::vector<std::string> found = stack.ids();
-  std::erase_if(found, [&](const std::string& app) { return !app.starts_with(id); });
+// The positions of the converted apps in the file, by their ids.
+using AppPositions = std::map<std::string, std::size_t>;
+
+// Returns the ids in the order of the file.
+std::vector<std::string> apps_below(const std::string& id, const AppPositions& positions) {
+  std::vector<std::string> found;
+  for (auto app = positions.lower_bound(id); app != positions.end() && app->first.starts_with(id);
+       ++app)
+    found.push_back(app->first);
+  std::ranges::sort(found, {}, [&](const std::string& app) { return positions.at(app); });
   return found;
 }
 
-void add_marathon_dependencies(const MarathonMember& member, StackDraft& stack) {
-  for (const ForeignValue& item : member.from["dependencies"].items()) {
+// A group that waits for a group makes many dependencies out of a few bytes, so `budget` counts
+// them.
+Result<void> add_marathon_dependencies(const MarathonMember& member, const AppPositions& positions,
+                                       StackDraft& stack, std::size_t& budget) {
+  const std::vector<ForeignValue> items = member.from["dependencies"].items();
+  if (items.empty()) return {};
+  const std::vector<std::string> waiting = apps_below(member.id, positions);
+  for (const ForeignValue& item : items) {
     // Files begin a relative id at the member's group, or at the member itself.
     std::vector<std::string> awaited =
-        apps_below(marathon_id(member.id + "..", item.text()), stack);
-    if (awaited.empty()) awaited = apps_below(marathon_id(member.id, item.text()), stack);
+        apps_below(marathon_id(member.id + "..", item.text()), positions);
+    if (awaited.empty()) awaited = apps_below(marathon_id(member.id, item.text()), positions);
     if (awaited.empty()) item.leave_out("it is not among the converted apps");
-    for (const std::string& app : apps_below(member.id, stack)) {
-      for (const std::string& other : awaited) stack.let_wait(*stack.find(app), other, false, item);
+    const std::size_t pairs = std::max<std::size_t>(waiting.size(), 1) * awaited.size();
+    if (pairs > budget)
+      return refuse("the apps have too many dependencies; expected at most 100 for each app");
+    budget -= pairs;
+    for (const std::string& app : waiting) {
+      ServiceDraft& service = *stack.find(app);
+      for (const std::string& other : awaited) stack.let_wait(service, other, false, item);
     }
   }
+  return {};
 }
 
 }  // namespace
@@ -80,8 +104,13 @@ Result<StackDraft> convert_marathon(const ForeignValue& root) {
       stack.add(id, std::move(to));
     }
   }
-  for (const MarathonMember& app : all.apps) add_marathon_dependencies(app, stack);
-  for (const MarathonMember& group : all.groups) add_marathon_dependencies(group, stack);
+  AppPositions positions;
+  for (const std::string& id : stack.ids()) positions.emplace(id, positions.size());
+  std::size_t budget = kDependencyPairsMax;
+  for (const auto* const members : {&all.apps, &all.groups}) {
+    for (const MarathonMember& member : *members)
+      TRY(add_marathon_dependencies(member, positions, stack, budget));
+  }
   return stack;
 }
 

@@ -4,7 +4,8 @@
 #include <cctype>
 
 #include "engine/resources/text_cursor.hpp"
-#include "model/reader/services_file.hpp"
+#include "model/convert/draft_log.hpp"
+#include "services/stack.hpp"
 #include "text/yaml_text.hpp"
 
 namespace meseta::convert {
@@ -13,11 +14,7 @@ namespace {
 
 constexpr std::size_t kDraftNameBytesMax = 57;  // Leaves room for a number.
 
-YamlNode& value_at(YamlNode& map, const std::string& key) {
-  map.kind = YamlNode::Kind::Map;
-  if (map.find(key) == nullptr) map.entries.push_back({.key = key});
-  return *map.find(key);
-}
+static_assert(kDraftServicesMax == services::kServicesMax);
 
 void append_at(YamlNode& map, const std::string& key, YamlNode item) {
   YamlNode& list = value_at(map, key);
@@ -76,33 +73,35 @@ std::vector<std::string> parts_between(char separator, const std::string& text) 
   return parts;
 }
 
-bool ServiceDraft::is_valid(const YamlNode& service, const ForeignValue& from) const {
-  YamlNode root =
-      map_node({{"namespace", "draft"}, {"private_network", is_private_ ? "true" : ""}});
-  value_at(root, "cluster") = list_node({});  // The default one would take most of the time.
-  value_at(root, "project") = map_node({{"name", "draft"}});
-  append_at(root, job_ ? "jobs" : "services", service);
-  const auto read = parse_stack({.text = yaml_text(root)});
-  if (read) return true;
-  const std::string& error = read.error().message;
-  from.reject(error.substr(error.find(' ') + 1));  // Without the place.
-  return false;
+bool ServiceDraft::is_valid(const DraftEdit& edit, const ForeignValue& from) {
+  const bool is_variable = edit.kind == DraftEdit::Kind::AddVariable;
+  const auto subject = [&]() -> DraftSubject {
+    return {is_variable ? map_node({{"name", "draft"}, {"image", "draft"}}) : node_, job_,
+            is_private_, is_variable};
+  };
+  std::optional<std::string> refusal;
+  if (DraftLog* const log = from.log()) {
+    std::optional<std::size_t>& track = is_variable ? track_of_variables_ : track_;
+    if (!track) track = log->begin_track(subject());
+    refusal = log->verdict_on(*track, edit);
+  }
+  if (!refusal) refusal = refusal_after(subject(), {&edit, 1});
+  if (!refusal->empty()) from.reject(*refusal);
+  return refusal->empty();
 }
 
-bool ServiceDraft::set(const std::string& path, YamlNode value, const ForeignValue& from) {
-  YamlNode next = node_;
-  const std::size_t dot = path.find('.');
-  YamlNode& outer = value_at(next, path.substr(0, dot));
-  (dot == std::string::npos ? outer : value_at(outer, path.substr(dot + 1))) = std::move(value);
-  if (!is_valid(next, from)) return false;
-  node_ = std::move(next);
+bool ServiceDraft::change(const DraftEdit& edit, const ForeignValue& from) {
+  if (!is_valid(edit, from)) return false;
+  edit.apply(node_);
   return true;
 }
 
+bool ServiceDraft::set(const std::string& path, YamlNode value, const ForeignValue& from) {
+  return change({DraftEdit::Kind::Set, path, std::move(value)}, from);
+}
+
 bool ServiceDraft::append(const std::string& key, YamlNode item, const ForeignValue& from) {
-  YamlNode list = has(key) ? *node_.find(key) : list_node({});
-  list.items.push_back(std::move(item));
-  return set(key, std::move(list), from);
+  return change({DraftEdit::Kind::Append, key, std::move(item)}, from);
 }
 
 void ServiceDraft::copy(const std::string& path, const ForeignValue& from,
@@ -112,9 +111,8 @@ void ServiceDraft::copy(const std::string& path, const ForeignValue& from,
 
 void ServiceDraft::set_variable(const std::string& name, const std::string& value,
                                 const ForeignValue& from) {
-  YamlNode alone = map_node({{"name", "draft"}, {"image", "draft"}});
-  value_at(value_at(alone, "environment"), name) = text_node(value);
-  if (is_valid(alone, from)) variables_.push_back(name + "=" + value);
+  if (is_valid({DraftEdit::Kind::AddVariable, name, text_node(value)}, from))
+    variables_.push_back(name + "=" + value);
 }
 
 bool ServiceDraft::add_port(Port port, const ForeignValue& from) {
@@ -142,6 +140,8 @@ std::string StackDraft::free_name(const std::string& name) const {
 }
 
 void StackDraft::add(const std::string& id, ServiceDraft service) {
+  service.number_ = ids_.size();
+  waiting_.emplace_back().awaited.set(service.number_);
   ids_.push_back(id);
   names_[id] = service.name();
   services_.emplace(names_[id], std::move(service));
@@ -158,17 +158,20 @@ bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wan
     from.leave_out(quote_input(id) + " is not among the converted services");
     return false;
   }
-  std::set<std::string> reached{other->name()};
-  for (std::vector<const ServiceDraft*> left{other}; !left.empty();) {
-    const ServiceDraft* const next = left.back();
-    left.pop_back();
-    for (const auto& [name, used] : next->awaited_) {
-      if (reached.insert(name).second) left.push_back(&services_.at(name));
-    }
-  }
-  if (reached.contains(service.name())) {
+  const auto& awaited = waiting_[other->number_].awaited;
+  if (awaited[service.number_]) {
     from.note("cannot wait for " + quote_input(id) + ", as that would be a cycle");
     return false;
+  }
+  if (!waiting_[service.number_].awaited[other->number_])
+    waiting_[other->number_].waiters.push_back(service.number_);
+  // Whatever waits for the other service already also waits for all that the other one waits for.
+  for (std::vector<std::size_t> left{service.number_}; !left.empty();) {
+    Waiting& next = waiting_[left.back()];
+    left.pop_back();
+    if (next.awaited[other->number_]) continue;
+    next.awaited |= awaited;
+    left.insert(left.end(), next.waiters.begin(), next.waiters.end());
   }
   service.awaited_[other->name()] = wants_address && !other->is_job();
   return true;

@@ -4,7 +4,9 @@
 // a note, so converters need not know the bounds, and their result can be read.
 #pragma once
 
+#include <bitset>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -18,10 +20,14 @@ namespace meseta::convert {
 // Without the keys whose texts are empty.
 [[nodiscard]] YamlNode map_node(const std::vector<std::pair<std::string, std::string>>& texts);
 
+struct DraftEdit;
+
 // `My_App` becomes `my-app`.
 [[nodiscard]] std::string label_like(const std::string& name);
 // With the empty ones.
 [[nodiscard]] std::vector<std::string> parts_between(char separator, const std::string& text);
+
+inline constexpr std::size_t kDraftServicesMax = 1000;
 
 class ServiceDraft {
  public:
@@ -53,11 +59,16 @@ class ServiceDraft {
  private:
   friend class StackDraft;
 
-  [[nodiscard]] bool is_valid(const YamlNode& service, const ForeignValue& from) const;
+  // Returns true if the reader accepts the edit, and otherwise makes a note.
+  [[nodiscard]] bool is_valid(const DraftEdit& edit, const ForeignValue& from);
+  bool change(const DraftEdit& edit, const ForeignValue& from);
 
   YamlNode node_;
   bool job_;
   bool is_private_;
+  std::optional<std::size_t> track_;  // In the DraftLog, once there has been an edit.
+  std::optional<std::size_t> track_of_variables_;
+  std::size_t number_ = 0;  // Its position in the StackDraft.
   std::vector<std::string> variables_;
   std::map<std::string, bool> awaited_;  // True: it is also used.
   std::set<std::string> only_started_;
@@ -90,6 +101,13 @@ class StackDraft {
   [[nodiscard]] std::string text() const;
 
  private:
+  // The dependencies of one service. Services are known by their numbers here.
+  struct Waiting {
+    std::bitset<kDraftServicesMax> awaited;  // Directly or not, with the service itself.
+    std::vector<std::size_t> waiters;        // Those that wait directly for the service.
+  };
+
+  std::vector<Waiting> waiting_;
   std::vector<std::string> ids_;
   std::map<std::string, std::string> names_;      // By id.
   std::map<std::string, ServiceDraft> services_;  // By name.

@@ -153,15 +153,15 @@ void check_dependencies(Definitions left, const services::Stack& stack, const Bu
               : quote_input(other) + " has a schedule; expected a service, or a job without one");
     }
   }
+  const auto ordered = services::check_no_cycle(state);
+  if (ordered) return;
   const auto is_free = [&](const auto& entry) {
     const auto& others = entry.second->depends_on();
     return std::none_of(others.begin(), others.end(),
                         [&](const std::string& other) { return left.contains(other); });
   };
   while (std::erase_if(left, is_free) > 0) continue;
-  if (left.empty()) return;
-  building.refuse(*left.begin()->second, "depends_on",
-                  services::check_no_cycle(state).error().message);
+  if (!left.empty()) building.refuse(*left.begin()->second, "depends_on", ordered.error().message);
 }
 
 services::Stack build_stack(const scenario::Scenario& from, const Building& building,

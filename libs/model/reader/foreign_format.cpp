@@ -10,7 +10,11 @@ ForeignFormat format_of(const YamlNode& root) {
   const YamlNode& first = root.items.empty() ? root : root.items.front();
   const auto has = [&](const char* key) { return first.find(key) != nullptr; };
   if (has("apiVersion") && has("kind")) return ForeignFormat::Kubernetes;
-  if (const YamlNode* const services = root.find("services")) {
+  const YamlNode* const services = root.find("services");
+  if (has("include") && !has("namespace") && !has("jobs") && !has("cluster") &&
+      (services == nullptr || services->kind != YamlNode::Kind::List))
+    return ForeignFormat::Compose;
+  if (services != nullptr) {
     const auto is_named = [](const YamlEntry& entry) {
       return entry.value.find("image") != nullptr || entry.value.find("build") != nullptr ||
              entry.value.find("extends") != nullptr;

@@ -30,12 +30,11 @@ Result<void> check_convert_flags(const Flags& flags) {
 // Returns what to print.
 Result<std::string> convert_as_told(const Flags& flags) {
   TRY(check_convert_flags(flags));
-  DiskFiles files;
   const std::string& path = flags.argument();
-  const auto text = files.read(path == "-" ? "/dev/stdin" : path);
+  const auto text = read_named_file(path == "-" ? "/dev/stdin" : path);
   TRY(text);
   const auto out = flags.get("out");
-  convert::ForeignFile file = foreign_file(path, *text, out.value_or("-"), files);
+  convert::ForeignFile file = foreign_file(path, *text, out.value_or("-"));
   file.space = flags.get("namespace").value_or("");
   file.private_network = !flags.has("no-private-network");
   const auto made = convert::convert_file(file);
@@ -61,7 +60,9 @@ Command convert_command() {
       .summary = "Turn a Compose file or Marathon apps into a services file.",
       .about =
           "Notes on settings that are left out or work otherwise go to stderr. `-` is the standard "
-          "input. Variables of a Compose file are taken from the environment and from .env.",
+          "input. Variables of a Compose file are taken from the environment and from .env. "
+          "Override "
+          "files, COMPOSE_FILE, `include` and `extends` need Docker's Compose.",
       .flags = {{.name = "out",
                  .value = "FILE",
                  .help = "Services file to write.",

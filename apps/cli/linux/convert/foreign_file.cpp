@@ -5,13 +5,35 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <map>
 #include <utility>
 
 #include "backends/linux/services/common/stack_sources.hpp"
+#include "cli/linux/convert/docker_compose.hpp"
+#include "text/input_file.hpp"
+#include "text/yaml.hpp"
 
 namespace meseta::cli {
 
 namespace {
+
+constexpr std::size_t kNamedFileBytesMax = 16U << 20U;
+
+// Reads the files that a foreign file names. A conversion can ask for a file several times, but a
+// pipe gives its text only once.
+class FilesAround final : public FileReader {
+ public:
+  Result<std::string> read(const std::string& path) override {
+    if (pipes_.contains(path)) return pipes_.at(path);
+    auto text = read_input(path, kNamedFileBytesMax);
+    std::error_code ignored;
+    if (std::filesystem::is_other(path, ignored)) pipes_.emplace(path, text);
+    return text;
+  }
+
+ private:
+  std::map<std::string, Result<std::string>> pipes_;
+};
 
 std::string folder_around(const std::string& path) {
   std::error_code ignored;
@@ -51,15 +73,22 @@ convert::PathContent content_on_disk(const std::string& path) {
 
 }  // namespace
 
+Result<std::string> read_named_file(const std::string& path) {
+  return read_input(path, kYamlBytesMax);
+}
+
 convert::ForeignFile foreign_file(const std::string& path, std::string text,
-                                  const std::string& result, FileReader& files) {
+                                  const std::string& result) {
+  static FilesAround files;
   convert::ForeignFile file{.name = path,
                             .text = std::move(text),
                             .files = files,
                             .folder = folder_around(path),
                             .result_folder = folder_around(result),
                             .content_of = content_on_disk,
-                            .is_file = is_file_on_disk};
+                            .is_file = is_file_on_disk,
+                            .current_folder = folder_around("-"),
+                            .merge = merge_with_compose};
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view line = *entry;
     file.variables.emplace(line.substr(0, line.find('=')), line.substr(line.find('=') + 1));

@@ -7,8 +7,11 @@
 
 namespace meseta::cli {
 
-// `result`: the path of the services file. `files` must outlive what is returned.
+// Reads a file that the command line names. One that is larger than any YAML may be is refused.
+[[nodiscard]] Result<std::string> read_named_file(const std::string& path);
+
+// `result` is the path of the services file.
 [[nodiscard]] convert::ForeignFile foreign_file(const std::string& path, std::string text,
-                                                const std::string& result, FileReader& files);
+                                                const std::string& result);
 
 }  // namespace meseta::cli

@@ -16,13 +16,6 @@ namespace meseta::cli {
 
 namespace {
 
-Result<std::unique_ptr<SchedulerLink>> link_to_space(const Flags& flags, const std::string& space) {
-  auto client = chosen_namespace(flags, space);
-  TRY(client);
-  if (!*client) return refuse("a project needs a namespace");
-  return namespace_link(**std::move(client));
-}
-
 bool is_unchanged(const ChangePreview& preview, const services::Stack& stack) {
   return preview.before && preview.after &&
          std::ranges::all_of(stack.services, [&](const services::ServiceSpec& spec) {
@@ -83,6 +76,7 @@ Result<void> convert_for_earlier_master(const Flags& flags, StackFile& file) {
   again.text = file.compose_text;
   ComposeChoice choice = compose_choice_in(flags);
   choice.with_project = false;
+  choice.alone = file.is_alone;
   auto read = read_stack_file(std::move(again), choice);
   TRY(read);
   read->stack.project = file.stack.project;
@@ -95,6 +89,13 @@ Result<void> convert_for_earlier_master(const Flags& flags, StackFile& file) {
 }
 
 }  // namespace
+
+Result<std::unique_ptr<SchedulerLink>> link_to_space(const Flags& flags, const std::string& space) {
+  auto client = chosen_namespace(flags, space);
+  TRY(client);
+  if (!*client) return refuse("a project needs a namespace");
+  return namespace_link(**std::move(client));
+}
 
 ComposeChoice compose_choice_in(const Flags& flags) {
   return {namespace_in(flags).value_or(NamedNamespace()).name, namespace_of_login(flags)};
@@ -162,7 +163,8 @@ std::vector<std::string> data_under_other_names(SchedulerLink& link, const servi
   return lines;
 }
 
-Result<void> check_cures(const StackFile& file, const std::optional<services::State>& after) {
+std::vector<std::string> obstacles_without_cure(const StackFile& file,
+                                                const std::optional<services::State>& after) {
   std::set<std::string> obstacles;
   for (const auto& [obstacle, cure] : file.cures) {
     const services::Service* const service = after ? after->find(cure.service) : nullptr;
@@ -177,7 +179,11 @@ Result<void> check_cures(const StackFile& file, const std::optional<services::St
          std::ranges::any_of(service->target.task.volumes, is_there, &services::Volume::inner));
     if (!is_cured) obstacles.insert(obstacle);
   }
-  return refuse_obstacles(file.file.name, {obstacles.begin(), obstacles.end()});
+  return {obstacles.begin(), obstacles.end()};
+}
+
+Result<void> check_cures(const StackFile& file, const std::optional<services::State>& after) {
+  return refuse_obstacles(file.file.name, obstacles_without_cure(file, after));
 }
 
 Result<std::string> namespace_to_take_down(const Flags& flags, const services::Stack& stack) {

@@ -9,6 +9,8 @@
 
 namespace meseta::cli {
 
+[[nodiscard]] Result<std::unique_ptr<SchedulerLink>> link_to_space(const Flags& flags,
+                                                                   const std::string& space);
 [[nodiscard]] ComposeChoice compose_choice_in(const Flags& flags);
 [[nodiscard]] AskedChange change_of_file(const StackFile& file);
 
@@ -20,7 +22,10 @@ namespace meseta::cli {
 [[nodiscard]] std::vector<std::string> data_under_other_names(SchedulerLink& link,
                                                               const services::Stack& stack,
                                                               const ChangePreview& preview);
-// Refuses a Compose file whose obstacles still hold in the state after the change.
+// Returns the obstacles of a Compose file that still hold in the state after the change.
+[[nodiscard]] std::vector<std::string> obstacles_without_cure(
+    const StackFile& file, const std::optional<services::State>& after);
+// Refuses a Compose file that has such obstacles.
 [[nodiscard]] Result<void> check_cures(const StackFile& file,
                                        const std::optional<services::State>& after);
 

@@ -7,6 +7,7 @@
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/earlier_reading.hpp"
 #include "cli/linux/services/follow_change.hpp"
 #include "cli/linux/services/image_choices.hpp"
 #include "cli/linux/services/project_choice.hpp"
@@ -140,18 +141,11 @@ bool names_services_file(const std::string& argument) {
          argument.find_first_not_of("0123456789", dot + 1) != std::string::npos;
 }
 
-// The secrets and scripts that the file names need not exist.
 Result<int> take_file_down(const Flags& flags, Duration wait) {
   const auto space = default_namespace(flags);
   TRY(space);
-  const auto text = DiskFiles().read(flags.argument());
-  TRY(text);
-  ServicesFile file{.name = flags.argument(),
-                    .text = *text,
-                    .overrides = flags.all("set"),
-                    .default_space = *space};
-  TRY(convert_if_compose(file, compose_choice_in(flags)));
-  const auto stack = parse_stack(file);
+  const auto stack = read_file_to_take_down(
+      flags, {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space});
   TRY(stack);
   const auto deployed = namespace_to_take_down(flags, *stack);
   TRY(deployed);

@@ -8,21 +8,18 @@
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/convert/foreign_file.hpp"
 #include "engine/base/try.hpp"
-#include "model/reader/foreign_format.hpp"
-#include "text/file.hpp"
 
 namespace meseta::cli {
 
 namespace fs = std::filesystem;
 
 Result<convert::Conversion> convert_if_compose(ServicesFile& file, const ComposeChoice& choice) {
-  const auto root = parse_yaml(file.text, {.file = file.name});
-  if (!root || format_of(*root) != ForeignFormat::Compose) return {};
-  DiskFiles files;
-  convert::ForeignFile foreign = foreign_file(file.name, file.text, file.name, files);
+  if (!convert::is_compose_file(file.name, file.text)) return {};
+  convert::ForeignFile foreign = foreign_file(file.name, file.text, file.name);
   foreign.space = choice.named_space;
   foreign.default_space = choice.named_space.empty() ? choice.login_space : choice.named_space;
   foreign.with_project = choice.with_project;
+  foreign.alone = choice.alone;
   foreign.asks_cluster = true;
   auto made = convert::convert_file(foreign);
   if (made) file.text = made->text;
@@ -37,15 +34,27 @@ Result<void> refuse_obstacles(const std::string& file, const std::vector<std::st
 }
 
 Result<StackFile> read_stack_file(ServicesFile file, const ComposeChoice& choice) {
-  const auto text = file.text.empty() ? DiskFiles().read(file.name) : file.text;
+  return without_obstacles(read_with_obstacles(std::move(file), choice));
+}
+
+Result<StackFile> without_obstacles(Result<StackFile> read) {
+  if (read) TRY(refuse_obstacles(read->file.name, read->obstacles));
+  return read;
+}
+
+Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& choice) {
+  const auto text = file.text.empty() ? read_named_file(file.name) : file.text;
   TRY(text);
   file.text = *text;
   file.trusted = true;
   auto converted = convert_if_compose(file, choice);
   TRY(converted);
   const auto has_cure = [&](const std::string& one) { return converted->cures.contains(one); };
-  if (!std::ranges::all_of(converted->obstacles, has_cure))
-    TRY(refuse_obstacles(file.name, converted->obstacles));
+  if (!std::ranges::all_of(converted->obstacles, has_cure)) {
+    return StackFile{.file = std::move(file),
+                     .obstacles = std::move(converted->obstacles),
+                     .further_inputs = std::move(converted->further_inputs)};
+  }
   std::vector<std::string> unused;
   auto stack = parse_stack(file, unused);
   TRY(stack);
@@ -59,7 +68,9 @@ Result<StackFile> read_stack_file(ServicesFile file, const ComposeChoice& choice
                  .folder = path.parent_path(),
                  .notes = std::move(converted->notes),
                  .compose_text = converted->text.empty() ? "" : *text,
-                 .cures = std::move(converted->cures)};
+                 .cures = std::move(converted->cures),
+                 .further_inputs = std::move(converted->further_inputs),
+                 .is_alone = choice.alone};
   if (const auto done = complete_services(made.stack, sources_on_disk(made.folder, made.sources));
       !done) {
     return refuse(made.file.name + ": " + done.error().message);

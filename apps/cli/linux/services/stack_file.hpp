@@ -23,6 +23,10 @@ struct StackFile {
   std::string compose_text = {};   // The text before the conversion. Empty for a services file.
   // The obstacles of the conversion that hold unless the cluster has the data already.
   std::multimap<std::string, convert::Conversion::Cure> cures = {};
+  // The obstacles if one of them has no cure. `stack` is then empty.
+  std::vector<std::string> obstacles = {};
+  std::vector<std::string> further_inputs = {};  // As in convert::Conversion.
+  bool is_alone = false;                         // As ComposeChoice::alone.
 };
 
 // What the command line says about the namespace of a Compose file.
@@ -30,6 +34,7 @@ struct ComposeChoice {
   std::string named_space;   // From --namespace or MESETA_NAMESPACE. It also names the project.
   std::string login_space;   // For a file that has no name. Empty: the name of its folder.
   bool with_project = true;  // False for a master before 0.4.0.
+  bool alone = false;        // True to read the file as 0.3.0 did, without other Compose files.
 };
 
 // If `file.text` is a Compose file, converts it and puts the services file in its place.
@@ -42,6 +47,9 @@ struct ComposeChoice {
 // `file.name` is the path from which the text is read, unless `file.text` has it already.
 [[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file,
                                                 const ComposeChoice& choice = {});
+// These are the two steps of read_stack_file(). Only the second one prints and refuses obstacles.
+[[nodiscard]] Result<StackFile> read_with_obstacles(ServicesFile file, const ComposeChoice& choice);
+[[nodiscard]] Result<StackFile> without_obstacles(Result<StackFile> read);
 [[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
                                                  const std::vector<std::string>& overrides);
 // What identifies the file from one `meseta up` to the next. Empty for a pipe.

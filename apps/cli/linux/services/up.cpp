@@ -14,8 +14,12 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/convert/foreign_file.hpp"
 #include "cli/linux/services/dry_run.hpp"
+#include "cli/linux/services/earlier_reading.hpp"
 #include "cli/linux/services/follow_change.hpp"
+#include "cli/linux/services/found_namespace.hpp"
+#include "cli/linux/services/handover_mark.hpp"
 #include "cli/linux/services/image_choices.hpp"
 #include "cli/linux/services/other_scheduler.hpp"
 #include "cli/linux/services/project_choice.hpp"
@@ -42,7 +46,10 @@ const CommandLine kUpLine{
         "complete. The exit status is 1 if that fails. Without a namespace or a login, the first "
         "`up` is the scheduler, and runs until `meseta down` or Ctrl-C; with --detach in the "
         "background. Services run on after Ctrl-C, and `meseta up` without a file continues to "
-        "watch them. A file of Compose is converted first. docs/services/README.md has an example.",
+        "watch them. If there are none to watch, it takes the Compose file of the current folder. "
+        "A "
+        "Compose file is merged with its override files and converted first. "
+        "docs/services/README.md has an example.",
     .flags = {
         {.name = "dry-run",
          .help = "Print what the file would change, simulate that, and change nothing."},
@@ -95,7 +102,8 @@ bool is_unused(const StoredServices& stored) {
 }
 
 // A folder that is in use has the defaults of --framework and --master.
-Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFolder& folder) {
+Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFolder& folder,
+                                                     bool has_file) {
   const auto stored = folder.load();
   TRY(stored);
   const FrameworkRegistration& known = stored->framework;
@@ -117,7 +125,7 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
                                      .standby = flags.has("standby"),
                                      .lease = *lease};
   if (is_bound) TRY(check_same_cluster(folder, known, *query));
-  if (flags.argument().empty() || !is_unused(*stored)) return options;
+  if (!has_file || !is_unused(*stored)) return options;
   // The framework can be this folder's own, if another `up` has been faster.
   const auto is_free = check_name_is_free(*query, *name);
   if (!is_free && is_unused(folder.load().value_or(StoredServices()))) TRY(is_free);
@@ -182,7 +190,7 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
   if (flags.has("dry-run") && access(path->c_str(), F_OK) != 0) return link_to_new_folder(flags);
   const auto folder = state_folder_in(flags, !flags.has("dry-run"));
   TRY(folder);
-  auto options = scheduler_options(flags, *folder);
+  auto options = scheduler_options(flags, *folder, true);
   TRY(options);
   return folder_link(folder, [=](const std::string& request) mutable {
     options->own_request = request;
@@ -234,7 +242,7 @@ void warn_of_risks(const services::Stack& stack, bool in_namespace) {
   }
 }
 
-Result<int> up_with_file(const Flags& flags) {
+Result<int> up_with_file(const Flags& flags, const std::string& path) {
   if (flags.has("standby")) {
     return refuse("--standby takes no file, as the services may have changed when it takes over");
   }
@@ -242,9 +250,8 @@ Result<int> up_with_file(const Flags& flags) {
   TRY(wait);
   const auto space = default_namespace(flags);
   TRY(space);
-  auto read = read_stack_file(
-      {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space},
-      compose_choice_in(flags));
+  auto read = read_file_to_deploy(
+      flags, {.name = path, .overrides = flags.all("set"), .default_space = *space});
   TRY(read);
   const auto fitted = fit_to_cluster(flags, *read);
   // A fault of the file comes first, also if no master answers.
@@ -269,23 +276,22 @@ Result<int> up_without_scheduler(const Flags& flags, const std::string& space) {
   return Met;
 }
 
-// Users of Compose leave the file out, but here that means to resume a state folder.
-Result<void> check_no_file_is_meant(const Flags& flags) {
+// Users of Compose leave the file out too, but a state folder that is in use comes first.
+bool resumes_folder(const Flags& flags) {
+  if (flags.has("standby") || flags.has("state-dir") || flags.has("framework")) return true;
+  if (!namespace_in(flags).value_or(NamedNamespace()).name.empty()) return false;
   const auto folder = state_path_in(flags);
-  if (flags.has("state-dir") || flags.has("framework") ||
-      (folder && access(folder->c_str(), F_OK) == 0))
-    return {};
-  for (const std::string name :
-       {"compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"}) {
-    if (access(name.c_str(), F_OK) == 0)
-      return refuse("expected a file; to deploy the one in this folder, run `meseta up " + name +
-                    "`");
-  }
-  return {};
+  if (!folder || access(folder->c_str(), F_OK) != 0) return false;
+  const auto mark = read_handover_mark(*folder);
+  return !mark || mark->has_value() || !default_folder_is_unused(flags);
 }
 
 Result<int> up_without_file(const Flags& flags) {
-  if (!flags.has("standby")) TRY(check_no_file_is_meant(flags));
+  if (!resumes_folder(flags)) {
+    const auto path = convert::default_compose_file(foreign_file("-", "", "-"));
+    TRY(path);
+    if (!path->empty()) return up_with_file(flags, *path);
+  }
   for (const std::string name : {"set", "pull", "docker-registry", "dry-run", "take-over"}) {
     if (flags.has(name)) return refuse("--" + name + " needs a file");
   }
@@ -295,7 +301,7 @@ Result<int> up_without_file(const Flags& flags) {
   if (flags.has("wait")) complain("warning: --wait needs a file; there is no change to wait for");
   const auto folder = state_folder_in(flags, flags.has("standby"));
   TRY(folder);
-  auto options = scheduler_options(flags, *folder);
+  auto options = scheduler_options(flags, *folder, false);
   TRY(options);
   if (!options->standby && folder->has_scheduler()) {
     return refuse("a scheduler runs in " + folder->path() +
@@ -319,7 +325,8 @@ CommandLine with_yes(CommandLine line) {
 int up(const Flags& flags) {
   if (const auto valid = check_dry_run_flags(flags); !valid)
     return bad_input(valid.error().message);
-  const auto status = flags.argument().empty() ? up_without_file(flags) : up_with_file(flags);
+  const auto status =
+      flags.argument().empty() ? up_without_file(flags) : up_with_file(flags, flags.argument());
   return status ? *status : bad_input(status.error().message);
 }
 

@@ -256,6 +256,7 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
     json.key("from_folder").boolean(status.project.from_folder);
     json.key("names_namespace").boolean(status.project.names_namespace);
     json.key("outline").text(status.project.outline);
+    json.key("file").text(status.project.file);
     json.close();
   }
   if (!status.folders.empty()) write_objects(status.folders, json.key("folders"));
@@ -315,7 +316,8 @@ services::ServiceStatus status_from(Json object) {
   }
   if (const auto project = json_at(object, "project")) {
     status.project = {text_in(*project, "name"), is_set(*project, "from_folder"),
-                      is_set(*project, "names_namespace"), text_in(*project, "outline")};
+                      is_set(*project, "names_namespace"), text_in(*project, "outline"),
+                      text_in(*project, "file")};
   }
   for (const Json one : list_in(object, "folders"))
     status.folders.push_back({text_in(one, "name"), text_in(one, "source"), text_in(one, "path")});
