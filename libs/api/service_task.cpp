@@ -6,6 +6,7 @@
 
 #include "api/container.hpp"
 #include "api/container_labels.hpp"
+#include "api/image_check.hpp"
 #include "api/refill.hpp"
 #include "api/service_container.hpp"
 #include "mesos/v1/mesos.pb.h"
@@ -35,6 +36,16 @@ void write_variable(const services::NamedText& from, mesos::v1::Environment::Var
   if (!from.reference) return to.set_value(from.text);
   to.mutable_secret()->set_type(mesos::v1::Secret::REFERENCE);
   to.mutable_secret()->mutable_reference()->set_name(from.text);
+}
+
+// Returns no words for a check that is no command, or that the shell runs.
+std::vector<std::string> check_arguments(const services::Health& health) {
+  if (!health.follows_image()) return health.arguments;
+  std::vector<std::string> words{kImageCheckProgram};
+  for (const Duration span : {health.interval, health.timeout, health.grace, health.grace_interval})
+    words.push_back(std::to_string(span.ns));
+  words.push_back(std::to_string(health.failures_max));
+  return words;
 }
 
 // Knows the ports as the program of one instance sees them.
@@ -86,11 +97,11 @@ class ServiceTaskWriter {
   void write_health(mesos::v1::HealthCheck& to) const {
     const services::Health& health = task_.health;
     to.set_type(static_cast<mesos::v1::HealthCheck::Type>(health.kind));
-    if (!health.arguments.empty()) {
+    if (const std::vector<std::string> words = check_arguments(health); !words.empty()) {
       mesos::v1::CommandInfo& command = *to.mutable_command();
       command.set_shell(false);
-      command.set_value(health.arguments.front());
-      return command.mutable_arguments()->Assign(health.arguments.begin(), health.arguments.end());
+      command.set_value(words.front());
+      return command.mutable_arguments()->Assign(words.begin(), words.end());
     }
     if (health.kind == CheckKind::Command) return to.mutable_command()->set_value(health.target);
     const std::uint32_t port = listens_on(instance_.ports[health.port]);
@@ -215,6 +226,11 @@ class ServiceTaskWriter {
       mesos::v1::Parameter& user = *docker.add_parameters();
       user.set_key("user");
       user.set_value("0:0");
+    }
+    if (task_.health.of_image == services::Health::OfImage::Disabled) {
+      mesos::v1::Parameter& check = *docker.add_parameters();
+      check.set_key("no-healthcheck");
+      check.set_value("true");
     }
     if (network_ == "host") return docker.set_network(Docker::HOST);
     if (task_.private_network) return docker.set_network(Docker::NONE);

@@ -21,6 +21,8 @@
 #include "services/history/version_history.hpp"
 #include "services/job_runs.hpp"
 #include "services/network/listing_merge.hpp"
+#include "services/reconcile/finished_instances.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/reconcile/recovery.hpp"
 #include "services/rollout.hpp"
@@ -154,11 +156,14 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
     return "tries " + version_text(service.target) + " again";
   }
   service.undone = 0;
+  const bool runs_again = finished_count(service) > 0;  // So does `docker compose up`.
+  service.finished.clear();
   service.target.task = spec.task;  // It may tell better which variables are secrets.
   if (spec.terms.everywhere && !before.everywhere) return "scales to all agents";
   if (before.instances != service.terms.instances) {
     return "scales to " + std::to_string(spec.terms.instances);
   }
+  if (runs_again) return "runs again";
   if (before == service.terms) return std::nullopt;
   return "changed";
 }
@@ -217,6 +222,22 @@ Result<Updated> update(State& state, const ServiceSpec& spec, const ChangeFacts&
       done.has_value()};
 }
 
+// An upgrade and an unchanged file must not restart every service of a project.
+Result<Updated> update_in_project(State& state, ServiceSpec spec, const ChangeFacts& facts,
+                                  const std::set<std::string>& followers) {
+  const Service* const service = state.find(spec.name);
+  const bool works = service != nullptr && !service->removed && !service->adopted &&
+                     service->stage == Service::Stage::Done;
+  if (!works || !only_gains_compose_health(service->target.task, spec.task))
+    return update(state, spec, facts, followers);
+  const bool follows_image = spec.task.health.follows_image();
+  spec.task.health = service->target.task.health;
+  auto done = update(state, spec, facts, followers);
+  if (done && follows_image)
+    done->text += "; a HEALTHCHECK of its image counts only from its next version";
+  return done;
+}
+
 void note_change(State& state, const std::string& name, const std::string& done,
                  const ChangeFacts& facts) {
   Service* const service = state.find(name);
@@ -267,7 +288,8 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   std::set<std::string> named;
   const std::set<std::string> followers = followers_with(state, stack);
   for (const ServiceSpec& spec : stack.services) {
-    auto done = update(state, spec, facts, followers);
+    auto done = stack.project.empty() ? update(state, spec, facts, followers)
+                                      : update_in_project(state, spec, facts, followers);
     TRY(done);
     if (spec.keeps_scale && scales.contains(spec.name)) {
       TRY(scale(*state.find(spec.name), scales[spec.name]));

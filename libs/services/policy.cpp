@@ -21,6 +21,7 @@
 #include "services/offers/agent_rules.hpp"
 #include "services/offers/room_shapes.hpp"
 #include "services/reconcile/end_cause.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/image_pulls.hpp"
 #include "services/reconcile/suspicion.hpp"
 #include "services/report/agent_remarks.hpp"
@@ -278,6 +279,9 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     const bool was_starting = instance->is_starting();
     const std::uint32_t failed_checks = instance->failed_checks;
     instance->hear(status, now);
+    // The agent has counted the failures of an image's check already.
+    if (instance->failed_checks > 0 && is_checked_by_image(*service, *instance))
+      instance->healthy = false;
     if (instance->failed_checks > failed_checks && !status.message.empty()) {
       note_event(*service, {.kind = "check",
                             .text = status.task.str() + ": " + status.message.str(),

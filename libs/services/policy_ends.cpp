@@ -12,6 +12,7 @@
 #include "services/offers/agent_roster.hpp"
 #include "services/policy.hpp"
 #include "services/reconcile/end_cause.hpp"
+#include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/image_pulls.hpp"
 #include "services/reconcile/suspicion.hpp"
 
@@ -147,7 +148,10 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
       volume->unused = ended.first_on_volume;
     return;
   }
+  if (note_finish(service, ended, status)) return note_end(service, ended, cause, false, wall);
   std::string& why = cause.text;
+  if (service.terms.may_finish && !ended.may_finish && status.state == TaskState::Finished)
+    why += ", but was launched in a way that cannot tell an exit from a stop";
   if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
     why += ", which the user of an image needs; set `user` in the file";
   }

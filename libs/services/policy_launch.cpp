@@ -147,6 +147,9 @@ Instance ServicesPolicy::new_instance(Service& service, const Version& version, 
                     .checked = task.health.kind != CheckKind::None,
                     .confirmed = true,
                     .unchanged = now};
+  if (task.health.follows_image()) instance.checked = abilities.has.contains(Ability::ImageChecks);
+  instance.may_finish =
+      service.terms.may_finish && (!docker || abilities.has.contains(Ability::OwnExits));
   choose_pull(service, version, instance);
   instance.image_user =
       runs_as_image_user(version, docker) && !lacks(Ability::OtherUsers, without_root_);
@@ -178,8 +181,13 @@ void ServicesPolicy::launch(Service& service, const Version& version,
   instance.port_closed = checks_port_beside_health(version, instance, owner_.in_cluster);
   addresses_->equip(task, instance);
   note_launch(service, instance);
-  const auto checked =
-      service.terms.job ? std::nullopt : with_port_check(version, instance, owner_.in_cluster);
+  std::optional<TaskSpec> checked;
+  if (task.health.follows_image() && instance.checked) {
+    checked = task;
+    checked->health.kind = CheckKind::Command;
+  } else if (!service.terms.job) {
+    checked = with_port_check(version, instance, owner_.in_cluster);
+  }
   if (checked) instance.checked = true;
   const TaskSpec& whole = checked ? *checked : task;
   Operation operation = launch_of(whole, instance, placed.share.resources,

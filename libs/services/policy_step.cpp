@@ -21,6 +21,7 @@
 #include "services/offers/agent_rules.hpp"
 #include "services/offers/misfits.hpp"
 #include "services/policy.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/ordering.hpp"
 #include "services/reconcile/reconciler.hpp"
 #include "services/reconcile/stop_reasons.hpp"
@@ -275,6 +276,7 @@ void ServicesPolicy::review_findings(Service& service, Time now) const {
   all.clear();
   if (const ClusterAbilities* const cluster = host_->abilities()) {
     all = review_limits(service, *cluster);
+    if (auto unchecked = find_unchecked_image(service)) all.push_back(*std::move(unchecked));
     if (auto missing = missing_ability(service, *cluster))
       all.insert(all.begin(), *std::move(missing));
   }

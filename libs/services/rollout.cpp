@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "services/history/version_history.hpp"
+#include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/reconciler.hpp"
 #include "services/reconcile/replicas.hpp"
 
@@ -53,7 +54,7 @@ std::uint32_t launchable(const Service& service) {
 
 bool is_complete(const Service& service) {
   if (!service.waits.empty()) return false;
-  std::uint32_t good = 0;
+  std::uint32_t good = finished_count(service);
   std::uint32_t canaries = 0;
   for (const Instance& instance : service.instances) {
     if (instance.is_lost()) continue;
@@ -95,6 +96,10 @@ Result<void> check_updates_can_end(const Service& service) {
   if (service.stops_first() && !service.has_slots() && terms.update.canary > 0) {
     return refuse(name + " has a canary, which would run beside the old version; expected no " +
                   "update.canary, or no `order: stop_first`");
+  }
+  if (terms.may_finish && terms.update.canary > 0) {
+    return refuse(name + " has a canary, which could finish before it is promoted; expected no " +
+                  "update.canary, or `restart: always`");
   }
   if (terms.at_least == 0 || terms.instances == 0 || terms.everywhere) return {};
   const bool stops_first = service.stops_first() || service.has_slots();

@@ -67,6 +67,10 @@ void Service::aim_at(Version version) {
   adopted = false;
   progress.stalled_since = kTimeMax;
   progress.stalled = false;
+  progress.running_since = kTimeMax;
+  progress.has_started = false;
+  std::erase_if(finished,
+                [&](const FinishedInstance& one) { return one.version == target.number; });
 }
 
 bool Service::has_bindings() const {
@@ -117,6 +121,8 @@ const Service* State::awaited_by(const Service& service) const {
   for (const std::string& name : service.terms.depends_on) {
     const Service* const other = find(name);
     if (other == nullptr) continue;
+    if (other->progress.has_started && std::ranges::binary_search(service.terms.only_started, name))
+      continue;
     // The new versions of one change may need each other. A later change knows what runs.
     const bool is_apart = recurs(service) || asked_at(service) > asked_at(*other);
     if (is_apart && serves_while_stuck(*other)) continue;

@@ -9,6 +9,8 @@
 #include "services/history/journal_notes.hpp"
 #include "services/history/version_history.hpp"
 #include "services/job_runs.hpp"
+#include "services/reconcile/finished_instances.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/report/condition.hpp"
 #include "services/report/service_conditions.hpp"
@@ -25,7 +27,8 @@ const char* instance_state(const Service& service, const Instance& instance) {
   if (instance.is_stopping()) return "stopping";
   if (instance.draining) return "draining";
   if (instance.healthy) return service.terms.job ? "running" : "healthy";
-  return instance.proven ? "unhealthy" : "starting";
+  const bool has_verdict = instance.failed_checks > 0 && is_checked_by_image(service, instance);
+  return instance.proven || has_verdict ? "unhealthy" : "starting";
 }
 
 const char* job_state(const Service& job) {
@@ -36,7 +39,12 @@ const char* job_state(const Service& job) {
 
 const char* service_state(const Service& service) {
   if (service.stage == Service::Stage::Stopped) return service.stable ? "paused" : "failing";
-  if (service.stage == Service::Stage::Done) return is_complete(service) ? "ready" : "adjusting";
+  if (service.stage == Service::Stage::Done) {
+    if (!is_complete(service)) return "adjusting";
+    return service.terms.instances > 0 && finished_count(service) == service.terms.instances
+               ? "finished"
+               : "ready";
+  }
   if (!service.stable) return "starting";
   if (service.canaries() > 0 && is_complete(service)) return "canary";
   return service.target.number <= service.stable->number ? "reverting" : "updating";
@@ -135,6 +143,9 @@ std::string activity_of(const State& state, const Service& service,
   if (keeps_data(service) && !has_transfers(service))
     return "its data stay until `meseta data delete " + service.name + "`";
   if (service.removed) return "";
+  if (const std::uint32_t count = finished_count(service);
+      count > 0 && count < service.terms.instances)
+    return std::to_string(count) + " finished";
   if (service.job.follows && service.stage == Service::Stage::Done) return following_text(service);
   const auto holds_up = [](const Condition& one) {
     return traits_of(one.kind).severity != kWarningSeverity &&
@@ -218,7 +229,9 @@ ServiceStatus status_of(const State& state, const Service& service) {
 
 std::string to_string(const ServiceStatus& status) {
   std::string line = status.name + ": " + status.state;
-  if (!status.job) {
+  if (!status.job && status.state == "finished") {
+    line += ", version " + std::to_string(status.version);
+  } else if (!status.job) {
     line += ", version " + std::to_string(status.version) + ", " + std::to_string(status.healthy) +
             "/" + std::to_string(status.wanted) + " healthy";
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "services/network/ip_range.hpp"
+#include "services/reconcile/image_checks.hpp"
 
 namespace meseta::services {
 
@@ -47,7 +48,8 @@ std::vector<Address> listed_addresses(const Service& service) {
   for (const bool unconfirmed : {false, true}) {
     for (const Instance& one : service.instances) {
       const bool may_serve = one.is_lost() ? one.healthy && !one.replaced
-                                           : one.is_running() && one.proven && !one.draining;
+                                           : one.is_running() && !one.draining &&
+                                                 (one.proven || is_checked_by_image(service, one));
       if (!(unconfirmed ? may_serve : one.listed())) continue;
       all.push_back({one.task.str(), one.version, one.index, one.hostname, one.address, one.ports,
                      unconfirmed});

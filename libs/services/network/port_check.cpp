@@ -25,7 +25,8 @@ std::optional<std::size_t> port_in_doubt(const Version& version, const Instance&
 }  // namespace
 
 bool checks_port_beside_health(const Version& version, const Instance& instance, bool in_cluster) {
-  return version.task.health.kind == CheckKind::Command &&
+  const Health& health = version.task.health;
+  return (health.kind == CheckKind::Command || (health.follows_image() && instance.checked)) &&
          port_in_doubt(version, instance, in_cluster);
 }
 
@@ -54,7 +55,8 @@ std::string port_advice(const Service& service, const Instance& instance) {
   const Version* const version = service.version(instance.version);
   const auto port = std::find_if(instance.ports.begin(), instance.ports.end(), needs_mapping);
   if (version == nullptr || port == instance.ports.end() ||
-      (version->task.health.kind != CheckKind::None && !instance.port_closed)) {
+      ((version->task.health.kind != CheckKind::None || version->task.health.follows_image()) &&
+       !instance.port_closed)) {
     return "";
   }
   const auto index = port - instance.ports.begin();

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/instance_slots.hpp"
 
 namespace meseta::services {
@@ -23,7 +24,7 @@ DisruptionBudget::DisruptionBudget(const Service& service, bool has_slots)
 DisruptionBudget DisruptionBudget::of_replicas(const Service& service) {
   const UpdateTerms& update = service.terms.update;
   DisruptionBudget budget(service, false);
-  budget.down_ = std::int64_t{service.terms.instances} - budget.reliable_;
+  budget.down_ = std::int64_t{service.terms.instances} - budget.reliable_ - finished_count(service);
   budget.down_max_ = std::max(update.unavailable, service.stops_first() ? update.at_once : 0);
   return budget;
 }
@@ -40,9 +41,10 @@ DisruptionBudget DisruptionBudget::of_slots(const Service& service, std::int64_t
 bool DisruptionBudget::violates_at_least(const Instance& instance) const {
   if (!instance.healthy || instance.departure.forced) return false;
   const Terms& terms = service_.terms;
-  const std::int64_t least = terms.everywhere && !service_.removed
-                                 ? terms.at_least
-                                 : std::min(terms.at_least, terms.instances);
+  const std::int64_t least =
+      terms.everywhere && !service_.removed
+          ? terms.at_least
+          : std::min(terms.at_least, terms.instances - finished_count(service_));
   return reliable_ - (instance.reliable() ? 1 : 0) < least;
 }
 

@@ -6,6 +6,7 @@
 #include "engine/base/number_text.hpp"
 #include "services/network/port_check.hpp"
 #include "services/reconcile/disruption_budget.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/suspicion.hpp"
 #include "services/rollout.hpp"
 
@@ -50,6 +51,10 @@ Time watch_health(Service& service, Time now) {
     }
     if (instance.healthy && instance.proven) continue;
     if (!instance.unchanged) instance.unchanged = now;
+    if (instance.is_running() && !instance.healthy && is_checked_by_image(service, instance)) {
+      next = std::min(next, watch_image_check(service, instance, now));
+      continue;
+    }
     const Time due = *instance.unchanged + (instance.healthy ? update.healthy_for : update.timeout);
     if (now < due) {
       next = std::min(next, due);

@@ -21,6 +21,10 @@ Ref<Supervision> supervision_of(const TaskSpec& task, const Instance& instance) 
                     .interval = health.interval,
                     .timeout = health.timeout};
     terms.health_grace = health.grace;
+    if (health.follows_image()) {  // The launcher keeps the times of the image by itself.
+      terms.health = {.kind = health.kind, .delay = {}, .interval = kFirstCheck, .timeout = {}};
+      terms.health_grace = {};
+    }
     terms.failures_max = INT32_MAX;  // The scheduler counts them, and kills one at a time.
   }
   if (instance.port_closed) terms.status = kPortCheck;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "services/data/data_offers.hpp"
+#include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/suspicion.hpp"
 
 namespace meseta::services {
@@ -74,6 +75,9 @@ std::vector<InstanceSlot> empty_slots(const Service& service, std::span<const Ag
     const std::size_t slot = slot_of(service, agents, instance);
     if (slot < slots.size() && !instance.is_lost()) slots[slot].version = nullptr;
   }
+  for (std::size_t slot = 0; slot < slots.size(); ++slot) {
+    if (has_finished(service, slot)) slots[slot].version = nullptr;
+  }
   std::erase_if(slots, [](const InstanceSlot& slot) { return slot.version == nullptr; });
   return slots;
 }
@@ -94,7 +98,7 @@ Assignments assign_slots(Service& service, std::span<const AgentId> agents,
     const DataVolume* const volume = volume_of(service, one->index);
     const bool has_slot =
         slot < slots.size() && (volume == nullptr || volume->phase != DataVolume::Phase::Deleting);
-    if (has_slot && in_slot[slot] == nullptr) {
+    if (has_slot && in_slot[slot] == nullptr && !has_finished(service, slot)) {
       in_slot[slot] = one;
     } else {
       list.push_back(assign_surplus(service, *one, has_slot ? in_slot[slot] : nullptr, in_use));
@@ -103,6 +107,7 @@ Assignments assign_slots(Service& service, std::span<const AgentId> agents,
   std::int64_t down = 0;
   for (std::size_t slot = slots.size(); slot-- > 0;) {
     Instance* const one = in_slot[slot];
+    if (has_finished(service, slot)) continue;
     if ((one == nullptr || !one->reliable()) && !is_passed(service, slots[slot].agent)) ++down;
     if (one != nullptr) list.push_back(assign_in_slot(service, slots[slot], *one, in_use));
   }
@@ -127,6 +132,7 @@ Time review_vacancies(Service& service, std::span<const AgentId> agents, Time no
   Time next = kTimeMax;
   for (std::size_t slot = agents.size(); slot-- > 0;) {
     const Instance* const instance = on[slot];
+    if (has_finished(service, slot)) continue;
     const bool fails = fails_launches(service, agents[slot]);
     if (instance != nullptr && instance->listed() && instance->proven && !fails) continue;
     Vacancy& vacancy = service.progress.vacancies[agents[slot]] = before[agents[slot]];
@@ -155,7 +161,7 @@ bool is_complete_but_for_passed(const Service& service, std::span<const AgentId>
     if (!is_acceptable(service, one) || !one.reliable() || one.draining) return false;
     --left;
   }
-  return left == 0;
+  return left == finished_count(service);
 }
 
 }  // namespace meseta::services

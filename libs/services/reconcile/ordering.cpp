@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "services/data/shared_data.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
@@ -30,8 +31,11 @@ std::vector<OfferPool::Prerequisite> prerequisites_of(const State& state, const 
     made.service = name;
     made.constraints = other->target.task.constraints;
     for (const Instance& one : other->instances) {
-      if (one.listed()) made.ready.insert(one.agent);
+      const bool need_only_run = is_checked_by_image(*other, one) &&
+                                 std::ranges::binary_search(service.terms.only_started, name);
+      if (one.listed() || (need_only_run && one.is_running())) made.ready.insert(one.agent);
     }
+    for (const FinishedInstance& one : other->finished) made.ready.insert(one.agent);
     for (const auto& [agent, vacancy] : other->progress.vacancies) {
       if (vacancy.passed) made.ready.insert(agent);
     }

@@ -6,7 +6,9 @@
 #include "engine/base/check.hpp"
 #include "engine/base/probe.hpp"
 #include "services/history/version_history.hpp"
+#include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/health_watch.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/instance_slots.hpp"
 #include "services/reconcile/prefetch.hpp"
 #include "services/reconcile/replicas.hpp"
@@ -141,7 +143,9 @@ Time reconcile(Service& service, const Surroundings& around) {
   const bool has_slots = service.has_slots();  // A failed check can roll the target back.
   const bool gets_agents = count_agents(service, around.agents);
   forget_lost(service);
+  review_finished(service, around.agents);
   Time next = watch_health(service, now);
+  next = std::min(next, watch_start(service, now));
   if (has_slots) next = std::min(next, review_vacancies(service, around.agents, now));
   Assignments all = has_slots ? assign_slots(service, around.agents, around.in_use)
                               : assign_replicas(service, around.may_move);

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "services/reconcile/finished_instances.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
@@ -50,7 +51,8 @@ bool must_go(const Service& service, const Departure& departure) {
 // For each of `live`: whether it stays, even if `unavailable` would let it go.
 std::vector<bool> wanted_among(const Service& service, const std::vector<Instance*>& live,
                                bool may_move) {
-  std::array<std::int64_t, 2> left{service.terms.instances, service.canaries()};
+  std::array<std::int64_t, 2> left{service.terms.instances - finished_count(service),
+                                   service.canaries()};
   std::vector<bool> wanted;
   std::uint32_t spare = may_move ? service.terms.update.at_once : 0;
   for (const Instance* const one : live) {
@@ -89,7 +91,8 @@ std::int64_t missing_of(const Service& service, bool canary) {
     return is_acceptable(service, one) && one.departure.reason == StopReason::None &&
            is_canary(service, one) == canary;
   };
-  return std::int64_t{canary ? service.canaries() : service.terms.instances} -
+  return std::int64_t{canary ? service.canaries()
+                             : service.terms.instances - finished_count(service)} -
          std::count_if(service.instances.begin(), service.instances.end(), stays);
 }
 

@@ -6,6 +6,7 @@
 #include "services/network/address_book.hpp"
 #include "services/network/port_check.hpp"
 #include "services/offers/misfits.hpp"
+#include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/suspicion.hpp"
 #include "services/report/condition.hpp"
 #include "services/rollout.hpp"
@@ -118,7 +119,18 @@ void add_checks(const Service& service, Conditions& all) {
     if (fails(one) && (worst == nullptr || (worst->failed_checks == 0 && one.failed_checks > 0)))
       worst = &one;
   }
+  const auto is_undecided = [&](const Instance& one) {
+    return one.is_running() && !one.healthy && is_checked_by_image(service, one);
+  };
+  // An agent needs a moment to report that an image has no check.
+  if (worst == nullptr && service.progress.has_started &&
+      std::ranges::any_of(service.instances, is_undecided))
+    all.push_back({ConditionKind::CheckPending, "waits until the HEALTHCHECK of its image passes"});
   if (worst == nullptr) return;
+  // A failed update has the same words.
+  if (has_condition(all, ConditionKind::Failure) && worst->check_failure == service.failure &&
+      is_checked_by_image(service, *worst))
+    return;
   all.push_back(
       {worst->failed_checks > 0 ? ConditionKind::CheckFailed : ConditionKind::CheckPending,
        worst->task.str() + ": " +
@@ -156,6 +168,10 @@ void add_missed_run(const Service& job, Conditions& all) {
 
 void add_unconfirmed(const Service& service, Conditions& all) {
   if (service.terms.job || std::ranges::any_of(service.instances, &Instance::listed)) return;
+  const auto is_starting = [&](const Instance& one) {
+    return !one.proven && one.is_running() && is_checked_by_image(service, one);
+  };
+  if (std::ranges::any_of(service.instances, is_starting)) return;
   if (const std::size_t count = listed_addresses(service).size(); count > 0)
     all.push_back({ConditionKind::Unconfirmed, std::to_string(count) + " listed as unconfirmed"});
 }

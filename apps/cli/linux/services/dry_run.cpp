@@ -45,6 +45,8 @@ std::vector<std::string> previewed_differences(const ChangePreview& preview,
   show("time_zone", from.time_zone, to.time_zone);
   show("depends_on", separated(from.depends_on, ","), separated(to.depends_on, ","));
   if (from.update != to.update) keys.emplace_back("update");
+  if (from.may_finish != to.may_finish) keys.emplace_back("restart");
+  if (from.only_started != to.only_started) keys.emplace_back("only_started");
   if (from.backoff != to.backoff) keys.emplace_back("backoff");
   if (from.backoff_max != to.backoff_max) keys.emplace_back("backoff_max");
   if (from.retries != to.retries) keys.emplace_back("retries");

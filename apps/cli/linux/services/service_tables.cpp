@@ -44,7 +44,9 @@ TableRows service_rows(const ServicesView& view) {
     if (!one.detail.empty()) details.push_back(one.detail);
     if (one.next_run != kTimeMax) details.push_back("next run at " + utc_text(one.next_run.ns));
     rows.push_back({one.name, one.state, std::to_string(one.version),
-                    one.job ? "-" : std::to_string(one.healthy) + "/" + std::to_string(one.wanted),
+                    one.job || one.state == "finished"
+                        ? "-"
+                        : std::to_string(one.healthy) + "/" + std::to_string(one.wanted),
                     separated(details, "; ")});
   }
   return rows;

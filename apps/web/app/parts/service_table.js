@@ -11,7 +11,8 @@ const toneOf = service => TONES[service.state] || 'warn';
 
 export const localTime = text => time(Date.parse(text) / 1000);
 export const serviceBadge = service => badge(service.state, toneOf(service));
-export const healthText = service => service.job ? '-' : `${service.healthy}/${service.wanted}`;
+export const healthText = service =>
+  service.job || service.state === 'finished' ? '-' : `${service.healthy}/${service.wanted}`;
 export const isUpdating = service => ['updating', 'reverting', 'canary', 'paused'].includes(service.state);
 export const progress = (done, all, word) => element('span', {class: 'usage progress'}, `${done} of ${all} ${word}`, bar(done, all));
 // 0: it has failed. 1: it is changing or waiting. 2: all is well.

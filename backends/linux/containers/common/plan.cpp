@@ -17,10 +17,10 @@ constexpr std::array<std::string_view, 9> kMounts{
     "host", "sandbox", "proc", "sys", "devices", "memory", "shared", "agent", "provided"};
 
 // Lists of texts, with a line for each text.
-constexpr std::array<std::string_view, 11> kLists{
+constexpr std::array<std::string_view, 12> kLists{
     "layer",         "fetch",          "pull",   "pull_variable", "image_entrypoint",
     "image_command", "image_variable", "module", "image_volume",  "local_volume",
-    "given_volume"};
+    "given_volume",  "image_health"};
 template <class Plan>
 auto lists_of(Plan& plan) {
   return std::array{&plan.layers,
@@ -33,7 +33,8 @@ auto lists_of(Plan& plan) {
                     &plan.modules,
                     &plan.image.volumes,
                     &plan.local_volumes,
-                    &plan.given_volumes};
+                    &plan.given_volumes,
+                    &plan.image.health};
 }
 
 // The words of one line, each taken in its turn.

@@ -66,10 +66,11 @@ struct ContainerPlan {
     std::string owner;  // OWNER of init_protocol.hpp, for tasks of root; empty: no user.
     std::vector<std::string> entrypoint;
     std::vector<std::string> command;
-    std::vector<std::string> variables;  // `NAME=value`.
-    std::string folder;                  // Working folder; empty: as without an image.
-    std::string stop_signal;             // A name or a number; empty: SIGTERM.
-    std::vector<std::string> volumes;    // Folders that its program expects.
+    std::vector<std::string> variables;    // `NAME=value`.
+    std::string folder;                    // Working folder; empty: as without an image.
+    std::string stop_signal;               // A name or a number; empty: SIGTERM.
+    std::vector<std::string> volumes;      // Folders that its program expects.
+    std::vector<std::string> health = {};  // Its HEALTHCHECK. See health_words.hpp.
     friend bool operator==(const Image&, const Image&) = default;
   };
   Image image;

@@ -28,6 +28,7 @@ services::Abilities Containerizers::abilities() const {
     return api::fields::column_named(one->name()) == api::fields::Column::Module;
   };
   if (std::ranges::any_of(tried_, is_module)) return all;
+  all.has.insert({Ability::ImageChecks, Ability::OwnExits});
   const auto note = [&](Ability ability, bool has, const std::string& isolator) {
     if (!has_mesos) {
       return all.note(ability, false,

@@ -3,10 +3,7 @@
 #include <algorithm>
 #include <csignal>
 
-#include "api/check.hpp"
-#include "backends/linux/containers/launcher/check_output.hpp"
 #include "backends/linux/containers/launcher/task_report.hpp"
-#include "backends/linux/containers/secrets/container_secrets.hpp"
 #include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
 #include "services/report/agent_remarks.hpp"
@@ -114,40 +111,6 @@ void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
   if (taken) return;
   reactor_.loop().post(key.agent, std::move(told), reactor_.clock().now());
   reactor_.turn();
-}
-
-void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose purpose) {
-  const Key key{agent, run.framework, run.task->name};
-  const auto task = tasks_.find(key);
-  if (task == tasks_.end() || task->second.containerizer == nullptr) return;
-  const std::string& container = task->second.container;
-  auto check = api::check_of(*run.task, purpose);
-  const bool is_quiet = check && check->kind != CheckKind::Tcp && is_service_instance(*run.task);
-  const auto output = is_quiet ? std::make_shared<std::string>() : nullptr;
-  const auto answer = [this, key, container, purpose, output,
-                       info = run.task](std::optional<std::int32_t> value) {
-    Task* const its = find(key, container);
-    if (its == nullptr) return;
-    if (purpose == CheckPurpose::Health && !its->killed) {
-      its->unhealthy = !CheckResult{info->supervision->health.kind, value}.healthy();
-      if (its->unhealthy) {
-        its->health_failure = health_failure(*info, value);
-        const std::string line = output ? check_output_of(*info, its->folder.path(), *output) : "";
-        if (!line.empty()) its->health_failure += ": " + line;
-      }
-    }
-    reactor_.loop().post(key.agent, TaskChecked{key.framework, key.task, purpose, value},
-                         reactor_.clock().now());
-    reactor_.turn();
-  };
-  if (!check) return answer(std::nullopt);
-  if (!check->command.secrets.empty()) {
-    add_check_secrets(task->second.folder.path(), purpose, check->command.environment);
-  }
-  Containerizer& containerizer = *task->second.containerizer;
-  const Duration timeout = run.task->supervision->check(purpose).timeout;
-  if (output) return containerizer.check_quietly(container, *check, timeout, output, answer);
-  containerizer.check(container, *check, timeout, answer);
 }
 
 void ContainerLauncher::kill(NodeId agent, FrameworkId framework, const Text& task,

@@ -5,7 +5,7 @@
 //
 //     task_start.cpp           from launch() to a container    task_resources.cpp  of executors
 //     container_launcher.cpp   from there to its end           task_queries.cpp    for observers
-//     agent_restarts.cpp       join, leave, recover
+//     agent_restarts.cpp       join, leave, recover            task_checks.cpp     their checks
 #pragma once
 
 #include <cstdint>
@@ -29,6 +29,7 @@
 
 namespace meseta {
 
+class ImageHealth;
 class PluginMounts;
 
 class ContainerLauncher final : public HostLauncher {
@@ -126,6 +127,8 @@ class ContainerLauncher final : public HostLauncher {
     std::string health_failure;                // Of the latest health check that has failed.
     const char* cause = "";                    // See api::ContainerFacts.
     bool unhealthy = false;                    // None has passed since then.
+    bool has_read_image_check = false;
+    std::shared_ptr<ImageHealth> image_health;  // Null unless the image has a check that is used.
   };
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
@@ -145,6 +148,11 @@ class ContainerLauncher final : public HostLauncher {
   void started(const Key& key, const std::string& container);
   void ended(const Key& key, const std::string& container, ContainerEnd end);
   void report(const Key& key, const ContainerEnd& end);
+  void report_check(const Key& key, CheckPurpose purpose, std::optional<std::int32_t> value);
+  // `arguments` are those of the task's check. See api/image_check.hpp.
+  void check_by_image(const Key& key, Task& task, const Ref<TaskInfo>& info,
+                      const std::vector<std::string>& arguments);
+  void run_image_check(const Key& key, const Task& task, const Ref<TaskInfo>& info);
   void report_steps(const Key& key, const std::string& container,
                     const ContainerSteps& steps) const;
   // Null: the task is unknown, or has another container.

@@ -21,6 +21,14 @@ std::string first_words(const std::string& text) {
   return text.substr(0, end) + "...";
 }
 
+std::string command_failure(const std::vector<std::string>& words,
+                            std::optional<std::int32_t> value) {
+  std::string line;
+  for (const std::string& word : words) line += (line.empty() ? "" : " ") + word;
+  return "`" + first_words(line) + "` " +
+         (value ? "exited with status " + std::to_string(*value) : "timed out or got a signal");
+}
+
 }  // namespace
 
 std::string end_failure(const ContainerEnd& end) {
@@ -39,10 +47,15 @@ std::string health_failure(const TaskInfo& task, std::optional<std::int32_t> val
     return failed + "GET " + first_words(check->path.empty() ? "/" : check->path) + " on " + port +
            " got " + (value ? status : "no answer");
   }
-  std::string line;
-  for (const std::string& word : check->command.argv) line += (line.empty() ? "" : " ") + word;
-  return failed + "`" + first_words(check->command.shell ? check->command.argv.back() : line) +
-         "` " + (value ? "exited with " + status : "timed out or got a signal");
+  const std::vector<std::string>& words = check->command.argv;
+  return failed + command_failure(check->command.shell ? std::vector{words.back()} : words, value);
+}
+
+std::string image_check_failure(const std::vector<std::string>& command,
+                                std::optional<std::int32_t> value) {
+  const bool has_shell = command.size() == 3 && command[1] == "-c";
+  return "the health check failed: the image's HEALTHCHECK " +
+         command_failure(has_shell ? std::vector{command.back()} : command, value);
 }
 
 TaskEnded task_report(FrameworkId framework, const Text& task, const ContainerEnd& end) {

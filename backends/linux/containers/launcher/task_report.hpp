@@ -15,5 +15,8 @@ namespace meseta {
 
 // What the task's health check has tried, and what came of it. `value`: as in CheckResult.
 [[nodiscard]] std::string health_failure(const TaskInfo& task, std::optional<std::int32_t> value);
+// Returns such a sentence for the HEALTHCHECK of an image, which has run `command`.
+[[nodiscard]] std::string image_check_failure(const std::vector<std::string>& command,
+                                              std::optional<std::int32_t> value);
 
 }  // namespace meseta

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "backends/linux/containers/common/health_words.hpp"
 #include "backends/linux/containers/common/image_reference.hpp"
 #include "backends/linux/containers/fetch/shown_text.hpp"
 #include "backends/linux/containers/pull/limits.hpp"
@@ -117,6 +118,8 @@ Result<ImageConfig> parse_image_config(std::string_view text) {
   if (const JsonValue* const volumes = value_at(*json, {"config", "Volumes"})) {
     config.program.volumes = volumes->keys;
   }
+  if (const JsonValue* const all = value_at(*json, {"config"}))
+    config.program.health = health_words_of(*all);
   std::string& folder = config.program.folder;
   if (!folder.empty() && folder.front() != '/') folder.insert(0, "/");
   config.platform = platform_in(&*json);

@@ -50,7 +50,9 @@ MetricValue latest_miss_of(const MetricStatus& job) {
 
 constexpr std::array<StatusMetric, 10> kStatusMetrics{{
     {"service_instances_wanted", "Instances that the service should have.",
-     [](const MetricStatus& its) { return metric_if(!its.job, its.wanted); }},
+     [](const MetricStatus& its) {
+       return metric_if(!its.job, its.state == "finished" ? 0 : its.wanted);
+     }},
     {"service_instances_healthy", "Healthy instances of the service.",
      [](const MetricStatus& its) { return metric_if(!its.job, its.healthy); }},
     {"service_instances_waiting", "Instances that have no place.",

@@ -1,5 +1,6 @@
 #include "backends/linux/containers/containerizers/docker/docker_containerizer.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -35,6 +36,9 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   // The image has its own.
   std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   launch.variables.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
+  const bool is_instance = std::ranges::any_of(launch.command.environment, [](const auto& one) {
+    return one.starts_with("SERVICE_VERSION=");
+  });
   // As in Mesos, the agent's variables override those of the command.
   std::swap(launch.variables, launch.command.environment);
   // They can be secret, so they are not in the request, which is stored with the plan.
@@ -44,6 +48,8 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   std::vector<std::string>& arguments = launch.command.argv;
   arguments = {std::to_string(options_.timeout / milliseconds(1)),
                keeper_protocol::kVariables + std::string("=own")};
+  // Other frameworks get TASK_FINISHED after `docker stop`, as they do from Mesos.
+  if (is_instance) arguments.push_back(keeper_protocol::kTellsStops + std::string("=true"));
   if (request) {
     its.docker.request = std::move(request->body);
     arguments.insert(arguments.end(), request->orders.begin(), request->orders.end());

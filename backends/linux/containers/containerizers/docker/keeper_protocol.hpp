@@ -40,6 +40,8 @@ inline constexpr const char* kAwaitsNetwork = "awaits-network";
 inline constexpr const char* kLastingMount = "lasting-mount";
 // The folder in which an archive of a missing image is looked for, before the image is pulled.
 inline constexpr const char* kImages = "images";
+// An exit with 0 counts as a kill if the engine may have stopped the container.
+inline constexpr const char* kTellsStops = "tells-stops";
 // These have the value of the parameter.
 inline constexpr const char* kEnvFile = "env-file";
 inline constexpr const char* kLabelFile = "label-file";

@@ -21,6 +21,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/exec.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/launch.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/network_wait.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/outside_stop.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/sandbox_return.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/volume_rescue.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/watch.hpp"
@@ -89,6 +90,9 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   if (ran) {
     end = Watch(engine, *std::move(launched), writers)
               .run(signals, init::AgentWatch(arguments[3]), output);
+    if (end.code == 0 && !end.killed &&
+        !Orders(arguments + 6).last(keeper_protocol::kTellsStops).empty())
+      end.killed = may_have_been_stopped(engine.with(brief), plan.docker.name, end.engine_was_away);
   } else if (!end.killed) {
     status = init::status_text(protocol::kUnlaunchable, launched.error().message);
   }

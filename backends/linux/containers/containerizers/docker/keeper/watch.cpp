@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "backends/linux/containers/containerizers/docker/container_processes.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/outside_stop.hpp"
 #include "backends/linux/io/os/signal_name.hpp"
 
 namespace meseta::docker {
@@ -19,14 +20,6 @@ constexpr std::chrono::milliseconds kRetry{200};
 constexpr std::chrono::seconds kAfterKill{2};
 // For the engine to send signals that this process may not send. No output is copied meanwhile.
 constexpr Duration kSignalWait = seconds(10);
-
-// Seconds since 1970, as the engine compares them with the times of lines.
-std::string now() {
-  timespec time{};
-  clock_gettime(CLOCK_REALTIME, &time);
-  const std::string nanos = std::to_string(time.tv_nsec);
-  return std::to_string(time.tv_sec) + "." + std::string(9 - nanos.size(), '0') + nanos;
-}
 
 // None: the engine does not know it.
 std::optional<int> code_in(const std::string& text) {
@@ -140,7 +133,7 @@ void Watch::read_exit() {
 
 // The engine has closed the connection, has answered without an exit code, or has to confirm.
 void Watch::find_again() {
-  if (lost_.empty()) lost_ = now();
+  if (lost_.empty()) lost_ = engine_time();
   if (!state_ && Clock::now() >= retry_) {
     retry_ = Clock::now() + kRetry;
     state_ = begin("GET", "/json");
@@ -157,6 +150,7 @@ void Watch::find_again() {
   }
   if (ended_) {
     end_.code = code_in(state->value("State.ExitCode"));
+    end_.engine_was_away = true;
     return;
   }
   lost_.clear();

@@ -32,8 +32,9 @@ class Watch {
   Watch(DockerEngine& engine, Launched container, const init::OutputWriters& to);
 
   struct End {
-    std::optional<int> code;  // The exit code. None: the engine has not told it.
-    bool killed = false;      // The end was asked for.
+    std::optional<int> code;       // The exit code. None: the engine has not told it.
+    bool killed = false;           // The end was asked for.
+    bool engine_was_away = false;  // True if the end was found only after a connection had broken.
   };
   [[nodiscard]] End run(const sigset_t& signals, init::AgentWatch agent, const init::Output& files);
 

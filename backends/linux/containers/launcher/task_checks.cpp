@@ -1,0 +1,131 @@
+// How ContainerLauncher runs the checks of its tasks.
+#include <algorithm>
+
+#include "api/check.hpp"
+#include "api/image_check.hpp"
+#include "backends/linux/containers/common/health_words.hpp"
+#include "backends/linux/containers/common/init_folder.hpp"
+#include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/containers/launcher/check_output.hpp"
+#include "backends/linux/containers/launcher/container_launcher.hpp"
+#include "backends/linux/containers/launcher/image_health.hpp"
+#include "backends/linux/containers/launcher/task_report.hpp"
+#include "backends/linux/containers/secrets/container_secrets.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Returns the health words of the container's image, or nothing if its folder does not have them.
+std::optional<std::vector<std::string>> health_words_in(const std::string& folder) {
+  if (InitFolder(folder).plan().docker.socket.empty()) {
+    const auto text = read_file(folder + init_protocol::kImageFile);
+    const auto image = text ? parse_container_plan(*text) : std::nullopt;
+    return image ? std::optional(image->image.health) : std::nullopt;
+  }
+  const auto inspection =
+      parse_json(read_file(folder + init_protocol::kDockerFile + keeper_protocol::kInspectionFile)
+                     .value_or(""));
+  const JsonValue* const config =
+      inspection && inspection->items.size() == 1 ? inspection->items[0].find("Config") : nullptr;
+  return config != nullptr ? std::optional(health_words_of(*config)) : std::nullopt;
+}
+
+}  // namespace
+
+void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose purpose) {
+  const Key key{agent, run.framework, run.task->name};
+  const auto task = tasks_.find(key);
+  if (task == tasks_.end() || task->second.containerizer == nullptr) return;
+  const std::string& container = task->second.container;
+  auto check = api::check_of(*run.task, purpose);
+  if (purpose == CheckPurpose::Health && check && check->kind == CheckKind::Command &&
+      check->command.argv.front() == api::kImageCheckProgram) {
+    return check_by_image(key, task->second, run.task, check->command.argv);
+  }
+  const bool is_quiet = check && check->kind != CheckKind::Tcp && is_service_instance(*run.task);
+  const auto output = is_quiet ? std::make_shared<std::string>() : nullptr;
+  const auto answer = [this, key, container, purpose, output,
+                       info = run.task](std::optional<std::int32_t> value) {
+    Task* const its = find(key, container);
+    if (its == nullptr) return;
+    if (purpose == CheckPurpose::Health && !its->killed) {
+      its->unhealthy = !CheckResult{info->supervision->health.kind, value}.healthy();
+      if (its->unhealthy) {
+        its->health_failure = health_failure(*info, value);
+        const std::string line = output ? check_output_of(*info, its->folder.path(), *output) : "";
+        if (!line.empty()) its->health_failure += ": " + line;
+      }
+    }
+    report_check(key, purpose, value);
+  };
+  if (!check) return answer(std::nullopt);
+  if (!check->command.secrets.empty()) {
+    add_check_secrets(task->second.folder.path(), purpose, check->command.environment);
+  }
+  Containerizer& containerizer = *task->second.containerizer;
+  const Duration timeout = run.task->supervision->check(purpose).timeout;
+  if (output) return containerizer.check_quietly(container, *check, timeout, output, answer);
+  containerizer.check(container, *check, timeout, answer);
+}
+
+void ContainerLauncher::report_check(const Key& key, CheckPurpose purpose,
+                                     std::optional<std::int32_t> value) {
+  reactor_.loop().post(key.agent, TaskChecked{key.framework, key.task, purpose, value},
+                       reactor_.clock().now());
+  reactor_.turn();
+}
+
+// The engine asks again soon after each answer. So the answer waits until there is a verdict, and
+// an image without a check gets only one.
+void ContainerLauncher::check_by_image(const Key& key, Task& task, const Ref<TaskInfo>& info,
+                                       const std::vector<std::string>& arguments) {
+  if (task.image_health) return run_image_check(key, task, info);
+  if (std::exchange(task.has_read_image_check, true)) return;
+  const auto words = health_words_in(task.folder.path());
+  if (words && words->size() > kHealthNumbers) {
+    task.image_health = std::make_shared<ImageHealth>(*words, std::span(arguments).subspan(1),
+                                                      reactor_.clock().now());
+    return run_image_check(key, task, info);
+  }
+  if (!words) task.health_failure = "the health check failed: the agent has no record of the image";
+  reactor_.after({}, [this, key, container = task.container, status = words ? 0 : 1] {
+    if (find(key, container) != nullptr) report_check(key, CheckPurpose::Health, status);
+  });
+}
+
+void ContainerLauncher::run_image_check(const Key& key, const Task& task,
+                                        const Ref<TaskInfo>& info) {
+  // A task that is recovered has the same container, but a new ImageHealth.
+  const auto find_task = [this, key, container = task.container, health = task.image_health] {
+    Task* const its = find(key, container);
+    return its != nullptr && its->image_health == health && !its->killed ? its : nullptr;
+  };
+  const auto output = std::make_shared<std::string>();
+  const auto hear = [this, key, info, output, find_task](std::optional<std::int32_t> value) {
+    Task* const its = find_task();
+    if (its == nullptr) return;
+    const std::optional<bool> verdict = its->image_health->hear(value == 0, reactor_.clock().now());
+    if (!verdict) return run_image_check(key, *its, info);
+    if (!*verdict) {
+      const std::string line = check_output_of(*info, its->folder.path(), *output);
+      its->health_failure = image_check_failure(its->image_health->command(), value) +
+                            (line.empty() ? "" : ": " + line);
+    }
+    report_check(key, CheckPurpose::Health, value);
+  };
+  const Duration pause = task.image_health->next_run() - reactor_.clock().now();
+  reactor_.after(std::max(pause, Duration{}), [output, find_task, hear] {
+    const Task* const its = find_task();
+    if (its == nullptr) return;
+    api::Check check;
+    check.kind = CheckKind::Command;
+    check.command.argv = its->image_health->command();
+    its->containerizer->check_quietly(its->container, check, its->image_health->timeout(), output,
+                                      hear);
+  });
+}
+
+}  // namespace meseta
