@@ -226,6 +226,9 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const AgentFitnes
     return false;
   }
   if (fitness.is_awaited(offer.agent)) return false;
+  // An offer of a real master does not say how many GPUs its agent has.
+  if (task.container.all_gpus && !agents_.contains(offer.agent) && offer.info->resources.empty())
+    return false;
   if (fitness.is_unable(offer.agent)) {
     note_misfit(service, offer.info->hostname.str(), fitness.misfit_of(offer.agent));
     return false;

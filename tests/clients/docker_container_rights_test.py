@@ -1,5 +1,6 @@
 """The keys that restrict a container hold for a team in Docker, without it, and in a group, and give the team nothing."""
 
+import json
 import platform
 import struct
 import subprocess
@@ -64,7 +65,7 @@ class ContainerRights(JoinedCase):
         image.save(str(admin.home / "box.tar"))
         admin.agent_settings(containerizers="docker,mesos", docker_socket=cls.engine.socket, images_dir=str(admin.home),
                              docker_registry=NO_REGISTRY, isolation="cgroups/cpu,cgroups/mem,cgroups/pids",
-                             resources="cpus:8;mem:4096;disk:4096")
+                             resources="cpus:8;mem:4096;disk:4096;gpus:3")
         admin.start("init")
         cls.team = admin.person(cls.addClassCleanup, "blog", "--deploy", "blog", "--host-paths", "/dev/fuse")
 
@@ -121,6 +122,10 @@ class ContainerRights(JoinedCase):
         self.up(owner, *(sharer(name, link, **more) for name, (link, more) in ways_out.items()), wait="0s")
         for name in ways_out:
             wait_until(lambda: "a link leads out of the volume" in self.team.attempt("ps", name).stdout)
+
+    def test_an_instance_takes_all_gpus(self) -> None:
+        self.up(service("learns", image="box", containerizer="mesos", all_gpus=True, resources="gpus:1;mem:32"))
+        self.assertEqual(json.loads(self.admin.run("agents", "--json"))["slaves"][0]["used_resources"]["gpus"], 3)
 
     def test_a_program_of_32_bits_runs_under_the_same_filter(self) -> None:
         program = self.admin.home / "x86"

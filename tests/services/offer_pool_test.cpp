@@ -80,6 +80,7 @@ TEST_F(OfferPoolTest, AnInstanceWithAllGpusTakesOnlyAnAgentWhoseGpusAreAllFree) 
   offer("a", "cpus:9;gpus:3");
   offer("b", "cpus:9;gpus:2");
   offer("c", "cpus:9");
+  offer("d", "cpus:9;gpus:1");  // Its total is not known yet.
   task_.resources = "cpus:1;gpus:1";
   task_.container.all_gpus = true;
   EXPECT_THAT(place(2), testing::AllOf(testing::StartsWith("b: "), testing::HasSubstr("gpus")));

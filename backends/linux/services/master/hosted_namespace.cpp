@@ -165,14 +165,17 @@ void HostedNamespace::hear(AgentId agent, const services::PathAnswer& answer) {
   framework_.wake();
 }
 
-// Only services with slots or with paths of agents ask for more than the addresses of agents.
+// Only services with slots, paths of agents or `all_gpus` ask for more than the addresses of
+// agents.
 void HostedNamespace::tell_agents() {
   const std::uint64_t revision = shared_.cluster.agents_revision();
   if (std::exchange(ips_revision_, revision) != revision && policy_->set_ips(shared_.cluster.ips()))
     framework_.wake();
   const std::vector<services::Service>& all = state().services;
   if (agents_revision_ == revision || std::none_of(all.begin(), all.end(), [](const auto& one) {
-        return one.has_slots() || !one.target.task.volumes.empty();
+        return one.has_slots() || !one.target.task.volumes.empty() ||
+               one.target.task.container.all_gpus ||
+               (one.stable && one.stable->task.container.all_gpus);
       })) {
     return;
   }
