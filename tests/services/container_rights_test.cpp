@@ -13,7 +13,7 @@ namespace {
 
 std::vector<std::string> some_capabilities(const std::string& first) {
   return *rc::gen::container<std::vector<std::string>>(
-      rc::gen::element<std::string>(first, "CHOWN", "KILL", "NET_RAW", "NET_ADMIN"));
+      rc::gen::elementOf(std::vector<std::string>{first, "CHOWN", "KILL", "NET_RAW", "NET_ADMIN"}));
 }
 
 RC_GTEST_PROP(ContainerRights, OnlyAGrantGivesACapabilityThatAConfinedContainerLacks, ()) {
