@@ -25,6 +25,7 @@
 #include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/reconcile/recovery.hpp"
+#include "services/reconcile/registry_logins.hpp"
 #include "services/rollout.hpp"
 #include "services/state.hpp"
 
@@ -126,14 +127,25 @@ std::string changes_text(const TaskSpec& before, const TaskSpec& after) {
   return keys.empty() ? "" : "; changes " + keys;
 }
 
+// Docker runs no groups of tasks.
+std::string docker_text(const Service& service, const TaskSpec& next) {
+  if (!next.is_group() || service.target.task.is_group() ||
+      std::ranges::none_of(service.instances, &Instance::docker))
+    return "";
+  return "; with sidecars or steps it leaves Docker, so it cannot use an image that only Docker "
+         "has";
+}
+
 std::string count_text(std::uint32_t before, std::uint32_t after) {
   if (before == after) return "";
   return "; scales from " + std::to_string(before) + " to " + std::to_string(after);
 }
 
-// Returns no text if the service is unchanged.
+// Returns no text if the service is unchanged. It takes `notes` if its text lists the changed keys,
+// because a dry run drops whatever follows that list.
 std::optional<std::string> update_service(Service& service, const ServiceSpec& spec,
-                                          const ImageChoice& image, bool is_new) {
+                                          const ImageChoice& image, bool is_new,
+                                          std::string& notes) {
   const Terms before = std::exchange(service.terms, spec.terms);
   service.scaled = service.scaled && spec.keeps_scale && !is_new && before.instances > 0;
   if (spec.terms.everywhere || service.scaled) service.terms.instances = before.instances;
@@ -146,8 +158,9 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
     if (!is_new && !before.everywhere && before.instances != service.terms.instances)
       service.instances_before = service.instances_before.value_or(before.instances);
     service.aim_at(version_for(service, spec.task, image));
-    return is_new ? "starts with " + version_text(service.target)
-                  : "updates to " + version_text(service.target) + changes;
+    return is_new
+               ? "starts with " + version_text(service.target)
+               : "updates to " + version_text(service.target) + std::exchange(notes, {}) + changes;
   }
   if (before.instances != service.terms.instances) service.instances_before.reset();
   if (has_failed) {
@@ -203,11 +216,14 @@ Result<Updated> update(State& state, const ServiceSpec& spec, const ChangeFacts&
   TRY(check_same_data(*service, spec.task));
   TRY(check_no_shrinking(*service, spec.task));
   service->removed = false;
+  const auto logins = update_logins(*service, spec.logins);
+  TRY(logins);
+  std::string notes = (logins->empty() ? "" : "; " + *logins) + docker_text(*service, spec.task);
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
   const std::optional<std::string> done =
       spec.terms.job ? update_job(*service, spec, image, is_new, followers.contains(spec.name))
-                     : update_service(*service, spec, image, is_new);
+                     : update_service(*service, spec, image, is_new, notes);
   if (service->versions != versions) {
     note_version(*service, facts);
     service->notices.clear();
@@ -215,11 +231,12 @@ Result<Updated> update(State& state, const ServiceSpec& spec, const ChangeFacts&
   if (is_new && service->has_data()) drop_stable(*service);
   const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
   return Updated{
-      done.value_or("unchanged") + image_text(*service, image, service->versions != versions) +
+      done.value_or(logins->empty() ? "unchanged" : "changed") +
+          image_text(*service, image, service->versions != versions) + notes +
           (idles ? "; without image and command, only its sidecars run" : "") +
           (service->scaled ? "; keeps " + std::to_string(service->terms.instances) + " instances"
                            : ""),
-      done.has_value()};
+      done.has_value() || !logins->empty()};
 }
 
 // An upgrade and an unchanged file must not restart every service of a project.
@@ -250,6 +267,7 @@ std::string take_down(Service& service) {
   service.terms.instances = 0;
   service.terms.aliases.clear();
   service.terms.published.clear();
+  service.logins.clear();
   if (!service.bindings.empty()) {
     return "stops; its folder stays on " + service.bindings.front().hostname +
            (service.project.empty() ? ", but the next `meseta up` can choose another agent" : "");

@@ -92,6 +92,7 @@ State FrameworkSubscription::after_removal(State state) {
     for (Service& service : state.services) {
       if (!service.has_data()) remember_folders(service);
       service.removed = true;
+      service.logins.clear();
       service.terms.instances = 0;
     }
     std::erase_if(state.services, [](const Service& one) {

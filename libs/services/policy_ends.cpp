@@ -14,6 +14,7 @@
 #include "services/reconcile/end_cause.hpp"
 #include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/image_pulls.hpp"
+#include "services/reconcile/registry_logins.hpp"
 #include "services/reconcile/suspicion.hpp"
 
 namespace meseta::services {
@@ -143,6 +144,7 @@ void ServicesPolicy::on_end(Service& service, const Instance& instance, const St
   }
   if (is_preempted || !counts) return;
   EndCause cause = cause_of_end(ended, status);
+  advise_on_login(service, owner_.in_cluster, cause);
   if (learn_from(service, ended, cause)) {
     if (DataVolume* const volume = volume_of(service, ended.index))
       volume->unused = ended.first_on_volume;

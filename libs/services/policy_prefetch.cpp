@@ -1,17 +1,17 @@
 // How the policy launches and follows the tasks that pull images. prefetch.hpp has the rules.
 #include "engine/base/number_text.hpp"
+#include "services/abilities/agent_fitness.hpp"
 #include "services/policy.hpp"
 #include "services/reconcile/image_pulls.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/reconcile/prefetch.hpp"
+#include "services/reconcile/registry_logins.hpp"
 #include "services/reconcile/suspicion.hpp"
 #include "services/report/condition.hpp"
 
 namespace meseta::services {
 
 namespace {
-
-constexpr std::size_t kPullFailureSizeMax = 500;
 
 // The successor of an instance without a slot can run elsewhere.
 void note_failed_pull(Service& service, Prefetch& prefetch, const Instance& task, std::string why,
@@ -32,14 +32,14 @@ bool ServicesPolicy::on_prefetch_update(Service& service, const StatusUpdate& st
   Prefetch& prefetch = found->second;
   const Instance ended = *std::exchange(prefetch.task, std::nullopt);
   prefetch.since = now;
-  const EndCause cause = cause_of_end(ended, status);
+  EndCause cause = cause_of_end(ended, status);
+  advise_on_login(service, owner_.in_cluster, cause);
   if (has_pulled(status.state, cause)) {
     if (ended.pulls || !ended.digest.empty()) note_pulled(service, ended);
     prefetch.images.pop_back();
   } else if ((status.state == TaskState::Failed || status.state == TaskState::Error) &&
              !learn_from(service, ended, cause)) {
-    note_failed_pull(service, prefetch, ended,
-                     std::string(status.message.view().substr(0, kPullFailureSizeMax)), now);
+    note_failed_pull(service, prefetch, ended, std::move(cause.text), now);
   }
   return true;
 }
@@ -59,7 +59,8 @@ bool ServicesPolicy::launch_prefetch(Service& service, AgentId agent, Prefetch& 
     task.task = Text(task.task.str() + ".pull");
     prefetch.since = now;
     // As a job, it is expected to end.
-    const Service job{.name = service.name + ".pull", .terms = {.job = true}};
+    const Service job{
+        .name = service.name + ".pull", .terms = {.job = true}, .logins = service.logins};
     offers_.operate(i, launch_of(version.task, task, taken,
                                  host_->payloads({job, version.task, task, Addresses()})));
     return true;
@@ -81,6 +82,14 @@ bool ServicesPolicy::advance_prefetches(Service& service, Time now, Calls& calls
           prefetch.images.back() + " was not pulled within " + print_duration(timeout.ns), now);
       service.due = now;
       continue;
+    }
+    if (!prefetch.task && !service.logins.empty()) {
+      const AgentFitness fitness(host_->abilities(), service, service.target.task);
+      if (fitness.is_unable(agent)) {  // It must not get the logins, and gets no instance either.
+        prefetch.images.clear();
+        service.due = now;
+        continue;
+      }
     }
     const Time start = retry_time(service, agent);
     if (!prefetch.task) prefetch.since = std::max(prefetch.since, start);

@@ -218,7 +218,7 @@ class ImageTest(unittest.TestCase):
 
     def refused(self, why, name, *flags, **variables):
         ran = self.pull(name, *flags, **variables)
-        self.assertEqual(ran.returncode, 1, ran.stdout + ran.stderr)
+        self.assertEqual(ran.returncode, 3 if "access denied" in ran.stdout else 1, ran.stdout + ran.stderr)
         self.assertIn(why, ran.stdout)
 
     def unpacked(self, *files):

@@ -29,6 +29,7 @@ constexpr auto kAbilityTraits = std::to_array<AbilityTraits>({
     {Ability::ProcessCount, "process_count", "does not limit the number of processes"},
     {Ability::HostNames, "host_names", "cannot give a container a host name"},
     {Ability::NetworkParts, "network_parts", "does not keep networks apart"},
+    {Ability::RegistryLogins, "registry_logins", "cannot keep an image private"},
     {Ability::WorkingDisk, "working_disk", "is degraded"},
 });
 

@@ -2,7 +2,8 @@
 // services file needs which ability.
 //
 // An ability that a report does not name is unknown, as all are for agents before 0.4.0. The
-// scheduler then tries the agent, and learns from the launch.
+// scheduler then tries the agent, and learns from the launch. Only RegistryLogins counts as lacking
+// on those agents, because no launch would show that they share a private image.
 #pragma once
 
 #include <cstdint>
@@ -42,6 +43,7 @@ enum class Ability : std::uint8_t {
   ProcessCount,
   HostNames,
   NetworkParts,
+  RegistryLogins,
   WorkingDisk,
 };
 

@@ -109,6 +109,8 @@ constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
      [](Asked q) { return q.task.private_network; }},
     {"user", Ability::OtherUsers, Weight::Essential, false, names_other_user},
     {"agent_secrets", Ability::Secrets, Weight::Essential, false, refers_to_secrets},
+    {"--with-registry-auth", Ability::RegistryLogins, Weight::Essential, false,
+     [](Asked q) { return !q.service.logins.empty() && has_image(q); }},
     {"rlimits", Ability::ProcessLimits, Weight::Essential, true,
      [](Asked q) { return !q.task.container.rlimits.empty(); }},
     {"shm_size", Ability::SharedMemory, Weight::Essential, true,

@@ -71,6 +71,7 @@ EndCause cause_of_end(const Instance& ended, const StatusUpdate& status) {
     read_memory_limit(ended, cause);
   } else if (const auto told = remarks_in(status).cause; told && cause.at_launch) {
     cause.kind = *told == LaunchFailure::Image ? CauseKind::NoImage : CauseKind::NoFiles;
+    if (*told == LaunchFailure::Login) cause.kind = CauseKind::NoLogin;
   } else {
     cause.kind = kind_in_released_text(ended, status, cause.text)
                      .value_or(kind_in_foreign_text(status, cause.text));

@@ -17,6 +17,7 @@ struct EndCause {
     NoGroups,     // The agent is of a release without sidecars and steps.
     NoFiles,      // A file of `uris` could not be fetched.
     NoImage,      // The image could not be pulled.
+    NoLogin,      // The registry has refused the pull for lack of a login.
     NoShell,      // The image has no /bin/sh.
     OutOfMemory,  // The task was killed at its limit.
   };

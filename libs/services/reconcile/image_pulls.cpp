@@ -36,7 +36,8 @@ bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cau
   }
   if (ended.digest.empty() || ended.version != service.target.number) return false;
   ImageChoice& image = service.target.image;
-  if (image.tentative && cause.kind == EndCause::Kind::NoImage) {
+  if (image.tentative &&
+      (cause.kind == EndCause::Kind::NoImage || cause.kind == EndCause::Kind::NoLogin)) {
     image = {.kind = ImageChoice::Kind::Tag, .inherited = image.inherited};
     service.pull_warning = "agents use the tag, as " + ended.hostname + " lacks the digest: " + why;
   }

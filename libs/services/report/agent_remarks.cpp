@@ -10,7 +10,8 @@ constexpr std::size_t kWarningSizeMax = 1'000;
 
 // The first byte stands for the cause.
 Text encode_remarks(std::string_view warning, std::string_view cause) {
-  const char mark = cause == kImageCause ? 'i' : cause == kFilesCause ? 'f' : '-';
+  char mark = cause == kImageCause ? 'i' : cause == kFilesCause ? 'f' : '-';
+  if (cause == kLoginCause) mark = 'l';
   return Text(mark + std::string(warning.substr(0, kWarningSizeMax)));
 }
 
@@ -20,6 +21,7 @@ AgentRemarks remarks_in(const StatusUpdate& status) {
   AgentRemarks remarks{.warning = std::string(data.substr(1)), .cause = std::nullopt};
   if (data.front() == 'i') remarks.cause = LaunchFailure::Image;
   if (data.front() == 'f') remarks.cause = LaunchFailure::Files;
+  if (data.front() == 'l') remarks.cause = LaunchFailure::Login;
   return remarks;
 }
 

@@ -17,10 +17,11 @@ inline constexpr const char* kWarningLabel = "meseta.warning";
 inline constexpr const char* kCauseLabel = "meseta.cause";
 // The values of kCauseLabel.
 inline constexpr const char* kImageCause = "image";
+inline constexpr const char* kLoginCause = "login";  // The registry wants another login.
 inline constexpr const char* kFilesCause = "files";
 
 // What a launch could not get.
-enum class LaunchFailure : std::uint8_t { Image, Files };
+enum class LaunchFailure : std::uint8_t { Image, Files, Login };
 
 struct AgentRemarks {
   std::string warning;                 // About fields that the agent ignores. Empty: there is none.

@@ -34,7 +34,7 @@ auto with_image(const auto& change) {
   return [change](services::ServiceSpec& s) { s.task.image = "nginx", change(s.task); };
 }
 
-std::map<std::string_view, KeyExample> key_examples() {
+std::map<std::string_view, KeyExample> examples_of_files() {
   using enum Ability;
   using Spec = services::ServiceSpec&;
   using Task = services::TaskSpec&;
@@ -99,6 +99,17 @@ std::map<std::string_view, KeyExample> key_examples() {
         {Conntrack}}},
       {"ports with an image", {with_image([](Task t) { t.ports = {{.inner = 80}}; }), {Images}}},
       {"", {[](Spec) {}, {}}}};
+}
+
+std::map<std::string_view, KeyExample> key_examples() {
+  auto all = examples_of_files();
+  all["--with-registry-auth"] = {[](services::ServiceSpec& s) {
+                                   s.task.image = "app", s.logins = {{"registry.example", "{}"}};
+                                 },
+                                 {Ability::Images, Ability::RegistryLogins},
+                                 {},
+                                 {Ability::RegistryLogins}};
+  return all;
 }
 
 Abilities agent_without(const std::set<Ability>& lacking) {

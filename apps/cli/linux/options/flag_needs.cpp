@@ -55,6 +55,8 @@ std::vector<IdleFlag> idle_flags(const Flags& flags, const std::string& containe
       idle.push_back({need.flag, "--isolation=" + need.isolator});
     }
   }
+  if (has_docker && !lists_name(containerizers, "mesos") && flags.has("docker-registry"))
+    idle.push_back({"docker-registry", "--containerizers=mesos"});
   return idle;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/services/tag_lookup.hpp"
 #include "engine/base/try.hpp"
+#include "services/reconcile/instance_launch.hpp"
 #include "text/screen.hpp"
 
 namespace meseta::cli {
@@ -21,13 +22,6 @@ using ChoiceKind = services::ImageChoice::Kind;
 constexpr std::size_t kLookupsAtOnceMax = 16;
 constexpr Duration kLookupTimeout = seconds(15);
 constexpr Duration kHintTimeout = seconds(1);  // For a digest that is only reported.
-
-Result<std::string> registry_in(const Flags& flags) {
-  const char* const set = std::getenv("MESETA_DOCKER_REGISTRY");
-  auto registry = parse_registry(
-      flags.get("docker-registry").value_or(set == nullptr || *set == '\0' ? kDockerHub : set));
-  return registry ? registry : refuse("--docker-registry: " + registry.error().message);
-}
 
 std::vector<ChosenImage> images_of(const services::Change& change, const PresentImages& present) {
   std::vector<ChosenImage> images;
@@ -90,7 +84,29 @@ void warn_unresolved(const ChosenImage& image, const std::string& why,
                                      "that is in no registry, add --pull missing")));
 }
 
+// Only the image of the program is pinned. Another tag than `latest` seldom moves.
+void warn_of_unpinned_companions(const Flags& flags, const services::ServiceSpec& spec,
+                                 const PresentImage& present) {
+  if (present.keeps_version || pulls_only_if_missing(flags, present)) return;
+  for (const services::Companion* const one : services::companions_of(spec.task)) {
+    const auto image = parse_image_reference(one->image, kDockerHub);
+    if (!image || one->image == spec.task.image || !image->digest.empty() || image->tag != "latest")
+      continue;
+    complain(without_controls("warning: " + spec.name + "." + one->name + ": an agent pulls " +
+                              one->image +
+                              " only if it lacks it, so instances can differ; name a fixed tag "
+                              "or a digest"));
+  }
+}
+
 }  // namespace
+
+Result<std::string> default_registry_in(const Flags& flags) {
+  const char* const set = std::getenv("MESETA_DOCKER_REGISTRY");
+  auto registry = parse_registry(
+      flags.get("docker-registry").value_or(set == nullptr || *set == '\0' ? kDockerHub : set));
+  return registry ? registry : refuse("--docker-registry: " + registry.error().message);
+}
 
 CommandLine with_image_flags(CommandLine line) {
   line.flags.push_back(
@@ -111,7 +127,7 @@ Result<void> choose_images(const Flags& flags, SchedulerLink& link, AskedChange&
   if (const auto when = flags.get("pull"); when && when != "always" && when != "missing") {
     return invalid_value("--pull", *when, "always or missing");
   }
-  const auto registry = registry_in(flags);
+  const auto registry = default_registry_in(flags);
   TRY(registry);
   if (!link.takes_digests()) {
     complain(
@@ -122,6 +138,8 @@ Result<void> choose_images(const Flags& flags, SchedulerLink& link, AskedChange&
   auto present = link.images(asked);
   TRY(present);
   std::vector<ChosenImage> images = images_of(asked.change, *present);
+  for (const services::ServiceSpec& spec : asked.change.stack.services)
+    warn_of_unpinned_companions(flags, spec, (*present)[spec.name]);
   std::set<std::string> needed;
   std::set<std::string> hints;
   for (ChosenImage& image : images) {

@@ -80,6 +80,21 @@ void write_asked_images(const services::ChangeFacts& facts, JsonWriter& json) {
   json.close();
 }
 
+void write_asked_logins(const AskedChange& asked, JsonWriter& json) {
+  if (asked.forgets_logins) json.key("forget_logins").boolean(true);
+  if (asked.logins.empty()) return;
+  json.key("logins").open_array();
+  for (const AskedLogin& one : asked.logins) {
+    json.open_object();
+    json.key("registry").text(one.registry);
+    json.key("auth").text(one.login.basic);
+    json.key("identitytoken").text(one.login.token);
+    write_texts(one.services, json.key("services"));
+    json.close();
+  }
+  json.close();
+}
+
 std::string change_body(const AskedChange& asked, bool dry_run) {
   std::string body;
   JsonWriter json(body);
@@ -92,6 +107,7 @@ std::string change_body(const AskedChange& asked, bool dry_run) {
   }
   if (asked.change.kind == services::Change::Kind::Up) {
     write_asked_file(asked, json);
+    write_asked_logins(asked, json);
   } else if (asked.change.resumes()) {
     json.key("with").text(asked.change.kind == services::Change::Kind::ResumeRunning ? "running"
                                                                                      : "stored");
@@ -192,7 +208,8 @@ class NamespaceLink final : public SchedulerLink {
                           .after = previewed_state(*answer, "after"),
                           .masters = client_.master().finder()->shown(),
                           .left_behind = texts_in(*answer, "left_behind"),
-                          .user = text_in(*answer, "user")};
+                          .user = text_in(*answer, "user"),
+                          .takes_logins = is_set(*answer, "takes_logins")};
     for (const Json change : list_in(*answer, "changes")) {
       if (!is_set(change, "new"))
         preview.keys[text_in(change, "service")] = texts_in(change, "keys");

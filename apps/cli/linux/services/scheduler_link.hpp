@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/containers/common/registry_login.hpp"
 #include "backends/linux/services/folder/state_folder.hpp"
 #include "cli/linux/services/namespace_client.hpp"
 #include "cli/linux/services/services_view.hpp"
@@ -15,11 +16,20 @@
 
 namespace meseta::cli {
 
+// The login for one registry, and the services that have an image from there.
+struct AskedLogin {
+  std::string registry;
+  RegistryLogin login;
+  std::vector<std::string> services;
+};
+
 struct AskedChange {
   services::Change change;
   services::ChangeFacts facts;
   ServicesFile file;  // Of Up, as are the sources.
   SourceTexts sources;
+  std::vector<AskedLogin> logins = {};  // Only a namespace takes these two.
+  bool forgets_logins = false;
 };
 
 // What an Up would do. The states of a namespace lack the values of variables and texts of files.
@@ -31,7 +41,8 @@ struct ChangePreview {
   std::string masters;  // Empty: the folder has none yet.
   // Sentences about data that the services would no longer see. A user hears them first.
   std::vector<std::string> left_behind;
-  std::string user = {};  // The user of tasks that name none. Empty: it is unknown.
+  std::string user = {};      // The user of tasks that name none. Empty: it is unknown.
+  bool takes_logins = false;  // True if the scheduler can store logins for registries.
 };
 
 struct PresentImage {

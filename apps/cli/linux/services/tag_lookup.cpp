@@ -15,9 +15,9 @@
 #include <vector>
 
 #include "backends/linux/containers/common/image_reference.hpp"
-#include "backends/linux/io/os/read_file.hpp"
 #include "backends/linux/io/os/spawn.hpp"
 #include "cli/flags/init_path.hpp"
+#include "cli/linux/services/user_logins.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 
@@ -28,23 +28,12 @@ namespace {
 constexpr std::chrono::milliseconds kLookupPoll{5};
 constexpr std::size_t kLookupAnswerMax = 1'000;  // Bytes.
 
-// What `docker login` has stored.
-std::string stored_logins() {
-  for (const auto& [variable, file] :
-       {std::pair{"DOCKER_CONFIG", "/config.json"}, {"HOME", "/.docker/config.json"}}) {
-    const char* const folder = std::getenv(variable);
-    if (folder != nullptr && *folder != '\0')
-      return read_file(std::string(folder) + file).value_or("");
-  }
-  return "";
-}
-
 Result<int> start_lookup(const std::string& image, const std::string& registry, int output) {
   if (output < 0) return refuse(strerror(errno));
   std::vector<std::string> variables;
   for (char** each = environ; *each != nullptr; ++each) variables.emplace_back(*each);
   if (std::getenv("DOCKER_AUTH_CONFIG") == nullptr) {
-    variables.push_back("DOCKER_AUTH_CONFIG=" + stored_logins());
+    variables.push_back("DOCKER_AUTH_CONFIG=" + docker_config_of_user());
   }
   Spawn spawn;
   spawn.use_default_signals();

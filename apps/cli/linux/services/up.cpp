@@ -27,6 +27,7 @@
 #include "cli/linux/services/scheduler_client.hpp"
 #include "cli/linux/services/services.hpp"
 #include "cli/linux/services/stack_file.hpp"
+#include "cli/linux/services/user_logins.hpp"
 #include "engine/base/try.hpp"
 #include "text/screen.hpp"
 
@@ -185,6 +186,7 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
   auto client = chosen_namespace(flags, of_file);
   TRY(client);
   if (std::optional<NamespaceClient>& space = *client) return namespace_link(*std::move(space));
+  TRY(check_no_login_flags(flags));
   const auto path = state_path_in(flags);
   TRY(path);
   if (flags.has("dry-run") && access(path->c_str(), F_OK) != 0) return link_to_new_folder(flags);
@@ -263,6 +265,7 @@ Result<int> up_with_file(const Flags& flags, const std::string& path) {
   warn_of_risks(read->stack, !read->stack.space.empty());
   AskedChange asked = change_of_file(*read);
   TRY(announce_data(flags, **link, *read, asked));
+  TRY(choose_logins(flags, **link, asked));
   TRY(choose_images(flags, **link, asked));
   return flags.has("dry-run") ? dry_run(flags, **link, asked) : follow_change(**link, asked, *wait);
 }
@@ -292,7 +295,8 @@ Result<int> up_without_file(const Flags& flags) {
     TRY(path);
     if (!path->empty()) return up_with_file(flags, *path);
   }
-  for (const std::string name : {"set", "pull", "docker-registry", "dry-run", "take-over"}) {
+  for (const std::string name : {"set", "pull", "docker-registry", "dry-run", "take-over",
+                                 "with-registry-auth", "forget-registry-auth"}) {
     if (flags.has(name)) return refuse("--" + name + " needs a file");
   }
   const auto client = chosen_namespace(flags, "");
@@ -333,8 +337,8 @@ int up(const Flags& flags) {
 }  // namespace
 
 Command up_command() {
-  static const CommandLine kLine =
-      with_scheduler_choice(with_wait(with_image_flags(with_dry_run_flags(with_yes(kUpLine)))));
+  static const CommandLine kLine = with_scheduler_choice(
+      with_wait(with_image_flags(with_login_flags(with_dry_run_flags(with_yes(kUpLine))))));
   return {Purpose::Services, &kLine, up};
 }
 

@@ -91,6 +91,8 @@ inline constexpr const char* kUnlaunchable = "unlaunchable";
 // Words on the report pipe.
 inline constexpr const char* kSteps[]{"isolate", "pull", "fetch", "execute"};
 inline constexpr const char* kStarted = "started";
+// The line `denied 0` follows a pull that the registry has refused for lack of a login.
+inline constexpr const char* kDenied = "denied";
 
 // The first argument, instead of FOLDER. Agents that started before an upgrade say the older word.
 inline constexpr const char* kExec = "exec";

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "backends/linux/containers/common/image_reference.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "text/base64.hpp"
 
 namespace meseta {
@@ -48,8 +48,18 @@ Result<RegistryLogin> find_login(std::string_view config, const std::string& reg
   login.basic = user.empty() ? text(entry->find("auth"))
                              : to_base64(user + ":" + text(entry->find("password")));
   login.token = text(entry->find("identitytoken"));
+  login.is_private = !login.empty() && text(json->find(kPrivateLoginsKey)) == "true";
   if (is_one_word(login.basic) && is_one_word(login.token)) return login;
   return refuse("Docker's configuration: invalid login for " + registry);
+}
+
+std::string login_server(const std::string& registry) {
+  return registry == kDockerHub ? "https://index.docker.io/v1/" : registry;
+}
+
+std::string login_entry(const RegistryLogin& login) {
+  return json_object(
+      {{"auth", json_quoted(login.basic)}, {"identitytoken", json_quoted(login.token)}});
 }
 
 }  // namespace meseta

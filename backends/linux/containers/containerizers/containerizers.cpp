@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "api/fields/default_container.hpp"
+#include "backends/linux/containers/common/image_reference.hpp"
 #include "backends/linux/containers/containerizers/docker/docker_containerizer.hpp"
 #include "backends/linux/containers/containerizers/init_containerizer.hpp"
 #include "backends/linux/containers/containerizers/module_containerizer.hpp"
@@ -68,6 +69,24 @@ Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig
   return preparation;
 }
 
+DockerOptions with_isolation(DockerOptions engine, std::string_view isolation,
+                             const IsolationOptions& options) {
+  if (("," + std::string(isolation) + ",").find(",disk/du,") != std::string::npos) {
+    engine.volume_quota = std::make_shared<DiskQuota>(
+        options.disk_enforced ? std::optional(options.disk_interval) : std::nullopt);
+  }
+  engine.private_network = options.private_network;
+  engine.cfs_quota = options.cfs_quota;
+  engine.images = options.images.empty() ? "" : std::filesystem::absolute(options.images).string();
+  if (options.registry != kDockerHub) engine.registry = options.registry;
+  engine.allowed_capabilities = options.bounding.value_or(options.capabilities.value_or(0));
+  engine.seccomp_folder = options.seccomp_folder;
+  engine.seccomp_profile = options.seccomp_profile;
+  engine.no_new_privileges =
+      ("," + std::string(isolation) + ",").find(",linux/nnp,") != std::string::npos;
+  return engine;
+}
+
 }  // namespace
 
 Result<Containerizers::Factory> Containerizers::make(std::string_view names,
@@ -100,19 +119,7 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   own.on_request = "none";
   auto process = Isolation::make("", own);
   if (!process) return tl::unexpected(process.error());
-  DockerOptions engine = docker;
-  if (("," + std::string(isolation) + ",").find(",disk/du,") != std::string::npos) {
-    engine.volume_quota = std::make_shared<DiskQuota>(
-        options.disk_enforced ? std::optional(options.disk_interval) : std::nullopt);
-  }
-  engine.private_network = options.private_network;
-  engine.cfs_quota = options.cfs_quota;
-  engine.images = options.images.empty() ? "" : std::filesystem::absolute(options.images).string();
-  engine.allowed_capabilities = options.bounding.value_or(options.capabilities.value_or(0));
-  engine.seccomp_folder = options.seccomp_folder;
-  engine.seccomp_profile = options.seccomp_profile;
-  engine.no_new_privileges =
-      ("," + std::string(isolation) + ",").find(",linux/nnp,") != std::string::npos;
+  const DockerOptions engine = with_isolation(docker, isolation, options);
   return [tried, isolations = std::array{*std::move(mesos), *std::move(process)}, options, engine](
              Reactor& reactor, const std::string& init) {
     auto made = std::make_shared<Containerizers>();

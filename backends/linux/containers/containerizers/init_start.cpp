@@ -142,10 +142,12 @@ Result<void> InitStart::write_plan() {
     const std::string store = std::filesystem::absolute(launch.sandboxes.image_store).string();
     plan.image_use = store + "/uses/" + launch.container.id;
     std::error_code error;
-    plan.pull.insert(plan.pull.begin() + 1,
-                     {"--store", store, "--container", launch.container.id, "--headroom",
-                      std::to_string(launch.sandboxes.headroom_milli), "--kept-fetched",
-                      std::filesystem::absolute(launch.sandboxes.fetch_cache, error)});
+    plan.pull.insert(
+        plan.pull.begin() + 1,
+        {"--store", store, "--container", launch.container.id, "--framework",
+         std::filesystem::path(launch.folder.path()).parent_path().filename(), "--headroom",
+         std::to_string(launch.sandboxes.headroom_milli), "--kept-fetched",
+         std::filesystem::absolute(launch.sandboxes.fetch_cache, error)});
     plan.by_image = launch.command.by_image;
     plan.replaces_command = std::ranges::any_of(launch.container.labels, [](const auto& label) {
       return label.first == api::kReplacesCommandLabel && label.second == "true";

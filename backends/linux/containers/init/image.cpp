@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/common/pull_protocol.hpp"
 #include "backends/linux/containers/common/secret_files.hpp"
 #include "backends/linux/containers/init/cgroup_view.hpp"
 #include "backends/linux/containers/init/duty.hpp"
@@ -32,15 +33,6 @@ namespace {
 
 constexpr const char* kPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-// The task's own logins replace those of the agent.
-void add_own_login(ContainerPlan& plan) {
-  const std::string login = plan.secrets.empty() ? "" : text_of(plan.secrets + "/" + kSecretLogin);
-  if (login.empty()) return;
-  const std::string name = "DOCKER_AUTH_CONFIG=";
-  std::erase_if(plan.pull_variables, [&](const auto& each) { return each.starts_with(name); });
-  plan.pull_variables.push_back(name + login);
-}
-
 // The variables of the task must not reach a program of root.
 [[noreturn]] void run_pull(ContainerPlan plan, int output) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -48,7 +40,10 @@ void add_own_login(ContainerPlan& plan) {
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   dup2(output, STDOUT_FILENO);
-  add_own_login(plan);
+  if (!plan.secrets.empty()) {
+    plan.pull_variables.push_back(pull_protocol::kTaskLoginsVariable + ("=" + plan.secrets) + "/" +
+                                  kSecretLogin);
+  }
   execve(plan.pull.front().c_str(), pointers(plan.pull).data(),
          pointers(plan.pull_variables).data());
   ErrorPipe(STDOUT_FILENO).fail(plan.pull.front() + ": " + strerror(errno));
@@ -86,7 +81,8 @@ bool is_only_in_root(const std::string& word) {
 
 }  // namespace
 
-void pull_image(const std::string& folder, ContainerPlan& plan, const ErrorPipe& errors) {
+void pull_image(const std::string& folder, ContainerPlan& plan, const Progress& progress,
+                const ErrorPipe& errors) {
   std::array<int, 2> pipe{};
   errors.check(pipe2(pipe.data(), O_CLOEXEC) == 0, "pipe");
   const pid_t program = fork();
@@ -96,6 +92,8 @@ void pull_image(const std::string& folder, ContainerPlan& plan, const ErrorPipe&
   const std::string text = rest_of(pipe[0]);
   int status = 0;
   errors.check(waitpid(program, &status, 0) == program, "pull");
+  if (WIFEXITED(status) && WEXITSTATUS(status) == pull_protocol::kDeniedStatus)
+    progress.note_denied();
   if (status != 0) errors.fail(text.empty() ? "the image could not be pulled" : text);
   auto image = parse_container_plan(text);
   if (!image || image->layers.empty()) errors.fail("the image has no layers");

@@ -8,12 +8,14 @@
 #include "backends/linux/containers/common/plan.hpp"
 #include "backends/linux/containers/init/error_pipe.hpp"
 #include "backends/linux/containers/init/privileges.hpp"
+#include "backends/linux/containers/init/progress.hpp"
 
 namespace meseta::init {
 
 // Runs the plan's command that pulls the image. Adds what it prints to the plan, and keeps it in
 // the container's `folder` for programs that are run in the container later.
-void pull_image(const std::string& folder, ContainerPlan& plan, const ErrorPipe& errors);
+void pull_image(const std::string& folder, ContainerPlan& plan, const Progress& progress,
+                const ErrorPipe& errors);
 // Adds what pull_image() has kept, if anything.
 void read_image(const std::string& folder, ContainerPlan& plan);
 

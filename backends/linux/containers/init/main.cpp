@@ -107,7 +107,7 @@ std::string make_cgroups(const ContainerPlan& plan) {
 
 // The sandbox was made for the user that was asked for.
 void pull(Task& task, const ErrorPipe& errors) {
-  pull_image(task.folder, task.plan, errors);
+  pull_image(task.folder, task.plan, task.progress, errors);
   task.user = user_of(task.plan, task.requested_user);
   if (task.user.uid == task.requested_user.uid) return;
   const auto give = [&](int file) { return fchown(file, task.user.uid, task.user.gid) == 0; };

@@ -23,6 +23,7 @@ constexpr std::size_t kFailureMax = 400;  // Bytes. The agent reads the report a
 
 struct Progress::Marks {
   std::size_t step = 0;
+  bool denied = false;
   std::array<Instant, std::size(kSteps) + 1> begun{std::chrono::steady_clock::now()};
 };
 
@@ -38,6 +39,8 @@ void Progress::enter(Step step) const {
   marks_->step = next;
 }
 
+void Progress::note_denied() const { marks_->denied = true; }
+
 std::string Progress::text(const std::string& failure) const {
   std::string text;
   for (std::size_t i = 0; i < std::size(kSteps) && i <= marks_->step; ++i) {
@@ -52,6 +55,7 @@ std::string Progress::text(const std::string& failure) const {
     }
     text += "\n";
   }
+  if (marks_->denied) text += std::string(init_protocol::kDenied) + " 0\n";
   return text;
 }
 

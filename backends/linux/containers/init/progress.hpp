@@ -15,6 +15,8 @@ class Progress {
 
   // Steps in between are left out.
   void enter(Step step) const;
+  // Records that the registry has refused the pull for lack of a login.
+  void note_denied() const;
   // Lines of the report. `failure`: why the last step that has begun failed.
   [[nodiscard]] std::string text(const std::string& failure = "") const;
 

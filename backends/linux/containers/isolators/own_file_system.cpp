@@ -137,7 +137,12 @@ Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan
   plan.pull.push_back(wants.image);
   const auto logins = logins_of(images_.logins);
   TRY(logins);
-  if (!logins->empty()) plan.pull_variables.push_back("DOCKER_AUTH_CONFIG=" + *logins);
+  if (logins->empty()) return {};
+  plan.pull_variables.push_back("DOCKER_AUTH_CONFIG=" + *logins);
+  for (const char* const name : {"PATH", "HOME"}) {  // Credential helpers need these.
+    if (const char* const value = std::getenv(name))
+      plan.pull_variables.push_back(std::string(name) + "=" + value);
+  }
   return {};
 }
 

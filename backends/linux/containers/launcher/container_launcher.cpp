@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <csignal>
 
+#include "backends/linux/containers/common/init_protocol.hpp"
 #include "backends/linux/containers/launcher/task_report.hpp"
 #include "backends/linux/containers/volumes/named/plugin_mounts.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
@@ -22,7 +23,9 @@ Containerizer::Callbacks ContainerLauncher::callbacks(const Key& key,
                 report_steps(key, container, steps);
                 Task* const task = find(key, container);
                 for (const ContainerStep& step : steps.list) {
-                  if (task == nullptr || step.failure.empty()) continue;
+                  if (task == nullptr) continue;
+                  if (step.name == init_protocol::kDenied) task->cause = services::kLoginCause;
+                  if (step.failure.empty()) continue;
                   if (step.name == "pull") task->cause = services::kImageCause;
                   if (step.name == "fetch") task->cause = services::kFilesCause;
                 }
@@ -61,7 +64,8 @@ void ContainerLauncher::report_steps(const Key& key, const std::string& containe
                                      const ContainerSteps& steps) const {
   if (!observer_ || !agents_.contains(key.agent)) return;
   for (const ContainerStep& step : steps.list) {
-    observer_({{key.framework, key.task}, container, step});
+    if (step.name != init_protocol::kDenied)
+      observer_({{key.framework, key.task}, container, step});
   }
 }
 

@@ -3,11 +3,12 @@
 //
 //     meseta-pull --store DIR [--container ID] [--headroom N] [--images-dir DIR]
 //                 [--registry HOST] [--layer-timeout N] [--force] [--as-root]
-//                 [--user USER[:GROUP]] [--kept-fetched DIR] IMAGE
+//                 [--user USER[:GROUP]] [--kept-fetched DIR] [--framework ID] IMAGE
 //     meseta-pull --resolve [--registry HOST] IMAGE
 //
 //   --store DIR        where layers are kept (layer_store.hpp)
 //   --container ID     that uses them
+//   --framework ID     to which the container belongs (image_names.hpp)
 //   --headroom N       thousandths of the disk to keep free of layers that no container uses
 //   --images-dir DIR   where an image is looked for first (local_image.hpp)
 //   --registry HOST    of names without a registry; it can have a path
@@ -19,10 +20,11 @@
 //   --kept-fetched DIR caches of fetched files, which can be removed to make room
 //   --resolve          only print the digest that the tag has in its registry. It needs no root
 //
-// DOCKER_AUTH_CONFIG has Docker's configuration with the logins for registries.
+// DOCKER_AUTH_CONFIG has Docker's configuration with the logins for registries. A login of the task
+// counts first (pull_protocol.hpp).
 //
 // Prints `layers` and `image` as lines of a ContainerPlan. The exit code is 1 if there is no image,
-// and 2 for invalid arguments; then it prints why.
+// 2 for invalid arguments, and 3 if the registry wants another login; then it prints why.
 #include <getopt.h>
 #include <sys/stat.h>
 
@@ -38,26 +40,35 @@
 #include <string>
 #include <utility>
 
+#include "backends/linux/containers/common/credential_helper.hpp"
 #include "backends/linux/containers/common/image_reference.hpp"
 #include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/common/pull_protocol.hpp"
 #include "backends/linux/containers/fetch/sha256.hpp"
 #include "backends/linux/containers/pull/disk_space.hpp"
 #include "backends/linux/containers/pull/documents.hpp"
+#include "backends/linux/containers/pull/image_names.hpp"
 #include "backends/linux/containers/pull/image_user.hpp"
 #include "backends/linux/containers/pull/layer_store.hpp"
 #include "backends/linux/containers/pull/local_image.hpp"
 #include "backends/linux/containers/pull/registry.hpp"
 #include "backends/linux/containers/pull/unpack_layer.hpp"
+#include "backends/linux/io/os/read_file.hpp"
+#include "engine/base/error.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
 
 namespace {
 
+constexpr int kHelperSecondsMax = 30;
+constexpr int kLookupHelperSecondsMax = 5;  // A command waits for the whole lookup only briefly.
+
 struct Arguments {
   std::string store;
   std::string fetched;
   std::string container;
+  std::string framework;
   std::int64_t headroom_milli = 0;
   std::string images;
   std::string registry = kDockerHub;
@@ -70,8 +81,9 @@ struct Arguments {
 };
 
 std::optional<Arguments> read_arguments(int argc, char** argv) {
-  constexpr std::array<option, 12> kFlags{{{"store", required_argument, nullptr, 's'},
+  constexpr std::array<option, 13> kFlags{{{"store", required_argument, nullptr, 's'},
                                            {"container", required_argument, nullptr, 'c'},
+                                           {"framework", required_argument, nullptr, 'w'},
                                            {"headroom", required_argument, nullptr, 'h'},
                                            {"images-dir", required_argument, nullptr, 'i'},
                                            {"registry", required_argument, nullptr, 'r'},
@@ -87,6 +99,7 @@ std::optional<Arguments> read_arguments(int argc, char** argv) {
     if (flag == 's') read.store = optarg;
     if (flag == 'k') read.fetched = optarg;
     if (flag == 'c') read.container = optarg;
+    if (flag == 'w') read.framework = optarg;
     if (flag == 'h') read.headroom_milli = std::atoll(optarg);
     if (flag == 'i') read.images = optarg;
     if (flag == 'r') read.registry = optarg;
@@ -139,9 +152,8 @@ Result<std::vector<std::string>> get_layers(const ImageConfig& config, const Fou
 }
 
 // Refused: a layer is missing, or no such image was pulled before.
-Result<FoundImage> find_stored(const LayerStore& store, const std::string& name) {
+Result<FoundImage> find_stored(const LayerStore& store, std::optional<std::string> text) {
   const auto refuse_all = []() -> Result<NextBytes> { return refuse("not in the store"); };
-  auto text = store.find_image(name);
   if (!text) return refuse("not in the store");
   const auto config = parse_image_config(*text);
   TRY(config);
@@ -185,20 +197,36 @@ Result<ContainerPlan> plan_of(const Arguments& arguments, const FoundImage& imag
 // Also refused if another process removes its layers before they are in use.
 Result<ContainerPlan> stored_plan(const Arguments& arguments, const ImageReference& name,
                                   const LayerStore& store) {
-  return find_stored(store, to_string(name)).and_then([&](const FoundImage& image) {
+  const ImageNames names(store, arguments.framework);
+  return find_stored(store, names.find(name)).and_then([&](const FoundImage& image) {
     return plan_of(arguments, image, store);
   });
 }
 
+// A task cannot name a credential helper, which would run as root.
+Result<RegistryLogin> configured_login(const std::string& registry) {
+  if (const char* const path = std::getenv(pull_protocol::kTaskLoginsVariable)) {
+    auto own = find_login(read_file(path).value_or(""), registry);
+    TRY(own);
+    own->helper.clear();
+    if (!own->empty()) return own;
+  }
+  const char* const logins = std::getenv("DOCKER_AUTH_CONFIG");
+  return find_login(logins == nullptr ? "" : logins, registry);
+}
+
+// A helper that fails does not stop the pull, because the image may need no login.
 Result<std::shared_ptr<Registry>> registry_for(const Arguments& arguments,
                                                const ImageReference& name) {
-  const char* const logins = std::getenv("DOCKER_AUTH_CONFIG");
-  auto login = find_login(logins == nullptr ? "" : logins, name.registry);
-  TRY(login);
+  const auto configured = configured_login(name.registry);
+  TRY(configured);
+  const auto login = ask_credential_helper(
+      *configured, name.registry, arguments.resolve ? kLookupHelperSecondsMax : kHelperSecondsMax);
   return std::make_shared<Registry>(
       Registry::Options{.image = name,
                         .places = repository_places(arguments.image, arguments.registry),
-                        .login = *std::move(login),
+                        .login = login.value_or(*configured),
+                        .login_failure = login ? "" : login.error().message,
                         .layer_seconds_max = arguments.layer_seconds_max,
                         .waits_for_server = !arguments.resolve});
 }
@@ -213,43 +241,41 @@ Result<Descriptor> await_turn(const ImageReference& name, const LayerStore& stor
   return turn;
 }
 
-void keep(const ImageReference& name, const std::string& config, const LayerStore& store) {
-  if (store.find_image(to_string(name)) == config) return;
-  if (const auto kept = store.keep_image(to_string(name), config); !kept) {
-    std::fprintf(stderr, "%s: not kept: %s\n", to_string(name).c_str(),
-                 kept.error().message.c_str());
-  }
-}
-
 Result<ContainerPlan> pull_from_registry(const Arguments& arguments, const ImageReference& name,
+                                         const std::shared_ptr<Registry>& registry,
                                          const LayerStore& store) {
-  const auto registry = registry_for(arguments, name);
-  TRY(registry);
+  const ImageNames names(store, arguments.framework);
   const auto turn = await_turn(name, store);
   TRY(turn);
   ImageReference exact = name;
   if (!arguments.force) {
     if (auto plan = stored_plan(arguments, name, store)) return plan;
-  } else if (const auto known = store.find_image(to_string(name))) {
-    const auto digest = (*registry)->present_digest();
+  } else if (const auto known = names.find(name)) {
+    const auto digest = registry->present_digest();
     if (!digest) return refuse(name.registry + ": " + digest.error().message);
     exact.digest = *digest;
-    if (!digest->empty() && store.find_image(to_string(exact)) == known) {
+    if (!digest->empty() && names.find(exact) == known) {
       if (auto plan = stored_plan(arguments, exact, store)) return plan;
     }
   }
-  const auto image = find_in_registry(*registry, store);
+  const auto image = find_in_registry(registry, store);
   if (!image) return refuse(name.registry + ": " + image.error().message);
   auto plan = plan_of(arguments, *image, store);
   if (!plan) return plan;
   exact.digest = image->digest;
-  keep(exact, image->config, store);
-  keep(name, image->config, store);
+  names.keep(exact, image->config, registry->has_private_login());
+  names.keep(name, image->config, registry->has_private_login());
   std::fprintf(stderr, "pulled %s\n", to_string(name).c_str());
   return plan;
 }
 
-Result<ContainerPlan> pull(const Arguments& arguments) {
+ErrorOr<std::string> printed(const Result<ContainerPlan>& plan, bool is_denied = false) {
+  if (plan) return to_text(*plan);
+  return refuse_as(is_denied ? ErrorKind::Denied : ErrorKind::Other, plan.error().message);
+}
+
+// Returns the text of the plan.
+ErrorOr<std::string> pull(const Arguments& arguments) {
   DiskSpace::kept() = {.layers = arguments.store, .fetched = arguments.fetched};
   const auto store = LayerStore::open(arguments.store, arguments.headroom_milli);
   TRY(store);
@@ -259,12 +285,15 @@ Result<ContainerPlan> pull(const Arguments& arguments) {
   if (!arguments.images.empty()) {
     const auto found = find_local_image(arguments.images, arguments.image, arguments.registry);
     TRY(found);
-    if (*found) return plan_of(arguments, **found, *store);
+    if (*found) return printed(plan_of(arguments, **found, *store));
   }
   if (!arguments.force) {
-    if (auto plan = stored_plan(arguments, *name, *store)) return plan;
+    if (auto plan = stored_plan(arguments, *name, *store)) return printed(plan);
   }
-  return pull_from_registry(arguments, *name, *store);
+  const auto registry = registry_for(arguments, *name);
+  TRY(registry);
+  const auto plan = pull_from_registry(arguments, *name, *registry, *store);
+  return printed(plan, (*registry)->has_denied());
 }
 
 // Of the index if there is one, so that it holds for all processors.
@@ -300,8 +329,9 @@ int main(int argc, char** argv) {
     return digest ? 0 : 1;
   }
   const auto plan = meseta::pull(*arguments);
-  const std::string text =
-      plan ? meseta::to_text(*plan) : "image " + arguments->image + ": " + plan.error().message;
+  const std::string text = plan ? *plan : "image " + arguments->image + ": " + plan.error().message;
   std::fputs(text.c_str(), stdout);
+  if (meseta::failed_as(plan, meseta::ErrorKind::Denied))
+    return meseta::pull_protocol::kDeniedStatus;
   return plan ? 0 : 1;
 }

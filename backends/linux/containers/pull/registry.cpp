@@ -50,7 +50,7 @@ std::string meaning_of(long status) {
   switch (status) {
     case 401:
     case 403:
-      return "access denied; does --docker-config have a login for it?";
+      return "access denied";
     case 404:
       return "no such image";
     case 429:
@@ -99,12 +99,20 @@ Registry::Registry(Options options)
     : image_(std::move(options.image)),
       places_(std::move(options.places)),
       login_(std::move(options.login)),
+      login_failure_(std::move(options.login_failure)),
       layer_seconds_max_(options.layer_seconds_max),
       local_(is_loopback_registry(image_.registry)),
       http_({.user_agent = "meseta-pull",
              .uses_proxy = !local_,
              .waits_for_server = options.waits_for_server}),
       base_("https://" + image_.registry) {}
+
+std::string Registry::note_refusal(const CurlClient::Answer& answer) {
+  denied_ = answer.status == 401 || answer.status == 403;
+  if (!denied_ || login_.is_private) return refusal_of(answer);
+  return refusal_of(answer) + "; " +
+         (login_failure_.empty() ? "--docker-config has no valid login for it" : login_failure_);
+}
 
 // A token is valid for a few minutes only, so each request may need another.
 Result<CurlClient::Answer> Registry::send(const RepositoryPlace& place, CurlClient::Request request,
@@ -132,6 +140,7 @@ Result<CurlClient::Answer> Registry::send(const RepositoryPlace& place, CurlClie
 Result<CurlClient::Answer> Registry::search(const CurlClient::Request& request,
                                             const CurlClient::Sink& sink) {
   CurlClient::Answer first;
+  denied_ = false;
   for (const RepositoryPlace& place : places_) {
     if (places_.size() > 1) authorization_.clear();  // A token is for one repository.
     auto answer = send(place, request, sink);
@@ -145,7 +154,7 @@ Result<CurlClient::Answer> Registry::search(const CurlClient::Request& request,
 Result<void> Registry::get(const CurlClient::Request& request, const CurlClient::Sink& sink) {
   const auto answer = search(request, sink);
   TRY(answer);
-  return answer->status == 200 ? Result<void>() : refuse(refusal_of(*answer));
+  return answer->status == 200 ? Result<void>() : refuse(note_refusal(*answer));
 }
 
 Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
@@ -173,7 +182,7 @@ Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
   auto answer = http_.send(request, append_to(body));
   if (!answer) return refuse("token: " + answer.error().message);
   if (places_.size() > 1 && may_be_elsewhere(answer->status)) return answer;
-  if (answer->status != 200) return refuse("token: " + refusal_of(*answer));
+  if (answer->status != 200) return refuse("token: " + note_refusal(*answer));
   const auto json = parse_json(body);
   std::string token = json ? text_at(*json, {"token"}) : "";
   if (json && token.empty()) token = text_at(*json, {"access_token"});

@@ -23,7 +23,8 @@ class Registry {
     ImageReference image;
     std::vector<RepositoryPlace> places;  // At least one.
     RegistryLogin login;
-    long layer_seconds_max = 0;    // For fetching one layer.
+    std::string login_failure;   // Why a credential helper gave no login. Empty if none has failed.
+    long layer_seconds_max = 0;  // For fetching one layer.
     bool waits_for_server = true;  // See CurlClient.
   };
 
@@ -40,7 +41,12 @@ class Registry {
   // Fetches a layer into an empty file, and returns its content.
   [[nodiscard]] Result<NextBytes> layer(const std::string& digest, Descriptor file);
 
+  // Returns true if the latest request has failed because the registry wants another login.
+  [[nodiscard]] bool has_denied() const { return denied_; }
+  [[nodiscard]] bool has_private_login() const { return login_.is_private; }
+
  private:
+  [[nodiscard]] std::string note_refusal(const CurlClient::Answer& answer);
   // `request` has the path below the repository for a URL. The answer can have any status.
   [[nodiscard]] Result<CurlClient::Answer> send(const RepositoryPlace& place,
                                                 CurlClient::Request request,
@@ -57,6 +63,8 @@ class Registry {
   ImageReference image_;
   std::vector<RepositoryPlace> places_;
   RegistryLogin login_;
+  std::string login_failure_;
+  bool denied_ = false;
   long layer_seconds_max_;
   bool local_;
   CurlClient http_;

@@ -32,6 +32,7 @@ services::Abilities lasting_abilities(const DaemonOptions& options, const HostLa
   all.note(Ability::Secrets, options.sandboxes.secret_resolver != nullptr,
            {"its agent has neither --secrets-dir nor a module for secrets",
             "start an agent with --secrets-dir"});
+  all.has.insert(Ability::RegistryLogins);
   const std::string obstacle = options.containers.private_network->report().obstacle;
   all.note(Ability::PrivateNetwork, obstacle.empty(), {obstacle, is_root ? "" : as_root});
   return all;

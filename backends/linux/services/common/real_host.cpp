@@ -3,11 +3,14 @@
 #include <chrono>
 
 #include "api/early_check.hpp"
+#include "api/image_logins.hpp"
 #include "api/plain_secrets.hpp"
 #include "api/refill.hpp"
 #include "api/service_group.hpp"
 #include "api/service_task.hpp"
+#include "backends/linux/containers/common/registry_login.hpp"
 #include "backends/linux/services/common/listing_text.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta {
 
@@ -49,6 +52,16 @@ void fail_at_start(services::TaskSpec& task, std::string why) {
   task.templates.clear();
 }
 
+// Only the agent knows the registry of a short name. So each task gets all logins of its service,
+// and the agent takes the one whose registry it asks.
+void add_registry_logins(const services::Service& service, services::Payloads& all) {
+  if (service.logins.empty()) return;
+  const std::string config =
+      json_object({{"auths", json_object(service.logins)}, {kPrivateLoginsKey, "true"}});
+  all.task = api::with_image_logins(all.task, config);
+  for (Text& companion : all.companions) companion = api::with_image_logins(companion, config);
+}
+
 }  // namespace
 
 bool RealHost::hear(const MessageToFramework& message, services::ServicesPolicy& policy) {
@@ -74,6 +87,7 @@ services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
       task.is_group()
           ? api::group_payloads(facts.service.name, task, facts.instance, facts.service.terms.job)
           : services::Payloads{.task = payload(facts.service, task, facts.instance)};
+  add_registry_logins(facts.service, all);
   if (options_.owner.in_cluster) return all;
   // The scheduler of a folder also serves Mesos.
   all.task = api::with_plain_secrets(all.task);

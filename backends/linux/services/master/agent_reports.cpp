@@ -39,8 +39,9 @@ void write_daemon_condition(const char* daemon, const SharedCondition& shared, J
 services::Abilities abilities_in_report(const std::string& report) {
   simdjson::dom::parser parser;
   Json object;
-  return parser.parse(report).get(object) == simdjson::SUCCESS ? abilities_from(object)
-                                                               : services::Abilities();
+  if (parser.parse(report).get(object) == simdjson::SUCCESS) return abilities_from(object);
+  return {.lacks = {{services::Ability::RegistryLogins,
+                     {"its agent is of an earlier release", "upgrade the agent"}}}};
 }
 
 }  // namespace

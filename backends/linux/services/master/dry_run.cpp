@@ -17,6 +17,9 @@ namespace {
 // It follows all that is encoded, so a new field with texts cannot be forgotten.
 struct TextEraser {
   void operator()(const char* /*name*/, services::NamedText& named) const { named.text.clear(); }
+  void operator()(const char* /*name*/, services::RegistryLogin& login) const {
+    login.secret.clear();
+  }
   template <class T>
   void operator()(const char* name, std::optional<T>& value) const {
     if (value) (*this)(name, *value);
@@ -102,6 +105,13 @@ Result<void> write_dry_run(const services::Change& change, const services::Chang
   json.close();
   forget_earlier_counts(before);
   forget_earlier_counts(after);
+  // A program that sends no logins may be too old to read a state that has some.
+  if (std::ranges::all_of(change.stack.services, [](auto& one) { return one.logins.empty(); })) {
+    for (services::State* const state : {&before, &after}) {
+      for (services::Service& service : state->services) service.logins.clear();
+    }
+  }
+  json.key("takes_logins").boolean(true);
   const std::uint32_t encoding =
       std::max(services::oldest_encoding_of(before), services::oldest_encoding_of(after));
   json.key("encoding").number(encoding);

@@ -4,6 +4,7 @@
 //     services/NAMESPACE/SERVICE       the service, with numbers in place of tasks and instances
 //     services/NAMESPACE/SERVICE/tN    the task of some versions; sealed if it has secrets
 //     services/NAMESPACE/SERVICE/iN    the instances of 64 launches in a row
+//     services/NAMESPACE/SERVICE/logins   its logins for image registries, always sealed
 //     services/NAMESPACE/.restored     it is from a backup: held, unless the body is `resume`
 //     services.answer/NAMESPACE/ID     the answer to a request
 //     services.journal/NAMESPACE/SERVICE   its Journal, which earlier releases ignore

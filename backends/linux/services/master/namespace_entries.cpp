@@ -37,6 +37,8 @@ std::string instances_entry(const std::string& service, std::uint64_t number) {
   return service + "/i" + std::to_string(number);
 }
 
+std::string logins_entry(const std::string& service) { return service + "/logins"; }
+
 // `service`: the entry of the service.
 std::string journal_entry(const std::string& service) {
   return std::string(kJournalEntries) + service.substr(kNamespaceEntries.size());
@@ -144,6 +146,17 @@ class NamespaceEntries::Writer {
       for (const services::Instance* const one : group) part.encode(*one);
     }
   }
+  // Each sealing gives other bytes, so logins that have not changed keep theirs.
+  void put(const std::vector<services::RegistryLogin>& logins) {
+    encoder_.encode(!logins.empty());
+    const bool is_stored = std::exchange(stored_.logins, logins) == logins;
+    if (logins.empty()) return;
+    const std::string name = logins_entry(entry_);
+    EntryBody& body = parts_[name];
+    body = is_stored ? stored_.parts.at(name) : encoded_body(logins, services::kComposeEncoding);
+    if (!is_stored) body.bytes = key_.seal(name, body.bytes);
+    body.sealed = true;
+  }
   // Equal tasks can differ in what they call a secret. The first one decides, which is the target.
   void put(const services::TaskSpec& task) {
     auto& tasks = stored_.tasks;
@@ -235,6 +248,9 @@ class NamespaceEntries::Reader {
       result_ = read_instances(instances_entry(entry_, decoder_.get_word()), instances);
     }
   }
+  void take(std::vector<services::RegistryLogin>& logins) {
+    if (decoder_.get_word() != 0) result_ = read_logins(logins_entry(entry_), logins);
+  }
   void take(services::TaskSpec& task) {
     const auto [known, is_new] = stored_.tasks.try_emplace(decoder_.get_word());
     if (is_new) result_ = read_task(task_entry(entry_, known->first), known->second);
@@ -251,19 +267,36 @@ class NamespaceEntries::Reader {
     return {};
   }
 
+  // Returns true if the body was sealed with the present key.
+  Result<bool> unseal(const std::string& name, EntryBody& body) {
+    if (!body.sealed) return false;
+    auto opened = key_.open(name, body.bytes);
+    if (!opened) {
+      return refuse("its secrets cannot be decrypted: " + opened.error().message +
+                    "; restart the masters with the --secrets-key that has encrypted them");
+    }
+    body.bytes = std::move(opened->text);
+    return !opened->outdated;
+  }
+
   Result<void> read_task(const std::string& name, StoredTask& stored) {
     auto body = body_in(entries_, name);
     TRY(body);
-    if (body->sealed) {
-      auto opened = key_.open(name, body->bytes);
-      if (!opened) {
-        return refuse("its secrets cannot be decrypted: " + opened.error().message +
-                      "; restart the masters with the --secrets-key that has encrypted them");
-      }
-      body->bytes = std::move(opened->text);
-      stored.sealed = !opened->outdated;
-    }
+    const auto is_sealed = unseal(name, *body);
+    TRY(is_sealed);
+    stored.sealed = *is_sealed;
     if (!decode_entry(*body, stored.task)) return flawed_entry(name);
+    return {};
+  }
+
+  Result<void> read_logins(const std::string& name, std::vector<services::RegistryLogin>& logins) {
+    auto body = body_in(entries_, name);
+    TRY(body);
+    stored_.parts[name] = *body;
+    const auto is_sealed = unseal(name, *body);
+    TRY(is_sealed);
+    if (!decode_entry(*body, logins)) return flawed_entry(name);
+    if (*is_sealed) stored_.logins = logins;
     return {};
   }
 

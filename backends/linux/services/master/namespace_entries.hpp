@@ -66,6 +66,8 @@ class NamespaceEntries {
     std::uint64_t revision = 0;
     std::map<std::string, EntryBody> parts;  // By the entry's name. Without the tasks.
     std::map<std::uint64_t, StoredTask> tasks;
+    // The logins that `parts` has. Empty if they are not sealed with the present key.
+    std::vector<services::RegistryLogin> logins;
   };
 
   void remove(const std::string& service, std::vector<EntryChange>& changes) const;

@@ -234,6 +234,7 @@ std::size_t NamespaceScheduler::task_bytes(const services::State& state) {
   for (const services::Service& service : state.services) {
     for (const services::TaskSpec* const task : tasks_in(service))
       bytes += encoded_bytes(*task).size();
+    for (const services::RegistryLogin& login : service.logins) bytes += login.secret.size();
   }
   return bytes;
 }
@@ -241,6 +242,11 @@ std::size_t NamespaceScheduler::task_bytes(const services::State& state) {
 Result<std::size_t> NamespaceScheduler::admit(const NamespaceHead& head,
                                               const services::State& state, std::size_t bytes) {
   for (const services::Service& service : state.services) {
+    if (const auto key = service.logins.empty() ? Result<void>() : shared_.key.provide(); !key) {
+      return refuse("'" + service.name +
+                    "' has a login for a registry, which cannot be encrypted: " +
+                    key.error().message + "; give all masters the same --secrets-key");
+    }
     for (const services::TaskSpec* const task : tasks_in(service)) {
       const auto key = head.seals(*task) ? shared_.key.provide() : Result<void>();
       if (key) continue;

@@ -5,11 +5,13 @@
 #include <map>
 
 #include "backends/linux/containers/common/image_reference.hpp"
+#include "backends/linux/containers/common/registry_login.hpp"
 #include "backends/linux/services/common/stack_sources.hpp"
 #include "backends/linux/services/master/handed_state.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/services_file.hpp"
+#include "services/reconcile/registry_logins.hpp"
 #include "text/base64.hpp"
 #include "text/known_names.hpp"
 #include "text/page_values.hpp"
@@ -205,6 +207,37 @@ SourceTexts read_sent_files(RequestKeys& keys) {
   return texts;
 }
 
+// No error quotes a value, because it may be the secret.
+Result<void> read_sent_login(Json item, services::Stack& stack) {
+  RequestKeys keys(item, "logins: ");
+  const auto registry = parse_registry(keys.text("registry"));
+  keys.expect(registry && registry->find('/') == std::string::npos, "registry",
+              "a host such as registry.example:5000");
+  const RegistryLogin login{
+      .basic = keys.text("auth", services::kLoginBytesPerServiceMax),
+      .token = keys.text("identitytoken", services::kLoginBytesPerServiceMax)};
+  const auto is_visible = [](char c) { return '!' <= c && c <= '~'; };
+  keys.expect(!login.empty() && std::ranges::all_of(login.basic + login.token, is_visible),
+              "auth or identitytoken", "a word of ASCII");
+  const std::vector<Json> names = keys.list("services");
+  keys.expect(!names.empty(), "services", "at least one");
+  TRY(keys.finish());
+  const std::string secret = login_entry(login);
+  for (const Json name : names) {
+    const auto spec =
+        std::ranges::find(stack.services, value_text(name), &services::ServiceSpec::name);
+    if (spec == stack.services.end())
+      return refuse("logins: services: expected names of services or jobs of the file");
+    std::size_t bytes = secret.size();
+    for (const services::RegistryLogin& other : spec->logins) bytes += other.secret.size();
+    if (spec->logins.size() == services::kLoginsPerServiceMax ||
+        bytes > services::kLoginBytesPerServiceMax)
+      return refuse("logins: '" + spec->name + "' has too many, or they are too long");
+    spec->logins.push_back({*registry, secret});
+  }
+  return {};
+}
+
 Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
                              ServicesRequest& request) {
   const std::filesystem::path path = keys.text("path");
@@ -218,9 +251,16 @@ Result<void> read_sent_stack(RequestKeys& keys, const std::string& space,
   }
   const SourceTexts texts = read_sent_files(keys);
   request.dry_run = keys.flag("dry_run");
+  const std::vector<Json> logins = keys.list("logins");
+  const bool forgets_logins = keys.flag("forget_logins");
+  keys.expect(logins.empty() || !forgets_logins, "logins", "none with forget_logins");
   TRY(keys.finish());
   auto stack = parse_stack(file);
   TRY(stack);
+  for (const Json item : logins) TRY(read_sent_login(item, *stack));
+  for (services::ServiceSpec& spec : stack->services) {
+    if (forgets_logins) spec.logins = services::removal_of_logins();
+  }
   const std::string folder = path.is_absolute() ? path.parent_path().string() : "";
   if (const auto whole = complete_services(*stack, sources_among(texts, folder)); !whole) {
     return refuse(file.name + ": " + whole.error().message);

@@ -14,10 +14,6 @@ std::string pull_target(const ImageReference& image) {
          "&tag=" + percent_encoded(image.digest.empty() ? image.tag : image.digest);
 }
 
-std::string login_server(const std::string& registry) {
-  return registry == kDockerHub ? "https://index.docker.io/v1/" : registry;
-}
-
 std::string login_header(const RegistryLogin& login, const std::string& registry) {
   if (login.empty()) return {};
   JsonObject header;

@@ -11,9 +11,6 @@ namespace meseta::docker {
 // The path and the query of the request that pulls the image.
 [[nodiscard]] std::string pull_target(const ImageReference& image);
 
-// The name of a registry in logins. `registry`: as in ImageReference.
-[[nodiscard]] std::string login_server(const std::string& registry);
-
 // The header line of a pull. Empty: there is no login.
 [[nodiscard]] std::string login_header(const RegistryLogin& login, const std::string& registry);
 

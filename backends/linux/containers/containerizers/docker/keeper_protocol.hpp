@@ -42,6 +42,8 @@ inline constexpr const char* kLastingMount = "lasting-mount";
 inline constexpr const char* kImages = "images";
 // An exit with 0 counts as a kill if the engine may have stopped the container.
 inline constexpr const char* kTellsStops = "tells-stops";
+// The agent's --docker-registry. The engine does not use it, which the error of a pull says.
+inline constexpr const char* kRegistry = "registry";
 // These have the value of the parameter.
 inline constexpr const char* kEnvFile = "env-file";
 inline constexpr const char* kLabelFile = "label-file";

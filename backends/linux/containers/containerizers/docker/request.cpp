@@ -67,6 +67,7 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   if (command.shell) body.top.set_texts("Entrypoint", {"/bin/sh", "-c"});
   if (!command.words.empty()) body.top.set_texts("Cmd", command.words);
   if (!options.images.empty()) body.order(keeper_protocol::kImages, options.images);
+  if (!options.registry.empty()) body.order(keeper_protocol::kRegistry, options.registry);
   set_resources(container, options, body.host);
   TRY(docker::set_rights(container, options, body));
   TRY(docker::set_namespaces(container, body));

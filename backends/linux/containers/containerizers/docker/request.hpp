@@ -38,7 +38,8 @@ struct DockerOptions {
   bool no_new_privileges = false;          // The agent has the isolator `linux/nnp`.
   std::uint64_t allowed_capabilities = 0;  // For `linux_info`, beyond the usual ones of Docker.
   std::shared_ptr<AgentNetwork> private_network;
-  std::string images = {};  // The absolute path of --images-dir. Empty: there is none.
+  std::string images = {};    // The absolute path of --images-dir. Empty: there is none.
+  std::string registry = {};  // The value of --docker-registry. Empty if it is Docker's own.
 };
 
 // What a container's labels say, so that its agent finds it again.

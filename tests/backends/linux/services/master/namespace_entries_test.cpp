@@ -139,6 +139,25 @@ TEST_F(EntriesOfANamespace, SecretsNeedTheirKeyWhichCanBeReplaced) {
   EXPECT_EQ(load(), "");
 }
 
+TEST_F(EntriesOfANamespace, LoginsAreSealedAndAreWrittenOnlyWhenTheyOrTheKeyChange) {
+  const std::vector<services::RegistryLogin> logins{{"registry.example", "hush"}};
+  web(true).logins = {{"registry.example", "hush-hush"}};
+  store();
+  EXPECT_FALSE(shows_variable());
+  EXPECT_THAT(store(), IsEmpty());
+  state.find("web")->logins = logins;
+  EXPECT_THAT(store(), UnorderedElementsAre("services/shop/web/logins"));
+  lead_with_keys(new_key + old_key);
+  ASSERT_EQ(load(), "");
+  EXPECT_THAT(store(), UnorderedElementsAre("services/shop/web/t1", "services/shop/web/logins"));
+  lead_with_keys(new_key);
+  ASSERT_EQ(load(), "");
+  EXPECT_EQ(state.find("web")->logins, logins);
+  EXPECT_THAT(store(), IsEmpty());
+  state.find("web")->logins.clear();
+  EXPECT_THAT(store(), testing::Contains("-services/shop/web/logins"));
+}
+
 TEST_F(EntriesOfANamespace, EachEntryThatIsDamagedLaterOrMissingIsRefused) {
   web();
   store();

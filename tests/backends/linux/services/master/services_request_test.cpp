@@ -48,6 +48,22 @@ TEST_F(RequestsOfServices, EachVerbHasItsOwnKeys) {
   EXPECT_FALSE(is_services_verb("listings"));
 }
 
+TEST_F(RequestsOfServices, ALoginIsCheckedWithoutBeingQuoted) {
+  const auto with = [](const std::string& registry, const std::string& auth,
+                       const std::string& service) {
+    return file("image: app", R"(, "logins": [{"registry": ")" + registry + R"(", "auth": ")" +
+                                  auth + R"(", "services": [")" + service + R"("]}])");
+  };
+  const ServicesRequest request = read("up", with("docker.io", "hush", "web"));
+  EXPECT_EQ(request.change.stack.services.at(0).logins.at(0).registry, "registry-1.docker.io");
+  for (const std::string& bad :
+       {with("a.example/path", "hush", "web"), with("a.example", "hush\\r\\n", "web"),
+        with("a.example", "", "web"), with("a.example", "hush", "db")}) {
+    EXPECT_THAT(error("up", bad), testing::StartsWith("logins: "));
+    EXPECT_THAT(error("up", bad), testing::Not(HasSubstr("hush")));
+  }
+}
+
 TEST_F(RequestsOfServices, BadRequestsAreRefusedByName) {
   const char* const bad[][3] = {
       {"up", "{", "not JSON"},

@@ -12,6 +12,7 @@
 #include "backends/linux/containers/containerizers/docker/image.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/image_load.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/login.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/private_images.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "engine/base/try.hpp"
 
@@ -33,6 +34,16 @@ constexpr std::array kPassingWords{
     "handshake timeout", "stream error",          "server misbehaving",
     "Temporary failure", "too many requests"};
 
+constexpr std::array kDenialWords{"no basic auth credentials",
+                                  "authorization failed",
+                                  "authentication required",
+                                  "unauthorized",
+                                  "401 Unauthorized",
+                                  "403 Forbidden",
+                                  "access denied",
+                                  "denied: ",
+                                  ": denied"};
+
 struct PullEnd {
   std::string error;      // In the engine's words; empty: it has the image.
   bool repeated = false;  // The engine has made several attempts itself.
@@ -40,6 +51,11 @@ struct PullEnd {
   [[nodiscard]] bool is_passing() const {
     const auto said = [&](const char* words) { return error.find(words) != std::string::npos; };
     return !repeated && std::any_of(kPassingWords.begin(), kPassingWords.end(), said);
+  }
+  [[nodiscard]] bool is_denial() const {
+    const auto said = [&](const char* words) { return error.find(words) != std::string::npos; };
+    return error.find("permission denied") == std::string::npos &&
+           (error == "denied" || std::any_of(kDenialWords.begin(), kDenialWords.end(), said));
   }
 };
 
@@ -96,10 +112,80 @@ Result<PullEnd> pull_once(const std::string& target, const std::string& login,
   return engine.finish(*call).map([](const auto& answer) { return PullEnd{answer.message()}; });
 }
 
+Result<PullEnd> pull_with_retries(const std::string& target, const std::string& login,
+                                  DockerEngine& engine) {
+  for (int attempts = 1;; ++attempts) {
+    auto end = pull_once(target, login, engine);
+    if (!end || !end->is_passing() || attempts == kPullAttemptsMax) return end;
+    TRY(pause_pull(milliseconds(250 << attempts), engine));
+  }
+}
+
+// The engine gives the login for Docker's own registry to each of its mirrors too.
+Result<bool> would_tell_mirror(const ImageReference& image, DockerEngine& engine) {
+  if (image.registry != kDockerHub) return false;
+  const auto info = engine.ask("GET", "/info");
+  TRY(info);
+  const auto json = parse_json(info->body);
+  if (!info->good() || !json) return refuse("the Docker engine does not tell its mirrors");
+  const JsonValue* const config = json->find("RegistryConfig");
+  const JsonValue* const mirrors = config == nullptr ? nullptr : config->find("Mirrors");
+  return mirrors != nullptr && !mirrors->items.empty();
+}
+
+// Docker answers a pull by digest from what it has, without asking the registry. So the registry is
+// asked here before a closed image is opened. Podman always asks, and does not have this request.
+Result<PullEnd> confirm_access(const std::string& name, const std::string& login,
+                               const PrivateImages& records, DockerEngine& engine) {
+  if (!records.any()) return PullEnd();
+  const auto access = records.access();
+  TRY(access);
+  if (*access != PrivateImages::Access::Closed) return PullEnd();
+  const auto version = engine.ask("GET", "/version");
+  TRY(version);
+  if (version->body.find("Podman Engine") != std::string::npos) return PullEnd();
+  auto call = engine.begin("GET", "/distribution/" + name + "/json", "", login);
+  TRY(call);
+  const auto answer = engine.finish(*call);
+  TRY(answer);
+  if (answer->good()) return PullEnd();
+  return PullEnd{"the registry does not give it: " + answer->message()};
+}
+
+// `notes` follow the engine's words in an error.
+ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& image,
+                                 RegistryLogin login, const PullWish& wish, std::string notes,
+                                 PrivateImages& records, DockerEngine& engine) {
+  const auto is_withheld = login.is_private ? would_tell_mirror(image, engine) : false;
+  TRY(is_withheld);
+  if (*is_withheld) {
+    login = {};
+    notes +=
+        "; the login was not used, because Docker would give it to its registry-mirrors; "
+        "use another registry, or the containerizer mesos";
+  }
+  if (login.is_private) TRY(records.begin_private_pull(image));
+  const std::string header = login_header(login, image.registry);
+  const auto pulled = pull_with_retries(pull_target(image) + wish.platform, header, engine);
+  TRY(pulled);
+  const bool is_unproven = pulled->error.empty() && !image.digest.empty();
+  const auto end = is_unproven ? confirm_access(name, header, records, engine) : pulled;
+  TRY(end);
+  if (end->error.empty()) {
+    TRY(records.note_pulled());
+    return {};
+  }
+  records.note_failed();
+  if (!wish.unused_registry.empty() && parse_image_reference(name, wish.unused_registry) != image)
+    notes += "; Docker does not use --docker-registry, so name the registry in the image";
+  return refuse_as(end->is_denial() && !*is_withheld ? ErrorKind::Denied : ErrorKind::Other,
+                   "image " + name + ": " + end->error + notes);
+}
+
 }  // namespace
 
-Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const init::Ids& owner,
-                        DockerEngine& engine) {
+ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const init::Ids& owner,
+                         DockerEngine& engine) {
   const std::string& name = plan.docker.image;
   const auto image = parse_image_reference(name, kDockerHub);
   TRY(image);
@@ -107,26 +193,21 @@ Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const i
   TRY(login);
   const auto turn = await_turn(plan.docker, to_string(*image), wish.forced, engine);
   TRY(turn);
+  PrivateImages records(plan.docker, engine);
   std::string not_loaded;
   if (!wish.forced && wish.platform.empty()) {  // Another container may have pulled it meanwhile.
-    const auto known = engine.ask("GET", "/images/" + name + "/json");
-    TRY(known);
-    if (known->good()) return {};
+    const auto access = records.access();
+    TRY(access);
+    if (*access == PrivateImages::Access::Open) return {};
     const auto is_loaded = load_image(wish.folder, name, engine);
-    if (is_loaded.value_or(false)) return {};
+    if (is_loaded.value_or(false)) {
+      TRY(records.note_pulled());
+      return {};
+    }
     // The archive can be meant for the containerizer `mesos`, which reads more formats.
     if (!is_loaded) not_loaded = "; " + is_loaded.error().message;
   }
-  for (int attempts = 1;; ++attempts) {
-    const auto end = pull_once(pull_target(*image) + wish.platform,
-                               login_header(*login, image->registry), engine);
-    TRY(end);
-    if (end->error.empty()) return {};
-    if (!end->is_passing() || attempts == kPullAttemptsMax) {
-      return refuse("image " + name + ": " + end->error + not_loaded);
-    }
-    TRY(pause_pull(milliseconds(250 << attempts), engine));
-  }
+  return pull_from_registry(name, *image, *login, wish, not_loaded, records, engine);
 }
 
 }  // namespace meseta::docker

@@ -10,18 +10,20 @@
 #include "backends/linux/containers/common/plan.hpp"
 #include "backends/linux/containers/containerizers/docker/engine.hpp"
 #include "backends/linux/containers/init/privileges.hpp"
-#include "engine/base/result.hpp"
+#include "engine/base/error.hpp"
 
 namespace meseta::docker {
 
 struct PullWish {
-  bool forced = false;   // Even if the engine has the image.
-  std::string platform;  // `&platform=...`; empty: that of the engine.
-  std::string folder;    // See image_load.hpp. A forced pull does not look there.
+  bool forced = false;          // Even if the engine has the image.
+  std::string platform;         // `&platform=...`; empty: that of the engine.
+  std::string folder;           // See image_load.hpp. A forced pull does not look there.
+  std::string unused_registry;  // The agent's --docker-registry. Empty if it has none.
 };
 
-// Blocks until the engine has the image, or its requests are cancelled.
-[[nodiscard]] Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish,
-                                      const init::Ids& owner, DockerEngine& engine);
+// Blocks until the engine has the image, or its requests are cancelled. The error has the kind
+// Denied if the registry wants another login.
+[[nodiscard]] ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish,
+                                       const init::Ids& owner, DockerEngine& engine);
 
 }  // namespace meseta::docker

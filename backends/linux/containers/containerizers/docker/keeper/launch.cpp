@@ -23,6 +23,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/network_wait.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/parameter_files.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/private_images.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/sandbox_access.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/volume_creation.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper_protocol.hpp"
@@ -173,13 +174,15 @@ Result<void> Launch::take(const char* step, Result<void> (Launch::*work)()) {
 }
 
 Result<Launched> Launch::run() {
-  TRY(take_steps());
+  const auto taken = take_steps();
+  if (denied_) report_ += std::string(init_protocol::kDenied) + " 0\n";
+  TRY(taken);
   return std::move(container_);
 }
 
 Result<void> Launch::take_steps() {
   TRY(take("fetch", &Launch::fetch));
-  if (always_pulls()) {
+  if (always_pulls() || lacks_access()) {
     TRY(take("pull", &Launch::pull));
   }
   const std::size_t before = report_.size();
@@ -214,11 +217,25 @@ Result<void> Launch::fetch() {
 }
 
 Result<void> Launch::pull() {
-  return pull_image(plan_,
-                    {.forced = always_pulls(),
-                     .platform = platform_query(),
-                     .folder = orders_.last(keeper_protocol::kImages)},
-                    owner_, engine_);
+  const auto pulled = pull_image(plan_,
+                                 {.forced = always_pulls(),
+                                  .platform = platform_query(),
+                                  .folder = orders_.last(keeper_protocol::kImages),
+                                  .unused_registry = orders_.last(keeper_protocol::kRegistry)},
+                                 owner_, engine_);
+  denied_ = failed_as(pulled, ErrorKind::Denied);
+  if (!pulled) return refuse(pulled.error().message);
+  return {};
+}
+
+// A missing image counts too, because another framework's pull can bring it at any moment.
+bool Launch::lacks_access() const {
+  const PrivateImages images(plan_.docker, engine_);
+  if (!images.any()) return false;
+  const auto access = images.access().value_or(PrivateImages::Access::Closed);
+  if (access == PrivateImages::Access::Missing)
+    return orders_.last(keeper_protocol::kPull) != "never";
+  return access == PrivateImages::Access::Closed;
 }
 
 bool Launch::always_pulls() const {

@@ -64,6 +64,7 @@ class Launch {
   Result<void> inspect();
   Result<DockerEngine::Answer> complete(HttpCall& call);
   [[nodiscard]] bool always_pulls() const;
+  [[nodiscard]] bool lacks_access() const;
   // `&platform=...`, or nothing.
   [[nodiscard]] std::string platform_query() const;
 
@@ -76,6 +77,7 @@ class Launch {
   std::string report_;
   bool ended_ = false;
   bool created_ = false;
+  bool denied_ = false;   // The registry has refused the pull for lack of a login.
   bool missing_ = false;  // The engine did not have the image.
   ImageVolumes image_volumes_;
   Launched container_;

@@ -1,8 +1,9 @@
 // login_for() finds the login with which the engine pulls an image. The first of these counts:
 //
-//   1. `.docker/config.json` or `.dockercfg` in the sandbox, which is the working folder
-//   2. the credential helper that the agent's configuration names
-//   3. the agent's configuration
+//   1. the secret of the task
+//   2. `.docker/config.json` or `.dockercfg` in the sandbox, which is the working folder
+//   3. the credential helper that the agent's configuration names
+//   4. the agent's configuration
 //
 // A helper runs as the agent's user. So a task can neither name one nor set its variables.
 #pragma once

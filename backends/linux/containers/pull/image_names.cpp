@@ -1,0 +1,31 @@
+#include "backends/linux/containers/pull/image_names.hpp"
+
+#include <cstdio>
+
+namespace meseta {
+
+// No name of an image has a blank.
+std::string ImageNames::private_name(const ImageReference& name) const {
+  return to_string(name) + " " + framework_;
+}
+
+std::optional<std::string> ImageNames::find(const ImageReference& name) const {
+  auto own = store_.find_image(private_name(name));
+  return own ? own : store_.find_image(to_string(name));
+}
+
+void ImageNames::keep(const ImageReference& name, const std::string& config,
+                      bool is_private) const {
+  const auto keep_as = [&](const std::string& entry) {
+    if (store_.find_image(entry) == config) return;
+    if (const auto kept = store_.keep_image(entry, config); !kept) {
+      std::fprintf(stderr, "%s: not kept: %s\n", to_string(name).c_str(),
+                   kept.error().message.c_str());
+    }
+  };
+  // An earlier private entry would hide the new image.
+  if (is_private || store_.find_image(private_name(name))) keep_as(private_name(name));
+  if (!is_private) keep_as(to_string(name));
+}
+
+}  // namespace meseta

@@ -1,0 +1,73 @@
+#include "services/reconcile/registry_logins.hpp"
+
+#include <gmock/gmock.h>
+
+#include "services/report/agent_remarks.hpp"
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::services {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+struct RegistryLogins : testing::Test {
+  RegistryLogins() { ready_service(state, spec_of("web", 1)); }
+
+  std::string up_with(std::vector<RegistryLogin> logins) {
+    ServiceSpec spec = spec_of("web", 1);
+    spec.logins = std::move(logins);
+    return bring_up(state, {spec});
+  }
+  Service& web() { return *state.find("web"); }
+
+  State state;
+};
+
+TEST_F(RegistryLogins, ANewLoginReplacesOnlyThatOfItsRegistryAndMakesNoVersion) {
+  EXPECT_EQ(up_with({{"b", "1"}, {"a", "2"}}), "web: changed; stores the login for b and a\n");
+  EXPECT_EQ(up_with({{"b", "3"}}), "web: changed; stores the login for b\n");
+  EXPECT_EQ(up_with({{"b", "3"}}), "web: unchanged\n");
+  EXPECT_EQ(up_with({}), "web: unchanged\n");
+  EXPECT_THAT(web().logins, ElementsAre(RegistryLogin{"a", "2"}, RegistryLogin{"b", "3"}));
+  EXPECT_EQ(web().versions, 1);
+  EXPECT_EQ(web().stage, Service::Stage::Done);
+}
+
+TEST_F(RegistryLogins, TheyGoOnRequestAndWithTheirService) {
+  up_with({{"a", "1"}});
+  EXPECT_EQ(up_with(removal_of_logins()), "web: changed; forgets the login for a\n");
+  EXPECT_EQ(up_with(removal_of_logins()), "web: unchanged\n");
+  up_with({{"a", "1"}});
+  answer_to({.kind = Change::Kind::Down}, state);
+  EXPECT_THAT(web().logins, IsEmpty());
+}
+
+TEST_F(RegistryLogins, TheirNumberAndTheirSizeAreLimited) {
+  EXPECT_THAT(up_with({{"0", std::string(kLoginBytesPerServiceMax + 1, 'x')}}),
+              HasSubstr("refused"));
+  for (std::size_t i = 0; i < kLoginsPerServiceMax; ++i)
+    EXPECT_THAT(up_with({{std::to_string(i), "1"}}), HasSubstr("stores"));
+  EXPECT_THAT(up_with({{"more", "1"}}), HasSubstr("--forget-registry-auth"));
+  EXPECT_EQ(web().logins.size(), kLoginsPerServiceMax);
+}
+
+TEST_F(RegistryLogins, TheFlagIsNamedByTheCauseThatTheAgentReportsAndNotByItsWords) {
+  const auto text_of_end = [&](const char* told, const char* words) {
+    const StatusUpdate status{.state = TaskState::Failed,
+                              .reason = StatusReason::ContainerLaunchFailed,
+                              .message = Text(words),
+                              .details = make_ref(StatusDetails{.data = encode_remarks("", told)})};
+    EndCause cause = cause_of_end(web().instances.front(), status);
+    advise_on_login(web(), true, cause);
+    return cause.text;
+  };
+  EXPECT_THAT(text_of_end(kLoginCause, "no"), HasSubstr("--with-registry-auth"));
+  EXPECT_EQ(text_of_end(kImageCause, "image app: access denied"), "image app: access denied");
+  up_with({{"a", "1"}});
+  EXPECT_THAT(text_of_end(kLoginCause, "no"), HasSubstr("stored login"));
+}
+
+}  // namespace
+}  // namespace meseta::services
