@@ -78,7 +78,7 @@ cpus: "1.50"  # limits
 cpus: 0  # limits
 cpu_quota: 5000  # limits
 {cpu_quota: 75000, cpu_period: 50000}  # limits
-{mem_limit: 1.5g, mem_reservation: 100m}  # limits
+{mem_limit: 1.5g, mem_reservation: 100m}  # limits gpus
 mem_limit: 0  # limits
 {deploy: {resources: {limits: {cpus: 2, memory: 1g, pids: 9}}}, cpus: 2, mem_limit: 1g, pids_limit: 9}  # limits
 deploy: {resources: {limits: {cpus: '0.5'}, reservations: {cpus: '0.25', memory: 20M}}}  # limits
@@ -126,7 +126,8 @@ deploy: {update_config: {parallelism: 2, monitor: 5s, failure_action: rollback, 
 deploy: {update_config: {delay: 5s, order: start-first}}  # replicas
 deploy: {placement: {constraints: [node.labels.a == b], max_replicas_per_node: 1}}  # replicas
 deploy: {placement: {preferences: [{spread: node.labels.rack}]}}  # replicas
-{attach: false, expose: [80], isolation: default, cpu_count: 1, cpu_percent: 50, credential_spec: {file: a}, develop: {watch: []}}
+expose: [80]  # network
+{attach: false, isolation: default, cpu_count: 1, cpu_percent: 50, credential_spec: {file: a}, develop: {watch: []}}
 {runtime: runc, ipc: private, privileged: false, tty: false, labels: {}}
 """.strip().splitlines()
 OTHERS = {"db": {"image": "x"}, "unchecked": {"image": "x", "healthcheck": {"disable": True}}, "once": {"image": "x"},
@@ -274,7 +275,7 @@ class ComposeTable(unittest.TestCase):
                 taken: set[str] = set()
                 lines = []
                 for line in choice.sample(SPELLINGS, choice.randint(1, 25)):
-                    topics = {*yaml.safe_load(line), line.partition("  # ")[2]} - {"", "deploy"}
+                    topics = {*yaml.safe_load(line), *line.partition("  # ")[2].split()} - {"deploy"}
                     topics |= {"replicas"} if topics & {"container_name", "volumes"} else set()
                     if not topics & taken:
                         taken |= topics

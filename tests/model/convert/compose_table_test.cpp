@@ -55,7 +55,8 @@ std::string table_of(const std::string& heading, const std::string& column,
     if (row.keys.empty() || std::ranges::count(meanings, row.meaning) == 0) continue;
     std::string text(row.text);
     std::erase_if(text, [](char c) { return c == '{' || c == '}'; });
-    if (text.starts_with("left out: ")) text.erase(0, sizeof("left out:"));
+    if (row.id == ComposeCase::None && text.starts_with("left out: "))
+      text.erase(0, sizeof("left out:"));
     const std::string when(row.if_false ? "`false`" : row.when);
     if (!when.empty()) text.insert(0, "*" + when + ":* ");
     if (row.keys == previous) {
