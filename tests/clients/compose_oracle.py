@@ -46,7 +46,7 @@ LISTS = {"cap_add": "capabilities", "cap_drop": "dropped_capabilities", "dns": "
 DERIVED = {RESERVED + "cpus", "deploy.update_config.monitor", "deploy.update_config.delay"}
 WITHOUT_EFFECT = {"attach", "develop", "expose", "credential_spec", "isolation", "cpu_count", "cpu_percent", "profiles",
                   "healthcheck.disable"}
-USUAL = {("runtime", "runc"), ("cgroup", "private"), ("ipc", "private"), ("ipc", "shareable")}
+USUAL = {("runtime", "runc"), ("cgroup", "private")}
 # These notes are on keys that are converted, so they excuse no missing fact.
 REMARKS = re.compile("an instance that fails it is replaced|its values are now in|as in Compose; start a shell|"
                      "so it is a folder in a volume")

@@ -48,6 +48,7 @@ working_dir: /srv
 environment: {A: 1, B: "", C: "a=$$b", D: 1.50, E: true}
 environment: [A=1, B=, "C=a = b"]
 env_file: a.env
+env_file: [comments.env]
 env_file: [{path: a.env, format: raw}, {path: none.env, required: false}]
 shm_size: 1gb
 shm_size: 100000000
@@ -128,7 +129,7 @@ deploy: {placement: {constraints: [node.labels.a == b], max_replicas_per_node: 1
 deploy: {placement: {preferences: [{spread: node.labels.rack}]}}  # replicas
 expose: [80]  # network
 {attach: false, isolation: default, cpu_count: 1, cpu_percent: 50, credential_spec: {file: a}, develop: {watch: []}}
-{runtime: runc, ipc: private, privileged: false, tty: false, labels: {}}
+{runtime: runc, cgroup: private, privileged: false, tty: false, labels: {}}
 """.strip().splitlines()
 OTHERS = {"db": {"image": "x"}, "unchecked": {"image": "x", "healthcheck": {"disable": True}}, "once": {"image": "x"},
           "checked": {"image": "x", "healthcheck": {"test": "a"}},
@@ -175,7 +176,8 @@ def unconverted_rows() -> dict[str, tuple[str, str]]:
     """Returns the heading and the text for each key of which no part is converted."""
     converted = [key for heading, key, _ in rows() if heading == SAME] + ["/services"]
     found: dict[str, tuple[str, str]] = {}
-    for heading, key, text in rows():
+    # A text that begins with `*` is for some values, so it counts only if the key has no other row.
+    for heading, key, text in sorted(rows(), key=lambda row: row[2].startswith("*")):
         if not any(contains(key, other) for other in converted):
             found.setdefault(key, (heading, text))
     return found
@@ -221,6 +223,7 @@ class ComposeTable(unittest.TestCase):
         self.folder.mkdir()
         (self.folder / "word.txt").write_text("a")
         (self.folder / "a.env").write_text("F=g h\nA=loses\n")
+        (self.folder / "comments.env").write_text("G= # h\nI=j # k\nL=m#n\n")
 
     def compare(self, services: Json, definitions: Json = None) -> Comparison:
         file = self.folder / "compose.yaml"

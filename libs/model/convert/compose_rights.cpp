@@ -157,7 +157,8 @@ void convert_compose_rights(const ForeignValue& service, ServiceDraft& to, const
   // These values ask for what a container has anyway.
   service["runtime"].skip_if("runc");
   service["cgroup"].skip_if("private");
-  for (const char* const usual : {"private", "shareable"}) service["ipc"].skip_if(usual);
+  if (service["ipc"].is("private") || service["ipc"].is("shareable"))
+    report(ComposeCase::PrivateIpc, service["ipc"]);
 }
 
 }  // namespace meseta::convert

@@ -184,6 +184,8 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
      Case::TmpfsRestriction},
     {"devices.permissions", Meaning::NotEnforced, "the container has more access to the device",
      Case::DevicePermissions, "without `r`"},
+    {"ipc", Meaning::NotEnforced, "without Docker, System V objects are the machine's",
+     Case::PrivateIpc, "`private`"},
     {"security_opt", Meaning::NotEnforced, "the container has the usual profile",
      Case::SecurityProfile, "with a profile"},
     {"/networks.*.driver_opts", Meaning::NotEnforced, "the option blocks no traffic",

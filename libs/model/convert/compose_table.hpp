@@ -51,6 +51,7 @@ enum class ComposeCase : std::uint8_t {
   TmpfsOwner,
   TmpfsRestriction,
   DevicePermissions,
+  PrivateIpc,
   SecurityProfile,
   ClosedByDriver,
   OneNetwork,

@@ -166,10 +166,11 @@ Result<void> ComposeVariables::interpolate(YamlNode& node, const Sources& source
 }
 
 Result<std::string> ComposeVariables::take_value(std::string_view& text) {
-  const bool spaced = !take_front(text, text.find_first_not_of(" \t")).empty();
+  take_front(text, text.find_first_not_of(" \t"));
   if (!text.starts_with('"') && !text.starts_with('\'')) {
     std::string_view value = take_front(text, text.find_first_of("\r\n"));
-    value = value.substr(0, spaced && value.starts_with('#') ? 0 : value.find(" #"));
+    // As in Compose, a comment needs a value before it: `A= # b` sets A to `# b`.
+    value = value.substr(0, value.find(" #"));
     return expand(value.substr(0, value.find_last_not_of(" \t") + 1), 0);
   }
   const char quote = take_front(text, 1).front();

@@ -113,7 +113,7 @@ TEST(ComposeNotes, AnUnknownKeyIsNamedAtAnyDepth) {
 TEST(ComposeNotes, ARestrictionThatIsLostIsAWarningOfItsService) {
   for (const char* const keys :
        {"cap_drop: [MAGIC]", "cap_drop: CHOWN", "pids_limit: many", "cpus: 0.001",
-        "mem_limit: much", "cpuset: '0'", "security_opt: ['seccomp:mine.json']",
+        "mem_limit: much", "cpuset: '0'", "ipc: private", "security_opt: ['seccomp:mine.json']",
         "tmpfs: '/t:noexec'", "ulimits: {magic: 1}", "devices: ['/dev/a:/dev/a:w']",
         "read_only: perhaps"}) {
     const Conversion made = with_keys(keys);

@@ -128,8 +128,13 @@ Result<void> fit_to_cluster(const Flags& flags, StackFile& file) {
   }
   if (*knows && flags.has("take-over")) overrides.emplace_back("project.take_over=true");
   const auto space = namespace_of_project(flags, file.stack, [&](SchedulerLink& link) {
-    const auto preview = link.preview(change_of_file(file));
-    return preview && is_unchanged(*preview, file.stack);
+    // Services without a project lack the keys that only this release writes.
+    StackFile older = file;
+    std::erase(older.file.overrides, "project.take_over=true");
+    if (*knows && !file.compose_text.empty() && !convert_for_earlier_master(flags, older))
+      return false;
+    const auto preview = link.preview(change_of_file(older));
+    return preview && is_unchanged(*preview, older.stack);
   });
   TRY(space);
   if (*space != file.stack.space)
