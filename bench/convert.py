@@ -42,6 +42,7 @@ SHAPES: dict[str, tuple[int, list[str], Callable[[int], object]]] = {
     "variables of 40 services": (1000, [], lambda n: compose(40, lambda _: variables(n))),
     "mounts of 200 services": (100, [], lambda n: compose(200, lambda _: mounts(n))),
     "the same, one of them refused": (100, [], lambda n: compose(200, lambda _: {**mounts(n), "tmpfs": ["/m/0"]})),
+    "anonymous volumes of a service": (4000, [], lambda n: compose(1, lambda _: {"volumes": [f"/m/{i}" for i in range(n)]})),
     "services in a chain": (1000, [], lambda n: compose(n, lambda i: {"depends_on": [f"s{i + 1}"][:n - i - 1]})),
     "dependencies of 300 services": (100, [], lambda n: compose(300, lambda i: {"depends_on": [f"s{j}" for j in range(max(0, i - n), i)]})),
     "groups of Marathon in a chain": (16, [], groups)}

@@ -23,6 +23,7 @@ namespace meseta::convert {
 namespace {
 
 constexpr std::size_t kVariablesMax = 1000;  // For one service.
+constexpr std::size_t kPathBytesMax = 4096;
 
 struct ComposeSetting {
   std::string value;
@@ -281,13 +282,18 @@ class ComposeProject {
   }
 
   // Without a name it lasts as long as its container, and shows the files of the image.
-  static void add_anonymous(const std::string& target, const ForeignValue& from,
-                            const ForeignValue& service) {
-    for (const ForeignValue& other : service["volumes"].items()) {
+  void add_anonymous(const std::string& target, const ForeignValue& from,
+                     const ForeignValue& service) {
+    const auto [targets, is_new] = mount_targets_.try_emplace(service.key());
+    for (const ForeignValue& other :
+         is_new ? service["volumes"].items() : std::vector<ForeignValue>()) {
       const std::vector<std::string> parts = parts_between(':', other.peek());
-      const std::string above = parts.size() > 1 ? parts[1] : other["target"].peek();
-      if (above.empty() || !target.starts_with(above + "/")) continue;
-      return report(ComposeCase::HiddenVolume, from, {above});
+      targets->second.insert(parts.size() > 1 ? parts[1] : other["target"].peek());
+    }
+    for (std::size_t end = target.find('/', 1); end < kPathBytesMax;
+         end = target.find('/', end + 1)) {
+      const std::string above = target.substr(0, end);
+      if (targets->second.contains(above)) return report(ComposeCase::HiddenVolume, from, {above});
     }
     from.skip();
     report(is_switched_on(service["read_only"]) ? ComposeCase::AnonymousVolumeIsReadOnly
@@ -486,6 +492,7 @@ class ComposeProject {
   StackDraft stack_;
   std::map<std::string, std::string> hosts_;    // The service for each host name.
   std::map<std::string, ComposeCheck> checks_;  // By the id of each converted service.
+  std::map<std::string, std::set<std::string>> mount_targets_;  // By the id of the service.
   ComposeData data_;
   std::string earlier_space_;          // The namespace that 0.3.0 would choose.
   std::vector<std::string> left_out_;  // The services whose profiles are not active.
