@@ -53,6 +53,16 @@ void apply_standard_tag(std::string_view type, YamlNode& node) {
   node.text = *std::move(bytes);
 }
 
+// For the escapes `\N` and `\_`, yaml-cpp gives only the second byte of the character.
+std::string with_whole_characters(std::string_view text) {
+  std::string whole;
+  for (auto at = find_non_utf8(text); at != std::string_view::npos; at = find_non_utf8(text)) {
+    whole.append(text.substr(0, at)).append("\xC2").push_back(text[at]);
+    text.remove_prefix(at + 1);
+  }
+  return whole.append(text);
+}
+
 // Builds the tree from the events of the parser, with a stack of open maps and lists.
 class TreeBuilder final : public YAML::EventHandler {
  public:
@@ -96,7 +106,7 @@ class TreeBuilder final : public YAML::EventHandler {
                 const std::string& value) override {
     // The parser marks plain scalars by the tag `?` and quoted ones by `!`.
     YamlNode node = make(YamlNode::Kind::Scalar, mark, tag == "!" ? "" : tag);
-    node.text = value;
+    node.text = tags_ == nullptr ? value : with_whole_characters(value);
     node.quoted = tag == "!";
     if (tags_ != nullptr && tag.starts_with(kStandardTag))
       apply_standard_tag(std::string_view(tag).substr(kStandardTag.size()), node);

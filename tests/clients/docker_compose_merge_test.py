@@ -141,6 +141,16 @@ class ComposeMergeTest(ComposeFolder):
             outlines.add(self.convert()[0].split("outline: ")[1][:17])
         self.assertEqual(len(outlines), 2)
 
+    def test_odd_values_come_back_from_compose_unchanged(self) -> None:
+        self.write({"compose.yaml": "services: {a: {image: x, environment: {V: $V, W: $W}}}"})
+        (self.folder / ".env").write_bytes(b"V=caf\xe9!\n" + "W='a \u2028 \x85 \t\U0001f600 '".encode())
+        self.has(self.convert()[1], "the value of V in .env loses its letters")
+        written = (self.folder / "compose.yaml").read_text()
+        self.meseta("convert", "compose.yaml", "--out", "before.yaml")
+        self.write({"compose.override.yml": written})
+        self.meseta("convert", "compose.yaml", "--out", "after.yaml")
+        self.assertEqual((self.folder / "after.yaml").read_bytes(), (self.folder / "before.yaml").read_bytes())
+
     def test_an_error_of_compose_names_the_file(self) -> None:
         self.write({"compose.yaml": "services: {a: {image: x}}", "compose.override.yml": "services: {a: {prots: [1]}}"})
         self.assertRegex(self.convert(status=2)[1], "cannot merge the files: validating compose.override.yml: .*prots")

@@ -1,12 +1,14 @@
 #include "model/convert/compose_merge.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <set>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "model/convert/service_draft.hpp"
+#include "text/text_encoding.hpp"
 
 namespace meseta::convert {
 
@@ -90,6 +92,31 @@ void place_items(YamlNode& list, const GivenValues& given) {
   }
 }
 
+// Compose refuses bytes that are not UTF-8, and takes three more characters for line breaks than
+// JSON does.
+std::string quoted_for_compose(std::string_view text) {
+  std::string valid;
+  for (std::size_t at = find_non_utf8(text); at != std::string_view::npos;
+       at = find_non_utf8(text)) {
+    valid.append(text.substr(0, at)).append("\xEF\xBF\xBD");
+    text.remove_prefix(at + 1);
+  }
+  const std::string json = json_quoted(valid.append(text));
+  using Escape = std::pair<std::string_view, std::string_view>;
+  constexpr std::array<Escape, 3> kBreaks{
+      {{"\xC2\x85", "\\N"}, {"\xE2\x80\xA8", "\\L"}, {"\xE2\x80\xA9", "\\P"}}};
+  std::string quoted;
+  for (std::string_view rest = json; !rest.empty();) {
+    Escape next{rest.substr(0, 1), rest.substr(0, 1)};
+    for (const Escape& one : kBreaks) {
+      if (rest.starts_with(one.first)) next = one;
+    }
+    quoted += next.second;
+    rest.remove_prefix(next.first.size());
+  }
+  return quoted;
+}
+
 class DocumentWalk {
  public:
   explicit DocumentWalk(const ComposeDocuments& documents) : documents_(documents) {}
@@ -102,7 +129,7 @@ class DocumentWalk {
     if (node.kind == YamlNode::Kind::Null) {
       out += "null";
     } else if (node.kind == YamlNode::Kind::Scalar) {
-      out += is_plain(node) && !as_texts ? node.text : json_quoted(node.text);
+      out += is_plain(node) && !as_texts ? node.text : quoted_for_compose(node.text);
     } else {
       out += node.kind == YamlNode::Kind::List ? "[" : "{";
       for (const YamlNode& item : node.items) {

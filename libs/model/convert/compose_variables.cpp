@@ -6,6 +6,7 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "text/text_encoding.hpp"
 
 namespace meseta::convert {
 
@@ -228,6 +229,12 @@ Result<ComposeVariables::Values> ComposeVariables::parse(std::string_view text,
     }
     if (earlier_.size() > kFileVariablesMax)
       error = "there are too many variables; expected at most 100000";
+  }
+  for (const auto& [name, value] : earlier_) {
+    if (find_non_utf8(value) == std::string_view::npos) continue;
+    notes_.lines.emplace_back(
+        1, "the value of " + name + " in " + env_file_ +
+               " loses its letters that are not in UTF-8; save the file as UTF-8");
   }
   env_file_.clear();
   service_ = nullptr;
