@@ -71,6 +71,12 @@ void add_abilities(const services::ClusterAbilities& reported, ClusterImage& clu
   }
 }
 
+// An agent of an earlier release reports nothing, but the master knows one ability that it lacks.
+bool is_unreported(services::Abilities agent) {
+  agent.lacks.erase(services::Ability::RegistryLogins);
+  return agent == services::Abilities();
+}
+
 // Notes what the named services would run without, and whether that is known.
 void add_warnings(const ClusterImage& cluster, const services::Service& service, DryRun& made) {
   for (const services::Condition& one : service.findings) {
@@ -79,11 +85,10 @@ void add_warnings(const ClusterImage& cluster, const services::Service& service,
   }
   const auto is_on_unknown_agent = [&](const services::Instance& one) {
     const services::Abilities* const agent = cluster.abilities.find(one.agent);
-    return agent != nullptr && *agent == services::Abilities();
+    return agent != nullptr && is_unreported(*agent);
   };
-  const bool has_unknown_agent = std::ranges::any_of(cluster.abilities.groups, [](const auto& one) {
-    return one.abilities == services::Abilities();
-  });
+  const bool has_unknown_agent = std::ranges::any_of(
+      cluster.abilities.groups, [](const auto& one) { return is_unreported(one.abilities); });
   // The runs of a job have ended, so it is not known where they were.
   if (services::has_essential_needs(service, service.target.task) &&
       (service.terms.job ? has_unknown_agent
