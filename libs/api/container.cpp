@@ -202,6 +202,8 @@ bool is_confined(const mesos::v1::Labels& labels) {
 void read_container_label(const std::string& key, const std::string& value, Container& to) {
   if (key == kIgnoreImageUserLabel) to.ignores_image_user = value == "true";
   if (key == kPrivateAddressLabel) to.private_address = value;
+  if (key == kExtraHostLabel) to.extra_hosts.push_back(value);
+  if (key == kResolverLabel) to.resolver.push_back(value);
   if (key == kMountLabel) to.mounts.push_back(value);
   if (key == kWorkingFolderLabel) to.working_folder = value;
   if (key == kImageUserLabel) to.image_user = value;

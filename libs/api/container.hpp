@@ -120,6 +120,8 @@ struct Container {
   bool confined = false;
   std::string private_address;  // Empty: it is not in the private network.
   // See container_labels.hpp.
+  std::vector<std::string> extra_hosts;
+  std::vector<std::string> resolver;
   std::vector<std::string> mounts;
   std::string working_folder;
   std::string image_user;

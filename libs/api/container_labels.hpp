@@ -21,6 +21,9 @@ inline constexpr const char* kDataFolderLabel = "meseta.data_folder";
 // persistent volume or of a host path.
 inline constexpr const char* kLastingMountsLabel = "meseta.lasting_mounts";
 
+// Each of these has a line for /etc/hosts or /etc/resolv.conf of an image. See service_names.hpp.
+inline constexpr const char* kExtraHostLabel = "meseta.extra_host";
+inline constexpr const char* kResolverLabel = "meseta.resolver";
 // `PATH:PART`: at this path of a data folder, the container sees only the folder PART of it.
 inline constexpr const char* kSubpathLabel = "meseta.subpath";
 // With the value `true`, `limits.cpus` and `bounding_capabilities` can only lower what the agent
@@ -41,9 +44,10 @@ inline constexpr const char* kPidsLimitUri = "/meseta/pids_limit-needs-a-newer-a
 inline constexpr const char* kStopSignalUri = "/meseta/stop_signal-needs-a-newer-agent";
 inline constexpr const char* kSysctlUri = "/meseta/sysctls-need-a-newer-agent";
 inline constexpr const char* kReadOnlyDeviceUri = "/meseta/read-only-devices-need-a-newer-agent";
+inline constexpr const char* kNameLabelsUri = "/meseta/extra_hosts-and-dns-need-a-newer-agent";
 // This agent skips these URIs.
 inline constexpr std::array kKnownContainerUris{
     kContainerLabelsUri, kSubpathUri, kNoNewPrivilegesUri, kPidsLimitUri,
-    kStopSignalUri,      kSysctlUri,  kReadOnlyDeviceUri};
+    kStopSignalUri,      kSysctlUri,  kReadOnlyDeviceUri,  kNameLabelsUri};
 
 }  // namespace meseta::api

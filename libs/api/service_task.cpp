@@ -9,6 +9,7 @@
 #include "api/image_check.hpp"
 #include "api/refill.hpp"
 #include "api/service_container.hpp"
+#include "api/service_names.hpp"
 #include "mesos/v1/mesos.pb.h"
 #include "services/network/ip_range.hpp"
 #include "services/network/port_check.hpp"
@@ -280,6 +281,7 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   writer.write_command(service, job, *info.mutable_command());
   if (writer.needs_container()) writer.write_container(service, *info.mutable_container());
   if (!task.container.empty()) write_container_settings(task.container, info);
+  write_name_settings(task, instance, info);
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
   if (instance.port_closed) {
     info.mutable_check()->set_type(mesos::v1::CheckInfo::TCP);

@@ -9,6 +9,7 @@
 #include "services/history/journal_notes.hpp"
 #include "services/history/version_history.hpp"
 #include "services/job_runs.hpp"
+#include "services/network/network_reach.hpp"
 #include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/instance_launch.hpp"
@@ -211,6 +212,7 @@ ServiceStatus status_of(const State& state, const Service& service) {
       .folders = folders_of(state, service),
       .project = service.project,
       .published = service.terms.published};
+  if (are_all_internal(service.terms.networks)) status.published.clear();
   if (service.adopted) {
     for (const Instance& one : service.instances)
       status.version = std::max(status.version, one.version);

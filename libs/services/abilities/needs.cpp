@@ -124,6 +124,8 @@ constexpr auto kKeyNeeds = std::to_array<KeyNeed>({
      [](Asked q) { return q.task.container.processes_max != 0; }},
     {"data.size", Ability::DiskLimit, Weight::Limit, false, sizes_data},
     {"hostname", Ability::HostNames, Weight::Wanted, true, names_host_in_network_of_agent},
+    {"networks", Ability::NetworkParts, Weight::Wanted, false,
+     [](Asked q) { return q.task.private_network && !q.service.terms.networks.empty(); }},
     {"ports with /udp", Ability::Conntrack, Weight::Wanted, false, has_private_udp},
     {"ports with an image", Ability::Docker, Weight::Preferred, false, maps_ports},
     {"", Ability::WorkingDisk, Weight::Preferred, false, [](Asked) { return true; }},

@@ -6,6 +6,8 @@
 
 #include "engine/base/try.hpp"
 #include "services/network/address_book.hpp"
+#include "services/network/network_messages.hpp"
+#include "services/network/network_reach.hpp"
 
 namespace meseta::services {
 
@@ -29,6 +31,44 @@ Result<void> check_network_names(const State& state) {
   return {};
 }
 
+// An alias that the service has everywhere is not listed for any of its networks.
+void add_joins(const Service& service, NetworkEntry& entry) {
+  entry.joins = {.project = network_project_of(service), .networks = service.terms.networks};
+  if (entry.joins.networks.empty()) return;
+  std::set<std::string> aliases(entry.aliases.begin(), entry.aliases.end());
+  for (JoinedNetwork& network : entry.joins.networks) {
+    std::erase_if(network.aliases, [&](const std::string& alias) {
+      return service.removed || alias == service.name ||
+             std::ranges::count(service.terms.aliases, alias) > 0;
+    });
+    aliases.insert(network.aliases.begin(), network.aliases.end());
+  }
+  entry.aliases.assign(aliases.begin(), aliases.end());
+  if (are_all_internal(entry.joins.networks)) entry.published.clear();  // As in Docker.
+}
+
+Result<void> check_joined_networks(const State& state, const Service& service) {
+  const std::vector<JoinedNetwork>& networks = service.terms.networks;
+  // A state that was handed over has not passed the reader, and agents drop an update with such a
+  // name.
+  if (!has_valid_names({.project = service.project.name, .networks = networks}))
+    return refuse("'" + service.name +
+                  "' has a project, a network or an alias with an invalid name");
+  if (service.removed || networks.empty()) return {};
+  const auto is_shared = [&](const JoinedNetwork& one) {
+    return std::ranges::count(networks, one.name, &JoinedNetwork::name) > 0;
+  };
+  for (const std::string& name : service.target.task.uses) {
+    const Service* const used = state.find(name);
+    if (used == nullptr || used->terms.networks.empty() || !used->terms.allowed.empty() ||
+        std::ranges::any_of(used->terms.networks, is_shared))
+      continue;
+    return refuse("'" + service.name + "' uses '" + name +
+                  "', but they share no network; expected a common item of networks");
+  }
+  return {};
+}
+
 }  // namespace
 
 std::optional<NetworkEntry> network_entry_of(const std::string& space, const Service& service) {
@@ -44,6 +84,7 @@ std::optional<NetworkEntry> network_entry_of(const std::string& space, const Ser
                      .allowed = service.terms.allowed,
                      .published = service.terms.published,
                      .is_single = service.terms.instances == 1 && !service.terms.everywhere};
+  add_joins(service, entry);
   for (const Ip address : service.index_addresses) entry.indexes.push_back({address});
   std::set<std::string> listed;
   if (!service.terms.job) {
@@ -68,6 +109,7 @@ Result<void> check_private_network(const State& state) {
                                      has_indexes ? service.terms.instances : 0);
     if (indexes > kInstancesMax)
       return refuse("services with data have had over 10000 instances; remove one with its data");
+    TRY(check_joined_networks(state, service));
     if (service.removed) continue;
     for (const PublishedPort& port : service.terms.published) {
       const Service* const other = publishers.try_emplace(port.key(), &service).first->second;

@@ -33,16 +33,32 @@ struct NetworkEntry {
       visit_all(v, self.address, self.member);
     }
   };
+  // The facts from which network_reach.hpp derives whom the service reaches. Agents before 0.4.0 do
+  // not know them, so a NetworkUpdate has them after all its other fields.
+  struct Joins {
+    // Namespaces with the same text have the same owner. Empty if the owner is not known.
+    std::optional<std::string> owner = {};
+    std::string project = {};
+    std::vector<JoinedNetwork> networks = {};
+
+    friend bool operator==(const Joins&, const Joins&) = default;
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      visit_all(v, self.owner, self.project, self.networks);
+    }
+  };
 
   std::string space;
   std::string service;
   Ip address = 0;  // A job has none.
+  // With the aliases of its networks, which an agent before 0.4.0 applies in all networks.
   std::vector<std::string> aliases;
   std::vector<std::string> allowed;
   std::vector<PublishedPort> published;
   std::vector<Index> indexes;
   std::vector<Member> members;  // All instances that may run.
   bool is_single = false;       // It wants one instance.
+  Joins joins = {};
 
   [[nodiscard]] std::string key() const { return space + "/" + service; }
 
@@ -54,7 +70,7 @@ struct NetworkEntry {
   }
 };
 
-// None: it has no address in that network.
+// None: it has no address in that network. The caller sets the owner.
 [[nodiscard]] std::optional<NetworkEntry> network_entry_of(const std::string& space,
                                                            const Service& service);
 

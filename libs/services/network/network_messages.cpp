@@ -15,13 +15,22 @@ std::string network_bytes(const Message& message) {
   return bytes;
 }
 
-// A later release may append fields.
+void decode_appended(Decoder& /*decoder*/, NetworkReport& /*report*/) {}
+
+// A master before 0.4.0 appends nothing.
+void decode_appended(Decoder& decoder, NetworkUpdate& update) {
+  if (decoder.done()) return;
+  for (NetworkEntry& entry : update.entries) decoder.decode(entry.joins);
+}
+
+// A later release may append more fields.
 template <class Message>
 std::optional<Message> network_message_in(std::string_view bytes) {
   Message message;
   Decoder decoder(kNetworkEncoding);
   decoder.feed(bytes);
   decoder.decode(message);
+  decode_appended(decoder, message);
   return decoder.ok() ? std::optional(std::move(message)) : std::nullopt;
 }
 
@@ -41,8 +50,9 @@ bool is_key(std::string_view text) {
           text.back() == '=');
 }
 
-bool has_valid_names(const NetworkEntry& entry) {
+bool is_valid_entry(const NetworkEntry& entry) {
   return is_network_name(entry.space) && is_network_name(entry.service) &&
+         has_valid_names(entry.joins) &&
          std::all_of(entry.aliases.begin(), entry.aliases.end(), is_network_name);
 }
 
@@ -53,7 +63,20 @@ bool is_network_name(std::string_view name) {
   return !name.empty() && name.size() <= kNameBytesMax && has_only(name, "-._");
 }
 
-std::string to_bytes(const NetworkUpdate& update) { return network_bytes(update); }
+bool has_valid_names(const NetworkEntry::Joins& joins) {
+  const auto is_valid = [](const JoinedNetwork& one) {
+    return is_network_name(one.name) && std::ranges::all_of(one.aliases, is_network_name) &&
+           std::ranges::all_of(one.shared_with, is_network_name);
+  };
+  return joins.project.find('/') == std::string::npos &&
+         std::ranges::all_of(joins.networks, is_valid);
+}
+
+std::string to_bytes(const NetworkUpdate& update) {
+  std::string bytes = network_bytes(update);
+  for (const NetworkEntry& entry : update.entries) bytes += network_bytes(entry.joins);
+  return bytes;
+}
 
 std::string to_bytes(const NetworkReport& report) { return network_bytes(report); }
 
@@ -63,7 +86,7 @@ std::optional<NetworkUpdate> read_network_update(std::string_view bytes) {
   if (!update || update->terms.range.prefix > IpRange::kPrefixMax ||
       !IpRange::parse(update->terms.range.text()) ||
       update->terms.tunnel > NetworkTerms::Tunnel::Vxlan ||
-      !std::all_of(update->entries.begin(), update->entries.end(), has_valid_names) ||
+      !std::all_of(update->entries.begin(), update->entries.end(), is_valid_entry) ||
       !std::all_of(update->peers.begin(), update->peers.end(), has_key)) {
     return std::nullopt;
   }

@@ -105,5 +105,6 @@ struct NetworkReport {
 
 // Letters, digits and `-._`.
 [[nodiscard]] bool is_network_name(std::string_view name);
+[[nodiscard]] bool has_valid_names(const NetworkEntry::Joins& joins);
 
 }  // namespace meseta::services

@@ -82,6 +82,10 @@ bool read_network(std::string_view name, Words& words, ContainerPlan::Network& n
     network.member = words.text();
   } else if (name == "private_address") {
     network.private_address = words.text();
+  } else if (name == "extra_host") {
+    network.extra_hosts.push_back(words.text());
+  } else if (name == "resolver") {
+    network.resolver.push_back(words.text());
   } else if (name == "port_mapping") {
     network.port_mapping = true;
   } else if (name == "network_resources") {
@@ -99,6 +103,10 @@ std::string network_text(const ContainerPlan::Network& network) {
   if (!network.member.empty()) text += "network_member " + percent_encoded(network.member) + "\n";
   if (!network.private_address.empty())
     text += "private_address " + percent_encoded(network.private_address) + "\n";
+  for (const std::string& line : network.extra_hosts)
+    text += "extra_host " + percent_encoded(line) + "\n";
+  for (const std::string& line : network.resolver)
+    text += "resolver " + percent_encoded(line) + "\n";
   if (network.port_mapping) text += "port_mapping\n";
   if (!network.ports.empty()) {
     text += "network_resources " + std::to_string(network.cpus_milli) + " " +

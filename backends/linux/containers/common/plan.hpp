@@ -115,6 +115,10 @@ struct ContainerPlan {
     std::uint64_t cpus_milli = 0;
     std::string member;           // The container's id, if it shares the network with its group.
     std::string private_address;  // Empty: it is not in the private network.
+    // Lines for /etc/hosts and /etc/resolv.conf of an image, in any network. See
+    // resolver_lines.hpp.
+    std::vector<std::string> extra_hosts;
+    std::vector<std::string> resolver;
     friend bool operator==(const Network&, const Network&) = default;
   };
   Network network;

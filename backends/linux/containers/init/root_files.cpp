@@ -5,9 +5,11 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <map>
 #include <string>
 #include <string_view>
 
+#include "backends/linux/containers/common/resolver_lines.hpp"
 #include "backends/linux/containers/init/program.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 
@@ -39,12 +41,22 @@ void write_root_files(const ContainerPlan& plan, const OwnRoot& root, const Erro
   utsname names{};
   uname(&names);
   replace_file(etc.get(), "hostname", std::string(names.nodename) + "\n", errors);
+  std::map<std::string, std::string> texts;  // By the name of the file.
   for (const ContainerPlan::Mount& mount : plan.mounts) {
     if (!is_copied(plan, mount)) continue;
     const int source = open(mount.source.c_str(), O_RDONLY | O_CLOEXEC);
     errors.check(source >= 0, mount.source);
-    replace_file(etc.get(), mount.target.substr(kEtc.size()), rest_of(source), errors);
+    texts[mount.target.substr(kEtc.size())] = rest_of(source);
   }
+  for (const std::string& line : plan.network.extra_hosts) {
+    std::string& hosts = texts["hosts"];
+    hosts += (hosts.empty() || hosts.ends_with('\n') ? "" : "\n") + line + "\n";
+  }
+  if (!plan.network.resolver.empty()) {
+    std::string& resolver = texts["resolv.conf"];
+    resolver = with_resolver_lines(resolver, plan.network.resolver);
+  }
+  for (const auto& [name, text] : texts) replace_file(etc.get(), name, text, errors);
   unlinkat(etc.get(), "mtab", 0);
   symlinkat("/proc/mounts", etc.get(), "mtab");
   const auto make_folder = [&](const std::string& path) {

@@ -87,6 +87,8 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
     plan.mounts.push_back(
         {.kind = MountKind::Agent, .read_only = true, .source = file, .target = file});
   }
+  plan.network.extra_hosts = wants.extra_hosts;
+  plan.network.resolver = wants.resolver;
   plan.mounts.push_back({.kind = MountKind::Sandbox, .source = ".", .target = kSandbox});
   plan.folder = kSandbox;
   plan.image.folder = wants.working_folder;

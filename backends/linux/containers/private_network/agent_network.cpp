@@ -94,13 +94,12 @@ void AgentNetwork::work() {
   keeper_->store();
 }
 
-Result<void> AgentNetwork::admit(const std::string& folder, const std::string& address,
-                                 const std::string& hostname) {
+Result<void> AgentNetwork::admit(const ContainerPlan& plan) {
   if (!keeper_) return refuse("this machine has no private network: " + report().obstacle);
-  const services::Ip ip = services::ip_in(address);
+  const services::Ip ip = services::ip_in(plan.network.private_address);
   std::unique_lock lock(keeper_mutex_);
   applied_.wait_for(lock, kAdmissionWait, [&] { return stopping_ || keeper_->expects(ip); });
-  if (keeper_->expects(ip)) return keeper_->admit(folder, ip, hostname);
+  if (keeper_->expects(ip)) return keeper_->admit(plan);
   const std::string& failure = keeper_->report().failure;
   return refuse(failure.empty() ? "the master has not given this address to this agent" : failure);
 }

@@ -21,6 +21,8 @@
 
 namespace meseta {
 
+struct ContainerPlan;
+
 namespace private_network {
 class RouterKeeper;
 }
@@ -49,8 +51,7 @@ class AgentNetwork {
 
   // Stores a Membership in the folder of a new network. A launch can come before the update that
   // has its address, so it waits for that.
-  [[nodiscard]] Result<void> admit(const std::string& folder, const std::string& address,
-                                   const std::string& hostname);
+  [[nodiscard]] Result<void> admit(const ContainerPlan& plan);
 
   // For a process that has ended for good.
   static void remove(const std::string& work);

@@ -3,12 +3,15 @@
 #include <sys/stat.h>
 
 #include <algorithm>
+#include <set>
 #include <sstream>
 
 #include "backends/linux/containers/common/host_resolver.hpp"
 #include "backends/linux/containers/common/network_folder.hpp"
+#include "backends/linux/containers/common/resolver_lines.hpp"
 #include "backends/linux/containers/private_network/hosts_file.hpp"
 #include "backends/linux/containers/private_network/router.hpp"
+#include "backends/linux/containers/private_network/visible_names.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 
@@ -17,6 +20,7 @@ namespace meseta::private_network {
 namespace {
 
 constexpr const char* kMembershipFile = "/membership";
+constexpr const char* kExtraHostsFile = "/extra_hosts";
 constexpr const char* kInnerLink = "eth0";
 
 std::string outer_link(Ip address) { return "i" + std::to_string(address); }
@@ -38,29 +42,40 @@ std::optional<Membership> Membership::in(const std::string& folder) {
   return words ? std::optional(its) : std::nullopt;
 }
 
-Result<void> Membership::store(const std::string& folder,
+Result<void> Membership::store(const ContainerPlan::Network& network,
                                const std::vector<std::string>& names) const {
+  const std::string& folder = network.folder;
+  std::string extra_hosts;
+  for (const std::string& line : network.extra_hosts) extra_hosts += line + "\n";
   for (const auto& [name, text] :
-       {std::pair{"/hostname", hostname + "\n"}, {"/resolv.conf", HostResolver::read().text}}) {
+       {std::pair{"/hostname", hostname + "\n"},
+        {"/resolv.conf", with_resolver_lines(HostResolver::read().text, network.resolver)},
+        {kExtraHostsFile, extra_hosts}}) {
     TRY(write_durably(folder + name, text));
     chmod((folder + name).c_str(), 0644);
   }
-  TRY(update_names(folder, names));
+  const Result<bool> written = update_names(folder, names);
+  TRY(written);
+  if (!*written) return refuse("write " + folder + "/hosts: its file system is full");
+  TRY(confine_hosts_file(folder + "/hosts"));
   std::ostringstream words;
   words << router << ' ' << space << ' ' << hostname << ' ' << address << ' ' << gateway << ' '
         << mtu << '\n';
   return write_durably(folder + kMembershipFile, words.str());
 }
 
-// Programs listen on the address of their hostname, so `db-0` must have only its own.
-Result<void> Membership::update_names(const std::string& folder,
+// Programs listen on the address of their hostname, so `db-0` must have only its own. As in Docker,
+// `extra_hosts` count before services too.
+Result<bool> Membership::update_names(const std::string& folder,
                                       const std::vector<std::string>& names) const {
-  const std::string own = " " + hostname + " " + hostname + "." + space;
-  std::vector<std::string> lines{"127.0.0.1 localhost", "::1 localhost ip6-localhost ip6-loopback",
-                                 services::ip_text(address) + own};
-  std::ranges::copy_if(names, std::back_inserter(lines),
-                       [&](const std::string& line) { return !line.ends_with(own); });
-  return update_hosts_file(folder + "/hosts", lines);
+  const std::size_t dot = hostname.find('.');
+  std::vector<std::string> lines{
+      "127.0.0.1 localhost", "::1 localhost ip6-localhost ip6-loopback",
+      services::ip_text(address) + " " + hostname + " " +
+          (dot == std::string::npos ? hostname + "." + space : hostname.substr(0, dot))};
+  std::istringstream extra_hosts(read_file(folder + kExtraHostsFile).value_or(""));
+  for (std::string line; std::getline(extra_hosts, line);) lines.push_back(line);
+  return update_hosts_file(folder + "/hosts", with_other_names(std::move(lines), names));
 }
 
 Result<void> Membership::connect(const std::string& folder) const {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/containers/common/plan.hpp"
 #include "engine/base/result.hpp"
 #include "services/task_parts.hpp"
 
@@ -23,10 +24,11 @@ struct Membership {
 
   // None: the network in this folder is of another kind.
   [[nodiscard]] static std::optional<Membership> in(const std::string& folder);
-  // With the files for /etc. `names`: the lines of its namespace for `hosts`.
-  [[nodiscard]] Result<void> store(const std::string& folder,
+  // Also makes the files for /etc. `names` are the lines for the services that the container sees.
+  [[nodiscard]] Result<void> store(const ContainerPlan::Network& network,
                                    const std::vector<std::string>& names) const;
-  [[nodiscard]] Result<void> update_names(const std::string& folder,
+  // The result is that of update_hosts_file().
+  [[nodiscard]] Result<bool> update_names(const std::string& folder,
                                           const std::vector<std::string>& names) const;
 
   // Gives the namespace in the folder its eth0, unless it has that. The default route comes last.

@@ -51,7 +51,8 @@ class Router {
 
   // Makes what is missing. `own`: its address in the private network.
   [[nodiscard]] Result<void> make(const services::IpRange& range, Ip own);
-  // These four need make().
+  // These five need make().
+  [[nodiscard]] Ip machine_end() const { return uplink_ - 1; }  // The address beyond up0.
   [[nodiscard]] const NetworkNamespace& inside() const { return *inside_; }
   [[nodiscard]] Result<void> load(const std::string& script) const;
   [[nodiscard]] Result<void> set_ports(const Ports& ports);

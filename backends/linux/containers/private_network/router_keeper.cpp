@@ -7,6 +7,7 @@
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/read_file.hpp"
+#include "services/network/name_settings.hpp"
 
 namespace meseta::private_network {
 
@@ -109,7 +110,7 @@ Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
   // A new instance needs its route before any connection is led to it. But a tunnel that fails must
   // not keep old rules in force.
   Result<void> routed = tunnel_.follow(table_, change);
-  TRY(router_.load(change.whole ? table_.whole_script() : change.script));
+  TRY(router_.load(change.whole ? table_.whole_script(machine_address()) : change.script));
   TRY(open_ports());
   TRY(rename(change));
   return routed;
@@ -130,21 +131,35 @@ Result<void> RouterKeeper::open_ports() {
   return write_durably(router_.folder() + kOpenedPortsFile, text);
 }
 
-Result<void> RouterKeeper::rename(const RouterTable::Change& change) const {
-  if (!change.whole && change.renamed.empty()) return {};
-  std::map<std::string, std::vector<std::string>> names;
+Result<void> RouterKeeper::rename(const RouterTable::Change& change) {
+  if (!change.whole && change.renamed.empty() && unnamed_.empty()) return {};
+  const std::set<Ip> behind = std::exchange(unnamed_, {});
+  const auto is_renamed = [&](const std::string& label) { return change.renamed.contains(label); };
+  std::map<std::vector<std::string>, std::vector<std::string>> names;  // By the labels.
   std::error_code error;
   for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
     const auto member = Membership::in(folder.path());
     if (!member || member->router != router_.namespace_path()) continue;
-    if (!change.whole && !change.renamed.contains(member->space)) continue;
-    const auto [known, is_new] = names.try_emplace(member->space);
-    if (is_new) known->second = table_.names_in(member->space);
-    Result<void> written =
+    const std::vector<std::string> labels = table_.labels_of(member->address);
+    if (labels.empty() || !(change.whole || behind.contains(member->address) ||
+                            std::ranges::any_of(labels, is_renamed)))
+      continue;
+    const auto [known, is_new] = names.try_emplace(labels);
+    if (is_new) known->second = table_.names_for(member->address);
+    const Result<bool> written =
         member->update_names(folder.path(), table_.as_seen_by(member->address, known->second));
-    if (!written && Membership::in(folder.path())) return written;  // Else it has just ended.
+    if (written && !*written) unnamed_.insert(member->address);
+    if (!written && Membership::in(folder.path())) TRY(written);  // Else it has just ended.
   }
   return {};
+}
+
+// Instances can reach the agent's address anyway, so `host-gateway` gives them no new right. Only a
+// loopback address is of no use to them.
+Ip RouterKeeper::machine_address() const {
+  constexpr Ip kLoopbackNetwork = 127;
+  const Ip own = table_.own_endpoint().ip;
+  return own >> 24U == kLoopbackNetwork ? router_.machine_end() : own;
 }
 
 // A flow of UDP never ends, and would stay with its instance.
@@ -171,7 +186,7 @@ void RouterKeeper::set_used_ports(std::vector<std::uint32_t> keys) {
 void RouterKeeper::tend() {
   drop_spared();
   if (table_.empty()) return;
-  is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check();
+  is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check() && rename({});
   if (!is_open_) follow({});
   report_.unreached = is_open_ ? probe_.next_round(router_, table_) : std::vector<Endpoint>();
   store();
@@ -187,15 +202,20 @@ bool RouterKeeper::expects(Ip address) const {
   return is_open_ && !table_.space_of(address).empty();
 }
 
-Result<void> RouterKeeper::admit(const std::string& folder, Ip address,
-                                 const std::string& hostname) const {
+Result<void> RouterKeeper::admit(const ContainerPlan& plan) const {
+  const Ip address = services::ip_in(plan.network.private_address);
   const Membership member{.router = router_.namespace_path(),
                           .space = table_.space_of(address),
-                          .hostname = hostname,
+                          .hostname = plan.hostname,
                           .address = address,
                           .gateway = table_.terms().range.gateway(),
                           .mtu = mtu_};
-  return member.store(folder, table_.as_seen_by(address, table_.names_in(member.space)));
+  ContainerPlan::Network network = plan.network;
+  for (std::string& line : network.extra_hosts) {
+    if (line.starts_with(services::kHostGateway))
+      line.replace(0, services::kHostGateway.size(), services::ip_text(machine_address()));
+  }
+  return member.store(network, table_.as_seen_by(address, table_.names_for(address)));
 }
 
 }  // namespace meseta::private_network

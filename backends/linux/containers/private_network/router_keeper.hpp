@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/containers/common/plan.hpp"
 #include "backends/linux/containers/private_network/membership.hpp"
 #include "backends/linux/containers/private_network/path_probe.hpp"
 #include "backends/linux/containers/private_network/tunnel.hpp"
@@ -31,8 +32,7 @@ class RouterKeeper {
   [[nodiscard]] bool is_slow() const { return tunnel_.is_in_user_space(); }
   // Whether the router is ready for an instance with this address.
   [[nodiscard]] bool expects(Ip address) const;
-  [[nodiscard]] Result<void> admit(const std::string& folder, Ip address,
-                                   const std::string& hostname) const;
+  [[nodiscard]] Result<void> admit(const ContainerPlan& plan) const;
 
  private:
   [[nodiscard]] std::set<std::string> spaces_with_members() const;
@@ -41,7 +41,8 @@ class RouterKeeper {
   void follow(RouterTable::Change change);
   [[nodiscard]] Result<void> change_router(const RouterTable::Change& change);
   [[nodiscard]] Result<void> open_ports();
-  [[nodiscard]] Result<void> rename(const RouterTable::Change& change) const;
+  [[nodiscard]] Result<void> rename(const RouterTable::Change& change);
+  [[nodiscard]] Ip machine_address() const;
   void forget_flows(const std::set<Ip>& withdrawn) const;
 
   Router router_;
@@ -53,6 +54,7 @@ class RouterKeeper {
   std::set<std::uint32_t> opened_;
   // The namespaces of entries that the master does not know, by their keys.
   std::map<std::string, std::string> spared_;
+  std::set<Ip> unnamed_;  // Instances that have hindered the latest update of their names.
   std::uint32_t mtu_ = 0;
   bool is_open_ = false;  // The router is complete, and has the ports of the table.
   bool is_stored_ = true;

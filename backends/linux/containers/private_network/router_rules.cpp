@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "services/network/network_reach.hpp"
 #include "text/page_values.hpp"
 
 namespace meseta::private_network {
@@ -17,7 +18,8 @@ delete table ip meseta
 table ip meseta {
   map services { type ipv4_addr : verdict; }
   map ports { type inet_proto . inet_service : verdict; }
-  map spaces { type ipv4_addr : mark; }
+  map senders { type ipv4_addr : verdict; }
+  set internal { type ipv4_addr; }
   set allowed { type mark . ipv4_addr; }
   set published { type ipv4_addr . inet_proto . inet_service; }
   set selves { type ipv4_addr . ipv4_addr; }
@@ -38,7 +40,8 @@ table ip meseta {
     iifname != "lo" goto refuse
   }
   chain outgoing {
-    ip daddr $range goto refuse
+    ip saddr @internal goto refuse
+    ip daddr $range ip daddr != $machine goto refuse
     meta l4proto { tcp, udp } ip daddr . th dport @daemons goto refuse
     udp dport @tunnels goto refuse
     iifname "i*" accept
@@ -54,10 +57,8 @@ table ip meseta {
     oifname "up0" goto outgoing
     iifname "up0" drop
     ip saddr $routers ip daddr . meta l4proto . th dport @published accept
-    meta mark set 0 meta mark set ip saddr map @spaces
-    meta mark . ip daddr @allowed meta mark set 0 accept
-    meta mark 0 drop
-    goto refuse
+    ip saddr vmap @senders
+    drop
   }
   chain postrouting {
     type nat hook postrouting priority srcnat
@@ -81,7 +82,7 @@ std::string choice_of(const std::vector<std::string>& targets) {
 void lead_address(Ip address, const std::vector<std::string>& targets, RouterRules& rules) {
   if (address == 0 || targets.empty()) return;
   const std::string chain = "service_" + std::to_string(address);
-  rules.chains[chain] = "dnat to " + (targets.size() == 1 ? targets.front() : choice_of(targets));
+  rules.chains[chain] = {"dnat to " + (targets.size() == 1 ? targets.front() : choice_of(targets))};
   rules.elements[{"services", ip_text(address)}] = "goto " + chain;
 }
 
@@ -99,9 +100,39 @@ void lead_port(const services::PublishedPort& port, const services::NetworkEntry
   }
   if (targets.empty()) return;
   const std::string chain = "port_" + std::to_string(port.key());
-  rules.chains[chain] = "meta l4proto " + protocol + (port.keeps_client ? "" : " ct mark set 1") +
-                        " dnat ip addr . port to " + choice_of(targets);
+  rules.chains[chain] = {"meta l4proto " + protocol + (port.keeps_client ? "" : " ct mark set 1") +
+                         " dnat ip addr . port to " + choice_of(targets)};
   rules.elements[{"ports", port_element(port.key())}] = "goto " + chain;
+}
+
+void filter_members(const services::NetworkEntry& entry, const RouterRules::Context& context,
+                    RouterRules& rules) {
+  if (entry.members.empty()) return;
+  const services::Reach reach = services::reach_of(entry);
+  std::vector<std::string> checks;
+  std::string marks;
+  for (const std::string& label : reach.carried) {
+    const std::string mark = std::to_string(context.number_of(label));
+    checks.push_back("meta mark set " + mark +
+                     " meta mark . ip daddr @allowed meta mark set 0 accept");
+    marks += " " + mark;
+  }
+  checks.emplace_back("meta mark set 0 goto refuse");
+  const std::string chain = "sender_" + std::to_string(context.number_of(marks));
+  rules.chains[chain] = std::move(checks);
+  rules.users[chain] = 1;
+  std::vector<std::string> admitted;
+  admitted.reserve(reach.admitted.size());
+  for (const services::Reach::Admission& one : reach.admitted)
+    admitted.push_back(std::to_string(context.number_of(one.label)));
+  for (const services::NetworkEntry::Member& one : entry.members) {
+    const std::string address = ip_text(one.address);
+    rules.elements[{"senders", address}] = "goto " + chain;
+    for (const std::string& mark : admitted) rules.elements[{"allowed", mark + " . " + address}];
+    if (!context.own_agents.contains(one.agent)) continue;
+    rules.elements[{"selves", address + " . " + address}];
+    if (services::are_all_internal(entry.joins.networks)) rules.elements[{"internal", address}];
+  }
 }
 
 // One line for each set.
@@ -123,18 +154,10 @@ std::string port_element(std::uint32_t key) {
 
 RouterRules RouterRules::of(const services::NetworkEntry& entry, const Context& context) {
   RouterRules rules;
-  const std::string own = std::to_string(context.number_of(entry.space));
-  std::vector<std::string> senders{own};
-  for (const std::string& space : entry.allowed)
-    senders.push_back(std::to_string(context.number_of(space)));
+  filter_members(entry, context, rules);
   std::vector<std::string> serving;
   for (const services::NetworkEntry::Member& one : entry.members) {
-    const std::string address = ip_text(one.address);
-    rules.elements[{"spaces", address}] = own;
-    for (const std::string& sender : senders) rules.elements[{"allowed", sender + " . " + address}];
-    if (context.own_agents.contains(one.agent))
-      rules.elements[{"selves", address + " . " + address}];
-    if (one.serves) serving.push_back(address);
+    if (one.serves) serving.push_back(ip_text(one.address));
   }
   lead_address(entry.address, serving, rules);
   for (const services::NetworkEntry::Index& index : entry.indexes) {
@@ -158,18 +181,20 @@ RouterRules RouterRules::closing(const std::set<Endpoint>& daemons) {
 void RouterRules::add(RouterRules other) {
   elements.merge(other.elements);
   chains.merge(other.chains);
+  for (const auto& [chain, count] : other.users) users[chain] += count;
 }
 
-std::string empty_table_script(const services::IpRange& range, Ip own) {
+std::string empty_table_script(const services::IpRange& range, const RouterAddresses& addresses) {
   return "define range = " + range.text() + "\ndefine routers = " + range.routers().text() +
-         "\ndefine own = " + ip_text(own) + "\n" + kEmptyTable;
+         "\ndefine own = " + ip_text(addresses.own) +
+         "\ndefine machine = " + ip_text(addresses.machine) + "\n" + kEmptyTable;
 }
 
 // A chain can be deleted only when no element leads to it.
 std::string change_script(const RouterRules& before, const RouterRules& after) {
   std::map<std::string, std::vector<std::string>> gone;
   std::map<std::string, std::vector<std::string>> added;
-  const auto has = [](const auto& map, const auto& key, const std::string& value) {
+  const auto has = [](const auto& map, const auto& key, const auto& value) {
     const auto found = map.find(key);
     return found != map.end() && found->second == value;
   };
@@ -181,13 +206,15 @@ std::string change_script(const RouterRules& before, const RouterRules& after) {
       added[key.first].push_back(key.second + (value.empty() ? "" : " : " + value));
   }
   std::string script = element_lines("delete", gone);
-  for (const auto& [name, rule] : before.chains) {
-    if (!has(after.chains, name, rule)) script += "flush chain ip meseta " + name + "\n";
+  for (const auto& [name, rules] : before.chains) {
+    if (!has(after.chains, name, rules)) script += "flush chain ip meseta " + name + "\n";
     if (!after.chains.contains(name)) script += "delete chain ip meseta " + name + "\n";
   }
-  for (const auto& [name, rule] : after.chains) {
+  for (const auto& [name, rules] : after.chains) {
     if (!before.chains.contains(name)) script += "add chain ip meseta " + name + "\n";
-    if (!has(before.chains, name, rule)) script += "add rule ip meseta " + name + " " + rule + "\n";
+    if (has(before.chains, name, rules)) continue;
+    for (const std::string& rule : rules)
+      script += "add rule ip meseta " + name + " " + rule + "\n";
   }
   return script + element_lines("add", added);
 }

@@ -3,26 +3,29 @@
 #include <algorithm>
 #include <utility>
 
+#include "backends/linux/containers/private_network/visible_names.hpp"
+#include "services/network/network_reach.hpp"
+
 namespace meseta::private_network {
 
 namespace {
 
 // Only what names and their readers depend on.
-services::NetworkEntry names_of(const services::NetworkEntry* entry) {
-  if (entry == nullptr || entry->address == 0) return {};
-  services::NetworkEntry names{.address = entry->address,
-                               .aliases = entry->aliases,
-                               .allowed = entry->allowed,
-                               .is_single = entry->is_single};
-  for (const auto& index : entry->indexes) names.indexes.push_back({index.address});
+services::NetworkEntry names_of(const services::NetworkEntry& entry) {
+  services::NetworkEntry names{.address = entry.address,
+                               .aliases = entry.aliases,
+                               .allowed = entry.allowed,
+                               .is_single = entry.is_single,
+                               .joins = entry.joins};
+  for (const auto& index : entry.indexes) names.indexes.push_back({index.address});
   return names;
 }
 
 }  // namespace
 
 RouterRules RouterTable::rules_of(const Entry& entry) {
-  const auto number_of = [this](const std::string& space) {
-    return numbers_.try_emplace(space, numbers_.size() + 1).first->second;
+  const auto number_of = [this](const std::string& text) {
+    return numbers_.try_emplace(text, numbers_.size() + 1).first->second;
   };
   return RouterRules::of(entry, {number_of, own_agents_});
 }
@@ -42,6 +45,14 @@ void RouterTable::place(const Entry& entry, bool present, Change& change) {
     peer->second.addresses.erase(member.address);
     if (present) peer->second.addresses.insert(member.address);
     change.peers.insert(peer->first);
+  }
+}
+
+void RouterTable::index(const Entry& entry, bool present) {
+  for (const services::Reach::Admission& one : services::reach_of(entry).admitted) {
+    std::set<std::string>& keys = admitters_[one.label];
+    present ? void(keys.insert(entry.key())) : void(keys.erase(entry.key()));
+    if (keys.empty()) admitters_.erase(one.label);
   }
 }
 
@@ -68,9 +79,12 @@ void RouterTable::replace(const std::string& key, const Entry* entry, Change& ch
       if (member.serves && one == before) change.withdrawn.insert(member.address);
       if (member.serves && one == entry) change.withdrawn.erase(member.address);
     }
-    if (names_of(before) == names_of(entry)) continue;
+    if (before != nullptr && entry != nullptr && names_of(*before) == names_of(*entry)) continue;
+    index(*one, one == entry);
+    if (one->address == 0 && (before == nullptr || entry == nullptr)) continue;  // It has no names.
     change.renamed.insert(one->space);
-    change.renamed.insert(one->allowed.begin(), one->allowed.end());
+    for (auto& [label, network] : services::reach_of(*one).admitted)
+      change.renamed.insert(std::move(label));
   }
   if (entry != nullptr) entries_.emplace(key, *entry);
 }
@@ -99,6 +113,8 @@ void RouterTable::apply_whole(const services::NetworkUpdate& update) {
     return std::ranges::count(update.kept, one.second.space) == 0;
   });
   for (const Entry& entry : update.entries) entries_[entry.key()] = entry;
+  admitters_.clear();
+  for (const auto& [key, entry] : entries_) index(entry, true);
   if (!update.has_all_peers) return;
   known_.clear();
   of_agents_.clear();
@@ -131,14 +147,31 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
   };
   for (const std::string& key : update.removed) exchange(key, nullptr);
   for (const Entry& entry : update.entries) exchange(entry.key(), &entry);
+  keep_shared_chains(before, after);
   change.script += change_script(before, after);
 }
 
-std::string RouterTable::whole_script() {
+// A chain that senders share comes with the first of them, and goes with the last.
+void RouterTable::keep_shared_chains(RouterRules& before, RouterRules& after) {
+  std::map<std::string, std::int64_t> added = after.users;
+  for (const auto& [chain, count] : before.users) added[chain] -= count;
+  for (const auto& [chain, count] : added) {
+    std::int64_t& users = chain_users_[chain];
+    if (users > 0 && users + count > 0) {
+      before.chains.erase(chain);
+      after.chains.erase(chain);
+    }
+    users += count;
+    if (users <= 0) chain_users_.erase(chain);
+  }
+}
+
+std::string RouterTable::whole_script(Ip machine) {
   numbers_.clear();
   RouterRules all = RouterRules::closing(daemons());
   for (const auto& [key, entry] : entries_) all.add(rules_of(entry));
-  return empty_table_script(terms_.range, own_router()) + change_script({}, all);
+  chain_users_ = all.users;
+  return empty_table_script(terms_.range, {own_router(), machine}) + change_script({}, all);
 }
 
 services::NetworkUpdate RouterTable::as_update() const {
@@ -200,24 +233,33 @@ std::vector<std::string> RouterTable::as_seen_by(Ip member, std::vector<std::str
   return lines;
 }
 
-std::vector<std::string> RouterTable::names_in(const std::string& space) const {
-  std::vector<std::string> lines;
-  for (const auto& [key, entry] : entries_) {
-    const bool is_own = entry.space == space;
-    if (entry.address == 0 || (!is_own && std::ranges::count(entry.allowed, space) == 0)) continue;
-    const auto add = [&, &of = entry.space](Ip address, const std::string& name) {
-      lines.push_back(services::ip_text(address) + (is_own ? " " + name : "") + " " + name + "." +
-                      of);
-    };
-    add(entry.address, entry.service);
-    for (const std::string& alias : entry.aliases) {
-      // With dots it could pose as a host of the internet.
-      if (is_own || alias.find('.') == std::string::npos) add(entry.address, alias);
-    }
-    for (std::size_t i = 0; i < entry.indexes.size(); ++i)
-      add(entry.indexes[i].address, entry.service + "-" + std::to_string(i));
+std::vector<std::string> RouterTable::labels_of(Ip member) const {
+  const auto found = own_members_.find(member);
+  if (found == own_members_.end()) return {};
+  const Entry& entry = entries_.at(found->second);
+  std::vector<std::string> labels = services::reach_of(entry).carried;
+  labels.push_back(entry.space);
+  return labels;
+}
+
+std::vector<std::string> RouterTable::names_for(Ip member) const {
+  const auto found = own_members_.find(member);
+  if (found == own_members_.end()) return {};
+  const Entry& reader = entries_.at(found->second);
+  std::map<std::string_view, const Entry*> by_key;
+  const std::string prefix = reader.space + "/";
+  for (auto own = entries_.lower_bound(prefix);
+       own != entries_.end() && own->first.starts_with(prefix); ++own)
+    by_key[own->first] = &own->second;
+  for (const std::string& label : labels_of(member)) {
+    const auto keys = admitters_.find(label);
+    if (keys == admitters_.end()) continue;
+    for (const std::string& key : keys->second) by_key[key] = &entries_.at(key);
   }
-  return lines;
+  std::vector<const Entry*> candidates;
+  candidates.reserve(by_key.size());
+  for (const auto& [key, entry] : by_key) candidates.push_back(entry);
+  return visible_names(reader, candidates);
 }
 
 }  // namespace meseta::private_network

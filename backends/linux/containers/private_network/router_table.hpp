@@ -17,9 +17,10 @@ class RouterTable {
     bool whole = false;  // Nothing that the router has counts, and the rest here does not either.
     std::string script;  // For nft.
     bool all_peers = false;
-    std::set<Endpoint> peers;       // They have other addresses.
-    std::set<std::string> renamed;  // Namespaces whose instances see other names.
-    std::set<Ip> withdrawn;         // They serve no more.
+    std::set<Endpoint> peers;  // They have other addresses.
+    // Instances see other names if their namespace, or a label that they carry, is among these.
+    std::set<std::string> renamed;
+    std::set<Ip> withdrawn;  // They serve no more.
   };
   struct Peer {
     services::NetworkPeer known;
@@ -28,7 +29,8 @@ class RouterTable {
 
   // Adds to `change`.
   void apply(const services::NetworkUpdate& update, Change& change);
-  [[nodiscard]] std::string whole_script();
+  // `machine`: see RouterAddresses.
+  [[nodiscard]] std::string whole_script(Ip machine = 0);
   // It gives this table if it is applied to a new one.
   [[nodiscard]] services::NetworkUpdate as_update() const;
 
@@ -46,8 +48,11 @@ class RouterTable {
 
   // The namespace of an instance of this agent. Empty: it has none with this address.
   [[nodiscard]] std::string space_of(Ip address) const;
-  // Lines of /etc/hosts, without their ends.
-  [[nodiscard]] std::vector<std::string> names_in(const std::string& space) const;
+  // Returns the namespace of such an instance and the labels that it carries. Instances for which
+  // this is equal get the same result from names_for().
+  [[nodiscard]] std::vector<std::string> labels_of(Ip member) const;
+  // Returns the lines of /etc/hosts for such an instance. See visible_names.hpp.
+  [[nodiscard]] std::vector<std::string> names_for(Ip member) const;
   // These lines for an instance of this agent. The only one of a service finds itself by its names,
   // so it can listen on them, and check itself before it is healthy.
   [[nodiscard]] std::vector<std::string> as_seen_by(Ip member,
@@ -61,6 +66,8 @@ class RouterTable {
   void replace(const std::string& key, const Entry* entry, Change& change);
   void place(const Entry& entry, bool present, Change& change);
   void place_all();
+  void index(const Entry& entry, bool present);
+  void keep_shared_chains(RouterRules& before, RouterRules& after);
   [[nodiscard]] RouterRules rules_of(const Entry& entry);
   [[nodiscard]] std::set<Endpoint> daemons() const;
 
@@ -74,9 +81,13 @@ class RouterTable {
   std::map<std::uint64_t, Endpoint> of_agents_;
   std::set<std::uint64_t> own_agents_;
   std::map<Endpoint, Peer> others_;
-  std::map<Ip, std::string> own_members_;         // With the keys of their entries.
-  std::set<std::string> publishers_;              // Keys of entries.
-  std::map<std::string, std::uint32_t> numbers_;  // Of namespaces, since the latest whole script.
+  std::map<Ip, std::string> own_members_;  // With the keys of their entries.
+  std::set<std::string> publishers_;       // Keys of entries.
+  // By label: the keys of the entries that admit it.
+  std::map<std::string, std::set<std::string>> admitters_;
+  // These begin anew with each whole script. See RouterRules.
+  std::map<std::string, std::uint32_t> numbers_;
+  std::map<std::string, std::int64_t> chain_users_;
 };
 
 }  // namespace meseta::private_network

@@ -35,6 +35,7 @@ services::Abilities lasting_abilities(const DaemonOptions& options, const HostLa
   all.has.insert(Ability::RegistryLogins);
   const std::string obstacle = options.containers.private_network->report().obstacle;
   all.note(Ability::PrivateNetwork, obstacle.empty(), {obstacle, is_root ? "" : as_root});
+  all.has.insert(Ability::NetworkParts);
   return all;
 }
 

@@ -205,7 +205,8 @@ void LocalMaster::add_namespaces() {
                                 .goes_on = std::bind_front(&LocalMaster::goes_on, this),
                                 .network = *network_,
                                 .side = services_.side,
-                                .reports = *reports_});
+                                .reports = *reports_,
+                                .accounts = options_.security.accounts.get()});
   use_ = std::make_unique<MasterUse>(services_.reactor, services_.side, master_);
   services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, *use_,
                                                      master_, options_.security);

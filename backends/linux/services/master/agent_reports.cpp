@@ -40,8 +40,9 @@ services::Abilities abilities_in_report(const std::string& report) {
   simdjson::dom::parser parser;
   Json object;
   if (parser.parse(report).get(object) == simdjson::SUCCESS) return abilities_from(object);
-  return {.lacks = {{services::Ability::RegistryLogins,
-                     {"its agent is of an earlier release", "upgrade the agent"}}}};
+  const services::Abilities::Lack lack{"its agent is of an earlier release", "upgrade the agent"};
+  return {.lacks = {{services::Ability::RegistryLogins, lack},
+                    {services::Ability::NetworkParts, lack}}};
 }
 
 }  // namespace

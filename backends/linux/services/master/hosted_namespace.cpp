@@ -90,6 +90,7 @@ void HostedNamespace::run(services::State state) {
       .is_routed =
           [this](services::NetworkEntry entry) {
             entry.space = name_;  // The policy has the name of its volumes.
+            entry.joins.owner = owner_;
             const bool is_routed = views_.is_routed(entry);
             awaits_routes_ = awaits_routes_ || !is_routed;
             return is_routed;
@@ -106,6 +107,19 @@ void HostedNamespace::run(services::State state) {
   touched_ = renewed_ = true;
   agents_revision_ = ips_revision_ = 0;
   tell_agents();
+  list_networks();
+}
+
+void HostedNamespace::list_networks() {
+  const NamespaceOwners& owners = shared_.cluster.owners();
+  if (std::string teams = owners.teams_of(name_); !teams.empty())
+    head_.last_teams = std::move(teams);
+  if (std::ranges::all_of(state().services,
+                          [](const auto& one) { return one.terms.networks.empty(); }))
+    head_.last_teams.clear();
+  const auto owner = owners.owner_of({name_, head_.principal, head_.last_teams});
+  if (std::exchange(owner_, owner) != owner) has_network_news_ = touched_ = true;
+  shared_.networks.put(name_, owner_, state());
 }
 
 std::string HostedNamespace::host_of_volume(const std::string& id, const std::string& role) const {
@@ -202,6 +216,7 @@ Result<std::string> HostedNamespace::change(const services::Change& change,
   subscription_.note_change();
   touched_ = true;
   tell_agents();
+  list_networks();
   subscribe();
   framework_.wake();
   return lines;
@@ -224,6 +239,8 @@ void HostedNamespace::hear(const ClusterNews& news) {
     if (std::exchange(awaits_routes_, false)) framework_.wake();
   }
   tell_agents();
+  if (news.owners) list_networks();
+  if (news.abilities && views_.has_network()) has_network_news_ = touched_ = true;
   if ((news.abilities || news.quota_limits) && policy_->review_cluster(!news.abilities))
     framework_.wake();
   const auto brought = news.tasks.find(head_.framework_id);
@@ -286,7 +303,17 @@ bool HostedNamespace::is_over() const {
          });
 }
 
+void HostedNamespace::follow_state() {
+  const auto conditions_of = [this](const services::Service& service) {
+    return shared_.networks.conditions_of(name_, service, shared_.cluster.abilities());
+  };
+  views_.follow({name_, owner_, conditions_of}, state(), {utc_now()},
+                renewed_ || has_network_news_);
+  renewed_ = has_network_news_ = false;
+}
+
 bool HostedNamespace::collect(NamespaceBatch& batch) {
+  if (shared_.networks.take_changed(name_)) has_network_news_ = touched_ = true;
   const bool stirred = framework_.take_activity();
   if (!std::exchange(touched_, false) && !stirred) return true;
   if (lock_.empty()) {
@@ -301,7 +328,7 @@ bool HostedNamespace::collect(NamespaceBatch& batch) {
     if (!subscription_.info() || is_first) subscribe();
     head_.has_listing_clients = listings_.has_clients || clients_awaited_until_ != Time{};
     entries_.store(head_, state(), renewed_, batch.entries);
-    views_.follow(name_, state(), {utc_now()}, std::exchange(renewed_, false));
+    follow_state();
     for (DataMessage& order : std::exchange(orders_, {})) batch.orders.push_back(std::move(order));
   }
   NamespaceView next = frame();
@@ -315,6 +342,7 @@ bool HostedNamespace::collect(NamespaceBatch& batch) {
 void HostedNamespace::end(NamespaceBatch& batch) {
   framework_.stop();
   entries_.remove(batch.entries);
+  shared_.networks.put(name_, owner_, {});
   batch.views[name_] = nullptr;
   if (head_.framework_id.empty() || !state().gaps.empty()) return;
   batch.teardowns.push_back(head_.framework_id);

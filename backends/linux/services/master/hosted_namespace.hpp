@@ -16,6 +16,7 @@
 #include "backends/linux/services/master/namespace_entries.hpp"
 #include "backends/linux/services/master/view_maker.hpp"
 #include "services/framework_subscription.hpp"
+#include "services/network/network_directory.hpp"
 
 namespace meseta {
 
@@ -30,6 +31,7 @@ class HostedNamespace {
     KnownCluster cluster;
     services::AgentTimeouts agent_timeouts;
     services::AddressPool* address_pool = nullptr;
+    services::NetworkDirectory networks = {};
   };
 
   HostedNamespace(Shared& shared, std::string name);
@@ -66,6 +68,8 @@ class HostedNamespace {
   void send_order(AgentId agent, const services::DataOrder& order);
   void ask_for_paths(AgentId agent, services::PathQuestion question);
   void tell_agents();
+  void list_networks();
+  void follow_state();
   void subscribe();
   void follow_refusal();
   void update_head();
@@ -80,6 +84,7 @@ class HostedNamespace {
   Shared& shared_;
   std::string name_;
   NamespaceHead head_;
+  services::NetworkDirectory::Owner owner_;
   NamespaceEntries entries_;
   ViewMaker views_;
   std::string lock_;
@@ -94,8 +99,9 @@ class HostedNamespace {
   std::uint64_t agents_revision_ = 0;
   std::uint64_t ips_revision_ = 0;
   std::uint64_t ticks_ = 0;
-  bool touched_ = true;  // Since collect().
-  bool renewed_ = true;  // The revisions of its services are those of another policy.
+  bool touched_ = true;            // Since collect().
+  bool has_network_news_ = false;  // Its owner or the abilities of agents have changed.
+  bool renewed_ = true;            // The revisions of its services are those of another policy.
 };
 
 }  // namespace meseta

@@ -26,6 +26,7 @@ void KnownCluster::apply(const ClusterNews& news, Time now) {
     }
   }
   if (news.abilities) abilities_ = news.abilities;
+  if (news.owners) owners_ = *news.owners;
   if (news.quota_limits) quota_limits_ = *news.quota_limits;
   if (news.absent_agents) {
     absent_agents_.clear();

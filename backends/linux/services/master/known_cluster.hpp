@@ -27,6 +27,7 @@ class KnownCluster {
   [[nodiscard]] const std::vector<services::QuotaLimit>& quota_limits() const {
     return quota_limits_;
   }
+  [[nodiscard]] const NamespaceOwners& owners() const { return owners_; }
   // Of frameworks and of volumes.
   [[nodiscard]] std::vector<std::string> names() const;
   // Both without those that leave.
@@ -55,6 +56,7 @@ class KnownCluster {
   std::vector<std::string> problems_;
   std::shared_ptr<const services::ClusterAbilities> abilities_;
   std::vector<services::QuotaLimit> quota_limits_;
+  NamespaceOwners owners_;
 };
 
 }  // namespace meseta

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "api/codec/ids.hpp"
+#include "backends/linux/accounts/account_policy.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
 #include "backends/linux/daemon/transport/side_messages.hpp"
 #include "backends/linux/services/master/agent_reports.hpp"
@@ -123,6 +124,11 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
       news.abilities = abilities_ = std::move(abilities);
     if (auto limits = options_.reports.quota_limits(); limits != quota_limits_)
       news.quota_limits = quota_limits_ = std::move(limits);
+    if (auto all = options_.accounts != nullptr ? options_.accounts->get() : nullptr;
+        all != accounts_) {
+      accounts_ = std::move(all);
+      news.owners = NamespaceOwners::of(accounts_.get());
+    }
     if (thread_) {
       if (!news.empty())
         thread_->post([news = std::move(news)](NamespaceScheduler& all) { all.hear(news); });
@@ -229,6 +235,7 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
       [this](std::vector<SubscriptionEvent> events) {
         thread_->post([events = std::move(events)](NamespaceScheduler& all) { all.hear(events); });
       }};
+  std::shared_ptr<const accounts::Accounts> accounts_;  // As the thread has heard of them.
   std::unique_ptr<SchedulerThread> thread_;
 };
 

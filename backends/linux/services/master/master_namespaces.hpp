@@ -16,6 +16,10 @@
 
 namespace meseta {
 
+namespace accounts {
+class AccountPolicy;
+}
+
 class AgentReports;
 class MasterNetwork;
 class SideMessages;
@@ -37,6 +41,7 @@ class MasterNamespaces final : public ClusterServices {
     MasterNetwork& network;
     SideMessages& side;
     AgentReports& reports;
+    const accounts::AccountPolicy* accounts = nullptr;  // Null in a cluster without accounts.
   };
   // It is called in another thread, also after end().
   using Put = std::function<Result<void>(std::span<const EntryChange>)>;

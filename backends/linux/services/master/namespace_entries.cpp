@@ -347,8 +347,9 @@ void NamespaceEntries::store(const NamespaceHead& head, const services::State& s
   if (!state.held) {
     for (const std::string& name : std::exchange(others_, {})) changes.push_back({name});
   }
-  const EntryBody body{
-      encoded_bytes(HeadEntry{head, state.launches, state.gaps, state.services.size()})};
+  const EntryBody body =
+      encoded_body(HeadEntry{head, state.launches, state.gaps, state.services.size()},
+                   head.last_teams.empty() ? kEncoding : services::kComposeEncoding);
   if (std::exchange(head_, body) != body) changes.push_back({root_, entry_value(body)});
   auto next = services_.begin();
   for (const services::Service& service : state.services) {

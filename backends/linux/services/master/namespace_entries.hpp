@@ -25,6 +25,9 @@ struct NamespaceHead {
   bool adopted = false;            // Its state may not tell which variables are secrets.
   bool lost = false;               // It was made for a framework whose state is lost.
   bool has_listing_clients = false;
+  // See NamespaceOwners. It is empty unless a service has `networks`, so that earlier releases can
+  // read the heads of other namespaces.
+  std::string last_teams = {};
 
   // Whether the task is stored encrypted.
   [[nodiscard]] bool seals(const services::TaskSpec& task) const;
@@ -33,6 +36,7 @@ struct NamespaceHead {
   static void visit_fields(Self& self, V&& v) {
     services::visit_all(v, self.principal, self.user, self.volume_name, self.framework_id,
                         self.roles, self.adopted, self.lost, self.has_listing_clients);
+    services::visit_for_compose(v, self.last_teams);
   }
 };
 

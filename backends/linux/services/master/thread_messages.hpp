@@ -14,6 +14,7 @@
 
 #include "backends/linux/io/store/registry_store.hpp"
 #include "backends/linux/services/master/namespace_change.hpp"
+#include "backends/linux/services/master/namespace_owners.hpp"
 #include "backends/linux/services/master/namespace_view.hpp"
 #include "backends/linux/services/master/network_news.hpp"
 #include "services/abilities/abilities.hpp"
@@ -60,10 +61,11 @@ struct ClusterNews {
   std::optional<std::vector<std::string>> absent_agents;
   std::shared_ptr<const services::ClusterAbilities> abilities = {};  // Null: they have not changed.
   std::optional<std::vector<services::QuotaLimit>> quota_limits = {};
+  std::optional<NamespaceOwners> owners = {};
 
   [[nodiscard]] bool empty() const {
     return agents.empty() && !frameworks && !volumes && network.empty() && !absent_agents &&
-           !abilities && !quota_limits;
+           !abilities && !quota_limits && !owners;
   }
 };
 

@@ -17,7 +17,7 @@ ViewMaker::ViewMaker() : origin_(new_secret().substr(0, 13)), addresses_revision
 
 std::string ViewMaker::new_revision() { return origin_ + "." + std::to_string(++revisions_); }
 
-void ViewMaker::follow(const std::string& space, const services::State& state, Time wall,
+void ViewMaker::follow(const NetworkFacts& network, const services::State& state, Time wall,
                        bool all) {
   bool moved = false;
   lags_ = false;
@@ -35,6 +35,8 @@ void ViewMaker::follow(const std::string& space, const services::State& state, T
     ServiceView view{services::status_of(state, service), services::listed_addresses(service),
                      service.target.task.image, service.target.image};
     view.places = places_of(service);
+    for (services::Condition& one : network.conditions_of(service))
+      view.status.conditions.push_back(services::status_of(std::move(one)));
     static const std::vector<services::ConditionStatus> kNone;
     const auto& before = known.view ? known.view->status.conditions : kNone;
     services::date_conditions(before, wall, view.status.conditions);
@@ -45,7 +47,8 @@ void ViewMaker::follow(const std::string& space, const services::State& state, T
                         encoded_bytes(view.image_choice) + view.image;
     const bool stays = known.view && known.view->addresses == view.addresses;
     if (known.view) view.network = known.view->network;
-    auto entry = services::network_entry_of(space, service);
+    auto entry = services::network_entry_of(network.space, service);
+    if (entry) entry->joins.owner = network.owner;
     const bool routes_stay = view.network ? entry == *view.network : !entry;
     if (stays && routes_stay && bytes == known.bytes && has_same_parts) continue;
     if (!routes_stay) {

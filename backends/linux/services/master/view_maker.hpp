@@ -3,8 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -16,8 +18,14 @@ class ViewMaker {
  public:
   ViewMaker();
 
+  // What a view shows of the private network, and the state of its namespace does not tell.
+  struct NetworkFacts {
+    const std::string& space;
+    const std::optional<std::string>& owner;
+    std::function<std::vector<services::Condition>(const services::Service&)> conditions_of;
+  };
   // It passes over services whose revision is the same, unless `all` is set.
-  void follow(const std::string& space, const services::State& state, Time wall, bool all);
+  void follow(const NetworkFacts& network, const services::State& state, Time wall, bool all);
   // Adds services and revisions to `frame`. Null if that gives the same view as before.
   [[nodiscard]] std::shared_ptr<const NamespaceView> next(NamespaceView frame);
 

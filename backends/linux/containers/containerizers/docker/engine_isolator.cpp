@@ -16,6 +16,7 @@
 #include "backends/linux/containers/isolators/network/private_network.hpp"
 #include "backends/linux/containers/isolators/pids_cgroup.hpp"
 #include "backends/linux/containers/private_network/agent_network.hpp"
+#include "backends/linux/containers/private_network/hosts_file.hpp"
 #include "backends/linux/containers/private_network/membership.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
@@ -57,8 +58,7 @@ Result<void> EngineIsolator::prepare(const ContainerConfig& container, Container
 }
 
 Result<void> EngineIsolator::connect(const ContainerPlan& plan) const {
-  return options_.private_network->admit(plan.network.folder, plan.network.private_address,
-                                         plan.hostname);
+  return options_.private_network->admit(plan);
 }
 
 Result<void> EngineIsolator::reconnect(const ContainerPlan& plan) const {
@@ -77,6 +77,7 @@ Result<void> EngineIsolator::reconnect(const ContainerPlan& plan) const {
     if (!inside || docker::open_process(std::atoi(process.c_str()), id).get() < 0)
       return refuse("the agent does not see the process of the container");
     ::unlink(folder.namespace_path().c_str());
+    private_network::follow_hosts_file_of(process, folder.path() + "/hosts");
     TRY(inside->keep_at(folder.namespace_path()));
   }
   return member->connect(folder.path());

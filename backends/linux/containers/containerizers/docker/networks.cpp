@@ -251,11 +251,13 @@ Result<void> set_private_network(const ContainerConfig& container, DockerBody& b
                           [](const auto& one) { return names_network(one.first); })) {
     return refuse("network: in the private network, expected NONE");
   }
+  const bool is_read_only = std::ranges::any_of(
+      container.wants.docker.parameters, [](const auto& one) { return one.first == "read-only"; });
   for (const std::string name : {"hosts", "resolv.conf"}) {
     const auto covers = [&](const auto& volume) { return volume.target == "/etc/" + name; };
     if (std::ranges::any_of(container.wants.volumes, covers)) continue;
-    body.host.add_text(
-        "Binds", NetworkFolder::of(container.id).path() + "/" + name + ":/etc/" + name + ":ro");
+    body.host.add_text("Binds", NetworkFolder::of(container.id).path() + "/" + name + ":/etc/" +
+                                    name + (name == "hosts" && !is_read_only ? ":rw" : ":ro"));
   }
   for (const auto& [path, value] : kPrivateNetworkSettings) {
     std::string name = std::string("net/") + path;

@@ -15,6 +15,8 @@ Result<void> plan_private_network(const ContainerConfig& container, ContainerPla
     return refuse("expected an address in the private network, and no other network");
   plan.network.folder = NetworkFolder::of(container.id).path();
   plan.network.private_address = container.wants.private_address;
+  plan.network.extra_hosts = container.wants.extra_hosts;
+  plan.network.resolver = container.wants.resolver;
   return plan_hostname(container, plan);
 }
 
@@ -24,8 +26,9 @@ Result<void> PrivateNetwork::prepare(const ContainerConfig& container, Container
   if (!container.parent.empty()) plan_shared_network(container, plan.network);
   TRY(plan_names(container, plan));
   for (ContainerPlan::Mount& mount : plan.mounts) {  // A copy would miss later names.
-    if (mount.source == plan.network.folder + "/hosts")
-      mount.kind = ContainerPlan::Mount::Kind::Provided;
+    if (mount.source != plan.network.folder + "/hosts") continue;
+    mount.kind = ContainerPlan::Mount::Kind::Provided;
+    mount.read_only = container.wants.image.empty() || container.wants.read_only;
   }
   return {};
 }
@@ -33,7 +36,7 @@ Result<void> PrivateNetwork::prepare(const ContainerConfig& container, Container
 Result<void> PrivateNetwork::connect(const ContainerPlan& plan) const {
   const ContainerPlan::Network& network = plan.network;
   if (network.private_address.empty()) return {};
-  TRY(network_->admit(network.folder, network.private_address, plan.hostname));
+  TRY(network_->admit(plan));
   const auto container = NetworkNamespace::open(NetworkFolder(network.folder).namespace_path());
   TRY(container);
   TRY(container->run([] {

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/event/encoder.hpp"
+
 namespace meseta::private_network {
 namespace {
 
@@ -34,7 +36,7 @@ TEST(RouterTableTest, TheOnlyInstanceOfAServiceHasItsNames) {
   single.aliases = {"other"};
   single.is_single = true;
   const RouterTable table = router_table_with({single, network_entry("shop", 1)});
-  const std::vector<std::string> lines = table.names_in("shop");
+  const std::vector<std::string> lines = table.names_for(kFirstPrivateIp + 1);
   EXPECT_EQ(table.as_seen_by(kFirstPrivateIp + 1, lines),
             (std::vector<std::string>{"10.209.0.1 s0 s0.shop", "10.209.0.1 other other.shop",
                                       "10.209.0.4 s1 s1.shop"}));
@@ -63,21 +65,55 @@ TEST(RouterTableTest, OtherNamespacesSeeOnlyTheNamesThatAllowThem) {
   services::NetworkEntry open = network_entry("shop", 0);
   open.allowed = {"blog"};
   open.aliases = {"a.b"};
-  const RouterTable table = router_table_with({open, network_entry("shop", 1)});
-  EXPECT_EQ(table.names_in("shop"),
+  const RouterTable table = router_table_with(
+      {open, network_entry("shop", 1), network_entry("blog", 2), network_entry("other", 3)});
+  EXPECT_EQ(table.names_for(kFirstPrivateIp + 1),
             (std::vector<std::string>{"10.209.0.0 s0 s0.shop", "10.209.0.0 a.b a.b.shop",
                                       "10.209.0.4 s1 s1.shop"}));
-  EXPECT_EQ(table.names_in("blog"), std::vector<std::string>{"10.209.0.0 s0.shop"});
-  EXPECT_TRUE(table.names_in("other").empty());
+  EXPECT_EQ(table.names_for(kFirstPrivateIp + 9),
+            (std::vector<std::string>{"10.209.0.8 s2 s2.blog", "10.209.0.0 s0.shop"}));
+  EXPECT_EQ(table.names_for(kFirstPrivateIp + 13),
+            std::vector<std::string>{"10.209.0.12 s3 s3.other"});
   EXPECT_EQ(table.space_of(kFirstPrivateIp + 1), "shop");
   EXPECT_EQ(table.space_of(kFirstPrivateIp + 2), "");
+}
+
+TEST(RouterTableTest, TheRulesGrowLinearlyWithTheNamespacesInOneNetwork) {
+  const auto bytes_for = [](std::uint32_t count) {
+    std::vector<services::NetworkEntry> entries;
+    for (std::uint32_t i = 0; i < count; ++i) {
+      entries.push_back(network_entry("n" + std::to_string(i), i));
+      entries.back().joins = {.owner = "ann", .networks = {{.name = "edge", .external = true}}};
+    }
+    return router_table_with(entries).whole_script().size();
+  };
+  EXPECT_LT(bytes_for(1'000), 11 * bytes_for(100));
+}
+
+TEST(RouterTableTest, ReleasesWithAndWithoutNetworksReadEachOthersUpdates) {
+  services::NetworkEntry entry = network_entry("shop", 0);
+  const services::NetworkUpdate plain{.entries = {entry}};
+  entry.joins = {"ann", "shop", {{"back", true, false, {"db"}, {"blog"}}}};
+  const std::string bytes = to_bytes(services::NetworkUpdate{.entries = {entry}});
+  std::string earlier;
+  Encoder(earlier, services::kNetworkEncoding).encode(plain);
+  EXPECT_TRUE(bytes.starts_with(earlier));
+  const auto entries_in = [](const std::string& text) {
+    return services::read_network_update(text).value_or(services::NetworkUpdate()).entries;
+  };
+  EXPECT_TRUE(entries_in(earlier) == plain.entries);
+  EXPECT_TRUE(entries_in(bytes + "later fields") == std::vector{entry});
+  EXPECT_FALSE(services::read_network_update(bytes.substr(0, bytes.size() - 1)));
+  entry.joins.networks[0].name = "back/open";
+  EXPECT_FALSE(
+      services::read_network_update(to_bytes(services::NetworkUpdate{.entries = {entry}})));
 }
 
 TEST(RouterTableTest, ANewLeaderRemovesNeitherAbsentAgentsNorNamespacesThatItCannotRead) {
   RouterTable table = router_table_with({network_entry("shop", 0), network_entry("blog", 1)});
   RouterTable::Change change;
   table.apply({.whole = true, .receiver = {1, 5051}, .kept = {"shop"}}, change);
-  EXPECT_TRUE(table.names_in("blog").empty());
+  EXPECT_TRUE(table.names_for(kFirstPrivateIp + 5).empty());
   EXPECT_EQ(table.peers().at({2, 5051}).addresses, (std::set<Ip>{kFirstPrivateIp + 2, 0x0adf0002}));
   RouterTable restarted;
   restarted.apply(table.as_update(), change);

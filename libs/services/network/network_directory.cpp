@@ -1,0 +1,160 @@
+#include "services/network/network_directory.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "services/network/network_reach.hpp"
+#include "services/report/condition.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+bool joins_networks(const Service& service) {
+  return !service.removed && service.target.task.private_network;
+}
+
+Condition unjoined_network(const JoinedNetwork& network, const std::string& what,
+                           std::string remedy) {
+  return {ConditionKind::MayNotWork, "the network " + network.name + " " + what, std::move(remedy),
+          network.name};
+}
+
+}  // namespace
+
+void NetworkDirectory::list(const std::string& space, const Space& its, bool present) {
+  const auto note = [&](std::map<Owner, std::set<std::string>>& by_owner) {
+    std::set<std::string>& spaces = by_owner[its.owner];
+    present ? void(spaces.insert(space)) : void(spaces.erase(space));
+    if (spaces.empty()) by_owner.erase(its.owner);
+  };
+  for (const auto& [network, use] : its.uses) {
+    Users& users = users_[network];
+    note(users.all);
+    if (use.is_open) note(users.open);
+    for (const auto& [owner, spaces] : users.all) changed_.insert(spaces.begin(), spaces.end());
+    if (users.all.empty()) users_.erase(network);
+  }
+}
+
+void NetworkDirectory::put(const std::string& space, const Owner& owner, const State& state) {
+  Space next{.owner = owner};
+  for (const Service& service : state.services) {
+    if (!joins_networks(service)) continue;
+    const std::string project = network_project_of(service);
+    for (const JoinedNetwork& one : networks_of(space, {owner, project, service.terms.networks})) {
+      Use& use = next.uses[network_key(one.name)];
+      use.is_open = use.is_open || !is_private_to_project(one, space, project);
+      use.is_declared = use.is_declared || !one.external;
+      use.projects.insert(service.project.name);
+      use.shared_with.insert(one.shared_with.begin(), one.shared_with.end());
+    }
+  }
+  Space& known = spaces_[space];
+  if (known.owner != next.owner || known.uses != next.uses) {
+    list(space, known, false);
+    known = std::move(next);
+    list(space, known, true);
+  }
+  if (!known.uses.empty()) return;
+  spaces_.erase(space);
+  changed_.erase(space);
+}
+
+const NetworkDirectory::Use* NetworkDirectory::use_of(const std::string& space,
+                                                      const std::string& network) const {
+  const auto its = spaces_.find(space);
+  if (its == spaces_.end()) return nullptr;
+  const auto use = its->second.uses.find(network_key(network));
+  return use == its->second.uses.end() ? nullptr : &use->second;
+}
+
+// Returns another namespace of the same owner that names the network, or an empty text.
+std::string NetworkDirectory::partner_of(const std::string& space, const std::string& network,
+                                         bool only_open) const {
+  const Owner& owner = spaces_.at(space).owner;
+  const Users& users = users_.at(network_key(network));
+  const auto& by_owner = only_open ? users.open : users.all;
+  const auto spaces = by_owner.find(owner);
+  if (!owner || spaces == by_owner.end()) return "";
+  const auto other =
+      std::ranges::find_if(spaces->second, [&](const std::string& one) { return one != space; });
+  return other == spaces->second.end() ? "" : *other;
+}
+
+// A service with `shared_with` has said whom it wants, so other strangers are not reported. `key`
+// is how its file writes `shared_with`.
+std::optional<Condition> NetworkDirectory::review(const std::string& space,
+                                                  const JoinedNetwork& network,
+                                                  const std::string& key) const {
+  const Use* const own = use_of(space, network.name);
+  if (own == nullptr) return std::nullopt;
+  const Owner& owner = spaces_.at(space).owner;
+  bool joins = own->is_declared || own->projects.size() > 1 ||
+               !partner_of(space, network.name, false).empty();
+  for (const std::string& other : network.shared_with) {
+    const Use* const theirs = use_of(other, network.name);
+    if (theirs == nullptr || other == space || (owner && spaces_.at(other).owner == owner))
+      continue;
+    joins = true;
+    if (theirs->shared_with.contains(space)) continue;
+    return unjoined_network(network, "does not join " + other + ", which has not agreed",
+                            "add " + space + " to " + key + " of the network in " + other);
+  }
+  if (!network.external) return std::nullopt;
+  for (const auto& [other_owner, spaces] : users_.at(network_key(network.name)).all) {
+    if (!network.shared_with.empty()) break;
+    if (other_owner == owner) continue;
+    const std::string& other = *spaces.begin();
+    return unjoined_network(
+        network, "does not join " + other + ", which names it too but has another owner",
+        "to join them, add " + other + " to its " + key + " here, and " + space + " there");
+  }
+  if (joins) return std::nullopt;
+  return unjoined_network(network, "is external, but joins no other namespace",
+                          "deploy the other services that use it, or remove `external`");
+}
+
+// The table of needs covers only services that have `networks`.
+std::optional<Condition> NetworkDirectory::review_defaults(const std::string& space,
+                                                           const Service& service,
+                                                           const ClusterAbilities& cluster) const {
+  for (const JoinedNetwork& network :
+       networks_of(space, {.project = network_project_of(service)})) {
+    if (use_of(space, network.name) == nullptr) continue;
+    const std::string other = partner_of(space, network.name, true);
+    if (other.empty()) continue;
+    for (const Instance& one : service.instances) {
+      const Abilities* const agent = one.live() ? cluster.find(one.agent) : nullptr;
+      if (agent == nullptr || !agent->lacks.contains(Ability::NetworkParts)) continue;
+      const Abilities::Lack& lack = agent->lacks.at(Ability::NetworkParts);
+      return unjoined_network(
+          network, "does not join " + other + " on " + one.hostname + " (" + lack.why + ")",
+          lack.remedy);
+    }
+  }
+  return std::nullopt;
+}
+
+std::vector<Condition> NetworkDirectory::conditions_of(const std::string& space,
+                                                       const Service& service,
+                                                       const ClusterAbilities* cluster) const {
+  std::vector<Condition> all;
+  if (!joins_networks(service)) return all;
+  const std::vector<JoinedNetwork>& networks = service.terms.networks;
+  if (are_all_internal(networks) && !service.terms.published.empty()) {
+    all.push_back({ConditionKind::NoEffect,
+                   "its ports are not published, because all its networks are internal",
+                   "add a network that is not internal", "publish"});
+  }
+  const std::string key = service.project.empty() ? "`shared_with`" : "`x-meseta.shared_with`";
+  for (const JoinedNetwork& network : networks) {
+    if (auto found = review(space, network, key)) all.push_back(*std::move(found));
+  }
+  if (networks.empty() && cluster != nullptr) {
+    if (auto found = review_defaults(space, service, *cluster)) all.push_back(*std::move(found));
+  }
+  return all;
+}
+
+}  // namespace meseta::services

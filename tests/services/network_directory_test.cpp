@@ -1,0 +1,119 @@
+#include "services/network/network_directory.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "services/network/network_reach.hpp"
+
+namespace meseta::services::network_directory_test {
+namespace {
+
+using ::testing::HasSubstr;
+
+Service service_in(std::vector<JoinedNetwork> networks, const std::string& name = "web") {
+  Service service{.name = name};
+  service.target.task.private_network = true;
+  service.terms.networks = std::move(networks);
+  service.address = 1;
+  return service;
+}
+
+JoinedNetwork edge(std::vector<std::string> shared_with = {}) {
+  return {.name = "edge", .external = true, .shared_with = std::move(shared_with)};
+}
+
+class NetworkDirectoryTest : public ::testing::Test {
+ protected:
+  void put(const std::string& space, const std::string& owner, Service service) {
+    states_[space].services = {std::move(service)};
+    directory_.put(space, owner, states_[space]);
+  }
+  std::string said_in(const std::string& space, const ClusterAbilities* cluster = nullptr) {
+    std::string text;
+    for (const Condition& one :
+         directory_.conditions_of(space, states_[space].services[0], cluster))
+      text += one.what + "; " + one.remedy;
+    return text;
+  }
+
+  NetworkDirectory directory_;
+  std::map<std::string, State> states_;
+};
+
+TEST_F(NetworkDirectoryTest, AnExternalNetworkIsReportedWhileItJoinsNobody) {
+  put("front", "ann", service_in({edge()}));
+  put("other", "ann", service_in({}));
+  EXPECT_THAT(said_in("front"), HasSubstr("joins no other namespace"));
+  EXPECT_TRUE(directory_.take_changed("front") && directory_.take_changed("other"));
+  put("blog", "ann", service_in({{"edge"}}));
+  EXPECT_EQ(said_in("front") + said_in("blog"), "");
+  EXPECT_TRUE(directory_.take_changed("front"));
+  EXPECT_FALSE(directory_.take_changed("other"));
+  put("blog", "ann", service_in({{"edge"}}, "renamed"));
+  EXPECT_FALSE(directory_.take_changed("front"));
+  directory_.put("blog", "ann", {});
+  EXPECT_TRUE(directory_.take_changed("front"));
+  EXPECT_NE(said_in("front"), "");
+}
+
+TEST_F(NetworkDirectoryTest, OtherOwnersAreToldHowToAgree) {
+  put("front", "ann", service_in({edge()}));
+  put("blog", "bob", service_in({edge({"front"})}));
+  EXPECT_THAT(said_in("front"), HasSubstr("add blog to its `shared_with` here"));
+  EXPECT_THAT(said_in("blog"), HasSubstr("add blog to `shared_with` of the network in front"));
+  put("shop", "cid", service_in({edge({"front"})}));
+  put("front", "ann", service_in({edge({"blog", "shop"})}));
+  EXPECT_EQ(said_in("front") + said_in("blog") + said_in("shop"), "");
+}
+
+TEST_F(NetworkDirectoryTest, TheNetworksOfAProjectHaveTheNamesThatDockerGivesThem) {
+  Service plain = service_in({});
+  plain.project.name = "my-app";
+  put("team", "ann", plain);
+  for (const char* const name : {"my_app_default", "myapp_default", "team_default"}) {
+    put("front", "ann", service_in({{.name = name, .external = true}}));
+    EXPECT_EQ(said_in("front"), "") << name;
+  }
+  plain.project.names_namespace = true;
+  put("team", "ann", plain);
+  put("front", "ann", service_in({{.name = "my-app_default", .external = true}}));
+  EXPECT_NE(said_in("front"), "");
+  EXPECT_TRUE(is_private_to_project({"my_app_back"}, "team", "my-app"));
+  EXPECT_TRUE(is_private_to_project({"myapp.bridge"}, "team", "my-app"));
+  EXPECT_FALSE(is_private_to_project({"my_apple_back"}, "team", "my-app"));
+}
+
+TEST_F(NetworkDirectoryTest, AnOlderAgentInAJoinedDefaultNetworkIsReported) {
+  ClusterAbilities cluster{.groups = {{}}, .group_of = {{AgentId(), 0}}};
+  cluster.groups[0].abilities.lacks[Ability::NetworkParts] = {"it is old", "upgrade it"};
+  Service plain = service_in({});
+  plain.instances.emplace_back().hostname = "n1";
+  put("blog", "ann", plain);
+  EXPECT_EQ(said_in("blog", &cluster), "");
+  put("front", "ann", service_in({{.name = "blog_default", .external = true}}));
+  EXPECT_EQ(said_in("front", &cluster), "");
+  EXPECT_THAT(said_in("blog", &cluster), HasSubstr("does not join front on n1"));
+}
+
+TEST_F(NetworkDirectoryTest, AServiceWithOnlyInternalNetworksPublishesNothing) {
+  Service service = service_in({{.name = "back", .internal = true}});
+  service.terms.published = {{.port = 80, .to = 80}};
+  put("shop", "ann", service);
+  EXPECT_THAT(said_in("shop"), HasSubstr("not published"));
+  EXPECT_TRUE(network_entry_of("shop", service).value_or(NetworkEntry()).published.empty());
+  service.terms.networks.push_back({"front"});
+  put("shop", "ann", service);
+  EXPECT_EQ(said_in("shop"), "");
+  EXPECT_EQ(network_entry_of("shop", service).value_or(NetworkEntry()).published.size(), 1U);
+}
+
+TEST(JoinedNetworks, AServiceCannotUseOneWithWhichItSharesNone) {
+  State state{.services = {service_in({{"back"}}, "db"), service_in({{"front"}})}};
+  state.services[1].target.task.uses = {"db"};
+  EXPECT_FALSE(check_private_network(state));
+  state.services[1].terms.networks.push_back({"back"});
+  EXPECT_TRUE(check_private_network(state));
+}
+
+}  // namespace
+}  // namespace meseta::services::network_directory_test
