@@ -169,7 +169,12 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
     return "tries " + version_text(service.target) + " again";
   }
   service.undone = 0;
-  const bool runs_again = finished_count(service) > 0;  // So does `docker compose up`.
+  // So does `docker compose up`. A new version waits for `depends_on`, and can fail.
+  const bool runs_again = finished_count(service) > 0;
+  if (runs_again && service.instances.empty()) {
+    service.aim_at({++service.versions, spec.task, service.target.image});
+    return "runs again as " + version_text(service.target);
+  }
   service.finished.clear();
   service.target.task = spec.task;  // It may tell better which variables are secrets.
   if (spec.terms.everywhere && !before.everywhere) return "scales to all agents";
@@ -251,7 +256,7 @@ Result<Updated> update_in_project(State& state, ServiceSpec spec, const ChangeFa
   spec.task.health = service->target.task.health;
   auto done = update(state, spec, facts, followers);
   if (done && follows_image)
-    done->text += "; a HEALTHCHECK of its image counts only from its next version";
+    done->text += "; a HEALTHCHECK of its image counts only once the service changes";
   return done;
 }
 

@@ -42,6 +42,26 @@ class ComposeUpgrades(ComposeCase):
         self.deploy(self.compose("checkout", renamed, name="shop"))
         self.assertEqual(self.inside("postgres", "cat /db/f"), "row")
 
+    @for_each_release(having=Has.COMPOSE)
+    def test_only_the_next_up_applies_the_settings_that_were_ignored(self, release: Release) -> None:
+        present = self.master.command[0]
+        self.switch_master(release.program)
+        file = self.compose("shop", {"db": {"volumes": ["rows:/db"], "cap_drop": ["ALL"]}, "app": {}})
+        self.run_program(release.program, "up", file, "--pull", "missing")
+        self.inside("db", "echo row > /db/f")
+        db, app = self.instances("db"), self.instances("app")
+
+        self.switch_master(present)
+        self.until(lambda: "ready" in self.leaders_page(f"/services/{self.space}/db"))
+        self.assertEqual(self.instances("db"), db)
+        said = self.deploy(file)
+
+        self.assertIn("db: updates to version 2; changes health, dropped_capabilities", said)
+        self.assertIn("CapBnd:\t0000000000000000", self.inside("db", "cat /proc/self/status"))
+        self.assertEqual(self.inside("db", "cat /db/f"), "row")
+        self.assertIn("a HEALTHCHECK of its image counts only once the service changes", said)
+        self.assertEqual(self.instances("app"), app)
+
     @for_each_release(having=Has.NAMESPACES, lacking=Has.COMPOSE)
     def test_a_pipeline_that_converts_keeps_its_data_with_either_program(self, release: Release) -> None:
         file, converted = self.compose("shop", {"db": {"volumes": ["rows:/db", "logs:/logs"]}}), str(self.folder / "shop.yaml")

@@ -73,7 +73,7 @@ class HealthAndEnds(NamespaceCase):
                    "--images-dir", str(self.folder / "images"), "--container-admins", "*",
                    "--docker-registry", f"127.0.0.1:{closed_port(self)}")
 
-    def statuses(self) -> dict[str, Json]:
+    def all_services(self) -> dict[str, Json]:
         return {one["name"]: one for one in json.loads(self.leaders_page(f"/services/{self.space}"))["services"]}
 
     def rows(self) -> dict[str, str]:
@@ -100,13 +100,13 @@ class HealthAndEnds(NamespaceCase):
         self.assertIn("sick has failed", self.meseta("up", file, "--pull", "missing", "--wait", "200s", status=1))
 
         expected = {name: state for name, (state, _) in SERVICES.items()}
-        self.until(lambda: {name: one["state"] for name, one in self.statuses().items()} == expected, 200)
+        self.until(lambda: {name: one["state"] for name, one in self.all_services().items()} == expected, 200)
         self.assertEqual(self.rows(), dict.fromkeys(FINISHED, "row\n"))
-        sick = self.statuses()["sick"]
+        sick = self.all_services()["sick"]
         self.assertIn("the image's HEALTHCHECK `test -e /tmp/ready` exited with status 1", sick["detail"])
         self.meseta("exec", "sick", "--", "touch", "/tmp/ready")
-        self.until(lambda: self.statuses()["sick"]["state"] == "ready")
-        self.assertEqual(self.statuses()["sick"]["instances"][0]["task"], sick["instances"][0]["task"])
+        self.until(lambda: self.all_services()["sick"]["state"] == "ready")
+        self.assertEqual(self.all_services()["sick"]["instances"][0]["task"], sick["instances"][0]["task"])
 
     def test_without_docker(self) -> None:
         self.start_cluster("mesos")
@@ -129,7 +129,7 @@ class HealthAndEnds(NamespaceCase):
         for stop in (lambda: self.engine.ask("POST", f"/containers/{self.engine.containers()[0]}/stop"), restart_engine):
             before = self.tasks()
             stop()
-            self.until(lambda before=before: self.statuses()["web"]["state"] == "ready" and self.tasks() != before)
+            self.until(lambda before=before: self.all_services()["web"]["state"] == "ready" and self.tasks() != before)
 
 
 if __name__ == "__main__":

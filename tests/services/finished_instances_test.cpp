@@ -137,7 +137,8 @@ TEST(FinishedInstances, TheNextUpSaysThatItRunsAgain) {
   seed.settle();
   ASSERT_TRUE(seed.end(0, TaskState::Finished));
 
-  EXPECT_EQ(seed.up(), "seed: runs again\n");
+  EXPECT_EQ(seed.up(), "seed: runs again as version 2\n");
+  EXPECT_EQ(launchable(seed.service()), 0U);  // It first waits for its `depends_on`.
 }
 
 }  // namespace

@@ -73,6 +73,20 @@ TEST(ImageChecks, AnUnhealthyVersionDoesNotReplaceTheGoodOne) {
   EXPECT_TRUE(db->instances.at(1).is_stopping());
 }
 
+TEST(ImageChecks, AnInstanceThatTurnsUnhealthyDuringItsUpdateFailsIt) {
+  State state;
+  ready_service(state, spec_with_image_check());
+  bring_up(state, {spec_with_image_check("two")});
+  Service& db = *state.find("db");
+  Instance& fresh = start_undecided(db);
+  fresh.proven = true;
+  fresh.failed_checks = 1;
+
+  reconcile_at(db, {});
+
+  EXPECT_EQ(db.stage, Service::Stage::Stopped);
+}
+
 TEST(ImageChecks, OnlyThoseThatAskForHealthWaitForTheVerdict) {
   ServiceSpec patient = spec_of("migrate", 1);
   patient.terms.depends_on = {"db"};
@@ -117,7 +131,7 @@ TEST(ImageChecks, AnUnchangedComposeFileOfAnEarlierReleaseRestartsNothing) {
   using ::testing::StartsWith;
 
   EXPECT_THAT(answer_after({}, {.of_image = Health::OfImage::Used}),
-              StartsWith("db: unchanged; a HEALTHCHECK of its image counts only from"));
+              StartsWith("db: unchanged; a HEALTHCHECK of its image counts only once"));
   EXPECT_EQ(answer_after(by_shell, by_words("a b")), "db: unchanged\n");
   EXPECT_THAT(answer_after(by_shell, by_words("c")), StartsWith("db: updates"));
   EXPECT_THAT(answer_after(by_shell, {.of_image = Health::OfImage::Used}),

@@ -85,6 +85,7 @@ Result<void> check_container(const Rights& rights, const api::Container& wants,
   for (const auto& [asked, field] : privileges) {
     if (asked) return not_granted(rights, "container." + std::string(field), "--privileged");
   }
+  for (const std::string& device : wants.read_only_devices) TRY(check_mounted_path(rights, device));
   if (!wants.private_address.empty()) return refuse("the private network is only for services");
   TRY(check_network(rights, wants.docker.network));
   for (const auto& network : wants.networks) {

@@ -38,7 +38,7 @@ bool DataPlanner::keeps_whole_volume(const DataUse& use, const std::string& subp
   }
   if (!of_project_) return false;
   // No source of a volume has a colon.
-  const std::string mark = "whole:" + use.found->folder + ":" + target + ":" + subpath;
+  const std::string mark = "whole:" + use.found->folder + ":" + subpath;
   const Service* const holder = holder_for(use.found->owner);
   const bool is_marked =
       holder != nullptr && std::ranges::count(holder->data_names, mark, &DataName::source) > 0;

@@ -33,18 +33,20 @@ bool is_checked_by_image(const Service& service, const Instance& instance) {
 }
 
 Time watch_image_check(Service& service, const Instance& instance, Time now) {
-  const bool is_on_trial = service.stage == Service::Stage::Rolling && !instance.proven &&
+  const bool is_on_trial = service.stage == Service::Stage::Rolling &&
                            instance.version == service.target.number &&
                            (!service.stable || service.stable->number != instance.version);
   if (!is_on_trial) return kTimeMax;
   const UpdateTerms& update = service.terms.update;
-  const Time due = instance.unchanged.value_or(now) + update.timeout;
+  const Health& health = service.target.task.health;
+  const Duration patience =
+      std::max(update.timeout, health.grace + health.interval * (health.failures_max + 1));
+  const Time due = instance.unchanged.value_or(now) + patience;
   if (instance.failed_checks == 0 && now < due) return due;
   // No instance is replaced, so there would be no second failure.
   service.failures = std::max(service.failures + 1, update.failures_max) - 1;
   note_failure(service, instance.version,
-               instance.failed_checks == 0
-                   ? "not healthy within " + print_duration(update.timeout.ns)
+               instance.failed_checks == 0 ? "not healthy within " + print_duration(patience.ns)
                : instance.check_failure.empty() ? "the health check failed"
                                                 : instance.check_failure,
                now);

@@ -17,8 +17,8 @@ namespace meseta::services {
 // Returns true if the health of the instance is decided by the check of its image.
 [[nodiscard]] bool is_checked_by_image(const Service& service, const Instance& instance);
 
-// Fails the update of an instance that has never been healthy, if its image calls it unhealthy or
-// `update.timeout` has passed. Returns when it must be called again.
+// Fails the update to the version of an instance that is not healthy, if its image calls it
+// unhealthy or `update.timeout` has passed. Returns when it must be called again.
 [[nodiscard]] Time watch_image_check(Service& service, const Instance& instance, Time now);
 
 // Sets Progress::has_started, for which `only_started` waits. Returns when it must be called again.
@@ -28,7 +28,7 @@ namespace meseta::services {
 [[nodiscard]] std::optional<Condition> find_unchecked_image(const Service& service);
 
 // Returns true if `task` differs from the deployed task only in health settings that an earlier
-// release has not read from a Compose file. They wait for the next version of a service that works.
+// release has not read from a Compose file. They wait for another change of a service that works.
 [[nodiscard]] bool only_gains_compose_health(const TaskSpec& deployed, const TaskSpec& task);
 
 }  // namespace meseta::services
