@@ -16,8 +16,8 @@ from two_computers import need
 
 SECOND = 10**9
 WAITS = ["sh", "-c", "trap 'exit 0' TERM; sleep 600 & wait"]
-LATE = ["sh", "-c", "sleep 3; touch /tmp/ready /out/db; exec sleep 600"]
-CHECK = {"Test": ["CMD-SHELL", "test -e /tmp/ready"], "Interval": SECOND, "Retries": 2}
+LATE = ["sh", "-c", "sleep 3; touch /ready /out/db; exec sleep 600"]
+CHECK = {"Test": ["CMD-SHELL", "test -e /ready"], "Interval": SECOND, "Retries": 2}
 
 
 def adds_row(name: str, more: str = "") -> list[str]:
@@ -103,8 +103,8 @@ class HealthAndEnds(NamespaceCase):
         self.until(lambda: {name: one["state"] for name, one in self.all_services().items()} == expected, 200)
         self.assertEqual(self.rows(), dict.fromkeys(FINISHED, "row\n"))
         sick = self.all_services()["sick"]
-        self.assertIn("the image's HEALTHCHECK `test -e /tmp/ready` exited with status 1", sick["detail"])
-        self.meseta("exec", "sick", "--", "touch", "/tmp/ready")
+        self.assertIn("the image's HEALTHCHECK `test -e /ready` exited with status 1", sick["detail"])
+        self.meseta("exec", "sick", "--", "touch", "/ready")
         self.until(lambda: self.all_services()["sick"]["state"] == "ready")
         self.assertEqual(self.all_services()["sick"]["instances"][0]["task"], sick["instances"][0]["task"])
 

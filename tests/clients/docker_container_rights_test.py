@@ -95,6 +95,14 @@ class ContainerRights(JoinedCase):
         self.up(service(image="box", containerizer="mesos", pids_limit=4_000_000, dropped_capabilities=["KILL"]))
         self.assertEqual(self.inside("web", LIBRARY + "cgroup pids.max pids/pids.max; status CapBnd"), "32768 CapBnd: 00000000a00405db")
 
+    def test_the_project_of_a_team_runs_without_a_sysctl_that_it_may_not_set(self) -> None:
+        file = self.team.file({"private_network": True, "namespace": "blog", "project": {"name": "blog"},
+                               "services": [service(image="box", sysctls={"net.ipv4.tcp_rmem": "4096 4097 4098"})]})
+        self.addCleanup(self.team.run, "down", "-n", "blog", "--yes")
+        self.team.run("up", file, "--pull", "missing", "--wait", "2m")
+        self.assertIn("it runs without its sysctls net.ipv4.tcp_rmem", self.team.run("ps", "web"))
+        self.assertNotIn("4097", self.inside("web", "cat /proc/sys/net/ipv4/tcp_rmem"))
+
     @unittest.skipUnless(Path("/dev/fuse").exists(), "needs /dev/fuse")
     def test_a_read_only_device_cannot_be_written(self) -> None:
         self.up(*(service(f"{name}-reads", image="box", **more, devices=["/dev/fuse:/dev/it:ro"]) for name, more in KINDS.items()))

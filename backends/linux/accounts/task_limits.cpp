@@ -207,6 +207,18 @@ Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
   return check_network(rights, task.network);
 }
 
+void leave_out_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec) {
+  std::string names;
+  std::erase_if(spec.task.container.sysctls, [&](const services::ContainerSettings::Pair& one) {
+    if (is_unlimited(rights) || services::is_harmless_sysctl(one.name)) return false;
+    names += (names.empty() ? "" : ", ") + one.name;
+    return true;
+  });
+  if (names.empty()) return;
+  spec.terms.warnings.push_back("it runs without its sysctls " + names +
+                                ", for which its account needs --privileged");
+}
+
 Result<void> check_published(const Rights& rights, const services::Terms& terms) {
   for (const services::PublishedPort& one : terms.published) {
     const std::string port = std::to_string(one.port);

@@ -22,6 +22,9 @@ namespace meseta::accounts {
 [[nodiscard]] Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
                                          const std::string& user);
 [[nodiscard]] Result<void> check_published(const Rights& rights, const services::Terms& terms);
+// Replaces the sysctls that check_service() would refuse by a warning. Earlier releases have
+// ignored the sysctls of Compose files, and those files must still deploy.
+void leave_out_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec);
 
 // A task that is refused becomes an invalid one, whose payload says why. `account` is that of the
 // framework's principal, or null.

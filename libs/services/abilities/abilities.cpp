@@ -21,7 +21,6 @@ constexpr auto kAbilityTraits = std::to_array<AbilityTraits>({
     {Ability::MemoryLimit, "memory_limit", "does not limit memory"},
     {Ability::IsolatedCommands, "isolated_commands", "does not limit plain commands"},
     {Ability::CpuCgroup, "cpu_cgroup", "does not limit processors"},
-    {Ability::CpuQuota, "cpu_quota", "does not limit processors"},
     {Ability::DiskLimit, "disk_limit", "does not limit the size of volumes"},
     {Ability::Conntrack, "conntrack", "cannot move UDP flows away from a stopped instance"},
     {Ability::ImageChecks, "image_checks", "does not run the HEALTHCHECK of images"},

@@ -35,7 +35,6 @@ enum class Ability : std::uint8_t {
   MemoryLimit,
   IsolatedCommands,
   CpuCgroup,
-  CpuQuota,
   DiskLimit,
   Conntrack,
   ImageChecks,

@@ -124,7 +124,6 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
              Reactor& reactor, const std::string& init) {
     auto made = std::make_shared<Containerizers>();
     made->isolates_gpus_ = engine.gpus != nullptr;
-    made->limits_cpus_ = options.cfs_quota;
     made->limits_disk_ = engine.volume_quota != nullptr && options.disk_enforced;
     made->of_mesos_ = isolations[0];
     made->of_process_ = isolations[1];

@@ -79,7 +79,6 @@ class Containerizers {
   std::shared_ptr<const Isolation> of_process_;
   api::Container default_container_;
   bool isolates_gpus_ = false;
-  bool limits_cpus_ = false;
   bool limits_disk_ = false;
   bool sweeps_ = false;
 };

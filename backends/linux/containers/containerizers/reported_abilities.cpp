@@ -18,8 +18,6 @@ services::Abilities Containerizers::abilities() const {
   all.note(
       Ability::Docker, place_of("docker") != tried_.end(),
       {"--containerizers lacks docker", "install Docker, and set --containerizers=docker,mesos"});
-  all.note(Ability::CpuQuota, limits_cpus_,
-           {"its agent lacks --cgroups-enable-cfs", "start the agents with --cgroups-enable-cfs"});
   all.note(Ability::DiskLimit, limits_disk_,
            {"its agent lacks disk/du or --enforce-container-disk-quota",
             "add disk/du to --isolation, and set --enforce-container-disk-quota"});

@@ -164,6 +164,7 @@ void ChangeRequests::change(const Job& job) {
   if (is_up && !copy.exists && user.empty()) {
     return finish(job, refused(400, "user: expected the user as which the new namespace runs"));
   }
+  access.leave_out_ungranted(request.change.stack);
   if (const auto allowed = access.check(request.change, copy.state); !allowed) {
     return finish(job, refused(403, allowed.error().message));
   }

@@ -113,6 +113,12 @@ Result<void> NamespaceAccess::check_task(const std::string& service,
   return need(Action::CreateVolumes, task.role, service, "create volumes" + role);
 }
 
+void NamespaceAccess::leave_out_ungranted(services::Stack& stack) const {
+  if (stack.project.empty() || !parties_.rights) return;
+  for (services::ServiceSpec& spec : stack.services)
+    accounts::leave_out_ungranted_sysctls(*parties_.rights, spec);
+}
+
 Result<void> NamespaceAccess::check_running(const services::Service& service) const {
   TRY(check_task(service.name, service.target.task));
   const bool by_other = parties_.caller != parties_.owner;

@@ -31,6 +31,8 @@ class NamespaceAccess {
 
   [[nodiscard]] bool may_see() const;
   [[nodiscard]] bool may_change() const;
+  // Removes from a Compose project what the caller may not set, and what it can run without.
+  void leave_out_ungranted(services::Stack& stack) const;
   // `state` is that before the change.
   [[nodiscard]] Result<void> check(const services::Change& change,
                                    const services::State& state) const;
