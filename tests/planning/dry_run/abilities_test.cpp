@@ -109,6 +109,11 @@ std::map<std::string_view, KeyExample> key_examples() {
                                  {Ability::Images, Ability::RegistryLogins},
                                  {},
                                  {Ability::RegistryLogins}};
+  all["networks"] = {[](services::ServiceSpec& s) {
+                       s.task.private_network = true, s.terms.networks = {{"back"}};
+                     },
+                     {Ability::PrivateNetwork},
+                     {Ability::NetworkParts}};
   return all;
 }
 
