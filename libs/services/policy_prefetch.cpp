@@ -85,6 +85,7 @@ bool ServicesPolicy::advance_prefetches(Service& service, Time now, Calls& calls
     }
     if (!prefetch.task && !service.logins.empty()) {
       const AgentFitness fitness(host_->abilities(), service, service.target.task);
+      if (fitness.is_awaited(agent)) continue;  // Its report makes every service due.
       if (fitness.is_unable(agent)) {  // It must not get the logins, and gets no instance either.
         prefetch.images.clear();
         service.due = now;

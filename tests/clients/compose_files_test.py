@@ -71,6 +71,12 @@ class ComposeFilesTest(ComposeFolder):
         self.has(text, "P=own", "U=own.b.a.")
         self.has(notes, "NONE in b.env is not set")
 
+    def test_a_variable_with_only_a_comment_stays_empty_and_has_a_note(self) -> None:
+        self.write({"compose.yaml": "name: shop\n" + WEB, ".env": "COMPOSE_PROJECT_NAME= # optional\n"})
+        text, notes = self.convert()
+        self.has(text, "namespace: shop")
+        self.has(notes, "COMPOSE_PROJECT_NAME in .env is empty, but Compose takes its comment as the value")
+
     def test_the_variable_for_the_project_has_the_name_that_compose_gives_it(self) -> None:
         self.write({"compose.yaml": "name: ${P:-My.Shop}\nservices: {web: {image: x, environment: [COMPOSE_PROJECT_NAME]}}"})
         self.has(self.convert()[0], "namespace: my-shop", "COMPOSE_PROJECT_NAME=myshop")

@@ -223,7 +223,7 @@ class ComposeTable(unittest.TestCase):
         self.folder.mkdir()
         (self.folder / "word.txt").write_text("a")
         (self.folder / "a.env").write_text("F=g h\nA=loses\n")
-        (self.folder / "comments.env").write_text("G= # h\nI=j # k\nL=m#n\n")
+        (self.folder / "comments.env").write_text("G=#h\nI=j # k\nL=m#n\n")
 
     def compare(self, services: Json, definitions: Json = None) -> Comparison:
         file = self.folder / "compose.yaml"

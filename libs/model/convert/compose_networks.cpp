@@ -174,6 +174,17 @@ void ComposeNetworks::add_alias(const std::string& name, const ForeignValue& fro
   if (claim(name, keys, from, to)) to.append("aliases", text_node(name), from);
 }
 
+bool ComposeNetworks::is_repeated(const std::string& address, std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789";
+  for (text = addresses_.empty() ? text : ""; !text.empty();) {
+    text.remove_prefix(std::min(text.find_first_of(kDigits), text.size()));
+    const std::string_view word = text.substr(0, text.find_first_not_of("0123456789."));
+    if (std::ranges::count(word, '.') == 3) ++addresses_[std::string(word)];
+    text.remove_prefix(word.size());
+  }
+  return addresses_[address] > 1;
+}
+
 void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
                                 const std::string& text) {
   ServiceDraft& to = *stack.find(service.key());
@@ -187,7 +198,7 @@ void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
         add_alias(alias.peek(), alias, service, to);
     }
     const std::string& address = network["ipv4_address"].peek();
-    if (!address.empty() && text.find(address) != text.rfind(address))
+    if (!address.empty() && is_repeated(address, text))
       report(ComposeCase::FixedAddress, network["ipv4_address"], {to.name()});
   }
   if (!to.has_one_instance() && checks_host(service, service.key()))

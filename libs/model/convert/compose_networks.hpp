@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -50,6 +51,8 @@ class ComposeNetworks {
   void add_alias(const std::string& name, const ForeignValue& from, const ForeignValue& service,
                  ServiceDraft& to);
   void add_names(const ForeignValue& service, StackDraft& stack, const std::string& text);
+  // Returns true if `text` has the address more than once. It must be the same text at each call.
+  [[nodiscard]] bool is_repeated(const std::string& address, std::string_view text);
   void join(const ForeignValue& service, ServiceDraft& to);
 
   ForeignValue root_;
@@ -60,6 +63,7 @@ class ComposeNetworks {
   std::set<std::string> read_;  // The keys of the definitions that have been read.
   // The service that has a name, by the key of a network and that name.
   std::map<std::pair<std::string, std::string>, std::string> owners_;
+  std::map<std::string, std::size_t> addresses_;  // How often the text has each IPv4 address.
 };
 
 }  // namespace meseta::convert

@@ -388,7 +388,10 @@ class ComposeProject {
         (std::filesystem::path(file_.folder) / from.text(from["path"].text())).lexically_normal();
     const bool required = !from["required"].given() || from["required"].is_true();
     const auto text = file_.files.read(path);
-    if (file_.is_file && file_.is_file(path)) TRY(text);
+    if (!text && file_.is_file && file_.is_file(path)) {
+      if (required) TRY(text);
+      from.note("left out: " + text.error().message);
+    }
     if (!text && required) from.obstruct(text.error().message);
     const auto values = variables_.parse(text.value_or(""), path, &known, from["format"].is("raw"));
     TRY(values);

@@ -170,7 +170,6 @@ Result<std::string> ComposeVariables::take_value(std::string_view& text) {
   take_front(text, text.find_first_not_of(" \t"));
   if (!text.starts_with('"') && !text.starts_with('\'')) {
     std::string_view value = take_front(text, text.find_first_of("\r\n"));
-    // As in Compose, a comment needs a value before it: `A= # b` sets A to `# b`.
     value = value.substr(0, value.find(" #"));
     return expand(value.substr(0, value.find_last_not_of(" \t") + 1), 0);
   }
@@ -191,6 +190,13 @@ Result<void> ComposeVariables::take_line(std::string_view& text) {
   take_front(text, text.find_first_not_of(" \t"));
   const std::string_view sign = take_front(text, 1);
   if (sign == "=" || sign == ":") {
+    // Deployed projects have their names and their paths from this reading.
+    if (const std::size_t begin = text.find_first_not_of(" \t");
+        begin != 0 && begin != std::string_view::npos && text[begin] == '#') {
+      take_front(text, text.find_first_of("\r\n"));
+      notes_.lines.emplace_back(1, "the variable " + name + " in " + env_file_ +
+                                       " is empty, but Compose takes its comment as the value");
+    }
     const auto value = take_value(text);
     TRY(value);
     earlier_[name] = *value;

@@ -23,14 +23,15 @@ ComposeChoice choice_alone(const Flags& flags) {
 
 // Returns the namespace in which services of the file may have been deployed from it alone, or an
 // empty text.
-std::string space_of_earlier_reading(const Flags& flags, const services::Stack& alone) {
+Result<std::string> space_of_earlier_reading(const Flags& flags, const services::Stack& alone) {
   for (const std::string& space : {alone.space, alone.earlier_space}) {
     if (space.empty()) continue;
     const auto link = link_to_space(flags, space);
     if (!link) continue;
-    const ServicesView view = (*link)->look(Detail::Brief, "").value_or(ServicesView());
+    const auto view = (*link)->look(Detail::Brief, "");
+    TRY(view);
     const auto is_there = [&](const services::ServiceSpec& spec) {
-      const services::ServiceStatus* const service = view.find(spec.name);
+      const services::ServiceStatus* const service = view->find(spec.name);
       return service != nullptr &&
              (service->project.empty() || service->project.file == alone.project.file);
     };
@@ -96,7 +97,9 @@ Result<StackFile> read_file_to_deploy(const Flags& flags, ServicesFile file) {
   if (!alone || !alone->obstacles.empty() || alone->compose_text.empty() ||
       (!whole && alone->further_inputs.empty()))
     return without_obstacles(std::move(whole));
-  const std::string space = space_of_earlier_reading(flags, alone->stack);
+  const auto found = space_of_earlier_reading(flags, alone->stack);
+  if (!found && whole && whole->obstacles.empty()) TRY(found);
+  const std::string space = found.value_or("");
   if (space.empty()) return without_obstacles(std::move(whole));
   const std::string inputs = separated((whole ? whole : alone)->further_inputs, ", ");
   const auto stays = check_stays_on_data(flags, whole, space);
@@ -129,8 +132,10 @@ Result<services::Stack> read_file_to_take_down(const Flags& flags, ServicesFile 
   auto alone = read(choice_alone(flags));
   const bool is_same_project =
       whole && alone && whole->space == alone->space && whole->project.name == alone->project.name;
-  return !alone || is_same_project || space_of_earlier_reading(flags, *alone).empty() ? whole
-                                                                                      : alone;
+  if (!alone || is_same_project) return whole;
+  const auto space = space_of_earlier_reading(flags, *alone);
+  TRY(space);
+  return space->empty() ? whole : alone;
 }
 
 }  // namespace meseta::cli

@@ -49,6 +49,10 @@ Result<void> add_user_logins(const Flags& flags, AskedChange& asked) {
     const auto kept = ask_credential_helper(*configured, registry, kUserHelperSecondsMax);
     if (!kept) complain(without_controls("warning: --with-registry-auth: " + kept.error().message));
     if (RegistryLogin login = kept.value_or(*configured); !login.empty()) {
+      if (is_loopback_registry(registry)) {
+        complain("warning: --with-registry-auth: each agent sends the login for " + registry +
+                 " to that port of its own machine");
+      }
       asked.logins.push_back({registry, std::move(login), {names.begin(), names.end()}});
       continue;
     }

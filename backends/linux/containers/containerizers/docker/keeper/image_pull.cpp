@@ -169,6 +169,12 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
   const auto pulled = pull_with_retries(pull_target(image) + wish.platform, header, engine);
   TRY(pulled);
   const bool is_unproven = pulled->error.empty() && !image.digest.empty();
+  // An image that only this framework may use must not be opened to all by an answer of the cache.
+  if (is_unproven && !login.is_private && records.any()) {
+    const auto access = records.access();
+    TRY(access);
+    if (*access == PrivateImages::Access::Open) return {};
+  }
   const auto end = is_unproven ? confirm_access(name, header, records, engine) : pulled;
   TRY(end);
   if (end->error.empty()) {
