@@ -21,6 +21,7 @@
 #include "services/history/version_history.hpp"
 #include "services/job_runs.hpp"
 #include "services/network/listing_merge.hpp"
+#include "services/network/network_changes.hpp"
 #include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/instance_launch.hpp"
@@ -147,6 +148,8 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
                                           const ImageChoice& image, bool is_new,
                                           std::string& notes) {
   const Terms before = std::exchange(service.terms, spec.terms);
+  // The instances of earlier versions stay in their networks, also after a rollback.
+  if (!spec.task.private_network && !is_new) service.terms.networks = before.networks;
   service.scaled = service.scaled && spec.keeps_scale && !is_new && before.instances > 0;
   if (spec.terms.everywhere || service.scaled) service.terms.instances = before.instances;
   const bool has_failed = service.stage == Service::Stage::Stopped;
@@ -297,6 +300,7 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   TRY(plan);
   const Stack& stack = plan->stack;
   hand_over_data(*plan, state);
+  const std::string warnings = network_warnings(stack, state);
   std::string stopped;
   std::map<std::string, std::uint32_t> scales;  // What `meseta scale` has set for an earlier name.
   for (const auto& [earlier, later] : plan->successors) {
@@ -334,7 +338,7 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
     lines += other.name + ": not in the file; it stays until `meseta down " + other.name +
              (stack.space.empty() ? "" : " --namespace " + stack.space) + "`\n";
   }
-  return lines + merge_listings(stack, facts.file, state);
+  return lines + warnings + merge_listings(stack, facts.file, state);
 }
 
 Result<std::string> restart(State& state, Service& service,

@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "services/change.hpp"
+#include "services/network/network_changes.hpp"
 #include "services/network/network_reach.hpp"
 
 namespace meseta::services::network_directory_test {
@@ -59,11 +61,21 @@ TEST_F(NetworkDirectoryTest, AnExternalNetworkIsReportedWhileItJoinsNobody) {
 TEST_F(NetworkDirectoryTest, OtherOwnersAreToldHowToAgree) {
   put("front", "ann", service_in({edge()}));
   put("blog", "bob", service_in({edge({"front"})}));
-  EXPECT_THAT(said_in("front"), HasSubstr("add blog to its `shared_with` here"));
+  EXPECT_THAT(said_in("front"), HasSubstr("each lists the other in `shared_with`"));
   EXPECT_THAT(said_in("blog"), HasSubstr("add blog to `shared_with` of the network in front"));
   put("shop", "cid", service_in({edge({"front"})}));
   put("front", "ann", service_in({edge({"blog", "shop"})}));
   EXPECT_EQ(said_in("front") + said_in("blog") + said_in("shop"), "");
+}
+
+TEST_F(NetworkDirectoryTest, NothingShowsWhetherANamespaceOfAnotherOwnerExists) {
+  for (const JoinedNetwork& network : {edge(), edge({"secret"})}) {
+    directory_.put("secret", "bob", {});
+    put("front", "ann", service_in({network}));
+    const std::string alone = said_in("front");
+    put("secret", "bob", service_in({edge()}));
+    EXPECT_EQ(said_in("front"), alone);
+  }
 }
 
 TEST_F(NetworkDirectoryTest, TheNetworksOfAProjectHaveTheNamesThatDockerGivesThem) {
@@ -105,6 +117,35 @@ TEST_F(NetworkDirectoryTest, AServiceWithOnlyInternalNetworksPublishesNothing) {
   put("shop", "ann", service);
   EXPECT_EQ(said_in("shop"), "");
   EXPECT_EQ(network_entry_of("shop", service).value_or(NetworkEntry()).published.size(), 1U);
+}
+
+TEST(JoinedNetworks, OneOfAProjectStaysPrivateInANamespaceThatTheUserNames) {
+  Service service = service_in({{"shop_back"}});
+  service.project = {.name = "shop", .names_namespace = true};
+  EXPECT_TRUE(is_private_to_project({"shop_back"}, "staging", network_project_of(service)));
+}
+
+TEST(JoinedNetworks, UpWarnsOfAServiceThatItCutsOffAndOfAProjectThatItJoins) {
+  State state{.services = {service_in({}, "db"), service_in({}, "worker")}};
+  for (Service& one : state.services) one.project.name = "shop";
+  Stack stack{.services = {{.name = "db", .task = {.private_network = true}}},
+              .space = "team",
+              .project = {.name = "shop"}};
+  EXPECT_EQ(network_warnings(stack, state), "");
+  stack.services[0].terms.networks = {{"shop_back"}};
+  EXPECT_THAT(network_warnings(stack, state), HasSubstr("worker: warning: it has no `networks`"));
+  stack.services = {{.name = "wiki", .task = {.private_network = true}}};
+  stack.project.name = "wiki";
+  EXPECT_THAT(network_warnings(stack, state), HasSubstr("its project shop shares the default"));
+}
+
+TEST(JoinedNetworks, InstancesKeepThemWhileTheirServiceLeavesThePrivateNetwork) {
+  ServiceSpec spec{.name = "web", .task = {.command = "one", .private_network = true}};
+  spec.terms.networks = {{.name = "back", .internal = true}};
+  State state;
+  ASSERT_TRUE(make_change({.stack = {.services = {spec}}}, state));
+  ASSERT_TRUE(make_change({.stack = {.services = {{"web", {.command = "one"}}}}}, state));
+  EXPECT_EQ(state.services[0].terms.networks, spec.terms.networks);
 }
 
 TEST(JoinedNetworks, AServiceCannotUseOneWithWhichItSharesNone) {

@@ -82,8 +82,8 @@ std::string NetworkDirectory::partner_of(const std::string& space, const std::st
   return other == spaces->second.end() ? "" : *other;
 }
 
-// A service with `shared_with` has said whom it wants, so other strangers are not reported. `key`
-// is how its file writes `shared_with`.
+// The result must not show whether a namespace of another owner exists, unless that has agreed.
+// `key` is how the file writes `shared_with`.
 std::optional<Condition> NetworkDirectory::review(const std::string& space,
                                                   const JoinedNetwork& network,
                                                   const std::string& key) const {
@@ -94,25 +94,18 @@ std::optional<Condition> NetworkDirectory::review(const std::string& space,
                !partner_of(space, network.name, false).empty();
   for (const std::string& other : network.shared_with) {
     const Use* const theirs = use_of(other, network.name);
-    if (theirs == nullptr || other == space || (owner && spaces_.at(other).owner == owner))
+    if (other == space || (theirs != nullptr && owner && spaces_.at(other).owner == owner))
       continue;
     joins = true;
-    if (theirs->shared_with.contains(space)) continue;
+    if (theirs != nullptr && theirs->shared_with.contains(space)) continue;
     return unjoined_network(network, "does not join " + other + ", which has not agreed",
                             "add " + space + " to " + key + " of the network in " + other);
   }
-  if (!network.external) return std::nullopt;
-  for (const auto& [other_owner, spaces] : users_.at(network_key(network.name)).all) {
-    if (!network.shared_with.empty()) break;
-    if (other_owner == owner) continue;
-    const std::string& other = *spaces.begin();
-    return unjoined_network(
-        network, "does not join " + other + ", which names it too but has another owner",
-        "to join them, add " + other + " to its " + key + " here, and " + space + " there");
-  }
-  if (joins) return std::nullopt;
+  if (!network.external || joins) return std::nullopt;
   return unjoined_network(network, "is external, but joins no other namespace",
-                          "deploy the other services that use it, or remove `external`");
+                          "deploy the other services that use it; a namespace of another owner "
+                          "joins only if each lists the other in " +
+                              key);
 }
 
 // The table of needs covers only services that have `networks`.

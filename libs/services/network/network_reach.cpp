@@ -25,7 +25,9 @@ bool is_network_named_after(const std::string& network, const std::string& proje
 }  // namespace
 
 std::string network_project_of(const Service& service) {
-  return service.project.names_namespace ? "" : service.project.name;
+  // A conversion can have named the networks before the user has chosen another namespace.
+  return service.project.names_namespace && service.terms.networks.empty() ? ""
+                                                                           : service.project.name;
 }
 
 std::string network_key(const std::string& name) {

@@ -45,6 +45,7 @@ std::vector<std::string> previewed_differences(const ChangePreview& preview,
   show("time_zone", from.time_zone, to.time_zone);
   show("depends_on", separated(from.depends_on, ","), separated(to.depends_on, ","));
   if (from.update != to.update) keys.emplace_back("update");
+  if (from.networks != to.networks) keys.emplace_back("networks");
   if (from.may_finish != to.may_finish) keys.emplace_back("restart");
   if (from.only_started != to.only_started) keys.emplace_back("only_started");
   if (from.backoff != to.backoff) keys.emplace_back("backoff");

@@ -114,8 +114,9 @@ void HostedNamespace::list_networks() {
   const NamespaceOwners& owners = shared_.cluster.owners();
   if (std::string teams = owners.teams_of(name_); !teams.empty())
     head_.last_teams = std::move(teams);
-  if (std::ranges::all_of(state().services,
-                          [](const auto& one) { return one.terms.networks.empty(); }))
+  if (std::ranges::all_of(state().services, [](const auto& one) {
+        return one.terms.networks.empty() && one.project.empty();
+      }))
     head_.last_teams.clear();
   const auto owner = owners.owner_of({name_, head_.principal, head_.last_teams});
   if (std::exchange(owner_, owner) != owner) has_network_news_ = touched_ = true;
