@@ -143,7 +143,7 @@ class TwoMachines(unittest.TestCase):
         self.up("news", server("paper", **WITHOUT_DOCKER), by=ann)
         self.up("wiki", server("pages", {**edge, "aliases": ["paper"], "shared_with": ["front"]}, **WITHOUT_DOCKER), by=bob)
         self.expect("front", "proxy", {"paper": "paper", "pages": "-", self.address_of("wiki", "pages"): "-"})
-        self.assertIn("edge does not join wiki", self.warnings("front"))
+        self.assertNotIn("wiki", self.warnings("front"))
         self.assertIn("edge does not join front", self.warnings("wiki"))
 
         self.up("front", server("proxy", {**edge, "shared_with": ["wiki"]}, networks[1], **IN_DOCKER), by=ann)
