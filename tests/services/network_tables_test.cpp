@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/event/encoder.hpp"
+
 namespace meseta::services {
 namespace {
 
@@ -91,8 +93,12 @@ TEST(NetworkMessages, NoCutOrStrangeUpdateIsRead) {
   NetworkUpdate update{.entries = {{.space = "shop", .service = "db", .aliases = {"pg"}}}};
   const std::string bytes = to_bytes(update);
   EXPECT_EQ(read_network_update(bytes).value_or(NetworkUpdate()).entries, update.entries);
-  for (std::size_t size = 0; size < bytes.size(); ++size)
-    EXPECT_FALSE(read_network_update(bytes.substr(0, size))) << size;
+  std::string of_older_master;
+  Encoder(of_older_master, kNetworkEncoding).encode(update);
+  for (std::size_t size = 0; size < bytes.size(); ++size) {
+    const std::string part = bytes.substr(0, size);
+    EXPECT_EQ(read_network_update(part).has_value(), part == of_older_master) << size;
+  }
   update.entries[0].aliases = {"pg\n10.0.0.1 bank"};
   EXPECT_FALSE(read_network_update(to_bytes(update)));
 }

@@ -389,7 +389,7 @@ class ComposeProject {
     const bool required = !from["required"].given() || from["required"].is_true();
     const auto text = file_.files.read(path);
     if (!text && file_.is_file && file_.is_file(path)) {
-      if (required) TRY(text);
+      if (required || file_.content_of(path) != PathContent::Mountable) TRY(text);
       from.note("left out: " + text.error().message);
     }
     if (!text && required) from.obstruct(text.error().message);
