@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "services/job_runs.hpp"
+#include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/report/condition.hpp"
 
@@ -121,8 +122,9 @@ const Service* State::awaited_by(const Service& service) const {
   for (const std::string& name : service.terms.depends_on) {
     const Service* const other = find(name);
     if (other == nullptr) continue;
-    if (other->progress.has_started && std::ranges::binary_search(service.terms.only_started, name))
-      continue;
+    const bool need_only_run = std::ranges::binary_search(service.terms.only_started, name);
+    if (need_only_run && other->progress.has_started) continue;
+    if (!need_only_run && has_finished_unhealthy(*other)) return other;
     // The new versions of one change may need each other. A later change knows what runs.
     const bool is_apart = recurs(service) || asked_at(service) > asked_at(*other);
     if (is_apart && serves_while_stuck(*other)) continue;

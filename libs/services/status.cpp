@@ -167,6 +167,7 @@ bool is_blocked(const State& state, const Service& service) {
   const Service* const awaited = blocker_of(state, service);
   return awaited != nullptr &&
          (awaited->stage == Service::Stage::Stopped || awaits_first_run(awaited) ||
+          (awaited->stage == Service::Stage::Done && has_finished_unhealthy(*awaited)) ||
           (awaited->canaries() > 0 && is_complete(*awaited)));
 }
 

@@ -62,9 +62,10 @@ ROWS = (
     Row("adds-one", {"cap_drop": ["ALL"], "cap_add": ["NET_ADMIN"]}, "status CapEff Seccomp", "CapEff: 0000000000001000 Seccomp: 2",
         (Difference("a capability beyond the usual ones lifts the filter", "CapEff: 0000000000001000 Seccomp: 0", ("mesos",)),)),
     Row("no-new-privileges", {"security_opt": ["no-new-privileges:true"]}, "status NoNewPrivs", "NoNewPrivs: 1", in_exec=True),
-    Row("limits", {"pids_limit": 40, "cpus": 0.5, "mem_limit": "48m", "ulimits": {"nofile": {"soft": 100, "hard": 200}}},
+    # In `docker exec`, runc sometimes raises the soft limit of open files to the hard one, so another soft limit is probed.
+    Row("limits", {"pids_limit": 40, "cpus": 0.5, "mem_limit": "48m", "ulimits": {"nofile": 200, "locks": {"soft": 100, "hard": 300}}},
         "cgroup pids.max pids/pids.max; cgroup cpu.max cpu/cpu.cfs_quota_us; cgroup memory.max memory/memory.limit_in_bytes; "
-        "ulimit -Sn; ulimit -Hn", "40 50000 50331648 100 200", in_exec=True),
+        "ulimit -Hn; busybox grep locks /proc/self/limits", "40 50000 50331648 200 Max file locks 100 300 locks", in_exec=True),
     Row("limits-of-deploy", {"deploy": {"resources": {"limits": {"cpus": "0.75", "pids": 50}, "reservations": {"cpus": "0.1"}}}},
         "cgroup pids.max pids/pids.max; cgroup cpu.max cpu/cpu.cfs_quota_us", "50 75000"),
     Row("host-name", {"hostname": "mail.example.org"}, "busybox hostname; cat /etc/hostname; echo $HOSTNAME; works 'busybox hostname -i'",

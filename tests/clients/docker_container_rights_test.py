@@ -65,7 +65,7 @@ class ContainerRights(JoinedCase):
         image.save(str(admin.home / "box.tar"))
         admin.agent_settings(containerizers="docker,mesos", docker_socket=cls.engine.socket, images_dir=str(admin.home),
                              docker_registry=NO_REGISTRY, isolation="cgroups/cpu,cgroups/mem,cgroups/pids",
-                             resources="cpus:8;mem:4096;disk:4096;gpus:3")
+                             resources="cpus:8;mem:4096;disk:4096")
         admin.start("init")
         cls.team = admin.person(cls.addClassCleanup, "blog", "--deploy", "blog", "--host-paths", "/dev/fuse")
 
@@ -131,10 +131,6 @@ class ContainerRights(JoinedCase):
         for name in ways_out:
             wait_until(lambda: "a link leads out of the volume" in self.team.attempt("ps", name).stdout)
 
-    def test_an_instance_takes_all_gpus(self) -> None:
-        self.up(service("learns", image="box", containerizer="mesos", all_gpus=True, resources="gpus:1;mem:32"))
-        self.assertEqual(json.loads(self.admin.run("agents", "--json"))["slaves"][0]["used_resources"]["gpus"], 3)
-
     def test_a_program_of_32_bits_runs_under_the_same_filter(self) -> None:
         program = self.admin.home / "x86"
         program.write_bytes(program_of_32_bits(*CALLS_OF_32_BITS["socketcall"]))
@@ -144,6 +140,21 @@ class ContainerRights(JoinedCase):
         self.up(service("old", image="box", containerizer="mesos"))
         self.assertEqual(self.inside("old", "; ".join(f"/x86/{name}; echo $?" for name in CALLS_OF_32_BITS)),
                          f"0 0 {ENOSYS} {ENOSYS} {ENOSYS}")
+
+
+class MachineWithGpus(unittest.TestCase):
+    """It has a cluster of its own, because the master offers such a machine only to services that ask for GPUs."""
+
+    def test_an_instance_takes_all_of_them(self) -> None:
+        admin = Host(self.addCleanup, "first")
+        Image(shell()).save(str(admin.home / "box.tar"))
+        admin.agent_settings(containerizers="mesos", images_dir=str(admin.home), docker_registry=NO_REGISTRY,
+                             resources="cpus:8;mem:4096;disk:4096;gpus:3")
+        admin.start("init")
+        self.addCleanup(admin.run, "down", "-n", "lab", "--yes")
+        learns = service("learns", image="box", all_gpus=True, resources="gpus:1;mem:32")
+        admin.run("up", admin.file({"namespace": "lab", "services": [learns]}), "--pull", "missing", "--wait", "2m")
+        self.assertEqual(json.loads(admin.run("agents", "--json"))["slaves"][0]["used_resources"]["gpus"], 3)
 
 
 if __name__ == "__main__":

@@ -106,6 +106,22 @@ TEST(ImageChecks, OnlyThoseThatAskForHealthWaitForTheVerdict) {
   EXPECT_EQ(state.awaited_by(*state.find("migrate")), &db);
 }
 
+TEST(ImageChecks, AServiceThatHasFinishedIsNotHealthyForThoseThatWaitForThat) {
+  ServiceSpec patient = spec_of("web", 1);
+  patient.terms.depends_on = {"db"};
+  State state;
+  bring_up(state, {spec_with_image_check(), patient});
+  Service& db = *state.find("db");
+  db.stage = Service::Stage::Done;
+  db.finished = {{.version = 1}};
+  Service& web = *state.find("web");
+
+  EXPECT_TRUE(status_of(state, web).settled);
+  EXPECT_EQ(status_of(state, web).detail, "depends on db, which has exited and so is not healthy");
+  web.terms.only_started = {"db"};
+  EXPECT_EQ(state.awaited_by(web), nullptr);
+}
+
 TEST(ImageChecks, AnInstanceThatRunsWithoutTheCheckHasAWarning) {
   State state;
   Service& db = ready_service(state, spec_with_image_check());

@@ -337,8 +337,9 @@ class ComposeProject {
     for (const ForeignValue& volume : from["volumes"].items()) {
       const ForeignValue part = volume["volume"]["subpath"];
       if (volume.is_read() || part.text().empty()) continue;
-      NewerKeys(to, file_.with_project)
-          .set("subpaths." + volume["target"].peek(), text_node(part.text()), part);
+      const std::string key = "subpaths." + volume["target"].peek();
+      if (!NewerKeys(to, file_.with_project).set(key, text_node(part.text()), part))
+        part.note("the whole volume is mounted instead");
     }
   }
 

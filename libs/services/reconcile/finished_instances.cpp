@@ -72,6 +72,11 @@ std::uint32_t finished_count(const Service& service) {
       first_finish_from(service, version->number, 0));
 }
 
+bool has_finished_unhealthy(const Service& service) {
+  const Health& health = service.target.task.health;
+  return (health.kind != CheckKind::None || health.follows_image()) && finished_count(service) > 0;
+}
+
 bool has_finished(const Service& service, std::size_t slot) {
   const Version* const version = service.finished.empty() ? nullptr : launched_version(service);
   return version != nullptr &&

@@ -4,7 +4,8 @@
 //  1. An instance has finished for its version only. A new version runs in all slots, and a failed
 //     update does not run the stable version again.
 //  2. A slot runs again when a user asks for its version again, or when it is removed and added.
-//  3. A finished instance counts as a good one, for updates and for the services that depend on it.
+//  3. A finished instance counts as a good one for updates, and for `depends_on` unless that waits
+//     for a health check.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +24,8 @@ void review_finished(Service& service, std::span<const AgentId> agents);
 
 // Returns how many slots have finished with the version that is launched.
 [[nodiscard]] std::uint32_t finished_count(const Service& service);
+// Returns true if the service has a health check that a finished instance can no longer pass.
+[[nodiscard]] bool has_finished_unhealthy(const Service& service);
 // Returns true if the slot with this number has finished with that version.
 [[nodiscard]] bool has_finished(const Service& service, std::size_t slot);
 

@@ -30,8 +30,10 @@ bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cau
   const std::string& why = cause.text;
   if (ended.pulls) {
     note_asked(service, ended);
-    service.pull_warning =
-        ended.hostname + " uses the image that it has, if any, which may be old: " + why;
+    if (cause.kind == EndCause::Kind::NoImage || cause.kind == EndCause::Kind::NoLogin) {
+      service.pull_warning =
+          ended.hostname + " uses the image that it has, if any, which may be old: " + why;
+    }
     return true;
   }
   if (ended.digest.empty() || ended.version != service.target.number) return false;

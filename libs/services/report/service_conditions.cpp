@@ -6,6 +6,7 @@
 #include "services/network/address_book.hpp"
 #include "services/network/port_check.hpp"
 #include "services/offers/misfits.hpp"
+#include "services/reconcile/finished_instances.hpp"
 #include "services/reconcile/image_checks.hpp"
 #include "services/reconcile/suspicion.hpp"
 #include "services/report/condition.hpp"
@@ -28,6 +29,8 @@ void add_dependency(const State& state, const Service& service, Conditions& all)
     if (blocker != awaited) what += " and thus on " + blocker->name;
     what += awaits_first_run(blocker) ? ", which has not run yet" : ", which has failed";
   }
+  if (awaited->stage == Service::Stage::Done && has_finished_unhealthy(*awaited))
+    what += ", which has exited and so is not healthy";
   all.push_back({.kind = ConditionKind::Dependency, .what = what, .subject = awaited->name});
 }
 
