@@ -137,6 +137,15 @@ std::string docker_text(const Service& service, const TaskSpec& next) {
          "has";
 }
 
+// These terms change how instances that run already behave, so `up` names them.
+std::string terms_text(const Terms& before, const Terms& after) {
+  std::string text;
+  if (before.may_finish != after.may_finish)
+    text += after.may_finish ? "; finishes when it exits with 0" : "; restarts after each exit";
+  if (before.networks != after.networks) text += "; has other networks";
+  return text;
+}
+
 std::string count_text(std::uint32_t before, std::uint32_t after) {
   if (before == after) return "";
   return "; scales from " + std::to_string(before) + " to " + std::to_string(after);
@@ -156,7 +165,8 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
   const bool repaired = has_failed && image.digest != service.target.image.digest;
   if (is_new || repaired || service.adopted || service.target.task != spec.task) {
     const std::string changes = changes_text(service.target.task, spec.task) +
-                                count_text(before.instances, service.terms.instances);
+                                count_text(before.instances, service.terms.instances) +
+                                terms_text(before, service.terms);
     if (is_new || before.everywhere) service.instances_before.reset();
     if (!is_new && !before.everywhere && before.instances != service.terms.instances)
       service.instances_before = service.instances_before.value_or(before.instances);
@@ -186,7 +196,7 @@ std::optional<std::string> update_service(Service& service, const ServiceSpec& s
   }
   if (runs_again) return "runs again";
   if (before == service.terms) return std::nullopt;
-  return "changed";
+  return "changed" + terms_text(before, service.terms);
 }
 
 // What ran before a `down` must not stand in for the target. Only a rollback returns to it.

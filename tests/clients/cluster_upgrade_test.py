@@ -273,9 +273,9 @@ class Upgrade(unittest.TestCase):
         self.assertEqual((self.admin.json("account"), self.admin.json("machine")), (accounts, machines))
 
         # The team's login and its unchanged file work with the program of the release, and with the new program.
-        for program in (release.program, MESETA):
+        for program, answer in ((release.program, "unchanged"), (MESETA, "changed; finishes when it exits with 0"), (MESETA, "unchanged")):
             self.team.install(program)
-            self.assertEqual(re.findall(r"(\w+): unchanged", self.up()), ["db", "report", "writer"])
+            self.assertEqual(re.findall(rf"(\w+): {answer}", self.up()), ["db", "report", "writer"])
         self.assertEqual(self.services(), services)
         self.assertEqual(self.processes(), processes)
 

@@ -47,7 +47,7 @@ class SetUp(JoinedCase):
         stranger = Person(self.addCleanup)
         self.assertIn("meseta login", stranger.refusal("ps", "--master", first.master))
         stranger.file("services: {}", "docker-compose.yml")
-        self.assertIn("`meseta up docker-compose.yml`", stranger.refusal("up"))
+        self.assertIn("docker-compose.yml: no service can be converted", stranger.refusal("up"))
         self.assertIn("only one master", first.refusal("machine", "token", "master"))
 
     def test_running_them_again_changes_nothing_and_starts_the_same_cluster(self) -> None:
