@@ -48,7 +48,9 @@ class Services(BrowserCase, ServiceCase):
 
     def confirm(self, action: str, *values: str) -> None:
         self.click(action)
-        self.script("document.querySelectorAll('dialog input, dialog select').forEach((one, at) => one.value = arguments[0][at])", values)
+        # A dialog that has just been closed stays in the page for a moment.
+        fields = "document.querySelectorAll('dialog[open] :is(input, select)')"
+        self.script(fields + ".forEach((one, at) => one.value = arguments[0][at])", values)
         self.click(action, "dialog")
 
     def settles(self, *versions: int) -> None:
