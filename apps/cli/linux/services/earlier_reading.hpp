@@ -1,5 +1,5 @@
-// The earlier reading of a Compose file is that of 0.3.0, which ignored most override files,
-// COMPOSE_FILE and COMPOSE_ENV_FILES.
+// The earlier reading of a Compose file is the way in which 0.3.0 read it. That release ignored
+// most override files, COMPOSE_FILE and COMPOSE_ENV_FILES.
 //
 // A deployment that was made in that way gets these inputs at its next `up`, if they work and leave
 // its data where they are. Until then its file is deployed alone, and `up` says what is left out.

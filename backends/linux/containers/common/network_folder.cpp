@@ -64,7 +64,8 @@ Result<void> NetworkFolder::make(const std::string& task, bool with_namespace) c
 // Other containers have copies of the mount. The kernel removes them together with the file.
 void NetworkFolder::remove() const {
   umount2(namespace_path().c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
-  umount2((path_ + "/hosts").c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);  // Of the private network.
+  // In the private network, the hosts file is a mount.
+  umount2((path_ + "/hosts").c_str(), MNT_DETACH | UMOUNT_NOFOLLOW);
   // An update of the names can add files meanwhile.
   constexpr int kAttemptsMax = 4;
   for (int i = 0; i < kAttemptsMax && exists(); ++i) remove_tree(path_);

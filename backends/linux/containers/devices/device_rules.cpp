@@ -65,7 +65,8 @@ std::vector<DeviceSetting> device_settings(const DeviceRules& rules) {
 // Version 2 has no list. The kernel runs a program whenever a device is opened or made, which
 // returns 1 to allow it. Register 1 points to its argument, a bpf_cgroup_dev_ctx.
 //
-// Unless `decides`, the program only refuses, and leaves all other accesses to one that follows it.
+// If `decides` is false, the program can only refuse an access. It passes every other access on to
+// the next program.
 std::string device_program(const DeviceRules& rules, bool decides = true) {
   constexpr auto kLoad = BPF_LDX | BPF_MEM | BPF_W;
   constexpr auto kSet = BPF_ALU64 | BPF_MOV | BPF_K;

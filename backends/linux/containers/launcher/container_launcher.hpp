@@ -149,7 +149,8 @@ class ContainerLauncher final : public HostLauncher {
   void ended(const Key& key, const std::string& container, ContainerEnd end);
   void report(const Key& key, const ContainerEnd& end);
   void report_check(const Key& key, CheckPurpose purpose, std::optional<std::int32_t> value);
-  // `arguments` are those of the task's check. See api/image_check.hpp.
+  // Reports the next verdict of the image's HEALTHCHECK. `arguments` are the words of the task's
+  // check command, which api/image_check.hpp describes.
   void check_by_image(const Key& key, Task& task, const Ref<TaskInfo>& info,
                       const std::vector<std::string>& arguments);
   void run_image_check(const Key& key, const Task& task, const Ref<TaskInfo>& info);

@@ -27,7 +27,7 @@ struct Membership {
   // Also makes the files for /etc. `names` are the lines for the services that the container sees.
   [[nodiscard]] Result<void> store(const ContainerPlan::Network& network,
                                    const std::vector<std::string>& names) const;
-  // The result is that of update_hosts_file().
+  // Writes the names to the hosts file. Returns false if the container hinders that for now.
   [[nodiscard]] Result<bool> update_names(const std::string& folder,
                                           const std::vector<std::string>& names) const;
 

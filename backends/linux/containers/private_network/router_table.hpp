@@ -85,7 +85,7 @@ class RouterTable {
   std::set<std::string> publishers_;       // Keys of entries.
   // By label: the keys of the entries that admit it.
   std::map<std::string, std::set<std::string>> admitters_;
-  // These begin anew with each whole script. See RouterRules.
+  // whole_script() resets the next two maps. RouterRules describes their numbers and chains.
   std::map<std::string, std::uint32_t> numbers_;
   std::map<std::string, std::int64_t> chain_users_;
 };

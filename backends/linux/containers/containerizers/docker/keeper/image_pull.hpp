@@ -16,7 +16,7 @@ namespace meseta::docker {
 
 struct PullWish {
   bool forced = false;          // Even if the engine has the image.
-  std::string platform;         // `&platform=...`; empty: that of the engine.
+  std::string platform;         // The query `&platform=...`, or empty for the engine's platform.
   std::string folder;           // See image_load.hpp. A forced pull does not look there.
   std::string unused_registry;  // The agent's --docker-registry. Empty if it has none.
 };
