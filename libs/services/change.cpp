@@ -8,7 +8,6 @@
 
 #include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/text_form.hpp"
 #include "services/change_checks.hpp"
 #include "services/change_facts.hpp"
 #include "services/data/data_changes.hpp"
@@ -22,256 +21,15 @@
 #include "services/job_runs.hpp"
 #include "services/network/listing_merge.hpp"
 #include "services/network/network_changes.hpp"
-#include "services/reconcile/finished_instances.hpp"
-#include "services/reconcile/image_checks.hpp"
-#include "services/reconcile/instance_launch.hpp"
 #include "services/reconcile/recovery.hpp"
 #include "services/reconcile/registry_logins.hpp"
 #include "services/rollout.hpp"
+#include "services/service_update.hpp"
 #include "services/state.hpp"
 
 namespace meseta::services {
 
 namespace {
-
-std::string version_text(const Version& version) {
-  return "version " + std::to_string(version.number);
-}
-
-bool inherits_user(const Service& service, const TaskSpec& task) {
-  const auto hands_down = [&](const Version& earlier) {
-    return earlier.image.keeps_earlier_user() && earlier.task.image == task.image &&
-           earlier.task.user == task.user;
-  };
-  return hands_down(service.target) || (service.stable && hands_down(*service.stable));
-}
-
-// If the tag was not resolved, a digest stays: agents that have pulled it do not know it by the
-// tag.
-ImageChoice image_for(const Service& service, const TaskSpec& task, const ChangeFacts& facts) {
-  ImageChoice present =
-      service.target.task.image == task.image ? service.target.image : ImageChoice();
-  for (const ChangeFacts::Image& image : facts.images) {
-    if (image.service != service.name || image.name != task.image) continue;
-    if (image.choice.kind != ImageChoice::Kind::Tag || present.digest.empty())
-      present = image.choice;
-    present.inherited = inherits_user(service, task);
-  }
-  return present;
-}
-
-// A file that has not changed replaces no instance, also if its tag has moved.
-std::string image_text(const Service& service, const ImageChoice& found, bool has_new_version) {
-  const ImageChoice& used = service.target.image;
-  const std::string restart = "`meseta restart " + service.name;
-  if (found.kind == ImageChoice::Kind::Kept && !used.digest.empty()) {
-    return "; it keeps its digest until " + restart + " --pull missing`";
-  }
-  if (used.digest.empty()) return "";
-  if (found.supersedes(used)) return "; its tag has another image now, which " + restart + "` runs";
-  return has_new_version ? ", image " + used.digest : "";
-}
-
-// The stable version keeps its number, so that its instances need not be replaced.
-Version version_for(Service& service, const TaskSpec& task, const ImageChoice& image) {
-  if (service.stable && service.stable->task == task && !image.supersedes(service.stable->image)) {
-    return *service.stable;
-  }
-  return {++service.versions, task, image};
-}
-
-// In 0.1.0, resources that named only some amounts lacked the defaults of the others.
-bool only_gains_defaults(TaskSpec stored, const TaskSpec& task) {
-  Resources amounts = parse_resources(stored.resources).value_or(Resources());
-  const Quantities named = amounts.scalars();
-  amounts += parse_resources("cpus:0.1;mem:128")->filter([&](const Resource& one) {
-    return named.get(one.name) == Quantity{};
-  });
-  stored.resources = meseta::to_string(amounts);
-  return stored == task;
-}
-
-// Returns no text if the job is unchanged.
-std::optional<std::string> update_job(Service& job, const ServiceSpec& spec,
-                                      const ImageChoice& image, bool is_new, bool follows) {
-  const bool recurred = recurs(job);
-  const Terms before = std::exchange(job.terms, spec.terms);
-  const bool followed = std::exchange(job.job.follows, follows);
-  if (only_gains_defaults(job.target.task, spec.task)) job.target.task = spec.task;
-  const bool changed = is_new || job.target.task != spec.task;
-  if (is_new || before.schedule != spec.terms.schedule || before.zone_rule != spec.terms.zone_rule)
-    job.scheduled = kTimeMax;
-  const bool is_due = changed || recurred || job.stage == Service::Stage::Stopped ||
-                      before.instances != spec.terms.instances;
-  if (is_due && !recurs(job)) {
-    job.aim_at({++job.versions, spec.task, image});
-    return "runs once";
-  }
-  if (changed) job.target = {++job.versions, spec.task, image};
-  if (is_new) {
-    job.stage = Service::Stage::Done;
-    job.job.unrun = true;
-  }
-  if (!changed && before == spec.terms && followed == follows) return std::nullopt;
-  if (follows) return following_text(job);
-  if (spec.terms.schedule.empty()) return "changed";
-  return "runs at '" + spec.terms.schedule + "'" +
-         (spec.terms.time_zone.empty() ? "" : " in " + spec.terms.time_zone);
-}
-
-// Such as `; changes image, secrets`.
-std::string changes_text(const TaskSpec& before, const TaskSpec& after) {
-  std::string keys;
-  for (const std::string& key : changed_keys(before, after))
-    keys += (keys.empty() ? "" : ", ") + key;
-  if (differ_in_secrets(before, after)) keys += ", secrets";
-  return keys.empty() ? "" : "; changes " + keys;
-}
-
-// Docker runs no groups of tasks.
-std::string docker_text(const Service& service, const TaskSpec& next) {
-  if (!next.is_group() || service.target.task.is_group() ||
-      std::ranges::none_of(service.instances, &Instance::docker))
-    return "";
-  return "; with sidecars or steps it leaves Docker, so it cannot use an image that only Docker "
-         "has";
-}
-
-// These terms change how instances that run already behave, so `up` names them.
-std::string terms_text(const Terms& before, const Terms& after) {
-  std::string text;
-  if (before.may_finish != after.may_finish)
-    text += after.may_finish ? "; finishes when it exits with 0" : "; restarts after each exit";
-  if (before.networks != after.networks) text += "; has other networks";
-  return text;
-}
-
-std::string count_text(std::uint32_t before, std::uint32_t after) {
-  if (before == after) return "";
-  return "; scales from " + std::to_string(before) + " to " + std::to_string(after);
-}
-
-// Returns no text if the service is unchanged. It takes `notes` if its text lists the changed keys,
-// because a dry run drops whatever follows that list.
-std::optional<std::string> update_service(Service& service, const ServiceSpec& spec,
-                                          const ImageChoice& image, bool is_new,
-                                          std::string& notes) {
-  const Terms before = std::exchange(service.terms, spec.terms);
-  // The instances of earlier versions stay in their networks, also after a rollback.
-  if (!spec.task.private_network && !is_new) service.terms.networks = before.networks;
-  service.scaled = service.scaled && spec.keeps_scale && !is_new && before.instances > 0;
-  if (spec.terms.everywhere || service.scaled) service.terms.instances = before.instances;
-  const bool has_failed = service.stage == Service::Stage::Stopped;
-  const bool repaired = has_failed && image.digest != service.target.image.digest;
-  if (is_new || repaired || service.adopted || service.target.task != spec.task) {
-    const std::string changes = changes_text(service.target.task, spec.task) +
-                                count_text(before.instances, service.terms.instances) +
-                                terms_text(before, service.terms);
-    if (is_new || before.everywhere) service.instances_before.reset();
-    if (!is_new && !before.everywhere && before.instances != service.terms.instances)
-      service.instances_before = service.instances_before.value_or(before.instances);
-    service.aim_at(version_for(service, spec.task, image));
-    return is_new
-               ? "starts with " + version_text(service.target)
-               : "updates to " + version_text(service.target) + std::exchange(notes, {}) + changes;
-  }
-  if (before.instances != service.terms.instances) service.instances_before.reset();
-  if (has_failed) {
-    service.pulled.clear();
-    service.aim_at(service.target);
-    return "tries " + version_text(service.target) + " again";
-  }
-  service.undone = 0;
-  // So does `docker compose up`. A new version waits for `depends_on`, and can fail.
-  const bool runs_again = finished_count(service) > 0;
-  if (runs_again && service.instances.empty()) {
-    service.aim_at({++service.versions, spec.task, service.target.image});
-    return "runs again as " + version_text(service.target);
-  }
-  service.finished.clear();
-  service.target.task = spec.task;  // It may tell better which variables are secrets.
-  if (spec.terms.everywhere && !before.everywhere) return "scales to all agents";
-  if (before.instances != service.terms.instances) {
-    return "scales to " + std::to_string(spec.terms.instances);
-  }
-  if (runs_again) return "runs again";
-  if (before == service.terms) return std::nullopt;
-  return "changed" + terms_text(before, service.terms);
-}
-
-// What ran before a `down` must not stand in for the target. Only a rollback returns to it.
-void drop_stable(Service& service) {
-  if (service.stable && service.stable->number != service.target.number)
-    service.previous = service.stable;
-  service.stable.reset();
-}
-
-struct Updated {
-  std::string text;
-  bool is_changed = false;
-};
-
-Result<Updated> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts,
-                       const std::set<std::string>& followers) {
-  for (const std::string& name : spec.terms.depends_on) {
-    if (spec.terms.job || !followers.contains(name)) continue;
-    return refuse("'" + spec.name + "' depends on '" + name +
-                  "', which follows a schedule; expected a service, or a job that runs once");
-  }
-  Service* service = state.find(spec.name);
-  const bool is_new = service == nullptr || service->removed;
-  if (service == nullptr) {
-    const auto place =
-        std::partition_point(state.services.begin(), state.services.end(),
-                             [&](const Service& other) { return other.name < spec.name; });
-    service = &*state.services.insert(place, {.name = spec.name, .terms = spec.terms});
-  }
-  return_to_folders(*service, spec);
-  if (service->terms.job != spec.terms.job) {
-    return refuse("'" + spec.name + "' is a " + (service->terms.job ? "job" : "service") +
-                  " already; remove it first with `meseta down " + spec.name + "`");
-  }
-  TRY(check_same_data(*service, spec.task));
-  TRY(check_no_shrinking(*service, spec.task));
-  service->removed = false;
-  const auto logins = update_logins(*service, spec.logins);
-  TRY(logins);
-  std::string notes = (logins->empty() ? "" : "; " + *logins) + docker_text(*service, spec.task);
-  const std::uint32_t versions = service->versions;
-  const ImageChoice image = image_for(*service, spec.task, facts);
-  const std::optional<std::string> done =
-      spec.terms.job ? update_job(*service, spec, image, is_new, followers.contains(spec.name))
-                     : update_service(*service, spec, image, is_new, notes);
-  if (service->versions != versions) {
-    note_version(*service, facts);
-    service->notices.clear();
-  }
-  if (is_new && service->has_data()) drop_stable(*service);
-  const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
-  return Updated{
-      done.value_or(logins->empty() ? "unchanged" : "changed") +
-          image_text(*service, image, service->versions != versions) + notes +
-          (idles ? "; without image and command, only its sidecars run" : "") +
-          (service->scaled ? "; keeps " + std::to_string(service->terms.instances) + " instances"
-                           : ""),
-      done.has_value() || !logins->empty()};
-}
-
-// An upgrade and an unchanged file must not restart every service of a project.
-Result<Updated> update_in_project(State& state, ServiceSpec spec, const ChangeFacts& facts,
-                                  const std::set<std::string>& followers) {
-  const Service* const service = state.find(spec.name);
-  const bool works = service != nullptr && !service->removed && !service->adopted &&
-                     service->stage == Service::Stage::Done;
-  if (!works || !only_gains_compose_health(service->target.task, spec.task))
-    return update(state, spec, facts, followers);
-  const bool follows_image = spec.task.health.follows_image();
-  spec.task.health = service->target.task.health;
-  auto done = update(state, spec, facts, followers);
-  if (done && follows_image)
-    done->text += "; a HEALTHCHECK of its image counts only once the service changes";
-  return done;
-}
 
 void note_change(State& state, const std::string& name, const std::string& done,
                  const ChangeFacts& facts) {
@@ -308,6 +66,7 @@ Result<std::string> scale(Service& service, std::uint32_t instances) {
 Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts& facts) {
   auto plan = plan_data(file, state);
   TRY(plan);
+  inherit_logins(state, plan->stack);
   const Stack& stack = plan->stack;
   hand_over_data(*plan, state);
   const std::string warnings = network_warnings(stack, state);
@@ -325,8 +84,7 @@ Result<std::string> bring_up(State& state, const Stack& file, const ChangeFacts&
   std::set<std::string> named;
   const std::set<std::string> followers = followers_with(state, stack);
   for (const ServiceSpec& spec : stack.services) {
-    auto done = stack.project.empty() ? update(state, spec, facts, followers)
-                                      : update_in_project(state, spec, facts, followers);
+    auto done = apply_spec(state, spec, !stack.project.empty(), facts, followers);
     TRY(done);
     if (spec.keeps_scale && scales.contains(spec.name)) {
       TRY(scale(*state.find(spec.name), scales[spec.name]));

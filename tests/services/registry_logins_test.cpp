@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "services/reconcile/image_pulls.hpp"
 #include "services/report/agent_remarks.hpp"
 #include "tests/services/service_builders.hpp"
 
@@ -42,6 +43,38 @@ TEST_F(RegistryLogins, TheyGoOnRequestAndWithTheirService) {
   up_with({{"a", "1"}});
   answer_to({.kind = Change::Kind::Down}, state);
   EXPECT_THAT(web().logins, IsEmpty());
+}
+
+TEST_F(RegistryLogins, AServiceThatNewlyNamesARegistryTakesTheLoginOfItsNamespace) {
+  up_with({{"a.example", "1"}, {"registry-1.docker.io", "2"}});
+  const auto logins_after = [&](const char* image, std::vector<RegistryLogin> given = {}) {
+    ServiceSpec spec = spec_of("api", 1);
+    spec.task.image = image;
+    spec.logins = std::move(given);
+    bring_up(state, {spec});
+    return state.find("api")->logins;
+  };
+  EXPECT_THAT(logins_after("b.example/app"), IsEmpty());
+  EXPECT_THAT(logins_after("a.example/app:1"), ElementsAre(RegistryLogin{"a.example", "1"}));
+  EXPECT_THAT(logins_after("a.example/app:1", removal_of_logins()), IsEmpty());
+  EXPECT_THAT(logins_after("a.example/app:2"), IsEmpty());
+  EXPECT_THAT(logins_after("team/app"), ElementsAre(RegistryLogin{"registry-1.docker.io", "2"}));
+  EXPECT_THAT(logins_after("a.example/app", {{"a.example", "own"}}),
+              testing::Contains(RegistryLogin{"a.example", "own"}));
+}
+
+TEST_F(RegistryLogins, AnAgentThatLacksTheImageIsNotSaidToHaveAnOldOne) {
+  const EndCause denied{.kind = EndCause::Kind::NoLogin, .text = "denied"};
+  Instance ended = web().instances.front();
+  ended.pulls = true;
+  EXPECT_TRUE(pull_otherwise(web(), ended, denied));
+  ended.pulls = false;
+  Instance elsewhere = ended;
+  elsewhere.hostname += "2";
+  EXPECT_FALSE(pull_otherwise(web(), elsewhere, denied));
+  EXPECT_THAT(web().pull_warning, HasSubstr("may be old"));
+  EXPECT_FALSE(pull_otherwise(web(), ended, denied));
+  EXPECT_EQ(web().pull_warning, "");
 }
 
 TEST_F(RegistryLogins, TheirNumberAndTheirSizeAreLimited) {

@@ -28,18 +28,20 @@ void note_pulled(Service& service, const Instance& instance) {
 
 bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cause) {
   const std::string& why = cause.text;
+  const bool lacks_image =
+      cause.kind == EndCause::Kind::NoImage || cause.kind == EndCause::Kind::NoLogin;
+  const std::string old_image =
+      ended.hostname + " uses the image that it has, if any, which may be old: ";
   if (ended.pulls) {
     note_asked(service, ended);
-    if (cause.kind == EndCause::Kind::NoImage || cause.kind == EndCause::Kind::NoLogin) {
-      service.pull_warning =
-          ended.hostname + " uses the image that it has, if any, which may be old: " + why;
-    }
+    if (lacks_image) service.pull_warning = old_image + why;
     return true;
   }
+  // The agent has turned out to have no image, so the failure says all that there is to say.
+  if (lacks_image && service.pull_warning.starts_with(old_image)) service.pull_warning.clear();
   if (ended.digest.empty() || ended.version != service.target.number) return false;
   ImageChoice& image = service.target.image;
-  if (image.tentative &&
-      (cause.kind == EndCause::Kind::NoImage || cause.kind == EndCause::Kind::NoLogin)) {
+  if (image.tentative && lacks_image) {
     image = {.kind = ImageChoice::Kind::Tag, .inherited = image.inherited};
     service.pull_warning = "agents use the tag, as " + ended.hostname + " lacks the digest: " + why;
   }

@@ -1,8 +1,54 @@
 #include "services/reconcile/registry_logins.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
+
+#include "services/reconcile/instance_launch.hpp"
 
 namespace meseta::services {
+
+namespace {
+
+// Returns the registry under which `up` stores a login for the image, unless --docker-registry
+// replaces Docker's.
+std::string registry_named_by(const std::string& image) {
+  const std::size_t slash = image.find('/');
+  const std::string host = image.substr(0, slash == std::string::npos ? 0 : slash);
+  const bool is_host = host.find_first_of(".:") != std::string::npos || host == "localhost";
+  return is_host && host != "docker.io" && host != "index.docker.io" ? host
+                                                                     : "registry-1.docker.io";
+}
+
+std::set<std::string> registries_named_by(const TaskSpec& task) {
+  std::set<std::string> registries;
+  if (!task.image.empty()) registries.insert(registry_named_by(task.image));
+  for (const Companion* const one : companions_of(task)) {
+    if (!one->image.empty()) registries.insert(registry_named_by(one->image));
+  }
+  return registries;
+}
+
+}  // namespace
+
+void inherit_logins(const State& state, Stack& stack) {
+  std::map<std::string, const RegistryLogin*> stored;
+  for (const Service& service : state.services) {
+    for (const RegistryLogin& login : service.logins) stored.emplace(login.registry, &login);
+  }
+  for (ServiceSpec& spec : stack.services) {
+    if (stored.empty() || spec.logins == removal_of_logins()) continue;
+    std::set<std::string> lacking = registries_named_by(spec.task);
+    for (const RegistryLogin& login : spec.logins) lacking.erase(login.registry);
+    if (const Service* const known = state.find(spec.name); known != nullptr && !known->removed) {
+      for (const RegistryLogin& login : known->logins) lacking.erase(login.registry);
+      for (const std::string& old : registries_named_by(known->target.task)) lacking.erase(old);
+    }
+    for (const std::string& registry : lacking) {
+      if (stored.contains(registry)) spec.logins.push_back(*stored.at(registry));
+    }
+  }
+}
 
 Result<std::string> update_logins(Service& service, const std::vector<RegistryLogin>& given) {
   std::vector<RegistryLogin>& stored = service.logins;

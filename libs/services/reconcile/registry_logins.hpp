@@ -2,6 +2,7 @@
 //
 // They belong to the service and not to a version. So a new login restarts no instance, and a
 // rollback uses the present login. A change without logins keeps those that are stored.
+// A service that gets a new image takes the login that its namespace has for that registry.
 #pragma once
 
 #include <cstddef>
@@ -25,6 +26,10 @@ inline constexpr std::size_t kLoginBytesPerServiceMax = 64'000;
 // `stores the login for registry.example`, or an empty text.
 [[nodiscard]] Result<std::string> update_logins(Service& service,
                                                 const std::vector<RegistryLogin>& given);
+
+// Gives each service of the stack the logins that other services of the state have for the
+// registries that it names for the first time.
+void inherit_logins(const State& state, Stack& stack);
 
 // Adds the remedy to the text of a cause of the kind NoLogin.
 void advise_on_login(const Service& service, bool in_namespace, EndCause& cause);

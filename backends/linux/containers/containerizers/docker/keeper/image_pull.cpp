@@ -152,14 +152,32 @@ Result<PullEnd> confirm_access(const std::string& name, const std::string& login
   return PullEnd{"the registry does not give it: " + answer->message()};
 }
 
+struct PullLogin {
+  RegistryLogin login;
+  bool is_withheld = false;  // True if `login` stands in for a private one that was not used.
+};
+
+// In place of a private login that a mirror would get, the pull has the login that it would have
+// had without the private one.
+Result<PullLogin> choose_login(const ImageReference& image, ContainerPlan plan,
+                               const init::Ids& owner, DockerEngine& engine) {
+  auto login = login_for(image.registry, plan, owner, engine.wait_limit());
+  TRY(login);
+  const auto is_withheld = login->is_private ? would_tell_mirror(image, engine) : false;
+  TRY(is_withheld);
+  if (!*is_withheld) return PullLogin{*std::move(login)};
+  plan.secrets.clear();
+  login = login_for(image.registry, plan, owner, engine.wait_limit());
+  TRY(login);
+  return PullLogin{login->is_private ? RegistryLogin() : *std::move(login), true};
+}
+
 // `notes` follow the engine's words in an error.
 ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& image,
-                                 RegistryLogin login, const PullWish& wish, std::string notes,
+                                 const PullLogin& chosen, const PullWish& wish, std::string notes,
                                  PrivateImages& records, DockerEngine& engine) {
-  const auto is_withheld = login.is_private ? would_tell_mirror(image, engine) : false;
-  TRY(is_withheld);
-  if (*is_withheld) {
-    login = {};
+  const auto& [login, is_withheld] = chosen;
+  if (is_withheld) {
     notes +=
         "; the login was not used, because Docker would give it to its registry-mirrors; "
         "use another registry, or the containerizer mesos";
@@ -184,7 +202,7 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
   records.note_failed();
   if (!wish.unused_registry.empty() && parse_image_reference(name, wish.unused_registry) != image)
     notes += "; Docker does not use --docker-registry, so name the registry in the image";
-  return refuse_as(end->is_denial() && !*is_withheld ? ErrorKind::Denied : ErrorKind::Other,
+  return refuse_as(end->is_denial() && !is_withheld ? ErrorKind::Denied : ErrorKind::Other,
                    "image " + name + ": " + end->error + notes);
 }
 
@@ -195,7 +213,7 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
   const std::string& name = plan.docker.image;
   const auto image = parse_image_reference(name, kDockerHub);
   TRY(image);
-  const auto login = login_for(image->registry, plan, owner, engine.wait_limit());
+  const auto login = choose_login(*image, plan, owner, engine);
   TRY(login);
   const auto turn = await_turn(plan.docker, to_string(*image), wish.forced, engine);
   TRY(turn);
