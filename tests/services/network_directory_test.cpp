@@ -119,6 +119,20 @@ TEST_F(NetworkDirectoryTest, AServiceWithOnlyInternalNetworksPublishesNothing) {
   EXPECT_EQ(network_entry_of("shop", service).value_or(NetworkEntry()).published.size(), 1U);
 }
 
+TEST_F(NetworkDirectoryTest, AServiceThatDockerWouldCutOffIsToldThatItReachesTheOutside) {
+  put("shop", "ann", service_in({{.name = "edge", .internal = true}}));
+  put("worker", "ann", service_in({edge()}));
+  EXPECT_THAT(said_in("worker"), HasSubstr("another file defines edge as internal"));
+  put("worker", "ann", service_in({edge(), {"own"}}));
+  EXPECT_EQ(said_in("worker"), "");
+  put("worker", "ann", service_in({{.name = "edge", .internal = true, .external = true}}));
+  EXPECT_EQ(said_in("worker"), "");
+  put("other", "bob", service_in({edge({"shop"})}));
+  EXPECT_THAT(said_in("other"), ::testing::Not(HasSubstr("internal")));
+  put("shop", "ann", service_in({{.name = "edge", .internal = true, .shared_with = {"other"}}}));
+  EXPECT_THAT(said_in("other"), HasSubstr("as internal"));
+}
+
 TEST(JoinedNetworks, OneOfAProjectStaysPrivateInANamespaceThatTheUserNames) {
   Service service = service_in({{"shop_back"}});
   service.project = {.name = "shop", .names_namespace = true};

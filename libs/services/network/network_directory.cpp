@@ -32,6 +32,7 @@ void NetworkDirectory::list(const std::string& space, const Space& its, bool pre
     Users& users = users_[network];
     note(users.all);
     if (use.is_open) note(users.open);
+    if (use.is_internal) note(users.internal);
     for (const auto& [owner, spaces] : users.all) changed_.insert(spaces.begin(), spaces.end());
     if (users.all.empty()) users_.erase(network);
   }
@@ -46,6 +47,7 @@ void NetworkDirectory::put(const std::string& space, const Owner& owner, const S
       Use& use = next.uses[network_key(one.name)];
       use.is_open = use.is_open || !is_private_to_project(one, space, project);
       use.is_declared = use.is_declared || !one.external;
+      use.is_internal = use.is_internal || (one.internal && !one.external);
       use.projects.insert(service.project.name);
       use.shared_with.insert(one.shared_with.begin(), one.shared_with.end());
     }
@@ -80,6 +82,37 @@ std::string NetworkDirectory::partner_of(const std::string& space, const std::st
   const auto other =
       std::ranges::find_if(spaces->second, [&](const std::string& one) { return one != space; });
   return other == spaces->second.end() ? "" : *other;
+}
+
+// Returns true if a namespace that the network joins to this one defines it as internal.
+bool NetworkDirectory::is_internal_elsewhere(const std::string& space,
+                                             const JoinedNetwork& network) const {
+  const Use* const own = use_of(space, network.name);
+  if (own == nullptr) return false;
+  const Owner& owner = spaces_.at(space).owner;
+  if (own->is_internal || (owner && users_.at(network_key(network.name)).internal.contains(owner)))
+    return true;
+  return std::ranges::any_of(network.shared_with, [&](const std::string& other) {
+    const Use* const theirs = use_of(other, network.name);
+    return theirs != nullptr && theirs->is_internal && theirs->shared_with.contains(space);
+  });
+}
+
+// In Docker, the project that defines a network decides for all that join it. Here no file changes
+// what a service of another file reaches, so the user is told.
+std::optional<Condition> NetworkDirectory::review_way_out(
+    const std::string& space, const std::vector<JoinedNetwork>& networks) const {
+  std::string names;
+  for (const JoinedNetwork& one : networks) {
+    if (one.internal) continue;
+    if (!one.external || !is_internal_elsewhere(space, one)) return std::nullopt;
+    names += (names.empty() ? "" : " and ") + one.name;
+  }
+  if (names.empty()) return std::nullopt;
+  return Condition{
+      ConditionKind::NotEnforced,
+      "it reaches the outside, although another file defines " + names + " as internal",
+      "add `internal: true` beside `external` in its own file", "networks"};
 }
 
 // The result must not show whether a namespace of another owner exists, unless that has agreed.
@@ -140,6 +173,7 @@ std::vector<Condition> NetworkDirectory::conditions_of(const std::string& space,
                    "its ports are not published, because all its networks are internal",
                    "add a network that is not internal", "publish"});
   }
+  if (auto found = review_way_out(space, networks)) all.push_back(*std::move(found));
   const std::string key = service.project.empty() ? "`shared_with`" : "`x-meseta.shared_with`";
   for (const JoinedNetwork& network : networks) {
     if (auto found = review(space, network, key)) all.push_back(*std::move(found));

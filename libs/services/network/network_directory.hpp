@@ -33,6 +33,7 @@ class NetworkDirectory {
   struct Use {
     bool is_open = false;      // For some service it is not private to the project.
     bool is_declared = false;  // For some service it is not external.
+    bool is_internal = false;  // For some service it is internal, and not external.
     std::set<std::string> projects;
     std::set<std::string> shared_with;
 
@@ -44,13 +45,18 @@ class NetworkDirectory {
   };
   struct Users {
     std::map<Owner, std::set<std::string>> all;
-    std::map<Owner, std::set<std::string>> open;  // The namespaces whose Use is open.
+    std::map<Owner, std::set<std::string>> open;      // The namespaces whose Use is open.
+    std::map<Owner, std::set<std::string>> internal;  // The namespaces whose Use is internal.
   };
 
   void list(const std::string& space, const Space& its, bool present);
   [[nodiscard]] const Use* use_of(const std::string& space, const std::string& network) const;
   [[nodiscard]] std::string partner_of(const std::string& space, const std::string& network,
                                        bool only_open) const;
+  [[nodiscard]] bool is_internal_elsewhere(const std::string& space,
+                                           const JoinedNetwork& network) const;
+  [[nodiscard]] std::optional<Condition> review_way_out(
+      const std::string& space, const std::vector<JoinedNetwork>& networks) const;
   [[nodiscard]] std::optional<Condition> review(const std::string& space,
                                                 const JoinedNetwork& network,
                                                 const std::string& key) const;
