@@ -211,7 +211,10 @@ def found_network(service: Json, wanted: Facts, project: str) -> Facts:
             return ("127.0.0.1" if "loopback" in it else "0.0.0.0", it["port"], it["to"], it["protocol"], True)
         return (*["0.0.0.0", *it.split("/")[0].split(":")][-3:], it.partition("/")[2] or "tcp", False)
 
-    aliases = set(service.get("aliases", []))
+    # Docker gives a container these names without any key.
+    by_docker = re.compile(rf"{re.escape(project)}-.+-1|[^.]+\.{re.escape(project)}_.+")
+    declared = wanted["container_name"] | {it[1] for it in wanted["networks"] if isinstance(it, tuple)}
+    aliases = {it for it in service.get("aliases", []) if it in declared or not by_docker.fullmatch(it)}
     in_default = set() if "networks" in service else aliases - wanted["container_name"]
     joined = service.get("networks", [] if "network" in service else [{"name": f"{project}_default", "aliases": in_default}])
     return {"networks": one(service.get("network")) | {(it["name"], "internal" in it, "external" in it) for it in joined} |

@@ -62,6 +62,15 @@ class ComposeOverrides(ComposeCase):
         self.install_compose(False)
         self.deploy(self.path, status=2)
 
+    @for_each_release(having=Has.COMPOSE)
+    def test_an_earlier_deployment_survives_an_inactive_service_that_extends_a_missing_file(self, release: Release) -> None:
+        self.path = self.compose("shop", {"db": {"volumes": ["rows:/db"]},
+                                          "tool": {"profiles": ["x"], "extends": {"file": "none.yaml", "service": "a"}}})
+        self.run_program(release.program, "up", self.path, "--pull", "missing")
+        self.inside("db", "echo row > /db/f")
+        self.assertRegex(self.deploy(self.path), "deployed without .*none.yaml")
+        self.assertEqual(self.inside("db", "cat /db/f"), "row")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -1,5 +1,6 @@
 #include "model/convert/compose_file.hpp"
 
+#include <algorithm>
 #include <cctype>
 #include <filesystem>
 
@@ -100,6 +101,13 @@ Result<YamlNode> whole_project(const ComposeDocuments& documents, const ForeignF
   return root;
 }
 
+bool has_extending_service(const YamlNode& root) {
+  const YamlNode* const services = root.find("services");
+  return services != nullptr && std::ranges::any_of(services->entries, [](const YamlEntry& one) {
+           return one.value.find("extends") != nullptr;
+         });
+}
+
 // Returns the inputs that a file which is read alone does without.
 std::vector<std::string> further_inputs_of(const ForeignFile& file) {
   ForeignNotes unused;
@@ -131,7 +139,8 @@ Result<ComposeFile> read_compose(ForeignYaml yaml, const ForeignFile& file, Fore
   if (value != read.identity.earlier_name && file.text.find(kProjectVariable) != std::string::npos)
     read.further_inputs.push_back(std::string(kProjectVariable) + "=" + value);
   TRY(documents.complete(read.variables));
-  if (documents.needs_merging() && read.further_inputs.empty())
+  if (read.further_inputs.empty() &&
+      (documents.needs_merging() || has_extending_service(documents.all().front().root)))
     read.further_inputs.emplace_back("`include` and `extends`");
   auto root = whole_project(documents, file, notes);
   TRY(root);

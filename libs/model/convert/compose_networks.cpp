@@ -4,7 +4,6 @@
 #include <cctype>
 
 #include "engine/resources/text_cursor.hpp"
-#include "model/convert/compose_table.hpp"
 
 namespace meseta::convert {
 
@@ -12,6 +11,7 @@ namespace {
 
 // Stands for `network_mode: bridge`. No network of a Compose file has this key.
 constexpr const char* kDefaultBridgeKey = "(bridge)";
+constexpr std::size_t kJoinedNetworksMax = 32;  // As the key `networks` allows.
 
 // `My Shop_2` becomes `myshop_2`, as in Compose.
 std::string docker_project_name(const std::string& name) {
@@ -49,6 +49,15 @@ void add_extra_host(const std::string& name, std::string address, const ForeignV
 }
 
 }  // namespace
+
+std::set<std::string> host_like_words(std::string text) {
+  const auto separates = [](unsigned char c) {
+    return std::isalnum(c) == 0 && c != '-' && c != '_' && c != '.';
+  };
+  std::ranges::replace_if(text, separates, ' ');
+  const std::vector<std::string> words = parts_between(' ', text);
+  return {words.begin(), words.end()};
+}
 
 bool names_host(const std::string& variable, const std::string& value, const std::string& host) {
   for (const char* const word :
@@ -151,27 +160,27 @@ void ComposeNetworks::read_definition(const std::string& key) {
 }
 
 bool ComposeNetworks::claim(const std::string& name, const std::vector<std::string>& keys,
-                            const ForeignValue& from, const ServiceDraft& to) {
+                            const ForeignValue& from, const ServiceDraft& to,
+                            ComposeCase if_taken) {
   from.skip();
   bool is_new = false;
   for (const std::string& key : keys) {
     const auto owner = owners_.find({key, name});
     is_new = is_new || owner == owners_.end();
     if (owner == owners_.end() || owner->second == to.name()) continue;
-    report(ComposeCase::NameIsTaken, from, {quote_input(name)});
+    report(if_taken, from, {quote_input(name)});
     return false;
   }
   for (const std::string& key : keys) owners_.emplace(std::pair{key, name}, to.name());
   return is_new;
 }
 
-void ComposeNetworks::add_alias(const std::string& name, const ForeignValue& from,
-                                const ForeignValue& service, ServiceDraft& to) {
+void ComposeNetworks::add_alias(const std::string& name, const ForeignValue& from, ServiceDraft& to,
+                                ComposeCase if_taken) {
   if (name.empty() || !to.is_private() || to.is_job()) return;
-  std::vector<std::string> keys =
-      writes_parts_ ? network_keys_of(service) : std::vector<std::string>();
+  std::vector<std::string> keys = writes_parts_ ? keys_.at(to.name()) : std::vector<std::string>();
   keys.emplace_back();
-  if (claim(name, keys, from, to)) to.append("aliases", text_node(name), from);
+  if (claim(name, keys, from, to, if_taken)) to.append("aliases", text_node(name), from);
 }
 
 bool ComposeNetworks::is_repeated(const std::string& address, std::string_view text) {
@@ -188,14 +197,15 @@ bool ComposeNetworks::is_repeated(const std::string& address, std::string_view t
 void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
                                 const std::string& text) {
   ServiceDraft& to = *stack.find(service.key());
-  if (service.key() != to.name()) add_alias(service.key(), service["image"], service, to);
+  if (service.key() != to.name())
+    add_alias(service.key(), service["image"], to, ComposeCase::NameIsTaken);
   for (const char* const key : {"container_name", "hostname"})
-    add_alias(service[key].peek(), service[key], service, to);
+    add_alias(service[key].peek(), service[key], to, ComposeCase::NameIsTaken);
   if (!to.is_private()) service["container_name"].skip();  // In Docker it leads nowhere either.
   for (const ForeignValue& network : service["networks"].entries()) {
     if (!writes_parts_) {
       for (const ForeignValue& alias : network["aliases"].items())
-        add_alias(alias.peek(), alias, service, to);
+        add_alias(alias.peek(), alias, to, ComposeCase::NameIsTaken);
     }
     const std::string& address = network["ipv4_address"].peek();
     if (!address.empty() && is_repeated(address, text))
@@ -207,7 +217,38 @@ void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
     const std::vector<std::string> parts = parts_between(':', link.peek());
     ServiceDraft* const other = stack.find(parts.front());
     if (other != nullptr && parts.size() > 1)
-      add_alias(parts.back(), link, root_["services"][parts.front()], *other);
+      add_alias(parts.back(), link, *other, ComposeCase::LinkIsTaken);
+  }
+  for (const ForeignValue& words :
+       {service["command"], service["entrypoint"], service["healthcheck"]["test"]}) {
+    for (const ForeignValue& word : text_or_items(words)) add_names_in(word.peek(), word, stack);
+  }
+}
+
+bool ComposeNetworks::has_network(const ServiceDraft& service, const std::string& name) const {
+  return std::ranges::any_of(keys_.at(service.name()),
+                             [&](const std::string& key) { return network_of(key).name == name; });
+}
+
+void ComposeNetworks::add_names_in(const std::string& text, const ForeignValue& from,
+                                   StackDraft& stack) {
+  if (!has_parts_) return;
+  for (const std::string& word : host_like_words(text)) {
+    const std::size_t dot = word.find('.');
+    ServiceDraft* service = dot == std::string::npos ? nullptr : stack.find(word.substr(0, dot));
+    if (service != nullptr && has_network(*service, word.substr(dot + 1)))
+      add_alias(word, from, *service, ComposeCase::NameIsTaken);
+    const std::size_t begin = project_.size() + 1;
+    const std::size_t dash = word.rfind('-');
+    if (!word.starts_with(project_ + "-") || dash < begin || !read_number(word.substr(dash + 1)))
+      continue;
+    service = stack.find(word.substr(begin, dash - begin));
+    if (service == nullptr) continue;
+    if (!service->has_one_instance()) {
+      report(ComposeCase::NameOfReplica, from, {quote_input(word)});
+    } else if (word.ends_with("-1")) {
+      add_alias(word, from, *service, ComposeCase::NameIsTaken);
+    }
   }
 }
 
@@ -222,7 +263,8 @@ void ComposeNetworks::join(const ForeignValue& service, ServiceDraft& to) {
                                      {"external", network.external ? "true" : ""}});
     std::vector<std::string> aliases;
     for (const ForeignValue& alias : service["networks"][key]["aliases"].items()) {
-      if (!to.is_job() && claim(alias.peek(), {key}, alias, to)) aliases.push_back(alias.peek());
+      if (!to.is_job() && claim(alias.peek(), {key}, alias, to, ComposeCase::NameIsTaken))
+        aliases.push_back(alias.peek());
     }
     YamlNode whole = plain;
     if (!aliases.empty()) whole.entries.push_back({.key = "aliases", .value = list_node(aliases)});
@@ -251,8 +293,9 @@ void ComposeNetworks::write_to(StackDraft& stack, const std::string& text) {
   for (const ForeignValue& service : services) {
     const std::string& name = stack.find(service.key())->name();
     owners_.emplace(std::pair{"", name}, name);
-    for (const std::string& key : network_keys_of(service))
-      owners_.emplace(std::pair{key, name}, name);
+    std::vector<std::string>& keys = keys_[name] = network_keys_of(service);
+    keys.resize(std::min(keys.size(), kJoinedNetworksMax));
+    for (const std::string& key : keys) owners_.emplace(std::pair{key, name}, name);
     const ForeignValue own = service["networks"].otherwise(service["network_mode"]);
     if (has_parts_ && service["network_mode"].is("bridge"))
       report(ComposeCase::DefaultBridge, service["network_mode"]);

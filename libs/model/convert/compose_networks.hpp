@@ -9,10 +9,13 @@
 #include <utility>
 #include <vector>
 
+#include "model/convert/compose_table.hpp"
 #include "model/convert/compose_values.hpp"
 
 namespace meseta::convert {
 
+// Returns the longest parts of the text that have only the characters of host names.
+[[nodiscard]] std::set<std::string> host_like_words(std::string text);
 // Returns true if `value` names `host` as in `redis://db/0` and `db:5432`, or if it is `host` and
 // `variable` has a name such as `PGHOST`.
 [[nodiscard]] bool names_host(const std::string& variable, const std::string& value,
@@ -33,6 +36,9 @@ class ComposeNetworks {
   [[nodiscard]] bool is_closed(const ForeignValue& service) const;
   // Call it once, when `stack` has all services. `text` is that of the whole file.
   void write_to(StackDraft& stack, const std::string& text);
+  // Docker also gives a container the names `PROJECT-SERVICE-1` and `SERVICE.NETWORK`. This adds
+  // each such name that `text` has as an alias. Call it after write_to().
+  void add_names_in(const std::string& text, const ForeignValue& from, StackDraft& stack);
 
  private:
   struct Network {
@@ -46,10 +52,12 @@ class ComposeNetworks {
   [[nodiscard]] bool is_plain(const std::string& key) const;
   void read_definition(const std::string& key);
   // Returns true if the name is new in these networks. The empty key stands for all of them.
+  // If another service has the name, this reports `if_taken`.
   bool claim(const std::string& name, const std::vector<std::string>& keys,
-             const ForeignValue& from, const ServiceDraft& to);
-  void add_alias(const std::string& name, const ForeignValue& from, const ForeignValue& service,
-                 ServiceDraft& to);
+             const ForeignValue& from, const ServiceDraft& to, ComposeCase if_taken);
+  void add_alias(const std::string& name, const ForeignValue& from, ServiceDraft& to,
+                 ComposeCase if_taken);
+  [[nodiscard]] bool has_network(const ServiceDraft& service, const std::string& name) const;
   void add_names(const ForeignValue& service, StackDraft& stack, const std::string& text);
   // Returns true if `text` has the address more than once. It must be the same text at each call.
   [[nodiscard]] bool is_repeated(const std::string& address, std::string_view text);
@@ -63,6 +71,8 @@ class ComposeNetworks {
   std::set<std::string> read_;  // The keys of the definitions that have been read.
   // The service that has a name, by the key of a network and that name.
   std::map<std::pair<std::string, std::string>, std::string> owners_;
+  // By the name of a service: the keys of its networks, but no more than a service can have.
+  std::map<std::string, std::vector<std::string>> keys_;
   std::map<std::string, std::size_t> addresses_;  // How often the text has each IPv4 address.
 };
 

@@ -7,6 +7,7 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/convert/compose_data.hpp"
+#include "model/convert/compose_environment.hpp"
 #include "model/convert/compose_health.hpp"
 #include "model/convert/compose_networks.hpp"
 #include "model/convert/compose_notes.hpp"
@@ -22,30 +23,7 @@ namespace meseta::convert {
 
 namespace {
 
-constexpr std::size_t kVariablesMax = 1000;  // For one service.
 constexpr std::size_t kPathBytesMax = 4096;
-
-struct ComposeSetting {
-  std::string value;
-  ForeignValue from;
-};
-using ComposeEnvironment = std::map<std::string, ComposeSetting>;
-
-// Returns the longest parts of the text that have only the characters of host names.
-std::set<std::string> host_like_words(std::string text) {
-  const auto separates = [](unsigned char c) {
-    return std::isalnum(c) == 0 && c != '-' && c != '_' && c != '.';
-  };
-  std::ranges::replace_if(text, separates, ' ');
-  const std::vector<std::string> words = parts_between(' ', text);
-  return {words.begin(), words.end()};
-}
-
-// `MY_DB` for `my-db`, as `uses` names its variables.
-std::string prefix_of_used(std::string name) {
-  for (char& c : name) c = c == '-' ? '_' : static_cast<char>(std::toupper(c));
-  return name;
-}
 
 // Other extensions are for other programs, but a key under this one must not be ignored.
 std::string size_under_extension(const ForeignValue& extension) {
@@ -123,7 +101,7 @@ class ComposeProject {
       if (draft == nullptr) continue;
       add_subpaths(service, *draft);
       add_dependencies(service, *draft);
-      TRY(add_environment(service, *draft));
+      TRY(add_environment(service, *draft, networks));
     }
     for (const ForeignValue& volume : root_["volumes"].entries()) {
       volume["driver"].skip_if("local");
@@ -207,8 +185,9 @@ class ComposeProject {
     if (!from["image"].given()) obstruct_build(from["build"], to.name());
     const NewerKeys newer(to, file_.with_project);
     convert_compose_service(from, to, newer);
-    convert_compose_rights(from, to, newer);
+    // The network comes first, so that a right that it forbids is left out, and not the network.
     convert_compose_ports(from, networks.is_closed(from), to);
+    convert_compose_rights(from, to, newer);
     convert_compose_resolver(from, newer);
     checks_[from.key()] = convert_compose_health(from, to, newer);
     convert_compose_restart(from, to, newer);
@@ -373,71 +352,8 @@ class ComposeProject {
       const ServiceDraft& other = *stack_.find(id);
       if (needs_start && checks_.at(id) == ComposeCheck::OfImage) to.await_only_start(other.name());
       if (uses && !other.is_job())
-        one.note(quote_input(id) + " is no host name; its address is " + address_of(id));
-    }
-  }
-
-  std::string address_of(const std::string& id) {
-    const ServiceDraft& service = *stack_.find(id);
-    const std::string prefix = "$" + prefix_of_used(service.name());
-    return prefix + "_HOST" + (service.has("ports") ? ":" + prefix + "_PORT" : "");
-  }
-
-  Result<void> read_env_file(const ForeignValue& from, ComposeVariables::OfService& known,
-                             ComposeEnvironment& all) {
-    const std::string path =
-        (std::filesystem::path(file_.folder) / from.text(from["path"].text())).lexically_normal();
-    const bool required = !from["required"].given() || from["required"].is_true();
-    const auto text = file_.files.read(path);
-    if (!text && file_.is_file && file_.is_file(path)) {
-      if (required || file_.content_of(path) != PathContent::Mountable) TRY(text);
-      from.note("left out: " + text.error().message);
-    }
-    if (!text && required) from.obstruct(text.error().message);
-    const auto values = variables_.parse(text.value_or(""), path, &known, from["format"].is("raw"));
-    TRY(values);
-    for (const auto& [name, value] : *values) {
-      known.from_files[name] = value;
-      all.insert_or_assign(name, ComposeSetting{value, from});
-    }
-    if (!values->empty())
-      from.note("its values are now in `environment`; move passwords to `secrets`");
-    return {};
-  }
-
-  // The files can refer to the variables in `all`, which also win over theirs.
-  Result<void> read_env_files(const ForeignValue& from, ComposeEnvironment& all) {
-    if (!from.given()) return {};
-    ComposeVariables::OfService known;
-    for (const auto& [name, setting] : all) known.environment[name] = setting.value;
-    ComposeEnvironment of_files;
-    for (const ForeignValue& item : from.is_text() ? std::vector{from} : from.items())
-      TRY(read_env_file(item, known, of_files));
-    all.merge(of_files);
-    if (all.size() <= kVariablesMax) return {};
-    return refuse(file_.name + ": env_file gives a service " + std::to_string(all.size()) +
-                  " variables; expected at most 1000");
-  }
-
-  void read_variables(const ForeignValue& from, ComposeEnvironment& all) const {
-    const auto set = [&](const std::string& name, std::optional<std::string> value,
-                         const ForeignValue& at) {
-      if (!value) value = variables_.find(name);
-      if (!value) return at.leave_out("the variable " + name + " is not set");
-      at.skip();
-      all.insert_or_assign(name, ComposeSetting{*value, at});
-    };
-    for (const ForeignValue& entry : from.entries()) {
-      if (entry.is_text()) set(entry.key(), entry.text(), entry);
-      if (!entry.given()) set(entry.key(), std::nullopt, entry);
-    }
-    for (const ForeignValue& item : from.items()) {
-      if (!item.is_text()) continue;
-      const std::string text = item.text();
-      const std::size_t equals = text.find('=');
-      set(text.substr(0, equals),
-          equals == std::string::npos ? std::nullopt : std::optional(text.substr(equals + 1)),
-          item);
+        one.note(quote_input(id) + " is no host name; its address is " +
+                 address_in_variables(other));
     }
   }
 
@@ -454,39 +370,18 @@ class ComposeProject {
               text_node(path_in_result(source) + ":" + target), from);
   }
 
-  // A variable that `uses` sets is dropped, as its text would hide the address.
-  void follow_addresses(ComposeEnvironment& all, ServiceDraft& to) {
-    std::vector<std::string> replaced;
-    for (const auto& [name, setting] : all) {
-      for (const std::string& host : host_like_words(setting.value)) {
-        if (!hosts_.contains(host) || !names_host(name, setting.value, host)) continue;
-        const std::string& id = hosts_.at(host);
-        const ServiceDraft& other = *stack_.find(id);
-        const bool used =
-            &other != &to && !other.is_job() && stack_.let_wait(to, id, true, setting.from);
-        const std::string prefix = prefix_of_used(other.name());
-        if (used && name == prefix + "_HOST" && setting.value == host) {
-          replaced.push_back(name);
-          if (other.has("ports")) replaced.push_back(prefix + "_PORT");
-          setting.from.note("is set by `uses`; the address is " + address_of(id));
-        } else {
-          setting.from.note(name + " names " + quote_input(host) + ", which is no host name" +
-                            (used ? "; set it in `command` from " + address_of(id) : ""));
-        }
-      }
-    }
-    for (const std::string& name : replaced) all.erase(name);
-  }
-
-  Result<void> add_environment(const ForeignValue& from, ServiceDraft& to) {
-    ComposeEnvironment all;
-    read_variables(from["environment"], all);
-    TRY(read_env_files(from["env_file"], all));
+  Result<void> add_environment(const ForeignValue& from, ServiceDraft& to,
+                               ComposeNetworks& networks) {
+    auto all = read_compose_environment(from, file_, variables_);
+    TRY(all);
     for (const char* const kind : {"secrets", "configs"}) {
       for (const ForeignValue& item : from[kind].items()) add_granted_file(kind, item, to);
     }
-    if (!file_.private_network) follow_addresses(all, to);
-    for (const auto& [name, setting] : all) to.set_variable(name, setting.value, setting.from);
+    if (!file_.private_network) follow_addresses(hosts_, *all, to, stack_);
+    for (const auto& [name, setting] : *all) {
+      to.set_variable(name, setting.value, setting.from);
+      networks.add_names_in(setting.value, setting.from, stack_);
+    }
     return {};
   }
 

@@ -42,14 +42,15 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
                "`sudo` gives no rights. `MKNOD` and `NET_RAW`, which BusyBox's `ping` needs, must "
                "be in `cap_add`. A `tmpfs` can hold programs."),
     by_default("names", Meaning::Differs,
-               "They are only in `/etc/hosts`, and lead to healthy instances."),
+               "They are only in `/etc/hosts`, and lead to healthy instances. `PROJECT-db-1` and "
+               "`db.NETWORK` exist only if a variable or a command of the project has them."),
     by_default("ports", Meaning::Differs,
                "They are open on every machine, for IPv4, and hide the client's address without "
                "`mode: host`."),
     by_default("volumes", Meaning::Differs,
                "A service's [volumes](#volumes) have 1GB, on one machine. An image's `VOLUME` "
                "lasts for one instance. Absolute paths are [those of agents](#paths-of-agents). "
-               "Secrets and configs are copies."),
+               "Secrets and configs are copies. A `subpath` must be a folder."),
     by_default("resources", Meaning::Differs,
                "An instance reserves its limits, else 0.1 CPUs and 128MB."),
     by_default("runtime", Meaning::Differs,
@@ -140,7 +141,7 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
      "{NAME} leads only to the first service with that name", Case::NameIsTaken, "used twice"},
     {"/networks.*.external", Meaning::Differs,
      "joins only projects of the same account, or those that name each other in "
-     "`x-meseta.shared_with`",
+     "`x-meseta.shared_with`; it is internal only if this file says so",
      Case::ExternalNetwork},
     {"network_mode", Meaning::Differs, "reaches only the project's services with this mode",
      Case::DefaultBridge, "`bridge`"},
@@ -210,6 +211,10 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
      "nothing runs or provides this"},
     {"gpus.{device_ids,options} deploy.resources.reservations.devices.{device_ids,options}",
      Meaning::MayNotWork, "GPUs are given only by `count`"},
+    {"links", Meaning::MayNotWork, "{NAME} leads to another service, which has that name already",
+     Case::LinkIsTaken, "with a used alias"},
+    {"environment command", Meaning::MayNotWork, "{NAME} leads nowhere; use the service's name",
+     Case::NameOfReplica, "naming one replica"},
     {"/networks.*.driver", Meaning::MayNotWork,
      "the service has no address in the machine's network; publish its ports",
      Case::OtherNetworkDriver, "such as `macvlan`"},

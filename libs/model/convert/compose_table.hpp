@@ -58,6 +58,8 @@ enum class ComposeCase : std::uint8_t {
   Unconfined,
   DockerSocket,
   RoutesByLabels,
+  LinkIsTaken,
+  NameOfReplica,
   OtherNetworkDriver,
   OtherMount,
   AnonymousVolumeIsReadOnly,

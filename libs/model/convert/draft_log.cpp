@@ -1,6 +1,7 @@
 #include "model/convert/draft_log.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "model/convert/service_draft.hpp"
 #include "model/reader/services_file.hpp"
@@ -19,19 +20,31 @@ bool have_same_values(const YamlNode& a, const YamlNode& b) {
          std::ranges::equal(a.entries, b.entries, same_entry);
 }
 
-// Marks the edits that the reader refuses, and applies the others.
-void judge_edits(DraftSubject& subject, std::span<DraftEdit> edits) {
-  std::string refusal = refusal_after(subject, edits);
-  if (refusal.empty() && !subject.is_for_variables) {
-    for (const DraftEdit& edit : edits) edit.apply(subject.node);
+void apply_accepted(std::span<const DraftEdit> edits, YamlNode& service) {
+  for (const DraftEdit& edit : edits) {
+    if (edit.refusal.empty()) edit.apply(service);
   }
+}
+
+// Marks the edits that the reader refuses, and applies the others. `refusals` counts them by key.
+void judge_edits(DraftSubject& subject, std::span<DraftEdit> edits,
+                 std::map<std::string, std::size_t>& refusals) {
+  bool has_open_edit = false;
+  for (DraftEdit& edit : edits) {
+    if (refusals[edit.key()] >= kRefusalsPerKeyMax) edit.refusal = "it is not judged";
+    has_open_edit = has_open_edit || edit.refusal.empty();
+  }
+  if (!has_open_edit) return;
+  std::string refusal = refusal_after(subject, edits);
+  if (refusal.empty() && !subject.is_for_variables) apply_accepted(edits, subject.node);
   if (refusal.empty()) return;
   if (edits.size() == 1) {
     edits.front().refusal = std::move(refusal);
+    ++refusals[edits.front().key()];
     return;
   }
-  judge_edits(subject, edits.first(edits.size() / 2));
-  judge_edits(subject, edits.subspan(edits.size() / 2));
+  judge_edits(subject, edits.first(edits.size() / 2), refusals);
+  judge_edits(subject, edits.subspan(edits.size() / 2), refusals);
 }
 
 }  // namespace
@@ -40,6 +53,10 @@ YamlNode& value_at(YamlNode& map, const std::string& key) {
   map.kind = YamlNode::Kind::Map;
   if (map.find(key) == nullptr) map.entries.push_back({.key = key});
   return *map.find(key);
+}
+
+std::string DraftEdit::key() const {
+  return kind == Kind::AddVariable ? "environment." + path : path.substr(0, path.find('.'));
 }
 
 void DraftEdit::apply(YamlNode& service) const {
@@ -67,7 +84,7 @@ std::string refusal_after(const DraftSubject& subject, std::span<const DraftEdit
   value_at(root, "project") = map_node({{"name", "draft"}});
   YamlNode& list = value_at(root, subject.is_job ? "jobs" : "services");
   list = {.kind = YamlNode::Kind::List, .items = {subject.node}};
-  for (const DraftEdit& edit : edits) edit.apply(list.items.front());
+  apply_accepted(edits, list.items.front());
   const auto read = parse_stack({.text = yaml_text(root)});
   if (read) return "";
   const std::string& error = read.error().message;
@@ -104,7 +121,8 @@ std::optional<std::string> DraftLog::verdict_on(std::size_t track, const DraftEd
 void DraftLog::judge() {
   for (Track& track : tracks_) {
     DraftSubject subject = track.start;
-    if (!track.edits.empty()) judge_edits(subject, track.edits);
+    std::map<std::string, std::size_t> refusals;
+    judge_edits(subject, track.edits, refusals);
   }
   is_judged_ = true;
   next_track_ = 0;

@@ -5,6 +5,8 @@
 // 2. Otherwise judge() halves the edits of each service until it has found those that are refused.
 // 3. The second run gets these verdicts. Once the edits of a service differ from the recorded ones,
 //    as they can after a refusal, each further edit of that service is judged by itself.
+// 4. Each refusal costs a reading of the service. So once kRefusalsPerKeyMax edits of one key have
+//    been refused, the later edits of that key are refused without being judged.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +18,8 @@
 #include "text/yaml.hpp"
 
 namespace meseta::convert {
+
+inline constexpr std::size_t kRefusalsPerKeyMax = 16;
 
 // A service in a draft, with what the reader must know about it.
 struct DraftSubject {
@@ -34,12 +38,15 @@ struct DraftEdit {
   YamlNode value;
   std::string refusal = {};  // Why the reader refuses the edit. Empty: it does not.
 
+  // Returns the key of the service that the edit changes. Each variable counts as a key.
+  [[nodiscard]] std::string key() const;
   void apply(YamlNode& service) const;
 };
 
 // Returns the value of the key, which is added if the map lacks it.
 YamlNode& value_at(YamlNode& map, const std::string& key);
-// Returns why the reader refuses the service after these edits, or an empty text.
+// Returns why the reader refuses the service after these edits, or an empty text. Edits that
+// have a refusal are skipped.
 [[nodiscard]] std::string refusal_after(const DraftSubject& subject,
                                         std::span<const DraftEdit> edits);
 

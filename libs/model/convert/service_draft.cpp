@@ -74,6 +74,11 @@ std::vector<std::string> parts_between(char separator, const std::string& text) 
 }
 
 bool ServiceDraft::is_valid(const DraftEdit& edit, const ForeignValue& from) {
+  std::size_t& refusals = refusals_[edit.key()];
+  if (refusals >= kRefusalsPerKeyMax) {
+    from.reject(std::to_string(refusals) + " earlier values of this key have been left out");
+    return false;
+  }
   const bool is_variable = edit.kind == DraftEdit::Kind::AddVariable;
   const auto subject = [&]() -> DraftSubject {
     return {is_variable ? map_node({{"name", "draft"}, {"image", "draft"}}) : node_, job_,
@@ -86,8 +91,10 @@ bool ServiceDraft::is_valid(const DraftEdit& edit, const ForeignValue& from) {
     refusal = log->verdict_on(*track, edit);
   }
   if (!refusal) refusal = refusal_after(subject(), {&edit, 1});
-  if (!refusal->empty()) from.reject(*refusal);
-  return refusal->empty();
+  if (refusal->empty()) return true;
+  ++refusals;
+  from.reject(*refusal);
+  return false;
 }
 
 bool ServiceDraft::change(const DraftEdit& edit, const ForeignValue& from) {

@@ -185,5 +185,40 @@ TEST(ComposeNetworks, TheyHaveTheNamesOfDockerAndTheirAgreements) {
               AllOf(HasSubstr("my_shop_back"), HasSubstr("name: front"), HasSubstr("- blog")));
 }
 
+TEST(ComposeNetworks, ANameOfDockerThatTheProjectUsesLeadsToItsServiceOrHasAWarning) {
+  const auto text_with = [](const std::string& keys) {
+    return converted("services: {a: {image: x, " + keys +
+                     "}, my-db: {image: x}, many: {image: x, scale: 2}}")
+        .text;
+  };
+  for (const std::string name : {"my_shop-my-db-1", "my-db.my_shop_default"}) {
+    for (const std::string& keys :
+         {"environment: {URL: 'sql://" + name + ":5'}", "command: 'ping " + name + "'",
+          "entrypoint: [ping, " + name + "]", "healthcheck: {test: [CMD, ping, " + name + "]}"}) {
+      const std::string text = text_with(keys);
+      EXPECT_THAT(text.substr(text.find("name: my-db")), HasSubstr("- " + name + "\n")) << keys;
+    }
+  }
+  EXPECT_THAT(text_with("command: my_shop-my-db-2 other-my-db-1 my-db.org my_shop-1 my_shop-"),
+              Not(HasSubstr("aliases")));
+  EXPECT_THAT(text_with("environment: [H=my_shop-many-2]"),
+              AllOf(HasSubstr("leads nowhere"), Not(HasSubstr("aliases"))));
+}
+
+TEST(ComposeNetworks, ALinkThatWouldLeadToAnotherServiceIsAWarningOfItsUser) {
+  const std::string text =
+      converted(
+          "services: {one: {image: x}, two: {image: x}, a: {image: x, links: ['one:db']}, "
+          "b: {image: x, links: ['two:db']}}")
+          .text;
+  EXPECT_THAT(text.substr(0, text.find("name: b")), Not(HasSubstr("warnings:")));
+  EXPECT_THAT(text, HasSubstr("leads to another service"));
+}
+
+TEST(ComposeNetworks, TheMachinesNetworkStaysAndASysctlThatItForbidsIsLeftOut) {
+  EXPECT_THAT(with_keys("network_mode: host, sysctls: {net.core.somaxconn: 9}").text,
+              AllOf(HasSubstr("network: host"), Not(HasSubstr("sysctls:"))));
+}
+
 }  // namespace
 }  // namespace meseta::convert::compose_table_test

@@ -47,6 +47,27 @@ RC_GTEST_PROP(DraftLog, TheSecondRunGivesWhatJudgingEachEditGives, ()) {
   RC_ASSERT(second.lines == obvious.lines);
 }
 
+TEST(DraftLog, AKeyIsNoLongerJudgedAfterManyRefusalsButTheOtherKeysAre) {
+  constexpr int kBadCapability = 11;
+  constexpr int kGoodCapability = 3;
+  constexpr int kGoodTmpfs = 6;
+  for (const std::size_t refusals : {kRefusalsPerKeyMax - 1, kRefusalsPerKeyMax}) {
+    std::vector<int> choices(refusals, kBadCapability);
+    choices.insert(choices.end(), {kGoodCapability, kGoodTmpfs});
+    DraftLog log;
+    ForeignNotes first{.log = &log};
+    draft_by(choices, first);
+    log.judge();
+    ForeignNotes second{.log = &log};
+    ForeignNotes obvious;
+    const std::string text = draft_by(choices, second);
+    EXPECT_EQ(text, draft_by(choices, obvious));
+    EXPECT_EQ(second.lines, obvious.lines);
+    EXPECT_EQ(text.find("KILL") != std::string::npos, refusals < kRefusalsPerKeyMax);
+    EXPECT_NE(text.find("tmpfs"), std::string::npos);
+  }
+}
+
 RC_GTEST_PROP(StackDraft, RefusesJustTheDependenciesThatCloseACycle, ()) {
   constexpr int kServices = 8;
   const YamlNode root;

@@ -1,0 +1,122 @@
+#include "model/convert/compose_environment.hpp"
+
+#include <cctype>
+#include <filesystem>
+
+#include "engine/base/try.hpp"
+#include "model/convert/compose_networks.hpp"
+
+namespace meseta::convert {
+
+namespace {
+
+constexpr std::size_t kVariablesMax = 1000;  // For one service.
+
+// `MY_DB` for `my-db`, as `uses` names its variables.
+std::string prefix_of_used(std::string name) {
+  for (char& c : name) c = c == '-' ? '_' : static_cast<char>(std::toupper(c));
+  return name;
+}
+
+Result<void> read_env_file(const ForeignValue& from, const ForeignFile& file,
+                           ComposeVariables& variables, ComposeVariables::OfService& known,
+                           ComposeEnvironment& all) {
+  const std::string path =
+      (std::filesystem::path(file.folder) / from.text(from["path"].text())).lexically_normal();
+  const bool required = !from["required"].given() || from["required"].is_true();
+  const auto text = file.files.read(path);
+  if (!text && file.is_file && file.is_file(path)) {
+    if (required || file.content_of(path) != PathContent::Mountable) TRY(text);
+    from.note("left out: " + text.error().message);
+  }
+  if (!text && required) from.obstruct(text.error().message);
+  const auto values = variables.parse(text.value_or(""), path, &known, from["format"].is("raw"));
+  TRY(values);
+  for (const auto& [name, value] : *values) {
+    known.from_files[name] = value;
+    all.insert_or_assign(name, ComposeSetting{value, from});
+  }
+  if (!values->empty())
+    from.note("its values are now in `environment`; move passwords to `secrets`");
+  return {};
+}
+
+// The files can refer to the variables in `all`, which also win over theirs.
+Result<void> read_env_files(const ForeignValue& from, const ForeignFile& file,
+                            ComposeVariables& variables, ComposeEnvironment& all) {
+  if (!from.given()) return {};
+  ComposeVariables::OfService known;
+  for (const auto& [name, setting] : all) known.environment[name] = setting.value;
+  ComposeEnvironment of_files;
+  for (const ForeignValue& item : from.is_text() ? std::vector{from} : from.items())
+    TRY(read_env_file(item, file, variables, known, of_files));
+  all.merge(of_files);
+  if (all.size() <= kVariablesMax) return {};
+  return refuse(file.name + ": env_file gives a service " + std::to_string(all.size()) +
+                " variables; expected at most 1000");
+}
+
+void read_variables(const ForeignValue& from, const ComposeVariables& variables,
+                    ComposeEnvironment& all) {
+  const auto set = [&](const std::string& name, std::optional<std::string> value,
+                       const ForeignValue& at) {
+    if (!value) value = variables.find(name);
+    if (!value) return at.leave_out("the variable " + name + " is not set");
+    at.skip();
+    all.insert_or_assign(name, ComposeSetting{*value, at});
+  };
+  for (const ForeignValue& entry : from.entries()) {
+    if (entry.is_text()) set(entry.key(), entry.text(), entry);
+    if (!entry.given()) set(entry.key(), std::nullopt, entry);
+  }
+  for (const ForeignValue& item : from.items()) {
+    if (!item.is_text()) continue;
+    const std::string text = item.text();
+    const std::size_t equals = text.find('=');
+    set(text.substr(0, equals),
+        equals == std::string::npos ? std::nullopt : std::optional(text.substr(equals + 1)), item);
+  }
+}
+
+}  // namespace
+
+Result<ComposeEnvironment> read_compose_environment(const ForeignValue& service,
+                                                    const ForeignFile& file,
+                                                    ComposeVariables& variables) {
+  ComposeEnvironment all;
+  read_variables(service["environment"], variables, all);
+  TRY(read_env_files(service["env_file"], file, variables, all));
+  return all;
+}
+
+std::string address_in_variables(const ServiceDraft& service) {
+  const std::string prefix = "$" + prefix_of_used(service.name());
+  return prefix + "_HOST" + (service.has("ports") ? ":" + prefix + "_PORT" : "");
+}
+
+void follow_addresses(const std::map<std::string, std::string>& hosts, ComposeEnvironment& all,
+                      ServiceDraft& to, StackDraft& stack) {
+  std::vector<std::string> replaced;
+  for (const auto& [name, setting] : all) {
+    for (const std::string& host : host_like_words(setting.value)) {
+      if (!hosts.contains(host) || !names_host(name, setting.value, host)) continue;
+      const std::string& id = hosts.at(host);
+      const ServiceDraft& other = *stack.find(id);
+      const bool used =
+          &other != &to && !other.is_job() && stack.let_wait(to, id, true, setting.from);
+      const std::string prefix = prefix_of_used(other.name());
+      if (used && name == prefix + "_HOST" && setting.value == host) {
+        replaced.push_back(name);
+        if (other.has("ports")) replaced.push_back(prefix + "_PORT");
+        setting.from.note("is set by `uses`; the address is " + address_in_variables(other));
+      } else {
+        setting.from.note(
+            name + " names " + quote_input(host) + ", which is no host name" +
+            (used ? "; set it in `command` from " + address_in_variables(other) : ""));
+      }
+    }
+  }
+  for (const std::string& name : replaced) all.erase(name);
+}
+
+}  // namespace meseta::convert
