@@ -4,6 +4,8 @@
 
 #include "services/reconcile/image_pulls.hpp"
 #include "services/report/agent_remarks.hpp"
+#include "services/report/condition.hpp"
+#include "services/report/service_conditions.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services {
@@ -46,7 +48,13 @@ TEST_F(RegistryLogins, TheyGoOnRequestAndWithTheirService) {
 }
 
 TEST_F(RegistryLogins, AServiceThatNewlyNamesARegistryTakesTheLoginOfItsNamespace) {
-  up_with({{"a.example", "1"}, {"registry-1.docker.io", "2"}});
+  ServiceSpec first = spec_of("first", 1);
+  first.task.image = "a.example/first";
+  first.logins = {{"a.example", "1"}};
+  ServiceSpec second = spec_of("second", 1);
+  second.task.image = "docker.io/team/second";
+  second.logins = {{"registry-1.docker.io", "2"}};
+  bring_up(state, {first, second});
   const auto logins_after = [&](const char* image, std::vector<RegistryLogin> given = {}) {
     ServiceSpec spec = spec_of("api", 1);
     spec.task.image = image;
@@ -54,7 +62,8 @@ TEST_F(RegistryLogins, AServiceThatNewlyNamesARegistryTakesTheLoginOfItsNamespac
     bring_up(state, {spec});
     return state.find("api")->logins;
   };
-  EXPECT_THAT(logins_after("b.example/app"), IsEmpty());
+  for (const char* const image : {"b.example/app", "redis", "library/redis", "other/app"})
+    EXPECT_THAT(logins_after(image), IsEmpty()) << image;
   EXPECT_THAT(logins_after("a.example/app:1"), ElementsAre(RegistryLogin{"a.example", "1"}));
   EXPECT_THAT(logins_after("a.example/app:1", removal_of_logins()), IsEmpty());
   EXPECT_THAT(logins_after("a.example/app:2"), IsEmpty());
@@ -73,8 +82,20 @@ TEST_F(RegistryLogins, AnAgentThatLacksTheImageIsNotSaidToHaveAnOldOne) {
   elsewhere.hostname += "2";
   EXPECT_FALSE(pull_otherwise(web(), elsewhere, denied));
   EXPECT_THAT(web().pull_warning, HasSubstr("may be old"));
+  web().instances.front().agent = AgentId::from_word(99);
+  EXPECT_FALSE(pull_otherwise(web(), ended, denied));
+  EXPECT_THAT(web().pull_warning, HasSubstr("may be old"));
+  web().instances.front().agent = ended.agent;
   EXPECT_FALSE(pull_otherwise(web(), ended, denied));
   EXPECT_EQ(web().pull_warning, "");
+}
+
+TEST_F(RegistryLogins, AnOldImageIsReportedOnlyOnceAnInstanceHasRun) {
+  web().pull_warning = "it may be old";
+  web().stage = Service::Stage::Rolling;
+  EXPECT_TRUE(has_condition(conditions_of(state, web()), ConditionKind::OldImage));
+  web().instances.clear();
+  EXPECT_FALSE(has_condition(conditions_of(state, web()), ConditionKind::OldImage));
 }
 
 TEST_F(RegistryLogins, TheirNumberAndTheirSizeAreLimited) {

@@ -11,7 +11,7 @@ namespace {
 
 // Stands for `network_mode: bridge`. No network of a Compose file has this key.
 constexpr const char* kDefaultBridgeKey = "(bridge)";
-constexpr std::size_t kJoinedNetworksMax = 32;  // As the key `networks` allows.
+constexpr std::size_t kJoinedNetworksMax = 32;  // A service can have this many `networks`.
 
 // `My Shop_2` becomes `myshop_2`, as in Compose.
 std::string docker_project_name(const std::string& name) {
@@ -219,15 +219,6 @@ void ComposeNetworks::add_names(const ForeignValue& service, StackDraft& stack,
     if (other != nullptr && parts.size() > 1)
       add_alias(parts.back(), link, *other, ComposeCase::LinkIsTaken);
   }
-  for (const ForeignValue& words :
-       {service["command"], service["entrypoint"], service["healthcheck"]["test"]}) {
-    for (const ForeignValue& word : text_or_items(words)) add_names_in(word.peek(), word, stack);
-  }
-}
-
-bool ComposeNetworks::has_network(const ServiceDraft& service, const std::string& name) const {
-  return std::ranges::any_of(keys_.at(service.name()),
-                             [&](const std::string& key) { return network_of(key).name == name; });
 }
 
 void ComposeNetworks::add_names_in(const std::string& text, const ForeignValue& from,
@@ -236,7 +227,7 @@ void ComposeNetworks::add_names_in(const std::string& text, const ForeignValue& 
   for (const std::string& word : host_like_words(text)) {
     const std::size_t dot = word.find('.');
     ServiceDraft* service = dot == std::string::npos ? nullptr : stack.find(word.substr(0, dot));
-    if (service != nullptr && has_network(*service, word.substr(dot + 1)))
+    if (service != nullptr && network_names_.contains({service->name(), word.substr(dot + 1)}))
       add_alias(word, from, *service, ComposeCase::NameIsTaken);
     const std::size_t begin = project_.size() + 1;
     const std::size_t dash = word.rfind('-');
@@ -295,7 +286,10 @@ void ComposeNetworks::write_to(StackDraft& stack, const std::string& text) {
     owners_.emplace(std::pair{"", name}, name);
     std::vector<std::string>& keys = keys_[name] = network_keys_of(service);
     keys.resize(std::min(keys.size(), kJoinedNetworksMax));
-    for (const std::string& key : keys) owners_.emplace(std::pair{key, name}, name);
+    for (const std::string& key : keys) {
+      owners_.emplace(std::pair{key, name}, name);
+      if (has_parts_) network_names_.emplace(name, network_of(key).name);
+    }
     const ForeignValue own = service["networks"].otherwise(service["network_mode"]);
     if (has_parts_ && service["network_mode"].is("bridge"))
       report(ComposeCase::DefaultBridge, service["network_mode"]);
@@ -307,6 +301,13 @@ void ComposeNetworks::write_to(StackDraft& stack, const std::string& text) {
   for (const ForeignValue& service : services) {
     ServiceDraft& to = *stack.find(service.key());
     if (writes_parts_ && to.is_private()) join(service, to);
+  }
+  // The names that the file declares have been claimed by now, so they win.
+  for (const ForeignValue& service : services) {
+    for (const ForeignValue& words :
+         {service["command"], service["entrypoint"], service["healthcheck"]["test"]}) {
+      for (const ForeignValue& word : text_or_items(words)) add_names_in(word.peek(), word, stack);
+    }
   }
 }
 

@@ -36,8 +36,8 @@ class ComposeNetworks {
   [[nodiscard]] bool is_closed(const ForeignValue& service) const;
   // Call it once, when `stack` has all services. `text` is that of the whole file.
   void write_to(StackDraft& stack, const std::string& text);
-  // Docker also gives a container the names `PROJECT-SERVICE-1` and `SERVICE.NETWORK`. This adds
-  // each such name that `text` has as an alias. Call it after write_to().
+  // Docker also gives a container the names `PROJECT-SERVICE-1` and `SERVICE.NETWORK`. If `text`
+  // contains such a name, this adds it as an alias. Call it after write_to().
   void add_names_in(const std::string& text, const ForeignValue& from, StackDraft& stack);
 
  private:
@@ -57,7 +57,6 @@ class ComposeNetworks {
              const ForeignValue& from, const ServiceDraft& to, ComposeCase if_taken);
   void add_alias(const std::string& name, const ForeignValue& from, ServiceDraft& to,
                  ComposeCase if_taken);
-  [[nodiscard]] bool has_network(const ServiceDraft& service, const std::string& name) const;
   void add_names(const ForeignValue& service, StackDraft& stack, const std::string& text);
   // Returns true if `text` has the address more than once. It must be the same text at each call.
   [[nodiscard]] bool is_repeated(const std::string& address, std::string_view text);
@@ -71,8 +70,10 @@ class ComposeNetworks {
   std::set<std::string> read_;  // The keys of the definitions that have been read.
   // The service that has a name, by the key of a network and that name.
   std::map<std::pair<std::string, std::string>, std::string> owners_;
-  // By the name of a service: the keys of its networks, but no more than a service can have.
+  // This has the keys of each service's networks, but no more than a service can join.
   std::map<std::string, std::vector<std::string>> keys_;
+  // Each pair is the name of a service and Docker's name for one of these networks.
+  std::set<std::pair<std::string, std::string>> network_names_;
   std::map<std::string, std::size_t> addresses_;  // How often the text has each IPv4 address.
 };
 

@@ -185,7 +185,7 @@ class ComposeProject {
     if (!from["image"].given()) obstruct_build(from["build"], to.name());
     const NewerKeys newer(to, file_.with_project);
     convert_compose_service(from, to, newer);
-    // The network comes first, so that a right that it forbids is left out, and not the network.
+    // `network_mode` comes first, so that a sysctl that it forbids is left out, and not the mode.
     convert_compose_ports(from, networks.is_closed(from), to);
     convert_compose_rights(from, to, newer);
     convert_compose_resolver(from, newer);

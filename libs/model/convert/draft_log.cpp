@@ -11,6 +11,9 @@ namespace meseta::convert {
 
 namespace {
 
+// The second run may make fewer refused edits than the first, so this is no verdict for it.
+constexpr const char* kNotJudged = "it is not judged";
+
 bool have_same_values(const YamlNode& a, const YamlNode& b) {
   const auto same_entry = [](const YamlEntry& one, const YamlEntry& other) {
     return one.key == other.key && have_same_values(one.value, other.value);
@@ -31,7 +34,7 @@ void judge_edits(DraftSubject& subject, std::span<DraftEdit> edits,
                  std::map<std::string, std::size_t>& refusals) {
   bool has_open_edit = false;
   for (DraftEdit& edit : edits) {
-    if (refusals[edit.key()] >= kRefusalsPerKeyMax) edit.refusal = "it is not judged";
+    if (refusals[edit.key()] >= kRefusalsPerKeyMax) edit.refusal = kNotJudged;
     has_open_edit = has_open_edit || edit.refusal.empty();
   }
   if (!has_open_edit) return;
@@ -110,8 +113,11 @@ std::optional<std::string> DraftLog::verdict_on(std::size_t track, const DraftEd
   while (own.next < own.edits.size()) {
     const DraftEdit& recorded = own.edits[own.next++];
     if (recorded.kind == edit.kind && recorded.path == edit.path &&
-        have_same_values(recorded.value, edit.value))
-      return recorded.refusal;
+        have_same_values(recorded.value, edit.value)) {
+      if (recorded.refusal != kNotJudged) return recorded.refusal;
+      own.edits.clear();
+      break;
+    }
     // The service is the same without an edit that was refused, but not without another one.
     if (recorded.refusal.empty()) own.edits.clear();
   }

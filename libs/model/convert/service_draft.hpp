@@ -68,7 +68,7 @@ class ServiceDraft {
   bool is_private_;
   std::optional<std::size_t> track_;  // In the DraftLog, once there has been an edit.
   std::optional<std::size_t> track_of_variables_;
-  std::map<std::string, std::size_t> refusals_;  // By DraftEdit::key().
+  std::map<std::string, std::size_t> refusals_;  // The number of refused edits of each key.
   std::size_t number_ = 0;                       // Its position in the StackDraft.
   std::vector<std::string> variables_;
   std::map<std::string, bool> awaited_;  // True: it is also used.

@@ -37,8 +37,14 @@ bool pull_otherwise(Service& service, const Instance& ended, const EndCause& cau
     if (lacks_image) service.pull_warning = old_image + why;
     return true;
   }
-  // The agent has turned out to have no image, so the failure says all that there is to say.
-  if (lacks_image && service.pull_warning.starts_with(old_image)) service.pull_warning.clear();
+  // The agent has no image, so the warning about an old image is false. But it may have replaced
+  // that of another agent.
+  const auto runs_elsewhere = [&](const Instance& one) {
+    return one.live() && one.agent != ended.agent;
+  };
+  if (lacks_image && service.pull_warning.starts_with(old_image) &&
+      std::ranges::none_of(service.instances, runs_elsewhere))
+    service.pull_warning.clear();
   if (ended.digest.empty() || ended.version != service.target.number) return false;
   ImageChoice& image = service.target.image;
   if (image.tentative && lacks_image) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "services/reconcile/instance_launch.hpp"
 
@@ -10,42 +11,62 @@ namespace meseta::services {
 
 namespace {
 
-// Returns the registry under which `up` stores a login for the image, unless --docker-registry
-// replaces Docker's.
-std::string registry_named_by(const std::string& image) {
-  const std::size_t slash = image.find('/');
-  const std::string host = image.substr(0, slash == std::string::npos ? 0 : slash);
-  const bool is_host = host.find_first_of(".:") != std::string::npos || host == "localhost";
-  return is_host && host != "docker.io" && host != "index.docker.io" ? host
-                                                                     : "registry-1.docker.io";
+constexpr const char* kHubRegistry = "registry-1.docker.io";
+
+// An ImageSource is a registry, with the account if that is Docker Hub. Most images there are
+// public, and a login that they do not need could only make their pulls fail.
+using ImageSource = std::pair<std::string, std::string>;
+
+ImageSource source_of_image(std::string image) {
+  const auto first_part = [&] {
+    return image.find('/') == std::string::npos ? "" : image.substr(0, image.find('/'));
+  };
+  const std::string host = first_part();
+  if (host.find_first_of(".:") != std::string::npos || host == "localhost") {
+    if (host != kHubRegistry && host != "docker.io" && host != "index.docker.io") return {host, ""};
+    image.erase(0, host.size() + 1);
+  }
+  return {kHubRegistry, first_part()};
 }
 
-std::set<std::string> registries_named_by(const TaskSpec& task) {
-  std::set<std::string> registries;
-  if (!task.image.empty()) registries.insert(registry_named_by(task.image));
-  for (const Companion* const one : companions_of(task)) {
-    if (!one->image.empty()) registries.insert(registry_named_by(one->image));
+// Docker's official images have no account, and are left out.
+std::set<ImageSource> image_sources_of(const TaskSpec& task) {
+  std::set<ImageSource> sources{source_of_image(task.image)};
+  for (const Companion* const one : companions_of(task))
+    sources.insert(source_of_image(one->image));
+  for (const char* const account : {"", "library"}) sources.erase({kHubRegistry, account});
+  return sources;
+}
+
+void add_stored_logins(const Service& service, std::map<ImageSource, RegistryLogin>& stored) {
+  for (const RegistryLogin& login : service.logins) {
+    for (const ImageSource& source : image_sources_of(service.target.task)) {
+      if (source.first == login.registry) stored.emplace(source, login);
+    }
   }
-  return registries;
 }
 
 }  // namespace
 
 void inherit_logins(const State& state, Stack& stack) {
-  std::map<std::string, const RegistryLogin*> stored;
-  for (const Service& service : state.services) {
-    for (const RegistryLogin& login : service.logins) stored.emplace(login.registry, &login);
+  // The logins of the file's own services come first, because the flags have kept them current.
+  std::map<ImageSource, RegistryLogin> stored;
+  for (const ServiceSpec& spec : stack.services) {
+    if (const Service* const known = state.find(spec.name)) add_stored_logins(*known, stored);
   }
+  for (const Service& service : state.services) add_stored_logins(service, stored);
   for (ServiceSpec& spec : stack.services) {
     if (stored.empty() || spec.logins == removal_of_logins()) continue;
-    std::set<std::string> lacking = registries_named_by(spec.task);
-    for (const RegistryLogin& login : spec.logins) lacking.erase(login.registry);
-    if (const Service* const known = state.find(spec.name); known != nullptr && !known->removed) {
-      for (const RegistryLogin& login : known->logins) lacking.erase(login.registry);
-      for (const std::string& old : registries_named_by(known->target.task)) lacking.erase(old);
-    }
-    for (const std::string& registry : lacking) {
-      if (stored.contains(registry)) spec.logins.push_back(*stored.at(registry));
+    const Service* const known = state.find(spec.name);
+    const bool is_new = known == nullptr || known->removed;
+    const auto earlier = is_new ? std::set<ImageSource>() : image_sources_of(known->target.task);
+    for (const ImageSource& source : image_sources_of(spec.task)) {
+      const auto has_login = [&](const std::vector<RegistryLogin>& logins) {
+        return std::ranges::count(logins, source.first, &RegistryLogin::registry) > 0;
+      };
+      if (stored.contains(source) && !earlier.contains(source) && !has_login(spec.logins) &&
+          (is_new || !has_login(known->logins)))
+        spec.logins.push_back(stored.at(source));
     }
   }
 }

@@ -2,7 +2,7 @@
 //
 // They belong to the service and not to a version. So a new login restarts no instance, and a
 // rollback uses the present login. A change without logins keeps those that are stored.
-// A service that gets a new image takes the login that its namespace has for that registry.
+// A service that names a registry for the first time takes the login that its namespace has for it.
 #pragma once
 
 #include <cstddef>
@@ -28,7 +28,7 @@ inline constexpr std::size_t kLoginBytesPerServiceMax = 64'000;
                                                 const std::vector<RegistryLogin>& given);
 
 // Gives each service of the stack the logins that other services of the state have for the
-// registries that it names for the first time.
+// registries that it names for the first time. In Docker Hub, each account counts as a registry.
 void inherit_logins(const State& state, Stack& stack);
 
 // Adds the remedy to the text of a cause of the kind NoLogin.

@@ -205,7 +205,11 @@ void add_obstacles(const State& state, const Service& service, Conditions& all) 
       (service.terms.job || !is_complete(service)))
     all.push_back({ConditionKind::Failure, "latest failure: " + service.failure});
   add_checks(service, all);
-  if (!service.pull_warning.empty()) all.push_back({ConditionKind::OldImage, service.pull_warning});
+  // Before any instance has run, it is not known that an agent has an image at all.
+  const bool has_run = service.stage == Service::Stage::Done ||
+                       std::ranges::any_of(service.instances, &Instance::has_run);
+  if (has_run && !service.pull_warning.empty())
+    all.push_back({ConditionKind::OldImage, service.pull_warning});
 }
 
 }  // namespace

@@ -205,6 +205,18 @@ TEST(ComposeNetworks, ANameOfDockerThatTheProjectUsesLeadsToItsServiceOrHasAWarn
               AllOf(HasSubstr("leads nowhere"), Not(HasSubstr("aliases"))));
 }
 
+TEST(ComposeNetworks, ADeclaredNameWinsOverOneOfDocker) {
+  const std::string text = converted(
+                               "services: {a: {image: x, command: my_shop-db-1}, db: {image: x}, "
+                               "z: {image: x, container_name: my_shop-db-1}}")
+                               .text;
+  EXPECT_GT(text.find("aliases"), text.find("name: z"));
+}
+
+TEST(ComposeNotes, ARefusedRangeOfPortsDoesNotTakeTheNextPortAlong) {
+  EXPECT_THAT(with_keys("ports: ['5000-5019:5000-5019/sctp', '80:81']").text, HasSubstr("80:81"));
+}
+
 TEST(ComposeNetworks, ALinkThatWouldLeadToAnotherServiceIsAWarningOfItsUser) {
   const std::string text =
       converted(
@@ -212,7 +224,7 @@ TEST(ComposeNetworks, ALinkThatWouldLeadToAnotherServiceIsAWarningOfItsUser) {
           "b: {image: x, links: ['two:db']}}")
           .text;
   EXPECT_THAT(text.substr(0, text.find("name: b")), Not(HasSubstr("warnings:")));
-  EXPECT_THAT(text, HasSubstr("leads to another service"));
+  EXPECT_THAT(text, HasSubstr("name of another service"));
 }
 
 TEST(ComposeNetworks, TheMachinesNetworkStaysAndASysctlThatItForbidsIsLeftOut) {

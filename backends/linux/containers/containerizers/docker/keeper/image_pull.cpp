@@ -154,22 +154,21 @@ Result<PullEnd> confirm_access(const std::string& name, const std::string& login
 
 struct PullLogin {
   RegistryLogin login;
-  bool is_withheld = false;  // True if `login` stands in for a private one that was not used.
+  bool is_withheld = false;  // True if the task has a private login that is not used.
 };
 
-// In place of a private login that a mirror would get, the pull has the login that it would have
-// had without the private one.
-Result<PullLogin> choose_login(const ImageReference& image, ContainerPlan plan,
-                               const init::Ids& owner, DockerEngine& engine) {
-  auto login = login_for(image.registry, plan, owner, engine.wait_limit());
-  TRY(login);
-  const auto is_withheld = login->is_private ? would_tell_mirror(image, engine) : false;
+// If Docker would give a private login to a mirror, this returns the sandbox's or the agent's login
+// instead.
+Result<PullLogin> login_for_engine(RegistryLogin login, const ImageReference& image,
+                                   ContainerPlan plan, const init::Ids& owner,
+                                   DockerEngine& engine) {
+  const auto is_withheld = login.is_private ? would_tell_mirror(image, engine) : false;
   TRY(is_withheld);
-  if (!*is_withheld) return PullLogin{*std::move(login)};
+  if (!*is_withheld) return PullLogin{std::move(login)};
   plan.secrets.clear();
-  login = login_for(image.registry, plan, owner, engine.wait_limit());
-  TRY(login);
-  return PullLogin{login->is_private ? RegistryLogin() : *std::move(login), true};
+  auto other = login_for(image.registry, plan, owner, engine.wait_limit());
+  TRY(other);
+  return PullLogin{other->is_private ? RegistryLogin() : *std::move(other), true};
 }
 
 // `notes` follow the engine's words in an error.
@@ -213,7 +212,7 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
   const std::string& name = plan.docker.image;
   const auto image = parse_image_reference(name, kDockerHub);
   TRY(image);
-  const auto login = choose_login(*image, plan, owner, engine);
+  const auto login = login_for(image->registry, plan, owner, engine.wait_limit());
   TRY(login);
   const auto turn = await_turn(plan.docker, to_string(*image), wish.forced, engine);
   TRY(turn);
@@ -231,7 +230,9 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
     // The archive can be meant for the containerizer `mesos`, which reads more formats.
     if (!is_loaded) not_loaded = "; " + is_loaded.error().message;
   }
-  return pull_from_registry(name, *image, *login, wish, not_loaded, records, engine);
+  const auto chosen = login_for_engine(*login, *image, plan, owner, engine);
+  TRY(chosen);
+  return pull_from_registry(name, *image, *chosen, wish, not_loaded, records, engine);
 }
 
 }  // namespace meseta::docker
