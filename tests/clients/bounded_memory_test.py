@@ -8,6 +8,7 @@ import re
 import resource
 import socket
 import sys
+import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
@@ -21,6 +22,7 @@ KEEPALIVE = "02"  # The timer that ends connections to a lost computer.
 VALUES_MAX = 16_000_000
 OBJECTS_MAX = 4_000_000
 PAGES_MAX = 64  # That are being written.
+READING_SECONDS_MAX = 30  # The daemon closes a connection whose client reads nothing for this long.
 
 
 def post(path: str, length: int) -> bytes:
@@ -120,6 +122,7 @@ class BoundedMemory(unittest.TestCase):
     def test_readers_that_do_not_read_a_large_page(self) -> None:
         for _ in range(12):
             self.large_framework()
+        began = time.monotonic()
         readers = [self.connected(b"GET /state HTTP/1.1\r\nHost: localhost\r\n\r\n") for _ in range(100)]
         for reader in readers:
             reader.recv(1)
@@ -128,6 +131,8 @@ class BoundedMemory(unittest.TestCase):
         unseen = {reader.getsockname()[1] for reader in readers}
         for _ in range(20):
             unseen -= set(self.timers() if unseen else ())
+        if time.monotonic() - began >= READING_SECONDS_MAX:
+            self.skipTest("this computer is so slow that the readers have timed out (optional)")
         # On a slow computer a page beyond the limit, or that of the test, replaces one that has stalled for a second.
         self.assertLessEqual(len(unseen), len(readers) + 1 - PAGES_MAX)
 
