@@ -29,6 +29,7 @@ Link link_of(rtnl_link* from) {
             .peer = rtnl_link_get_link(from),
             .up = (flags & IFF_UP) != 0,
             .loopback = (flags & IFF_LOOPBACK) != 0,
+            .is_bridge = std::string(text(rtnl_link_get_type(from))) == "bridge",
             .received = {count(RTNL_LINK_RX_PACKETS), count(RTNL_LINK_RX_BYTES),
                          count(RTNL_LINK_RX_ERRORS), count(RTNL_LINK_RX_DROPPED)},
             .sent = {count(RTNL_LINK_TX_PACKETS), count(RTNL_LINK_TX_BYTES),

@@ -29,6 +29,7 @@ struct Link {
   int peer = 0;  // Of a veth: the index of its other end, in the namespace of that end.
   bool up = false;
   bool loopback = false;
+  bool is_bridge = false;
   Counters received;
   Counters sent;
 };

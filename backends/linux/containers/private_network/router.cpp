@@ -52,7 +52,6 @@ constexpr const char* kMachineChains = R"(
     ip saddr $router masquerade
     oifname $link ip saddr 127.0.0.0/8 masquerade
   }
-}
 )";
 
 std::string router_id(const std::string& work) {
@@ -139,11 +138,25 @@ Result<void> Router::open_namespace() {
   return {};
 }
 
+Result<void> Router::check_uplink(netlink::Socket& machine) const {
+  const auto link = netlink::get_link(machine, link_name());
+  TRY(link);
+  const auto addresses = netlink::addresses(machine, *link);
+  TRY(addresses);
+  if (std::ranges::count(*addresses, machine_end(), &netlink::Address::ip) == 0)
+    return refuse("the link " + link_name() + " has lost its address");
+  const auto routes = netlink::routes(machine);
+  TRY(routes);
+  if (std::ranges::count(*routes, netlink::Address{uplink_}, &netlink::Route::to) == 0)
+    return refuse("the link " + link_name() + " has lost its route");
+  return {};
+}
+
 Result<void> Router::make_uplink(const services::IpRange& range) {
   auto machine = netlink::Socket::open();
   TRY(machine);
   uplink_ = services::ip_in(read_file(folder_ + kUplinkFile).value_or(""));
-  if (range.contains(uplink_) && netlink::get_link(*machine, link_name())) return {};
+  if (range.contains(uplink_) && check_uplink(*machine)) return {};
   ::unlink((folder_ + kUplinkFile).c_str());
   TRY(remove_link_named(*machine, link_name()));
   const auto ip = free_uplink(*machine, range, id_);
@@ -199,26 +212,40 @@ std::string Router::machine_script(const Ports& ports) const {
          "\"\n" + table + "\ndelete " + table + "\n" + table + " {\n" +
          set_line("open", "inet_proto . inet_service", elements(ports.open, port_element)) +
          set_line("loopback", "inet_proto . inet_service", elements(ports.loopback, port_element)) +
-         set_line("daemons", "inet_service", elements(ports.of_daemons, number)) + kMachineChains;
+         set_line("daemons", "inet_service", elements(ports.of_daemons, number)) + kMachineChains +
+         guard_script(guarded_) + "}\n";
 }
 
-// Docker sets the policy of FORWARD to DROP, which no rule in another table overrides.
-Result<void> Router::allow_forwarding() const {
-  if (network_setting("ipv4/ip_forward") != "1") TRY(set_network_setting("ipv4/ip_forward", "1"));
-  const std::string rules = run_tool({"iptables", "-w", "5", "-S", "FORWARD"}).value_or("");
-  if (rules.empty() || rules == "-P FORWARD ACCEPT\n") return {};
-  for (const std::string side : {"-i", "-o"}) {
-    if (rules.find(side + " " + link_name() + " -j ACCEPT") != std::string::npos) continue;
-    TRY(run_tool({"iptables", "-w", "5", "-A", "FORWARD", side, link_name(), "-j", "ACCEPT"}));
+Result<void> Router::set_up_machine(netlink::Socket& machine, const Ports& ports,
+                                    bool lacks_table) {
+  constexpr int kForwardChangesMax = 6;
+  auto links = links_to_guard(machine);
+  TRY(links);
+  if (std::exchange(guarded_, *std::move(links)) != guarded_ || lacks_table)
+    TRY(run_tool({"nft", "-f", "-"}, machine_script(ports)));
+  TRY(start_forwarding(guarded_, link_name()));
+  for (int changes = 0; changes < kForwardChangesMax; ++changes) {
+    // iptables cannot list the whole table if nft has written a rule that it does not understand.
+    auto listing = run_tool({"iptables", "-w", "5", "-S"});
+    if (!listing) listing = run_tool({"iptables", "-w", "5", "-S", "FORWARD"});
+    if (!listing) break;
+    std::vector<std::string> words = next_forward_change(*listing, link_name());
+    if (words.empty()) break;
+    words.insert(words.begin(), {"iptables", "-w", "5"});
+    TRY(run_tool(std::move(words)));
   }
   return {};
 }
 
 Result<void> Router::set_ports(const Ports& ports) {
   if (ports_ == ports) return {};
-  const bool is_first = !std::exchange(ports_, std::nullopt);
-  TRY(run_tool({"nft", "-f", "-"}, machine_script(ports)));
-  if (is_first) TRY(allow_forwarding());
+  if (std::exchange(ports_, std::nullopt)) {
+    TRY(run_tool({"nft", "-f", "-"}, machine_script(ports)));
+  } else {
+    auto machine = netlink::Socket::open();
+    TRY(machine);
+    TRY(set_up_machine(*machine, ports, true));
+  }
   ports_ = ports;
   return {};
 }
@@ -226,20 +253,19 @@ Result<void> Router::set_ports(const Ports& ports) {
 Result<void> Router::mend() {
   auto machine = netlink::Socket::open();
   TRY(machine);
-  TRY(netlink::get_link(*machine, link_name()));
+  TRY(check_uplink(*machine));
+  if (!ports_) return {};
   const auto rules = run_tool({"nft", "list", "chain", "ip", link_name(), "postrouting"});
-  if (ports_ && rules.value_or("").find("masquerade") == std::string::npos)
-    TRY(run_tool({"nft", "-f", "-"}, machine_script(*ports_)));
-  return allow_forwarding();
+  return set_up_machine(*machine, *ports_,
+                        rules.value_or("").find("masquerade") == std::string::npos);
 }
 
 void Router::remove() {
   if (!exists()) return;
   for (const std::string side : {"-i", "-o"}) {
-    static_cast<void>(
-        run_tool({"iptables", "-w", "5", "-D", "FORWARD", side, link_name(), "-j", "ACCEPT"}));
+    while (run_tool({"iptables", "-w", "5", "-D", "FORWARD", side, link_name(), "-j", "ACCEPT"})) {
+    }
   }
-  static_cast<void>(run_tool({"nft", "delete", "table", "ip", link_name()}));
   // The kernel would remove them with the namespace, but later. wireguard-go ends with its link.
   const auto remove_links = [this]() -> Result<void> {
     auto socket = netlink::Socket::open();
@@ -249,6 +275,10 @@ void Router::remove() {
     return {};
   };
   static_cast<void>(remove_links());
+  // Our link is gone by now, so the last of several agents sees no router. The table guards the
+  // machine until forwarding is off.
+  if (auto machine = netlink::Socket::open()) stop_forwarding(*machine);
+  static_cast<void>(run_tool({"nft", "delete", "table", "ip", link_name()}));
   if (const auto kept = NetworkNamespace::open(namespace_path()))
     static_cast<void>(kept->run(remove_links));
   inside_.reset();

@@ -18,6 +18,8 @@
 #include <vector>
 
 #include "backends/linux/containers/netlink/routing.hpp"
+#include "backends/linux/containers/private_network/forward_chain.hpp"
+#include "backends/linux/containers/private_network/link_forwarding.hpp"
 #include "backends/linux/containers/private_network/router_rules.hpp"
 #include "backends/linux/io/os/network_namespace.hpp"
 
@@ -51,29 +53,34 @@ class Router {
 
   // Makes what is missing. `own`: its address in the private network.
   [[nodiscard]] Result<void> make(const services::IpRange& range, Ip own);
+  [[nodiscard]] bool is_made() const { return inside_.has_value(); }
   // These five need make().
   [[nodiscard]] Ip machine_end() const { return uplink_ - 1; }  // The address beyond up0.
   [[nodiscard]] const NetworkNamespace& inside() const { return *inside_; }
   [[nodiscard]] Result<void> load(const std::string& script) const;
   [[nodiscard]] Result<void> set_ports(const Ports& ports);
-  // Others reload the firewall of the machine. Refused: a link is gone, or a rule cannot be added.
+  // Restores our rules in the machine's firewall, which others can reload. It refuses if the link
+  // to the machine is damaged, or if a rule cannot be added.
   [[nodiscard]] Result<void> mend();
 
   // With its tunnel. It can be half made.
   void remove();
 
  private:
-  [[nodiscard]] std::string link_name() const { return "meseta" + id_; }
+  [[nodiscard]] std::string link_name() const { return kRouterLinkPrefix + id_; }
   [[nodiscard]] Result<void> open_namespace();
   [[nodiscard]] Result<void> make_uplink(const services::IpRange& range);
+  [[nodiscard]] Result<void> check_uplink(netlink::Socket& machine) const;
   [[nodiscard]] std::string machine_script(const Ports& ports) const;
-  [[nodiscard]] Result<void> allow_forwarding() const;
+  [[nodiscard]] Result<void> set_up_machine(netlink::Socket& machine, const Ports& ports,
+                                            bool lacks_table);
 
   std::string id_;
   std::string folder_;
   std::optional<NetworkNamespace> inside_;
-  Ip uplink_ = 0;               // Of up0. The machine's end has the address before it.
-  std::optional<Ports> ports_;  // As the machine has them.
+  Ip uplink_ = 0;                     // Of up0. The machine's end has the address before it.
+  std::optional<Ports> ports_;        // As the machine has them.
+  std::vector<GuardedLink> guarded_;  // The links that the machine's table guards.
 };
 
 }  // namespace meseta::private_network
