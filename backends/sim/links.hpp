@@ -38,6 +38,7 @@ class Links {
   void split(std::uint32_t number, std::vector<Place> places);
   void unite(std::uint32_t number);
 
+  [[nodiscard]] bool has_cuts() const { return cuts_ > 0; }
   [[nodiscard]] bool passes(Place from, Place to) const {
     return cuts_ == 0 || passes_somewhere(from, to);
   }

@@ -60,6 +60,9 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   // Whether both processes live and the link between them works.
   [[nodiscard]] bool reaches(NodeId from, NodeId to) const;
 
+  // Returns true if the computer on which the process has started has not ended since.
+  [[nodiscard]] bool has_computer(NodeId node) const { return nodes_[node.value].computer; }
+
   // Breaks a session if it is open. `late`: messages in flight may still arrive before their
   // receiver notices the break.
   void lose(SessionId session, bool late = false);

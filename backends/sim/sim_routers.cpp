@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "backends/sim/sim_network.hpp"
 #include "backends/sim/world.hpp"
 #include "model/components/route_news.hpp"
 #include "services/policy.hpp"
@@ -26,13 +27,14 @@ void apply_update(const std::shared_ptr<const services::NetworkUpdate>& update,
 }  // namespace
 
 SimRouters::SimRouters(World& world, const ProcessControl& processes, Agenda& agenda,
-                       const Choices& choices, const Links& links, const Troubles& troubles)
+                       const Choices& choices, SimNetwork& network, const Troubles& troubles)
     : world_(world),
       processes_(processes),
       agenda_(agenda),
       doer_(agenda.enroll(*this)),
       choices_(choices),
-      links_(links),
+      network_(network),
+      links_(network.links()),
       troubles_(troubles),
       masters_(world.cast().count(Boot::Role::Master)),
       routers_(world.cast().count(Boot::Role::Agent)),
@@ -144,6 +146,42 @@ void SimRouters::deliver(std::uint32_t agent, Time now) {
   if (session.updates.empty() && session.reports.empty()) routers_[agent].behind_since = kTimeMax;
 }
 
+void SimRouters::follow_computers() {
+  for (std::uint32_t agent = 0; agent < routers_.size(); ++agent) {
+    const Agent* const process = world_.agent(agent);
+    if (process != nullptr && process->id().valid())
+      seats_[process->id().word()] = processes_.seat(Boot::Role::Agent, agent);
+  }
+  ended_.clear();
+  for (const auto& [id, seat] : seats_) {
+    if (!network_.has_computer(seat.node)) ended_.insert(id);
+  }
+}
+
+services::PeerLiveness::Agents SimRouters::unreachable_from(std::uint32_t agent) const {
+  services::PeerLiveness::Agents unreachable = ended_;
+  if (!links_.has_cuts()) return unreachable;
+  const Place own = place_of(agent);
+  for (const auto& [id, seat] : seats_) {
+    if (seat.place != own && !(links_.passes(own, seat.place) && links_.passes(seat.place, own)))
+      unreachable.insert(id);
+  }
+  return unreachable;
+}
+
+void SimRouters::probe(Time now) {
+  if (now < next_probe_) return;
+  next_probe_ = now + services::PeerLiveness::kRound;
+  follow_computers();
+  for (std::uint32_t agent = 0; agent < routers_.size(); ++agent) {
+    Router& router = routers_[agent];
+    const bool runs =
+        world_.agent(agent) != nullptr && !troubles_.at(place_of(agent), Trouble::Pause);
+    router.probing_since = runs ? std::min(router.probing_since, now) : kTimeMax;
+    if (runs) router.liveness.count_round(unreachable_from(agent));
+  }
+}
+
 void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
   follow_leader(now);
   bool is_busy = false;
@@ -169,6 +207,7 @@ void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
     }
     is_busy = routed_.size() < entries_.size();
   }
+  probe(now);
   tell_scheduler(now);
   if (after_round_) after_round_(now);
   agenda_.add(doer_, now + (is_busy ? kBusyRound : kCalmRound), 0);

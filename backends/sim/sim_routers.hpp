@@ -4,6 +4,8 @@
 // events, and move in rounds. They suffer what the session of their agent suffers: they wait in a
 // slow or clogged link and for a paused process, and are lost with the session. An agent keeps its
 // table while it is down, as a real one does.
+//
+// Each agent that runs also probes the other computers, over the links between agents.
 #pragma once
 
 #include <deque>
@@ -20,10 +22,12 @@
 #include "engine/base/choices.hpp"
 #include "engine/loop/loop.hpp"
 #include "services/network/network_tables.hpp"
+#include "services/network/peer_liveness.hpp"
 
 namespace meseta {
 
 class Agent;
+class SimNetwork;
 class World;
 
 class SimRouters final : private Agenda::Doer {
@@ -33,13 +37,17 @@ class SimRouters final : private Agenda::Doer {
     Table table;
     Time connected_since = kTimeMax;  // To the present leader.
     Time behind_since = kTimeMax;     // Since when that has waited for a report without a pause.
+    services::PeerLiveness liveness;
+    Time probing_since = kTimeMax;  // kTimeMax while its agent is down or paused.
   };
 
   // The world's faults must exist.
   SimRouters(World& world, const ProcessControl& processes, Agenda& agenda, const Choices& choices,
-             const Links& links, const Troubles& troubles);
+             SimNetwork& network, const Troubles& troubles);
 
   [[nodiscard]] const std::vector<Router>& routers() const { return routers_; }  // By agent.
+  // Returns the agents that would not answer a probe from the computer of this agent now.
+  [[nodiscard]] services::PeerLiveness::Agents unreachable_from(std::uint32_t agent) const;
   void after_each_round(std::function<void(Time)> look) { after_round_ = std::move(look); }
 
  private:
@@ -52,6 +60,8 @@ class SimRouters final : private Agenda::Doer {
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void follow_leader(Time now);
   void follow_services();
+  void follow_computers();
+  void probe(Time now);
   void tell_scheduler(Time now);
   void follow_session(std::uint32_t agent, Time now);
   void report(std::uint32_t agent, std::uint64_t applied);
@@ -64,6 +74,7 @@ class SimRouters final : private Agenda::Doer {
   Agenda& agenda_;
   Agenda::DoerId doer_;
   Choices choices_;
+  const SimNetwork& network_;
   const Links& links_;
   const Troubles& troubles_;
   std::uint32_t masters_;  // They have the first places, and the agents the next.
@@ -71,6 +82,10 @@ class SimRouters final : private Agenda::Doer {
   std::uint64_t messages_ = 0;
   std::vector<Router> routers_;
   std::vector<Session> sessions_;
+  Time next_probe_;
+  // The map has the latest process that has run with each AgentId::word().
+  std::map<std::uint64_t, ProcessControl::Seat> seats_;
+  services::PeerLiveness::Agents ended_;  // The computers of these agents have ended.
   // These are of the present leader.
   Epoch epoch_;
   Place leader_;

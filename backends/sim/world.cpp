@@ -181,7 +181,7 @@ void World::begin() {
     checkers_.own(std::move(transfers));
   }
   if (simulates_routes(scenario_)) {
-    routers_ = std::make_shared<SimRouters>(*this, control, agenda_, choices_, network_.links(),
+    routers_ = std::make_shared<SimRouters>(*this, control, agenda_, choices_, network_,
                                             faults_->troubles());
     if (options_.thorough) checkers_.own(std::make_unique<RouteChecker>(*this, *routers_));
   }

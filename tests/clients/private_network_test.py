@@ -1,5 +1,6 @@
 """Three machines with a private network, over both tunnels: names and published ports under load, while things change and fail."""
 
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -152,6 +153,32 @@ class ThreeMachines(JoinedCase):
             wait_until(lambda: len(answers) > 100)
         self.assertEqual(set(answers), {"one"})
 
+    def test_routers_avoid_a_dead_machine_without_a_leader_and_return_to_it(self) -> None:
+        self.start("wireguard")
+        self.up(web("$MESOS_TASK_ID", instances=3))
+        second, dead = self.hosts[1:]
+        assert dead.network
+
+        def all_answer(count: int) -> bool:
+            found = set()
+            for _ in range(40):
+                found.add(answer := fetch(second, patience=1))
+                if answer.startswith("failed"):
+                    return False
+            return len(found) == count
+
+        wait_until(lambda: all_answer(3))
+        self.first.stop(signal.SIGKILL)  # It has the only master. Its instance runs on.
+        dead.network.run("ip link set wire down")
+        with concurrent.futures.ThreadPoolExecutor(20) as pool:  # Some of these connections begin with the dead instance.
+            early = list(pool.map(lambda _: fetch(second, patience=40), range(20)))
+        self.assertEqual([it for it in early if it.startswith("failed")], [])
+        wait_until(lambda: all_answer(2))
+        dead.network.run(f"ip link set wire up; ip route add default via {dead.ip[:-1]}1")
+        wait_until(lambda: all_answer(3))
+        self.first.start("init")
+        self.assert_nothing_is_left()
+
     def test_nothing_is_left_after_kills_while_instances_come_and_go(self) -> None:
         self.start("vxlan")
         second = self.hosts[1]
@@ -167,6 +194,48 @@ class ThreeMachines(JoinedCase):
         self.assertEqual([fetch(host) for host in self.hosts], ["last"] * 3)
         self.assert_nothing_is_left()
         self.assertEqual(list(Path("/run/meseta/networks").glob("*")), [])
+
+    def test_a_machine_forwards_for_its_instances_and_for_nobody_else(self) -> None:
+        self.start("vxlan")
+        host, behind, beside = self.hosts[1], Machine(), Machine()
+        assert host.network
+        machine = host.network
+        machine.run("sysctl -q net.ipv4.ip_forward=0; iptables -A FORWARD -j REJECT; "
+                    "ip link add back type bridge; ip address add 198.19.0.1/24 dev back; ip link set back up")
+        for number, guest in ((2, behind), (3, beside)):
+            machine.run(f"ip link add port{number} type veth peer name front netns /proc/{os.getpid()}/fd/{guest.file}; "
+                        f"ip link set port{number} master back up")
+            guest.run(f"ip link set wire down; ip address add 198.19.0.{number}/24 dev front; ip link set front up; "
+                      "ip route replace default via 198.19.0.1")
+        shell(f"ip route add 198.19.0.0/24 via {host.ip}")
+        with behind.entered():
+            self.enterContext(socket.create_server(("198.19.0.2", 80)))
+
+        def routes() -> bool:
+            with contextlib.suppress(OSError), socket.create_connection(("198.19.0.2", 80), timeout=0.5):
+                return True
+            return False
+
+        def settings() -> set[str]:
+            with machine.entered():
+                return set(shell("cd /proc/sys/net/ipv4; cat ip_forward conf/*/forwarding").split())
+
+        self.up(web("one", instances=3))
+        self.assertEqual(fetch(host), "one")
+        machine.run("iptables -D FORWARD -j REJECT")
+        self.assertFalse(routes())
+        with beside.entered():
+            wait_until(routes)  # The bridge carries its own traffic.
+        for damage in ("ip address flush label 'meseta*'", "ip route flush root 10.208.0.0/12"):
+            machine.run(damage)
+            wait_until(lambda: fetch(host, patience=1) == "one")
+        self.assert_nothing_is_left()
+        self.assertEqual(settings(), {"0"})
+        self.up(web("two", instances=3))
+        machine.run("sysctl -q net.ipv4.ip_forward=1")  # So does Docker, or the server of a VPN.
+        wait_until(routes)
+        self.assert_nothing_is_left()
+        self.assertEqual(settings(), {"1"})
 
     def test_ports_and_paths_with_firewalls(self) -> None:
         self.start("vxlan")

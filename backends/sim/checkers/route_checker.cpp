@@ -11,6 +11,7 @@ namespace meseta {
 namespace {
 
 constexpr Duration kRouteLook = seconds(2);
+constexpr Duration kDeadPathUseMax = seconds(10);
 constexpr Duration kRouteDelay = seconds(10);  // Of an update, a step and a round without faults.
 
 // The time in which the master notices a dead agent, and the other processes reconnect.
@@ -34,8 +35,12 @@ RouteChecker::RouteChecker(const World& world, SimRouters& routers)
     : world_(world),
       routers_(routers),
       settles_within_(settling_time(world.scenario().policy)),
-      troubled_(world.start() - settles_within_) {
-  routers.after_each_round([this](Time now) { check_tables(now); });
+      troubled_(world.start() - settles_within_),
+      outages_(routers.routers().size()) {
+  routers.after_each_round([this](Time now) {
+    check_tables(now);
+    check_paths(now);
+  });
 }
 
 EventFilter RouteChecker::watched() const {
@@ -148,6 +153,34 @@ void RouteChecker::check_tables(Time now) {
                  "routes: " + world_.cast().agent(agent)->hostname.str() + " leads " + name +
                      " to " + holders_[member.address].str() + ", which is not healthy");
         served = now;
+      }
+    }
+  }
+}
+
+// The checker looks in the rounds in which the routers probe, so it sees the same outages.
+void RouteChecker::check_paths(Time now) {
+  if (now < next_path_look_) return;
+  next_path_look_ = now + services::PeerLiveness::kRound;
+  for (std::uint32_t agent = 0; agent < outages_.size(); ++agent) {
+    const SimRouters::Router& router = routers_.routers()[agent];
+    auto& outages = outages_[agent];
+    const auto unreachable = routers_.unreachable_from(agent);
+    std::erase_if(outages, [&](const auto& one) { return !unreachable.contains(one.first); });
+    for (const std::uint64_t id : unreachable) outages.try_emplace(id, now);
+    if (outages.empty() || router.probing_since > now - kDeadPathUseMax) continue;
+    const auto is_reachable_server = [&](const services::NetworkEntry::Member& one) {
+      return one.serves && !outages.contains(one.agent);
+    };
+    for (const auto& [name, entry] : router.table) {
+      if (std::ranges::none_of(entry->members, is_reachable_server)) continue;
+      for (const auto& target : services::targets_of(*entry, router.liveness.silent())) {
+        const auto outage = outages.find(target.agent);
+        if (outage == outages.end() || outage->second > now - kDeadPathUseMax) continue;
+        violated(now, node_,
+                 "routes: " + world_.cast().agent(agent)->hostname.str() + " leads " + name +
+                     " to " + holders_[target.address].str() + ", which it cannot reach");
+        outage->second = now;
       }
     }
   }

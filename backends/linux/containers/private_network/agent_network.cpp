@@ -4,6 +4,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -16,6 +17,7 @@ namespace meseta {
 namespace {
 
 constexpr std::chrono::seconds kNetworkTending(2);
+constexpr std::chrono::nanoseconds kProbeRound(services::PeerLiveness::kRound.ns);
 constexpr std::chrono::seconds kAdmissionWait(20);
 
 std::string obstacle_of_machine() {
@@ -72,6 +74,7 @@ bool AgentNetwork::is_slow() const {
 
 void AgentNetwork::work() {
   auto next_tending = std::chrono::steady_clock::now();
+  auto next_probe = next_tending;
   for (std::unique_lock lock(mutex_); !stopping_;) {
     const std::vector<services::NetworkUpdate> updates = std::exchange(updates_, {});
     lock.unlock();
@@ -82,13 +85,18 @@ void AgentNetwork::work() {
       if (!updates.empty()) keeper_->apply(updates);
       if (tends) keeper_->tend();
       if (tends) next_tending = std::chrono::steady_clock::now() + kNetworkTending;
+      if (std::chrono::steady_clock::now() >= next_probe) {
+        keeper_->probe();
+        next_probe = std::chrono::steady_clock::now() + kProbeRound;
+      }
     }
     applied_.notify_all();
     const bool is_slow = keeper_->is_slow();
     lock.lock();
     is_slow_ = is_slow;
     if (std::exchange(report_, keeper_->report()) != report_) options_.reported();
-    received_.wait_until(lock, next_tending, [this] { return stopping_ || !updates_.empty(); });
+    received_.wait_until(lock, std::min(next_tending, next_probe),
+                         [this] { return stopping_ || !updates_.empty(); });
   }
   const std::scoped_lock keeping(keeper_mutex_);
   keeper_->store();

@@ -15,6 +15,7 @@ namespace {
 
 constexpr const char* kRouterTableFile = "/table";
 constexpr const char* kOpenedPortsFile = "/ports";
+constexpr const char* kSilentAgentsFile = "/silent";
 
 }  // namespace
 
@@ -30,6 +31,11 @@ RouterKeeper::RouterKeeper(const std::string& work, std::uint16_t port)
   for (std::uint32_t key = 0; ports >> key;) opened_.insert(key);
   RouterTable::Change unused;
   table_.apply(*stored, unused);
+  services::PeerLiveness::Agents silent;
+  std::istringstream agents(read_file(router_.folder() + kSilentAgentsFile).value_or(""));
+  for (std::uint64_t agent = 0; agents >> agent;) silent.insert(agent);
+  table_.avoid(silent, unused);
+  probe_ = PathProbe(std::move(silent));
   report_.router = table_.own_router();
   report_.key = tunnel_.public_key().value_or("");
   mtu_ = private_mtu(table_.own_endpoint().ip);
@@ -85,6 +91,7 @@ void RouterKeeper::follow(RouterTable::Change change) {
   if (table_.empty()) {
     router_.remove();
     probe_ = {};
+    table_.avoid({}, change);
     opened_.clear();
     is_open_ = false;
     report_ = {.applied = table_.revision(), .used_ports = std::move(report_.used_ports)};
@@ -96,7 +103,8 @@ void RouterKeeper::follow(RouterTable::Change change) {
   is_open_ = changed.has_value();
   report_.failure = changed ? "" : changed.error().message;
   if (changed) report_.applied = table_.revision();
-  if (changed) forget_flows(change.withdrawn);
+  // A UDP flow never ends, and would stay with its instance.
+  if (changed) forget_flows(change.withdrawn, {"-p", "udp"});
 }
 
 Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
@@ -162,16 +170,22 @@ Ip RouterKeeper::machine_address() const {
   return own >> 24U == kLoopbackNetwork ? router_.machine_end() : own;
 }
 
-// A flow of UDP never ends, and would stay with its instance.
-void RouterKeeper::forget_flows(const std::set<Ip>& withdrawn) const {
+// Removes the flows that lead to these instances and match `filter`, which has arguments for
+// conntrack.
+void RouterKeeper::forget_flows(const std::set<Ip>& withdrawn,
+                                const std::vector<std::string>& filter) const {
   if (withdrawn.empty()) return;
+  const auto conntrack = [&](std::vector<std::string> words) {
+    words.insert(words.end(), filter.begin(), filter.end());
+    words.insert(words.begin(), {"conntrack", "--dst-nat"});
+    return run_tool(std::move(words));
+  };
   static_cast<void>(router_.inside().run([&] {
-    return run_tool({"conntrack", "-L", "-p", "udp", "--dst-nat"}).map([&](const std::string& all) {
+    return conntrack({"-L"}).map([&](const std::string& all) {
       for (const Ip ip : withdrawn) {
         const std::string address = services::ip_text(ip);
         if (all.find("src=" + address + " ") == std::string::npos) continue;
-        static_cast<void>(
-            run_tool({"conntrack", "-D", "-p", "udp", "--dst-nat", "--reply-src", address}));
+        static_cast<void>(conntrack({"-D", "--reply-src", address}));
       }
     });
   }));
@@ -188,8 +202,24 @@ void RouterKeeper::tend() {
   if (table_.empty()) return;
   is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check() && rename({});
   if (!is_open_) follow({});
-  report_.unreached = is_open_ ? probe_.next_round(router_, table_) : std::vector<Endpoint>();
   store();
+}
+
+void RouterKeeper::probe() {
+  if (!router_.is_made()) return;
+  probe_.next_round(router_, table_);
+  report_.unreached = is_open_ ? probe_.unreached() : std::vector<Endpoint>();
+  if (probe_.silent() == table_.silent()) return;
+  RouterTable::Change change;
+  table_.avoid(probe_.silent(), change);
+  // After a failure, the router may carry traffic all the same, and tend() loads the whole table.
+  is_open_ = is_open_ && router_.load(change.script);
+  forget_flows(change.withdrawn, {"-p", "udp"});
+  // A client repeats its first packet, which then goes to another instance.
+  forget_flows(change.withdrawn, {"-p", "tcp", "--state", "SYN_SENT"});
+  std::string text;
+  for (const std::uint64_t agent : table_.silent()) text += std::to_string(agent) + "\n";
+  static_cast<void>(write_durably(router_.folder() + kSilentAgentsFile, text));
 }
 
 void RouterKeeper::store() {

@@ -24,8 +24,10 @@ class RouterKeeper {
   void apply(std::span<const services::NetworkUpdate> updates);
   // They are not published on this machine. But no program takes a port that is open already.
   void set_used_ports(std::vector<std::uint32_t> keys);
-  // Repairs what others have broken, tests the paths, and stores the table. Every few seconds.
+  // Repairs what others have broken, and stores the table. Call it every few seconds.
   void tend();
+  // Tests the paths, and leads connections past dead machines. Call it every PeerLiveness::kRound.
+  void probe();
   void store();
 
   [[nodiscard]] const services::NetworkReport& report() const { return report_; }
@@ -43,7 +45,7 @@ class RouterKeeper {
   [[nodiscard]] Result<void> open_ports();
   [[nodiscard]] Result<void> rename(const RouterTable::Change& change);
   [[nodiscard]] Ip machine_address() const;
-  void forget_flows(const std::set<Ip>& withdrawn) const;
+  void forget_flows(const std::set<Ip>& withdrawn, const std::vector<std::string>& filter) const;
 
   Router router_;
   Tunnel tunnel_;

@@ -87,16 +87,17 @@ void lead_address(Ip address, const std::vector<std::string>& targets, RouterRul
 }
 
 void lead_port(const services::PublishedPort& port, const services::NetworkEntry& entry,
-               const std::set<std::uint64_t>& own_agents, RouterRules& rules) {
+               const RouterRules::Context& context, RouterRules& rules) {
   const std::string protocol = port.udp ? "udp" : "tcp";
-  std::vector<std::string> targets;
   for (const services::NetworkEntry::Member& one : entry.members) {
-    const std::string address = ip_text(one.address);
-    const bool is_own = own_agents.contains(one.agent);
-    if (is_own)
-      rules.elements[{"published", address + " . " + protocol + " . " + std::to_string(port.to)}];
-    if (one.serves && (is_own || !port.keeps_client))
-      targets.push_back(address + " . " + std::to_string(port.to));
+    if (!context.own_agents.contains(one.agent)) continue;
+    rules.elements[{"published",
+                    ip_text(one.address) + " . " + protocol + " . " + std::to_string(port.to)}];
+  }
+  std::vector<std::string> targets;
+  for (const auto& one : services::targets_of(entry, context.silent_agents)) {
+    if (!port.keeps_client || context.own_agents.contains(one.agent))
+      targets.push_back(ip_text(one.address) + " . " + std::to_string(port.to));
   }
   if (targets.empty()) return;
   const std::string chain = "port_" + std::to_string(port.key());
@@ -156,15 +157,14 @@ RouterRules RouterRules::of(const services::NetworkEntry& entry, const Context& 
   RouterRules rules;
   filter_members(entry, context, rules);
   std::vector<std::string> serving;
-  for (const services::NetworkEntry::Member& one : entry.members) {
-    if (one.serves) serving.push_back(ip_text(one.address));
-  }
+  for (const auto& one : services::targets_of(entry, context.silent_agents))
+    serving.push_back(ip_text(one.address));
   lead_address(entry.address, serving, rules);
   for (const services::NetworkEntry::Index& index : entry.indexes) {
     if (index.member != 0) lead_address(index.address, {ip_text(index.member)}, rules);
   }
   for (const services::PublishedPort& port : entry.published)
-    lead_port(port, entry, context.own_agents, rules);
+    lead_port(port, entry, context, rules);
   return rules;
 }
 

@@ -6,6 +6,8 @@
 //                                                          port or the sender is internal
 //     the machine sends to   a published port          --> one of the instances that serve
 //
+// services/network/peer_liveness.hpp says which of the instances that serve are avoided.
+//
 // The routers of both ends check. They check each packet that is no reply, so a connection ends
 // with its permission. services/network/network_reach.hpp explains the labels. Each label has a
 // number, which a packet has as its mark while it is checked.
@@ -20,6 +22,7 @@
 #include <vector>
 
 #include "services/network/network_messages.hpp"
+#include "services/network/peer_liveness.hpp"
 
 namespace meseta::private_network {
 
@@ -38,6 +41,7 @@ struct RouterRules {
   struct Context {
     std::function<std::uint32_t(const std::string&)> number_of;  // Numbers each text, from 1.
     const std::set<std::uint64_t>& own_agents;
+    const services::PeerLiveness::Agents& silent_agents;
   };
   [[nodiscard]] static RouterRules of(const services::NetworkEntry& entry, const Context& context);
   [[nodiscard]] static RouterRules closing(const std::set<Endpoint>& daemons);

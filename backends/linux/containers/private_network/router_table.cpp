@@ -21,13 +21,23 @@ services::NetworkEntry names_of(const services::NetworkEntry& entry) {
   return names;
 }
 
+// Adds the targets of an entry before a change to `change.withdrawn`. With `are_present`, it takes
+// the targets after the change out again.
+void note_targets(const services::NetworkEntry& entry, const services::PeerLiveness::Agents& silent,
+                  bool are_present, RouterTable::Change& change) {
+  for (const auto& one : services::targets_of(entry, silent))
+    are_present ? void(change.withdrawn.erase(one.address))
+                : void(change.withdrawn.insert(one.address));
+}
+
 }  // namespace
 
-RouterRules RouterTable::rules_of(const Entry& entry) {
+RouterRules RouterTable::rules_of(const Entry& entry,
+                                  const services::PeerLiveness::Agents& silent) {
   const auto number_of = [this](const std::string& text) {
     return numbers_.try_emplace(text, numbers_.size() + 1).first->second;
   };
-  return RouterRules::of(entry, {number_of, own_agents_});
+  return RouterRules::of(entry, {number_of, own_agents_, silent});
 }
 
 void RouterTable::place(const Entry& entry, bool present, Change& change) {
@@ -75,10 +85,7 @@ void RouterTable::replace(const std::string& key, const Entry* entry, Change& ch
   for (const Entry* const one : {before, entry}) {
     if (one == nullptr) continue;
     place(*one, one == entry, change);
-    for (const Entry::Member& member : one->members) {
-      if (member.serves && one == before) change.withdrawn.insert(member.address);
-      if (member.serves && one == entry) change.withdrawn.erase(member.address);
-    }
+    note_targets(*one, silent_, one == entry, change);
     if (before != nullptr && entry != nullptr && names_of(*before) == names_of(*entry)) continue;
     index(*one, one == entry);
     if (one->address == 0 && (before == nullptr || entry == nullptr)) continue;  // It has no names.
@@ -141,13 +148,28 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
   RouterRules after;
   const auto exchange = [&](const std::string& key, const Entry* entry) {
     if (const auto old = entries_.find(key); old != entries_.end())
-      before.add(rules_of(old->second));
-    if (entry != nullptr) after.add(rules_of(*entry));
+      before.add(rules_of(old->second, silent_));
+    if (entry != nullptr) after.add(rules_of(*entry, silent_));
     replace(key, entry, change);
   };
   for (const std::string& key : update.removed) exchange(key, nullptr);
   for (const Entry& entry : update.entries) exchange(entry.key(), &entry);
   keep_shared_chains(before, after);
+  change.script += change_script(before, after);
+}
+
+void RouterTable::avoid(const services::PeerLiveness::Agents& silent, Change& change) {
+  if (silent == silent_) return;
+  RouterRules before;
+  RouterRules after;
+  for (const auto& [key, entry] : entries_) {
+    if (services::targets_of(entry, silent_) == services::targets_of(entry, silent)) continue;
+    before.add(rules_of(entry, silent_));
+    after.add(rules_of(entry, silent));
+    note_targets(entry, silent_, false, change);
+    note_targets(entry, silent, true, change);
+  }
+  silent_ = silent;
   change.script += change_script(before, after);
 }
 
@@ -169,7 +191,7 @@ void RouterTable::keep_shared_chains(RouterRules& before, RouterRules& after) {
 std::string RouterTable::whole_script(Ip machine) {
   numbers_.clear();
   RouterRules all = RouterRules::closing(daemons());
-  for (const auto& [key, entry] : entries_) all.add(rules_of(entry));
+  for (const auto& [key, entry] : entries_) all.add(rules_of(entry, silent_));
   chain_users_ = all.users;
   return empty_table_script(terms_.range, {own_router(), machine}) + change_script({}, all);
 }

@@ -20,7 +20,7 @@ class RouterTable {
     std::set<Endpoint> peers;  // They have other addresses.
     // Instances see other names if their namespace, or a label that they carry, is among these.
     std::set<std::string> renamed;
-    std::set<Ip> withdrawn;  // They serve no more.
+    std::set<Ip> withdrawn;  // These instances get no more new connections.
   };
   struct Peer {
     services::NetworkPeer known;
@@ -29,11 +29,14 @@ class RouterTable {
 
   // Adds to `change`.
   void apply(const services::NetworkUpdate& update, Change& change);
+  // Leads new connections past these agents from now on, and adds to `change`.
+  void avoid(const services::PeerLiveness::Agents& silent, Change& change);
   // `machine`: see RouterAddresses.
   [[nodiscard]] std::string whole_script(Ip machine = 0);
   // It gives this table if it is applied to a new one.
   [[nodiscard]] services::NetworkUpdate as_update() const;
 
+  [[nodiscard]] const services::PeerLiveness::Agents& silent() const { return silent_; }
   [[nodiscard]] bool empty() const { return entries_.empty(); }
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
   [[nodiscard]] const services::NetworkTerms& terms() const { return terms_; }
@@ -68,7 +71,8 @@ class RouterTable {
   void place_all();
   void index(const Entry& entry, bool present);
   void keep_shared_chains(RouterRules& before, RouterRules& after);
-  [[nodiscard]] RouterRules rules_of(const Entry& entry);
+  [[nodiscard]] RouterRules rules_of(const Entry& entry,
+                                     const services::PeerLiveness::Agents& silent);
   [[nodiscard]] std::set<Endpoint> daemons() const;
 
   std::uint64_t revision_ = 0;
@@ -77,6 +81,7 @@ class RouterTable {
   std::vector<Endpoint> masters_;
   std::map<std::string, Entry> entries_;
   std::map<Endpoint, services::NetworkPeer> known_;
+  services::PeerLiveness::Agents silent_;
   // These follow from the above.
   std::map<std::uint64_t, Endpoint> of_agents_;
   std::set<std::uint64_t> own_agents_;

@@ -43,6 +43,24 @@ TEST(RouterTableTest, TheOnlyInstanceOfAServiceHasItsNames) {
   EXPECT_EQ(table.as_seen_by(kFirstPrivateIp + 5, lines), lines);
 }
 
+TEST(RouterTableTest, ASilentAgentGetsNoConnectionsAsIfItsInstancesDidNotServe) {
+  services::NetworkEntry entry = network_entry("shop", 0);
+  entry.published = {{.port = 80, .to = 8000}};
+  RouterTable avoiding = router_table_with({entry});
+  RouterTable told = router_table_with({entry});
+  for (const bool is_silent : {true, false}) {
+    entry.members[1].serves = !is_silent;
+    RouterTable::Change expected;
+    told.apply({.entries = {entry}}, expected);
+    RouterTable::Change change;
+    avoiding.avoid(is_silent ? std::set<std::uint64_t>{2} : std::set<std::uint64_t>(), change);
+    EXPECT_NE(change.script, "");
+    EXPECT_EQ(change.script, expected.script);
+    EXPECT_EQ(change.withdrawn, expected.withdrawn);
+    EXPECT_EQ(avoiding.whole_script(), told.whole_script());
+  }
+}
+
 TEST(RouterTableTest, AChangeIsTheSameAmongFewAndManyServices) {
   std::vector<std::string> scripts;
   for (const std::uint32_t count : {1U, 1'000U}) {
