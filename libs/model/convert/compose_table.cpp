@@ -140,8 +140,8 @@ constexpr auto kComposeRows = std::to_array<ComposeRow>({
     {"networks.*.aliases", Meaning::Differs,
      "{NAME} leads only to the first service with that name", Case::NameIsTaken, "used twice"},
     {"/networks.*.external", Meaning::Differs,
-     "joins only projects of the same account, or those that name each other in "
-     "`x-meseta.shared_with`; it is internal only if this file says so",
+     "joins only projects that have the same owner or name each other in `x-meseta.shared_with`. "
+     "To block outgoing traffic, write `internal: true` in this file too",
      Case::ExternalNetwork},
     {"network_mode", Meaning::Differs, "reaches only the project's services with this mode",
      Case::DefaultBridge, "`bridge`"},

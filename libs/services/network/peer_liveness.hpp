@@ -3,11 +3,11 @@
 //   1. In each round the router sends the other machines a small probe. Their kernels answer it,
 //      also while their agents restart.
 //   2. An agent is silent once its machine has missed kMissesMax probes in a row, and until the
-//      next answer. Rounds are counted, and not time, so a router that was paused blames nobody.
+//      next answer. A router counts rounds and not time, so its own pause makes no agent silent.
 //   3. New connections avoid silent agents, unless all instances that serve are on such agents.
 //
-// Nobody else learns of a silent agent, so its instances are replaced only when the master has lost
-// it.
+// The scheduler does not use this result. It replaces the instances of a silent agent only when the
+// master has lost that agent.
 #pragma once
 
 #include <cstdint>

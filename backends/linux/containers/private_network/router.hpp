@@ -78,8 +78,9 @@ class Router {
   std::string id_;
   std::string folder_;
   std::optional<NetworkNamespace> inside_;
-  Ip uplink_ = 0;                     // Of up0. The machine's end has the address before it.
-  std::optional<Ports> ports_;        // As the machine has them.
+  // The router's address on up0. The machine's end of that link has the preceding address.
+  Ip uplink_ = 0;
+  std::optional<Ports> ports_;  // The ports in the machine's table. Empty if they are not known.
   std::vector<GuardedLink> guarded_;  // The links that the machine's table guards.
 };
 
