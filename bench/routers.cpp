@@ -1,13 +1,18 @@
-// Measures what one change of a service costs a leader and a real router, by the size of the table.
+// Measures what one change of a service costs a leader and a real router, by the size of the table,
+// and what the probes and checks of an idle agent cost.
 //
 //     routers [--tiny]
 //
 // Each service has ten instances on 100 agents, which are connected by VXLAN. Needs root and nft.
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <string_view>
+#include <thread>
 
+#include "backends/linux/containers/private_network/agent_network.hpp"
 #include "backends/linux/containers/private_network/router_keeper.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "bench/container_host.hpp"
@@ -67,6 +72,44 @@ void measure(const std::string& work, std::uint32_t count, std::uint32_t rounds)
   private_network::Router(work).remove();
 }
 
+// Returns the processor time of this process and of the programs that it has run.
+double processor_seconds() {
+  double sum = 0;
+  for (const int whose : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
+    rusage used{};
+    getrusage(whose, &used);
+    for (const timeval& part : {used.ru_utime, used.ru_stime})
+      sum += static_cast<double>(part.tv_sec) + static_cast<double>(part.tv_usec) / 1e6;
+  }
+  return sum;
+}
+
+// No peer answers, which costs as much: the probes go out either way.
+void measure_idle(const std::string& work, std::chrono::seconds span) {
+  const PrivateNetwork network;
+  services::NetworkTables tables({.tunnel = services::NetworkTerms::Tunnel::Vxlan}, {});
+  for (std::uint32_t i = 0; i <= kAgents; ++i)
+    tables.hear({.link = i, .endpoint = {PrivateNetwork::kHostIp + i, kPort}, .agents = {i + 1}},
+                {});
+  for (std::uint32_t i = 0; i < kAgents; ++i) {
+    services::NetworkEntry entry = *entry_of(i, 0);
+    entry.published = {{.port = static_cast<std::uint16_t>(8'000 + i), .to = 80}};
+    tables.put(std::make_shared<services::NetworkEntry>(std::move(entry)));
+  }
+  AgentNetwork agent;
+  agent.start({.work = work, .port = kPort, .reported = [] {}});
+  agent.receive(tables.take_updates({}).front().update);
+  std::this_thread::sleep_for(span / 6);
+  const double before = processor_seconds();
+  std::this_thread::sleep_for(span);
+  const double used = processor_seconds() - before;
+  agent.stop();
+  CHECK(agent.report().failure.empty());
+  std::printf("an idle agent with %u peers: %.2f %% of a core\n", kAgents,
+              100 * used / static_cast<double>(span.count()));
+  AgentNetwork::remove(work);
+}
+
 }  // namespace
 }  // namespace meseta::bench
 
@@ -79,8 +122,10 @@ int main(int argc, char** argv) {
   CHECK(mkdtemp(work.data()) != nullptr);
   if (argc > 1 && std::string_view(argv[1]) == "--tiny") {
     meseta::bench::measure(work, 2, 1);
+    meseta::bench::measure_idle(work, std::chrono::seconds(1));
   } else {
     for (const std::uint32_t count : {100U, 1'000U}) meseta::bench::measure(work, count, 21);
+    meseta::bench::measure_idle(work, std::chrono::seconds(60));
   }
   std::filesystem::remove_all(work);
 }

@@ -200,8 +200,8 @@ void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
       }
     }
     const auto connected = std::ranges::count_if(sessions_, &Session::agent);
-    const bool lacks_agents = std::cmp_less(connected, world_.leader()->agents_known());
-    for (auto& entry : tables_->take_routed(now, lacks_agents)) {
+    const auto missing = std::max<std::int64_t>(0, world_.leader()->agents_known() - connected);
+    for (auto& entry : tables_->take_routed(now, static_cast<std::size_t>(missing))) {
       const auto latest = entries_.find(entry->service);
       if (latest != entries_.end() && latest->second == entry) routed_[entry->service] = entry;
     }

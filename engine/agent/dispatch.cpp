@@ -117,6 +117,9 @@ void dispatch(State& a, const Turn& turn) {
     case kind_of<UnregisterAgent>:
       if (!event.session.valid()) leave_cluster(a, turn);
       return;
+    case kind_of<AgentRefused>:
+      if (!event.session.valid()) yield_identity(a, turn);
+      return;
     default:
       // Another session is an executor's, or an earlier one with a master, whose late messages the
       // switch for executors ignores.

@@ -135,6 +135,10 @@ void leave_cluster(State& a, const Turn& turn) {
   a.link.suspend(turn.out);
 }
 
+void yield_identity(State& a, const Turn& turn) {
+  if (a.standing == Standing::Unregistered) kill_silently(a, {}, turn);
+}
+
 bool await_last_tasks(State& a, const Turn& turn) {
   a.shutting_down = a.tasks.size() + a.custom_executors.size() > 0;
   if (a.shutting_down) a.link.suspend(turn.out);

@@ -27,6 +27,9 @@ void on_shutdown_agent(State& a, const ShutdownAgent& message, const Turn& turn)
 // The agent tells the master if it can, and kills all its tasks. This process registers no more;
 // the next one does so with the same id.
 void leave_cluster(State& a, const Turn& turn);
+// Another machine acts as this agent, so the master knows only that one's tasks. The agent kills
+// its own tasks, keeps its id, and goes on trying to register.
+void yield_identity(State& a, const Turn& turn);
 // True: tasks or executors of the id given up still run, and no session is opened before they end.
 [[nodiscard]] bool await_last_tasks(State& a, const Turn& turn);
 // Opens a session again if the agent waited for this, and nothing runs.

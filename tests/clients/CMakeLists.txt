@@ -19,7 +19,7 @@ set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_s
           postgres_data 40 stay_up 25
           store_faults 100 store_finding 20 store_served 25 store_guide 20 store_handover 55 stores 15 survival 15 sweep 15 traffic 20 tutorial 15 up 15
           up_addresses 60 up_data 25 up_failover 30 up_proxy 40 up_sidecars 25 usage 30 web_page 40 web_planning 20 web_report 30
-          web_services 20 docker_networks 70 networks_upgrade 15)
+          web_services 20 docker_networks 70 networks_upgrade 15 untidy_hosts 200 machine_identity 70)
 
 if(TARGET meseta)
   file(GLOB tests RELATIVE "${PROJECT_SOURCE_DIR}/tests/clients" CONFIGURE_DEPENDS *_test.py)

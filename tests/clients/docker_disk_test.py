@@ -1,15 +1,16 @@
 #!/usr/bin/env python3
-"""Docker containers fill the disk of their agent, which still reports how they end, and runs the next one."""
+"""Docker containers fill the disk of their agent, which still reports how they end, and images fill the disk of the engine."""
 
 import os
 import unittest
 
 from cluster import RESOURCES, Daemon, started, wait_until
-from disk import Disk, alone
+from disk import Disk, alone, mount
 from docker_case import Docker, start_engine
 from docker_engine import LIGHT
 from docker_proxy import Proxy
 from docker_tasks import Tasks, docker
+from images import DockerRegistry, Image, layer, shell
 
 FILL = "cd $MESOS_SANDBOX; { cat /dev/zero > big; i=0; while true > $i; do i=$((i + 1)); done; } 2> /dev/null"
 
@@ -47,6 +48,29 @@ class FullDisk(unittest.TestCase):
         self.assertEqual(self.tasks.end("t")[0], "TASK_FINISHED")
         self.assertRegex(self.cluster.output("t", "stderr"), r"meseta-docker: \d+ bytes of output were lost")
         self.expect_next_task()
+
+
+class DiskOfEngine(Docker):
+    def test_only_pulled_images_are_removed_when_the_disk_fills_up(self) -> None:
+        registry = started(self, DockerRegistry())
+        names = [f"{registry.address}/app:{version}" for version in range(7)]
+        for version in range(len(names)):
+            Image(shell(), layer(("app", bytes([version]) * (10 << 20))), Env=["PATH=/bin"]).push(registry.address, "app", str(version))
+        self.assertEqual(self.engine.ask("POST", f"/images/create?fromImage={names[0]}")[0], 200)  # The user's own.
+        room = os.statvfs(self.engine.folder)
+        self.addCleanup(mount, "-o", f"remount,size={room.f_blocks * room.f_frsize}", self.engine.folder)
+        mount("-o", f"remount,size={(room.f_blocks - room.f_bfree) * room.f_frsize + (38 << 20)}", self.engine.folder)
+        for name in names:
+            self.name += "_"
+            self.run_task(container=docker(name))
+            if name == names[1]:
+                self.engine.ask("POST", f"/images/{name}/tag?repo=adopted")
+        kept = [self.engine.ask("GET", f"/images/{name}/json")[0] == 200 for name in names]
+        self.assertEqual((kept[:4], kept[-1]), ([True, True, False, False], True))
+
+    def test_the_engines_copy_of_the_output_has_a_limit(self) -> None:
+        self.started("sleep 1000")
+        self.assertEqual(self.inspect()["HostConfig"]["LogConfig"], {"Type": "json-file", "Config": {"max-size": "10m", "max-file": "2"}})
 
 
 if __name__ == "__main__":

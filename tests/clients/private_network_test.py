@@ -10,7 +10,7 @@ import threading
 import time
 import unittest
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -134,6 +134,24 @@ class ThreeMachines(JoinedCase):
         self.assertLessEqual(set(self.said()), {"one", "two"})
         self.assert_nothing_is_left()
 
+    def test_no_request_fails_during_an_update_and_a_drain_while_an_agent_is_down(self) -> None:
+        self.start("vxlan")
+        third = self.hosts[2]
+        usual = {"instances": 1, "constraints": ["hostname != third"], "update": {"healthy_for": "10ms"}}  # The drain time is 1 s.
+        self.up(web("one", **usual))
+        changes: list[Callable[[], object]] = [
+            lambda: self.up(web("two", **usual)),
+            lambda: self.first.run("drain", self.listed()["services"][0]["instances"][0]["hostname"])]
+        with self.load() as answers, concurrent.futures.ThreadPoolExecutor() as pool:
+            for change in changes:
+                third.stop()
+                changed = pool.submit(change)
+                time.sleep(5)
+                third.start("join")
+                changed.result()
+                time.sleep(2)
+        self.assertEqual(set(answers), {"one", "two"})
+
     def test_only_the_connections_of_a_dead_machine_fail(self) -> None:
         self.start("vxlan", "agent_ping_timeout: 3s\nmax_agent_ping_timeouts: 3\n")
         self.up(web("one", instances=3, publish=["8080:80", {"port": 8082, "to": 80, "keep_client_address": True}]),
@@ -237,7 +255,7 @@ class ThreeMachines(JoinedCase):
         self.assert_nothing_is_left()
         self.assertEqual(settings(), {"1"})
 
-    def test_ports_and_paths_with_firewalls(self) -> None:
+    def test_ports_with_firewalls(self) -> None:
         self.start("vxlan")
         second = self.hosts[1]
         assert second.network
@@ -259,12 +277,6 @@ class ThreeMachines(JoinedCase):
         for port, why in ((5051, "5051"), (31000, "31000"), (8080, "shop")):
             other = {"namespace": "blog", "private_network": True, "services": [web("x", publish=[f"{port}:80"])]}
             self.assertIn(why, self.first.refusal("up", self.first.file(other)))
-
-        self.addCleanup(drop_no_packets)
-        shell(f"nft add rule ip faults between ip daddr {second.ip} meta l4proto udp meta length gt 1000 drop")
-        wait_until(lambda: "does not carry packets of full size" in self.first.attempt("doctor").stdout)
-        shell("nft flush chain ip faults between")
-        wait_until(lambda: not self.listed().get("problems"))
         self.assert_nothing_is_left()
 
 

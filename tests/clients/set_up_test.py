@@ -186,6 +186,19 @@ class SetUp(JoinedCase):
         first.run("up", first.file({"services": [service()]}))
         self.assertIn("hello from web", first.run("logs", "web"))
 
+    def test_init_repairs_an_authority_that_was_made_with_a_wrong_clock(self) -> None:
+        need("openssl", root=False)
+        first = self.host("first")
+        first.init()
+        first.run("up", first.file({"services": [service()]}))
+        first.stop()
+        authority = first.folder / "ca.pem"
+        expired = subprocess.check_output(["openssl", "x509", "-in", authority, "-key", first.folder / "master/ca.key", "-days", "-1"])
+        for file in (authority, first.login / "ca.pem"):
+            file.write_bytes(expired)
+        first.start("init")
+        self.assertIn("hello from web", first.run("logs", "web"))
+
     def test_a_restore_revives_no_secret_and_forgets_no_machine(self) -> None:
         first, second = self.host("first"), self.host("second")
         token, = first.init("--no-agent")

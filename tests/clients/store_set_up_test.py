@@ -4,11 +4,13 @@ import itertools
 import json
 import re
 import shlex
+import shutil
 import signal
 import threading
 import unittest
 from pathlib import Path
 
+from disk import Ext4Disk
 from manual_page import matches
 from images import Image, layer, shell
 from joined import TOKEN, Host, JoinedCase, Person, service
@@ -136,6 +138,40 @@ class OwnEtcd(JoinedCase):
         wait_until(lambda: scraper.ask(second.master, "/metrics")[0] == 200)
         second.run("leave", "--dir", second.folder)
         self.assertEqual((self.members(first), second.folder.exists()), ({"first": "voter"}, False))
+
+    def test_a_master_needs_a_fitting_etcd_and_ignores_a_proxy_for_the_internet(self) -> None:
+        first, second = self.machine("first"), self.machine("second")
+        for host in (first, second):
+            host.variables["https_proxy"] = "http://127.0.0.1:1"
+        token = first.init("--no-agent")[1]
+        path, old = second.variables["PATH"], second.home / second.file("#!/bin/sh\necho etcd Version: 3.1.9\n", "etcd")
+        old.chmod(0o755)
+        second.variables["PATH"] = f"{second.home}:{path}"
+        self.assertRegex(second.refusal("join", token, *second.flags), r"has etcd 3\.1\.9, which cannot join the etcd 3\.\d of")
+        second.variables["PATH"] = path
+        second.start("join", token, "--no-agent")
+        self.assertEqual(self.members(first), {"first": "voter", "second": "voter"})
+
+        copy = self.host("second", network=Machine(), etcd=True)
+        shutil.copytree(second.folder, copy.folder)
+        self.assertIn("is a copy of second", copy.refusal("join", "--ip", copy.ip, *copy.flags))
+        self.assertIn("This copy of second has left", copy.run("leave", "--dir", copy.folder))
+        self.assertEqual(self.members(first), {"first": "voter", "second": "voter"})
+
+    def test_a_task_that_fills_the_disk_of_the_master_is_named_and_can_be_stopped(self) -> None:
+        disk = Ext4Disk(260, 5000)
+        self.addCleanup(disk.close)
+        first = self.machine("first")
+        first.folder = Path(disk.folder, "machine")
+        first.flags[first.flags.index("--dir") + 1] = str(first.folder)
+        first.init("--resources", "disk:100")
+        first.run("up", first.file({"services": [service("hog", command="while :; do cat /dev/zero >> log; sleep 0.1; done 2>&-")]}))
+        wait_until(lambda: f"no space left at {disk.folder}; the task hog." in first.attempt("doctor").stdout)
+        for number in range(30):
+            first.run("account", "add", f"n{number}", "--deploy", ",".join(f"space{number}-{one:040}" for one in range(99)))
+        first.run("down", "hog", "-n", "app")
+        wait_until(lambda: "no space" not in first.attempt("doctor").stdout)
+        self.assertNotIn("has ended", (first.home / "errors").read_text(encoding="utf-8"))
 
     def renumber(self, host: Host, keeps_old: bool = False) -> str:
         host.stop()

@@ -31,8 +31,7 @@ std::string with_checksum(std::string_view bytes) {
 void fuzz(std::string_view input) {
   fuzz_token(input);
   fuzz_token(std::string(accounts::Token::kPrefix) + accounts::to_word(with_checksum(input)));
-  static const accounts::TicketReader kReader{accounts::Authority::make("cluster", 0).certificate,
-                                              ""};
+  static const accounts::TicketReader kReader{accounts::Authority::make("cluster").certificate, ""};
   CHECK(!kReader.read(input, 0));
   static_cast<void>(accounts::read_notice(std::string(input)));
   if (const auto read = accounts::read_accounts_copy(std::string(input)))

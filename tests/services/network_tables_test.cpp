@@ -1,11 +1,14 @@
 #include "services/network/network_tables.hpp"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include "engine/event/encoder.hpp"
 
 namespace meseta::services {
 namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
 
 class NetworkTablesTest : public ::testing::Test {
  protected:
@@ -52,8 +55,8 @@ TEST_F(NetworkTablesTest, ANewAgentGetsAllAndTheOthersOnlyTheChange) {
 TEST_F(NetworkTablesTest, ANewLeaderWaitsForItsAgentsButNotForEver) {
   put("db");
   static_cast<void>(tables_.take_updates(now_));
-  EXPECT_TRUE(tables_.take_routed(now_, true).empty());
-  EXPECT_EQ(tables_.take_routed(now_ + NetworkTables::kAgentsWait, true).size(), 1U);
+  EXPECT_TRUE(tables_.take_routed(now_, 1).empty());
+  EXPECT_EQ(tables_.take_routed(now_ + NetworkTables::kAgentsWait, 1).size(), 1U);
 }
 
 TEST_F(NetworkTablesTest, AnEntryIsRoutedWhenTheLastAgentHasItOrIsTooLate) {
@@ -78,6 +81,50 @@ TEST_F(NetworkTablesTest, TheInstancesOfALostAgentStayReachableForAWhile) {
   EXPECT_EQ(all[0].update.peers.size(), 1U);
 }
 
+TEST_F(NetworkTablesTest, AnEntryWaitsForTheRouterOfAnAgentThatRestarts) {
+  begin();
+  tables_.lose(2, now_);
+  put("web");
+  hear(1, {.applied = tables_.take_updates(now_).front().update.revision});
+  EXPECT_TRUE(tables_.take_routed(now_ + seconds(12)).empty());
+  hear(2);
+  EXPECT_TRUE(tables_.take_routed(now_ + seconds(12)).empty());
+  hear(2, {.applied = tables_.take_updates(now_ + seconds(12)).back().update.revision});
+  EXPECT_EQ(tables_.take_routed(now_ + seconds(12)).size(), 1U);
+}
+
+TEST_F(NetworkTablesTest, TheWaitForAnAgentEndsWhenItsMachineIsSilentOrTheTimeIsOver) {
+  begin();
+  tables_.lose(2, now_);
+  for (const bool is_silent : {true, false}) {
+    put(is_silent ? "web" : "api");
+    NetworkReport report{.applied = tables_.take_updates(now_).front().update.revision};
+    if (is_silent) report.silent = {2};
+    hear(1, report);
+    EXPECT_EQ(tables_.take_routed(now_).size(), is_silent ? 1U : 0U);
+  }
+  EXPECT_EQ(tables_.take_routed(now_ + NetworkTables::kAgentsWait).size(), 1U);
+}
+
+TEST_F(NetworkTablesTest, ANewLeaderDoesNotWaitForASilentMachine) {
+  hear(1);
+  put("db");
+  hear(1, {.applied = tables_.take_updates(now_).front().update.revision, .silent = {2}});
+  EXPECT_TRUE(tables_.take_routed(now_, 2).empty());
+  EXPECT_EQ(tables_.take_routed(now_, 1).size(), 1U);
+}
+
+TEST_F(NetworkTablesTest, OnlyMachinesThatBothRunAreToldToOpenPorts) {
+  begin();
+  hear(1, {.silent = {2}});
+  EXPECT_THAT(tables_.problems(now_), ElementsAre(HasSubstr("host2 does not answer")));
+  hear(2, {.silent = {1}});
+  EXPECT_THAT(tables_.problems(now_), ElementsAre(HasSubstr("open the UDP ports")));
+  hear(1, {.unreached = {{2, 5051}}});
+  hear(2, {.faults = {"it burns"}});
+  EXPECT_THAT(tables_.problems(now_), ElementsAre(HasSubstr("MTU"), "on host2, it burns"));
+}
+
 TEST_F(NetworkTablesTest, AgentsKeepTheirRoutersUnlessTwoClaimTheSame) {
   const Ip wish = IpRange().routers().first + 7;
   hear(1, {.router = wish});
@@ -87,6 +134,17 @@ TEST_F(NetworkTablesTest, AgentsKeepTheirRoutersUnlessTwoClaimTheSame) {
   EXPECT_EQ(peers[0].router, wish);
   EXPECT_NE(peers[1].router, wish);
   EXPECT_TRUE(IpRange().routers().contains(peers[1].router));
+}
+
+TEST(NetworkMessages, AppendedListsArriveAndMayBeMissing) {
+  const NetworkReport report{.router = 7, .silent = {2}, .faults = {"it burns"}};
+  EXPECT_EQ(read_network_report(to_bytes(report)), report);
+  std::string of_older_agent;
+  Encoder(of_older_agent, kNetworkEncoding).encode(report);
+  EXPECT_EQ(read_network_report(of_older_agent), NetworkReport{.router = 7});
+  const NetworkUpdate update{.departed = {3}};
+  EXPECT_EQ(read_network_update(to_bytes(update)).value_or(NetworkUpdate()).departed,
+            update.departed);
 }
 
 TEST(NetworkMessages, NoCutOrStrangeUpdateIsRead) {

@@ -38,7 +38,7 @@ GROUPS = (
     Group("docker", "Docker and images", "clients.docker* clients.default_container clients.download_room clients.downloads "
           "clients.images* clients.named_volumes clients.passing_errors clients.pull_choice clients.secrets conformance.health_check",
           "docker_engine"),
-    Group("labs", "labs of several machines", "bench.traffic clients.cni clients.data_moves clients.manual_services "
+    Group("labs", "labs of several machines", "bench.dead_machine bench.traffic clients.cni clients.data_moves clients.manual_services "
           "clients.port_mapping clients.set_up clients.traffic_tools clients.up_handover", "cni_test routed_machines"),
     Group("programs", "other programs, such as PostgreSQL and Prometheus", "clients.archive clients.database clients.disk "
           "clients.fetch_schemes clients.full_disk clients.manual_frameworks clients.operating clients.postgres_data "

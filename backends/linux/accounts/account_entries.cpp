@@ -32,6 +32,7 @@ std::string head_entry(const Accounts& accounts) {
   }
   json.close();
   write_names("revoked", accounts.revoked, json);
+  if (!accounts.removed.empty()) write_names("removed", accounts.removed, json);
   json.close();
   return text;
 }
@@ -61,6 +62,7 @@ Result<void> read_head_entry(Json head, Accounts& to) {
     return refuse("it is damaged, or of a later release");
   to.revision = integer_in(head, "revision").value_or(0);
   to.revoked = texts_in(head, "revoked");
+  to.removed = texts_in(head, "removed");
   for (const Json one : list_in(head, "tokens")) {
     const auto role = role_named(text_in(one, "role"));
     if (!role) return refuse("a token has an unknown role");

@@ -1,6 +1,7 @@
 // Account entries are the accounts as the registry stores them, in JSON.
 //
-//     accounts               the format, the revision, the tokens and the latest revoked logins
+//     accounts               the format, the revision, the tokens, and the latest revoked logins
+//                            and removed machines
 //     accounts/PRINCIPAL     one account, so that a change writes little in a large cluster
 #pragma once
 

@@ -16,6 +16,7 @@ namespace meseta::accounts {
 namespace {
 
 constexpr std::size_t kIdDigits = 8;
+constexpr std::size_t kRemovedDigits = 20;
 constexpr std::size_t kNameBytesMax = 64;
 constexpr std::size_t kSecretBytesMin = 32;
 constexpr std::size_t kFromBytesMax = 128;
@@ -99,13 +100,20 @@ std::vector<const Account*> Accounts::masters() const {
   return found;
 }
 
+bool Accounts::was_removed(std::string_view secret) const {
+  return has_name(removed, hash_of(secret).substr(0, kRemovedDigits));
+}
+
 void Accounts::put(Account account) {
   const std::string principal = account.principal;
   all[principal] = std::make_shared<const Account>(std::move(account));
 }
 
 void Accounts::note_revoked(const Account& account, const Login& login) {
-  if (is_machine(account.rights.role)) return;
+  if (is_machine(account.rights.role)) {
+    if (removed.size() == kRemovedMax) removed.erase(removed.begin());
+    return removed.push_back(login.hash.substr(0, kRemovedDigits));
+  }
   if (revoked.size() == kRevokedMax) revoked.erase(revoked.begin());
   revoked.push_back(login_key(account.principal, login));
 }
@@ -276,6 +284,7 @@ ErrorOr<std::string> Accounts::join(const Redemption& asked, const std::string& 
   Invitation& invitation = **found;
   TRY(check_place(invitation.role, name, machine));
   --invitation.uses;
+  std::erase(removed, hash_of(asked.secret).substr(0, kRemovedDigits));
   put({principal, {.role = invitation.role}, {new_login(asked, invitation)}, machine});
   return principal;
 }
@@ -290,6 +299,18 @@ ErrorOr<void> Accounts::move(const std::string& principal, const std::string& ip
   others.all.erase(principal);
   TRY(others.check_place(moved.rights.role, moved.machine_name(), moved.machine));
   put(std::move(moved));
+  return {};
+}
+
+ErrorOr<void> Accounts::swap_addresses(const std::string& first, const std::string& second) {
+  if (find(first) == nullptr || find(second) == nullptr) return invalid("the machine is unknown");
+  const std::string first_ip = find(first)->machine.ip;
+  const std::string second_ip = find(second)->machine.ip;
+  Accounts next = *this;
+  TRY(next.move(second, "0.0.0.0"));
+  TRY(next.move(first, second_ip));
+  TRY(next.move(second, first_ip));
+  *this = std::move(next);
   return {};
 }
 

@@ -7,6 +7,8 @@
 //   2. To repeat log_in() or join() with the same secret changes nothing, and uses up no token.
 //   3. No two teams have the same user of the machines.
 //   4. No two machines have the same name, address or id of an agent.
+//   5. A machine counts as removed only if its removal is on record. It is not enough that it is
+//      unknown, as it would be after the restore of an older backup.
 #pragma once
 
 #include <cstdint>
@@ -90,6 +92,7 @@ struct Accounts {
   static constexpr std::size_t kLoginsMax = 256;  // Of one account.
   static constexpr std::size_t kInvitationsMax = 1'000;
   static constexpr std::size_t kRevokedMax = 256;
+  static constexpr std::size_t kRemovedMax = 1'000;
 
   struct Redemption {
     std::string token;   // The secret in it.
@@ -103,6 +106,7 @@ struct Accounts {
   std::map<std::string, std::shared_ptr<const Account>, std::less<>> all;  // By principal.
   std::vector<Invitation> invitations;
   Names revoked;  // The latest logins of people, as login_key() has them.
+  Names removed;  // Has the first digits of the hash of each recently removed machine's secret.
 
   [[nodiscard]] const Account* find(std::string_view principal) const;
   // Null if the credential is not valid.
@@ -110,6 +114,8 @@ struct Accounts {
   [[nodiscard]] static std::string login_key(const std::string& principal, const Login& login);
   [[nodiscard]] bool has_login(const std::string& key) const;
   [[nodiscard]] std::vector<const Account*> masters() const;
+  // Returns true if this is the secret of a machine that was removed.
+  [[nodiscard]] bool was_removed(std::string_view secret) const;
 
   // Adds an account, or replaces its rights.
   [[nodiscard]] ErrorOr<void> set(const std::string& name, const Rights& rights);
@@ -117,6 +123,8 @@ struct Accounts {
   [[nodiscard]] ErrorOr<void> remove(const std::string& principal);
   // Gives the machine of an agent another address.
   [[nodiscard]] ErrorOr<void> move(const std::string& principal, const std::string& ip);
+  // Exchanges the addresses of two machines. So machines can follow when DHCP has swapped them.
+  [[nodiscard]] ErrorOr<void> swap_addresses(const std::string& first, const std::string& second);
   // Of a login or a token.
   [[nodiscard]] ErrorOr<void> revoke(const std::string& id);
   [[nodiscard]] ErrorOr<void> end_login(const std::string& key);

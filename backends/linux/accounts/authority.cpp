@@ -14,8 +14,8 @@ namespace meseta::accounts {
 
 namespace {
 
-constexpr std::int64_t kAuthoritySeconds = std::int64_t{20} * 365 * 86'400;
-constexpr std::int64_t kBackdatedSeconds = 3'600;  // For clocks that differ.
+constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;  // RFC 5280 reads it as "never ends".
+constexpr std::int64_t kBackdatedSeconds = 3'600;         // For clocks that differ.
 constexpr int kSerialBits = 127;
 
 template <auto Free>
@@ -59,15 +59,15 @@ KeyHandle read_private_key(const std::string& text) {
 }
 
 // It has no CommonName, which the gateway of etcd refuses once that has passwords.
-CertificateHandle unsigned_certificate(EVP_PKEY* key, const std::string& unit, std::int64_t now,
-                                       std::int64_t span) {
+CertificateHandle unsigned_certificate(EVP_PKEY* key, const std::string& unit, std::int64_t begin,
+                                       std::int64_t end) {
   CertificateHandle made(X509_new());
   X509_set_version(made.get(), X509_VERSION_3);
   const std::unique_ptr<BIGNUM, Freed<BN_free>> serial(BN_new());
   CHECK(BN_rand(serial.get(), kSerialBits, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1);
   BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(made.get()));
-  ASN1_TIME_set(X509_getm_notBefore(made.get()), now - kBackdatedSeconds);
-  ASN1_TIME_set(X509_getm_notAfter(made.get()), now + span);
+  ASN1_TIME_set(X509_getm_notBefore(made.get()), begin);
+  ASN1_TIME_set(X509_getm_notAfter(made.get()), end);
   X509_NAME* const name = X509_get_subject_name(made.get());
   X509_NAME_add_entry_by_txt(name, "O", MBSTRING_ASC, as_bytes("Meseta"), -1, -1, 0);
   X509_NAME_add_entry_by_txt(name, "OU", MBSTRING_ASC, as_bytes(unit), -1, -1, 0);
@@ -109,12 +109,17 @@ Result<std::string> public_key_of(const std::string& private_key) {
   return to_pem([&](BIO* out) { return PEM_write_bio_PUBKEY(out, key.get()); });
 }
 
-Authority Authority::make(const std::string& purpose, std::int64_t now) {
-  Authority made{.key = new_private_key()};
+Authority Authority::make(const std::string& purpose) {
+  return *with_key(purpose, new_private_key());
+}
+
+Result<Authority> Authority::with_key(const std::string& purpose, const std::string& private_key) {
+  Authority made{.key = private_key};
   const KeyHandle key = read_private_key(made.key);
+  if (!key) return refuse("the key of the authority is damaged");
   // Clients that trust several clusters find an authority by its name.
   const std::string unit = purpose + " " + id_of(hash_of(*public_key_of(made.key)));
-  const CertificateHandle own = unsigned_certificate(key.get(), unit, now, kAuthoritySeconds);
+  const CertificateHandle own = unsigned_certificate(key.get(), unit, 0, kEndOfYear9999);
   made.certificate = *signed_certificate(own.get(), own.get(), key.get(),
                                          {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
                                           {NID_key_usage, "critical,keyCertSign,digitalSignature"},
@@ -132,8 +137,8 @@ Result<std::string> Authority::issue(const std::string& public_key, const Certif
   Names all;
   for (const std::string& ip : names.ips) all.push_back("IP:" + ip);
   for (const std::string& host : names.hosts) all.push_back("DNS:" + host);
-  const CertificateHandle made =
-      unsigned_certificate(its.get(), names.ips.front(), now, kCertificateSeconds);
+  const CertificateHandle made = unsigned_certificate(
+      its.get(), names.ips.front(), now - kBackdatedSeconds, now + kCertificateSeconds);
   return signed_certificate(made.get(), issuer.get(), own.get(),
                             {{NID_basic_constraints, "critical,CA:FALSE"},
                              {NID_key_usage, "critical,digitalSignature"},
@@ -179,11 +184,15 @@ bool is_signed(const std::string& certificate, std::string_view text, std::strin
   return valid;
 }
 
-bool needs_renewal(const std::string& certificate, std::int64_t now) {
+bool is_valid_at(const std::string& certificate, std::int64_t time) {
   const CertificateHandle read = read_certificate(certificate);
-  return !read || ASN1_TIME_cmp_time_t(X509_get0_notBefore(read.get()), now) > 0 ||
-         ASN1_TIME_cmp_time_t(X509_get0_notAfter(read.get()), now + kCertificateSeconds / 3 * 2) <
-             0;
+  return read && ASN1_TIME_cmp_time_t(X509_get0_notBefore(read.get()), time) <= 0 &&
+         ASN1_TIME_cmp_time_t(X509_get0_notAfter(read.get()), time) >= 0;
+}
+
+bool needs_renewal(const std::string& certificate, std::int64_t now) {
+  return !is_valid_at(certificate, now) ||
+         !is_valid_at(certificate, now + kCertificateSeconds / 3 * 2);
 }
 
 }  // namespace meseta::accounts

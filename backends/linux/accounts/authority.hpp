@@ -24,8 +24,12 @@ struct Authority {
   std::string certificate;
   std::string key;
 
-  // `purpose` becomes a part of its name.
-  [[nodiscard]] static Authority make(const std::string& purpose, std::int64_t now);
+  // `purpose` becomes a part of its name. Its certificate is valid at all times, so it does not
+  // depend on the clock of the first machine, and needs no renewal.
+  [[nodiscard]] static Authority make(const std::string& purpose);
+  // Makes a new certificate for an existing key. What the key has signed stays valid.
+  [[nodiscard]] static Result<Authority> with_key(const std::string& purpose,
+                                                  const std::string& private_key);
 
   // For a server, and for a client as etcd's gateway needs it.
   [[nodiscard]] Result<std::string> issue(const std::string& public_key,
@@ -42,6 +46,7 @@ struct Authority {
 [[nodiscard]] Result<std::string> first_certificate(const std::string& text);
 [[nodiscard]] bool is_signed(const std::string& certificate, std::string_view text,
                              std::string_view signature);
+[[nodiscard]] bool is_valid_at(const std::string& certificate, std::int64_t time);
 // Whether it cannot be read, is not valid yet, or has had a third of its time.
 [[nodiscard]] bool needs_renewal(const std::string& certificate, std::int64_t now);
 

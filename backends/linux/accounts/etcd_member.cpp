@@ -16,7 +16,25 @@ std::string member_id_json(const EtcdMember::Entry& member) {
   return json_object({{"ID", json_quoted(member.id)}});
 }
 
+// Returns the major and the minor number of a version, or zeros.
+std::pair<long, long> etcd_release_of(const std::string& version) {
+  char* rest = nullptr;
+  const long major = std::strtol(version.c_str(), &rest, 10);
+  return *rest == '.' ? std::pair(major, std::strtol(rest + 1, nullptr, 10)) : std::pair(0L, 0L);
+}
+
 }  // namespace
+
+// etcd takes members of its own minor release, and of the next one for an upgrade.
+Result<void> check_etcd_versions(const std::string& own, const std::string& cluster) {
+  const auto [own_major, own_minor] = etcd_release_of(own);
+  const auto [major, minor] = etcd_release_of(cluster);
+  if (own_major == 0 || major == 0) return {};
+  if (own_major == major && (own_minor == minor || own_minor == minor + 1)) return {};
+  const std::string wanted = std::to_string(major) + "." + std::to_string(minor);
+  return refuse("this machine has etcd " + own + ", which cannot join the etcd " + wanted +
+                " of the other masters; install etcd " + wanted + " here");
+}
 
 Result<EtcdMember> EtcdMember::of(const MachineFolder& folder, const MachineRecord& record) {
   const auto tls = Tls::load({.certificate = folder.file("master/store.pem"),
@@ -57,6 +75,18 @@ ErrorOr<EtcdMember::Status> EtcdMember::status() const {
       .revision = text_in(*page, "/header/revision"),
       .has_leader = !text_in(*page, "leader").empty(),
       .is_full = separated(texts_in(*page, "errors"), " ").find("NOSPACE") != std::string::npos};
+}
+
+// Right after its start, a member has not decided yet, and then its own version counts.
+ErrorOr<std::string> EtcdMember::cluster_version() const {
+  const auto answer = client_.ask({.method = "GET", .path = "/version"});
+  if (!answer) return refuse_as(ErrorKind::Unavailable, "etcd at " + answer.error().message);
+  simdjson::dom::parser parser;
+  Json page;
+  if (parser.parse(answer->body).get(page) != simdjson::SUCCESS)
+    return refuse("etcd does not tell its version");
+  const std::string agreed = text_in(page, "etcdcluster");
+  return etcd_release_of(agreed).first == 0 ? text_in(page, "etcdserver") : agreed;
 }
 
 ErrorOr<std::vector<EtcdMember::Entry>> EtcdMember::members() const {

@@ -15,6 +15,10 @@
 
 namespace meseta::accounts {
 
+// Refuses unless an etcd of the version `own` can join members of the version `cluster`. A version
+// that is not known refuses nothing.
+[[nodiscard]] Result<void> check_etcd_versions(const std::string& own, const std::string& cluster);
+
 class EtcdMember {
  public:
   struct Entry {
@@ -35,6 +39,8 @@ class EtcdMember {
                                              const MachineRecord& record);
 
   [[nodiscard]] ErrorOr<Status> status() const;
+  // Returns the version that all members have agreed on, such as 3.5.0.
+  [[nodiscard]] ErrorOr<std::string> cluster_version() const;
   [[nodiscard]] ErrorOr<std::vector<Entry>> members() const;
   [[nodiscard]] ErrorOr<void> add_learner(const std::string& peer_url) const;
   [[nodiscard]] ErrorOr<void> promote(const Entry& member) const;

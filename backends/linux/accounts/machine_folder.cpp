@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstring>
@@ -26,15 +27,29 @@ constexpr std::int64_t kMachineFormat = 1;
 constexpr std::array<std::string_view, 3> kStoreNames{"sqlite", "etcd", "given"};
 
 // etcd looks for the source of a connection in the certificate of a member, and a machine with
-// several addresses may call from any of them.
+// several addresses may call from any of them. A copy of the machine has none of these addresses,
+// and must not get a certificate for its own.
 Names member_ips(const MachineRecord& record) {
   constexpr std::size_t kIpsMax = 64;
   Names ips{record.place.ip, "127.0.0.1"};
+  if (!is_own_ip(record.place.ip)) return ips;
   for (const std::uint32_t ip : machine_ips()) {
     const std::string text = inet_ntoa({htonl(ip)});
     if (!has_name(ips, text) && ips.size() < kIpsMax) ips.push_back(text);
   }
   return ips;
+}
+
+Names master_hosts(const MachineRecord& record) {
+  Names hosts{kMasterCertificateName, record.name, "localhost"};
+  const auto is_plain = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '-' || c == '.';
+  };
+  for (const std::string& name : {machine_hostname(), full_hostname()}) {
+    if (!name.empty() && !has_name(hosts, name) && std::ranges::all_of(name, is_plain))
+      hosts.push_back(name);
+  }
+  return hosts;
 }
 
 }  // namespace
@@ -156,8 +171,7 @@ Result<std::string> MachineFolder::public_key(const std::string& name) const {
 Result<bool> MachineFolder::renew_master(const MachineRecord& record, std::int64_t now) const {
   bool renewed = false;
   const auto renew = [&](const std::string& name, const std::string& certificate,
-                         const std::string& key, const Names& ips,
-                         const Names& hosts) -> Result<void> {
+                         const std::string& key, const auto& names) -> Result<void> {
     if (!needs_renewal(read(name + ".pem").value_or(""), now)) return {};
     const auto signer = read(certificate).and_then([&](const std::string& text) {
       return read(key).map([&](const std::string& secret) { return Authority{text, secret}; });
@@ -165,16 +179,19 @@ Result<bool> MachineFolder::renew_master(const MachineRecord& record, std::int64
     TRY(signer);
     const auto own = public_key(name);
     TRY(own);
-    const auto issued = signer->issue(*own, {ips, hosts}, now);
+    const auto issued = signer->issue(*own, names(), now);
     TRY(issued);
     renewed = true;
     return write(name + ".pem", *issued);
   };
-  TRY(renew("master/master", "ca.pem", "master/ca.key", {record.place.ip, "127.0.0.1"},
-            {kMasterCertificateName, record.name, "localhost"}));
-  if (record.has_etcd())
-    TRY(renew("master/store", "master/store-ca.pem", "master/store-ca.key", member_ips(record),
-              {}));
+  TRY(renew("master/master", "ca.pem", "master/ca.key", [&] {
+    return CertifiedNames{{record.place.ip, "127.0.0.1"}, master_hosts(record)};
+  }));
+  if (record.has_etcd()) {
+    TRY(renew("master/store", "master/store-ca.pem", "master/store-ca.key", [&] {
+      return CertifiedNames{member_ips(record), {}};
+    }));
+  }
   return renewed;
 }
 

@@ -2,7 +2,8 @@
 //
 //     machine.json  ca.pem        what the machine is, and the authority of the cluster: public
 //     credential.json             its secret
-//     agent/                      agent.yaml, its certificate and key, notice.json, work/
+//     agent/                      agent.yaml, its certificate and key, notice.json, work/,
+//                                 and the files of machine_marks.hpp
 //     master/                     master.yaml, its certificates and keys, those of both
 //     authorities,
 //                                 secrets.key, accounts.json, etcd.yaml, work/, etcd/, backups/

@@ -15,12 +15,17 @@ std::string network_bytes(const Message& message) {
   return bytes;
 }
 
-void decode_appended(Decoder& /*decoder*/, NetworkReport& /*report*/) {}
+// Daemons before 0.4.0 append nothing.
+void decode_appended(Decoder& decoder, NetworkReport& report) {
+  if (decoder.done()) return;
+  decoder.decode(report.silent);
+  decoder.decode(report.faults);
+}
 
-// A master before 0.4.0 appends nothing.
 void decode_appended(Decoder& decoder, NetworkUpdate& update) {
   if (decoder.done()) return;
   for (NetworkEntry& entry : update.entries) decoder.decode(entry.joins);
+  if (!decoder.done()) decoder.decode(update.departed);
 }
 
 // A later release may append more fields.
@@ -75,10 +80,14 @@ bool has_valid_names(const NetworkEntry::Joins& joins) {
 std::string to_bytes(const NetworkUpdate& update) {
   std::string bytes = network_bytes(update);
   for (const NetworkEntry& entry : update.entries) bytes += network_bytes(entry.joins);
-  return bytes;
+  return update.departed.empty() ? bytes : bytes + network_bytes(update.departed);
 }
 
-std::string to_bytes(const NetworkReport& report) { return network_bytes(report); }
+std::string to_bytes(const NetworkReport& report) {
+  std::string bytes = network_bytes(report);
+  if (report.silent.empty() && report.faults.empty()) return bytes;
+  return bytes + network_bytes(report.silent) + network_bytes(report.faults);
+}
 
 std::optional<NetworkUpdate> read_network_update(std::string_view bytes) {
   auto update = network_message_in<NetworkUpdate>(bytes);
@@ -95,14 +104,18 @@ std::optional<NetworkUpdate> read_network_update(std::string_view bytes) {
 
 std::optional<NetworkReport> read_network_report(std::string_view bytes) {
   auto report = network_message_in<NetworkReport>(bytes);
-  if (!report || !is_key(report->key) ||
-      std::max(report->used_ports.size(), report->unreached.size()) > NetworkReport::kListMax) {
+  if (!report || !is_key(report->key) || report->faults.size() > NetworkReport::kFaultsMax ||
+      std::max({report->used_ports.size(), report->unreached.size(), report->silent.size()}) >
+          NetworkReport::kListMax) {
     return std::nullopt;
   }
-  for (std::string* const text : {&report->obstacle, &report->failure}) {
-    text->resize(std::min(text->size(), NetworkReport::kTextBytesMax));
-    std::erase_if(*text, [](char letter) { return letter < ' ' || letter > '~'; });
-  }
+  const auto clean = [](std::string& text) {
+    text.resize(std::min(text.size(), NetworkReport::kTextBytesMax));
+    std::erase_if(text, [](char letter) { return letter < ' ' || letter > '~'; });
+  };
+  clean(report->obstacle);
+  clean(report->failure);
+  std::ranges::for_each(report->faults, clean);
   return report;
 }
 

@@ -69,6 +69,9 @@ struct NetworkUpdate {
   std::vector<std::string> removed;  // Keys of entries.
   std::vector<NetworkPeer> peers;
   std::vector<Endpoint> masters;  // With their stores. Instances must not reach them.
+  // These agents have left the cluster, and the leader does not know their peers. The list is
+  // appended to the message, so it is not among the fields below.
+  std::vector<std::uint64_t> departed = {};
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -79,6 +82,7 @@ struct NetworkUpdate {
 
 struct NetworkReport {
   static constexpr std::size_t kListMax = 1'000;
+  static constexpr std::size_t kFaultsMax = 8;
   static constexpr std::size_t kTextBytesMax = 300;
 
   std::string obstacle;       // Why it can never have the network.
@@ -87,7 +91,11 @@ struct NetworkReport {
   Ip router = 0;              // The address that its router has. 0: it has none.
   std::string key;
   std::vector<std::uint32_t> used_ports;  // By programs of its machine. See PublishedPort::key().
-  std::vector<Endpoint> unreached;        // Peers that do not answer a packet of full size.
+  std::vector<Endpoint> unreached;        // Peers that answer only very small packets.
+  // The next two lists are appended to the message, so they are not among the fields below.
+  std::vector<std::uint64_t> silent = {};  // The machines of these agents do not answer at all.
+  // Each sentence says what the agent's checks have found wrong with its own machine.
+  std::vector<std::string> faults = {};
 
   friend bool operator==(const NetworkReport&, const NetworkReport&) = default;
   template <class Self, class V>

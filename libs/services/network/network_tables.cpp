@@ -1,6 +1,7 @@
 #include "services/network/network_tables.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "engine/event/fields.hpp"
 
@@ -53,14 +54,12 @@ Ip NetworkTables::router_for(const Endpoint& endpoint, Ip wish) {
 void NetworkTables::hear(const Sender& sender, NetworkReport report) {
   const auto [found, is_new] = sessions_.try_emplace(sender.link);
   // An agent that has got another address brings its ids and its router along.
-  for (auto other = peers_.begin(); is_new && report.router != 0 && other != peers_.end();
-       ++other) {
+  for (auto other = peers_.begin(); is_new && other != peers_.end(); ++other) {
     if (other->first == sender.endpoint || other->second.peer.agents != sender.agents) continue;
-    routers_.erase(other->second.peer.router);
-    changed_peers_.insert(other->first);
-    peers_.erase(other);
+    forget_peer(other);
     break;
   }
+  for (const std::uint64_t agent : sender.agents) departed_.erase(agent);
   Known& known = peers_[sender.endpoint];
   NetworkPeer peer{sender.endpoint, sender.agents, known.peer.router, report.key};
   if (peer.router == 0 && report.obstacle.empty())
@@ -92,23 +91,43 @@ void NetworkTables::lose(Link link, Time now) {
   if (known == peers_.end() || known->second.link != link) return;
   known->second.lost_at = now;
   lost_.emplace_back(now, known->first);
+  const Session& ended = session.mapped();
+  if (known->second.peer.router != 0 && ended.report.failure.empty() && !ended.is_late(now))
+    known->second.applied = ended.applied;
+}
+
+void NetworkTables::remove_agent(std::uint64_t agent) {
+  const auto known = std::ranges::find_if(
+      peers_, [&](const auto& one) { return std::ranges::count(one.second.peer.agents, agent); });
+  if (known == peers_.end()) {
+    if (!knows_all_peers_) has_changed_ |= departed_.insert(agent).second;
+  } else if (known->second.peer.agents.size() == 1) {
+    forget_peer(known);
+  }
+}
+
+void NetworkTables::forget_peer(std::map<Endpoint, Known>::iterator known) {
+  routers_.erase(known->second.peer.router);
+  changed_peers_.insert(known->first);
+  has_changed_ = true;
+  peers_.erase(known);
 }
 
 void NetworkTables::forget_peers(Time now) {
   for (; !lost_.empty() && now - lost_.front().first >= kPeerMemory; lost_.pop_front()) {
     const auto known = peers_.find(lost_.front().second);
-    if (known == peers_.end() || known->second.lost_at != lost_.front().first) continue;
-    routers_.erase(known->second.peer.router);
-    changed_peers_.insert(known->first);
-    has_changed_ = true;
-    peers_.erase(known);
+    if (known != peers_.end() && known->second.lost_at == lost_.front().first) forget_peer(known);
   }
   if (knows_all_peers_ || now < knows_all_peers_at_) return;
   knows_all_peers_ = starts_over_ = has_changed_ = true;
+  departed_.clear();
 }
 
 NetworkUpdate NetworkTables::frame() const {
-  return {.revision = revision_, .terms = terms_, .masters = masters_};
+  return {.revision = revision_,
+          .terms = terms_,
+          .masters = masters_,
+          .departed = {departed_.begin(), departed_.end()}};
 }
 
 NetworkUpdate NetworkTables::take_change() {
@@ -165,8 +184,18 @@ std::vector<NetworkTables::Delivery> NetworkTables::take_updates(Time now) {
   return all;
 }
 
-std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now, bool lacks_agents) {
-  if (unrouted_.empty() || (lacks_agents && now < awaits_agents_until_)) return {};
+std::set<std::uint64_t> NetworkTables::silent_agents() const {
+  std::set<std::uint64_t> silent;
+  for (const auto& [link, session] : sessions_)
+    silent.insert(session.report.silent.begin(), session.report.silent.end());
+  if (silent.empty()) return silent;
+  for (const auto& [link, session] : sessions_) {
+    for (const std::uint64_t agent : session.sender.agents) silent.erase(agent);
+  }
+  return silent;
+}
+
+std::uint64_t NetworkTables::applied_by_all(Time now) const {
   std::uint64_t applied = revision_;
   for (const auto& [link, session] : sessions_) {
     const NetworkReport& report = session.report;
@@ -175,30 +204,71 @@ std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now, bool lack
       applied = std::min(applied, session.applied);
     }
   }
+  if (lost_.empty() || now - lost_.back().first >= kAgentsWait) return applied;
+  const std::set<std::uint64_t> silent = silent_agents();
+  for (auto lost = lost_.rbegin(); lost != lost_.rend() && now - lost->first < kAgentsWait;
+       ++lost) {
+    const auto found = peers_.find(lost->second);
+    if (found == peers_.end() || found->second.lost_at != lost->first) continue;
+    const Known& known = found->second;
+    if (known.applied && !silent.contains(known.peer.agents.front()))
+      applied = std::min(applied, *known.applied);
+  }
+  return applied;
+}
+
+std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now, std::size_t missing) {
+  if (unrouted_.empty()) return {};
+  if (missing > 0 && now < awaits_agents_until_ && missing > silent_agents().size()) return {};
+  const std::uint64_t applied = applied_by_all(now);
   std::vector<Entry> routed;
   for (; !unrouted_.empty() && unrouted_.front().first <= applied; unrouted_.pop_front())
     routed.push_back(std::move(unrouted_.front().second));
   return routed;
 }
 
+// A dead machine sends no more reports. So if two machines report each other, both of them run.
+std::string NetworkTables::path_problem(const Session& session) const {
+  const NetworkReport& report = session.report;
+  if (report.silent.empty() && report.unreached.empty()) return "";
+  const Sender& own = session.sender;
+  for (const auto& [link, other] : sessions_) {
+    const Sender& its = other.sender;
+    if (!other.report.failure.empty()) continue;
+    if (std::ranges::count(report.silent, its.agents.front()) > 0) {
+      if (std::ranges::count(other.report.silent, own.agents.front()) == 0) {
+        return its.hostname + " does not answer in the private network, so connections avoid its " +
+               "instances; the machine is down, or cut off";
+      }
+      const auto& [first, second] = own.link < link ? std::tie(own, its) : std::tie(its, own);
+      return "the private network carries no packets between " + first.hostname + " and " +
+             second.hostname + ", although both run; open the UDP ports " + first.endpoint.text() +
+             " and " + second.endpoint.text();
+    }
+    if (std::ranges::count(report.unreached, its.endpoint) > 0) {
+      return "the private network does not carry large packets from " + own.hostname + " to " +
+             its.hostname + " and back; check the MTU of the path between them";
+    }
+  }
+  return "";
+}
+
 std::vector<std::string> NetworkTables::problems(Time now) const {
   constexpr std::size_t kProblemsMax = 4;
   std::vector<std::string> all;
+  const auto add = [&](std::string problem) {
+    if (!problem.empty() && std::ranges::count(all, problem) == 0)
+      all.push_back(std::move(problem));
+  };
   for (const auto& [link, session] : sessions_) {
     const std::string& host = session.sender.hostname;
     if (!session.report.failure.empty()) {
-      all.push_back("the private network fails on " + host + ": " + session.report.failure);
+      add("the private network fails on " + host + ": " + session.report.failure);
     } else if (session.is_late(now)) {
-      all.push_back(host + " does not apply the changes of the private network");
+      add(host + " does not apply the changes of the private network");
     }
-    for (const Endpoint& endpoint : session.report.unreached) {
-      const auto other = peers_.find(endpoint);
-      if (other == peers_.end() || other->second.lost_at != kTimeMax) continue;
-      all.push_back("the private network does not carry packets of full size from " + host +
-                    " to " + other->second.hostname + " and back; open the UDP ports " +
-                    session.sender.endpoint.text() + " and " + endpoint.text());
-      break;
-    }
+    for (const std::string& fault : session.report.faults) add("on " + host + ", " + fault);
+    add(path_problem(session));
     if (all.size() >= kProblemsMax) break;
   }
   return all;

@@ -7,14 +7,18 @@
 //      ports. While there is none, an agent without a router gets nothing.
 //   2. An entry is routed when each of these agents has applied it. One that reports a failure, or
 //      has let an update wait for kPatience, is a problem and holds nothing up.
-//      A new leader first waits up to kAgentsWait for its agents, which route by older tables.
-//   3. A peer is forgotten kPeerMemory after its session, as instances outlive their agent.
+//   3. A router goes on with its old table while its agent is away. So an entry also waits for such
+//      an agent, and a new leader waits for the agents that it has not heard of. This wait ends
+//      after kAgentsWait, or when another router reports that the agent's machine is silent.
+//   4. A peer is forgotten kPeerMemory after its session, as instances outlive their agent. It is
+//      forgotten at once when its agents have left the cluster.
 #pragma once
 
 #include <cstdint>
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -27,7 +31,7 @@ namespace meseta::services {
 class NetworkTables {
  public:
   static constexpr Duration kPatience = seconds(30);
-  static constexpr Duration kAgentsWait = seconds(10);
+  static constexpr Duration kAgentsWait = seconds(60);
   static constexpr Duration kPeerMemory = minutes(15);
 
   using Entry = std::shared_ptr<const NetworkEntry>;
@@ -53,10 +57,12 @@ class NetworkTables {
 
   void hear(const Sender& sender, NetworkReport report);
   void lose(Link link, Time now);
+  void remove_agent(std::uint64_t agent);
 
   [[nodiscard]] std::vector<Delivery> take_updates(Time now);
-  // The entries that have become routed. `lacks_agents`: some of the registry have not reported.
-  [[nodiscard]] std::vector<Entry> take_routed(Time now, bool lacks_agents = false);
+  // Returns the entries that have become routed. `missing` is the number of agents that an earlier
+  // leader may have given tables, and that are not connected.
+  [[nodiscard]] std::vector<Entry> take_routed(Time now, std::size_t missing = 0);
   // For users, and only the first few.
   [[nodiscard]] std::vector<std::string> problems(Time now) const;
 
@@ -77,10 +83,16 @@ class NetworkTables {
     std::string hostname;
     Link link = 0;
     Time lost_at = kTimeMax;
+    // The revision that it had applied when its session ended. Empty if no entry waits for it.
+    std::optional<std::uint64_t> applied = {};
   };
 
   [[nodiscard]] Ip router_for(const Endpoint& endpoint, Ip wish);
+  void forget_peer(std::map<Endpoint, Known>::iterator known);
   void forget_peers(Time now);
+  [[nodiscard]] std::set<std::uint64_t> silent_agents() const;
+  [[nodiscard]] std::uint64_t applied_by_all(Time now) const;
+  [[nodiscard]] std::string path_problem(const Session& session) const;
   [[nodiscard]] NetworkUpdate take_change();
   [[nodiscard]] NetworkUpdate whole() const;
   [[nodiscard]] NetworkUpdate frame() const;
@@ -98,6 +110,7 @@ class NetworkTables {
   std::map<Endpoint, Known> peers_;
   std::map<Ip, Endpoint> routers_;
   std::deque<std::pair<Time, Endpoint>> lost_;
+  std::set<std::uint64_t> departed_;  // Routers may know these removed agents from earlier leaders.
   // Since the latest update:
   std::set<std::string> changed_entries_;
   std::set<Endpoint> changed_peers_;

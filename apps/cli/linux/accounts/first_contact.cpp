@@ -34,7 +34,12 @@ Result<FirstContact> contact_master(const std::string& address, const std::strin
   const auto store = accounts::store_named(text_in(page, "store"));
   const std::int64_t time = integer_in(page, "time").value_or(0);
   if (!store || time <= 0) return refuse(address + ": it is of a later release");
-  return FirstContact{address, *authority, *store, accounts::unix_now() - time};
+  return FirstContact{address,
+                      *authority,
+                      *store,
+                      accounts::unix_now() - time,
+                      text_in(page, "etcd_version"),
+                      text_in(page, "private_network_range")};
 }
 
 Result<void> FirstContact::check_clock(std::int64_t seconds_max) const {

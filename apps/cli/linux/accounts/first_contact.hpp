@@ -18,6 +18,9 @@ struct FirstContact {
   std::string authority;  // Its certificate.
   accounts::StoreKind store = accounts::StoreKind::Folder;
   std::int64_t clock_lead = 0;  // Seconds by which this machine is ahead of the master.
+  // A master of an earlier release leaves these two empty.
+  std::string etcd_version = {};
+  std::string private_range = {};
 
   [[nodiscard]] Result<void> check_clock(std::int64_t seconds_max) const;
 };

@@ -200,7 +200,8 @@ int serve(const Flags& flags, const std::string& what, Daemon::Options options) 
   if (printed != Met) return printed;
   (*daemon)->stop_on_signal();
   (*daemon)->run();
-  return Met;
+  // systemd and --foreground start a daemon again only if its status is not 0.
+  return (*daemon)->needs_restart() ? Missed : Met;
 }
 
 void warn_of_root(const Flags& flags, const Daemon::Options& options) {

@@ -110,8 +110,11 @@ std::string part_name(Part part) {
 }
 
 std::vector<std::string> command_of_part(Part part, const accounts::MachineFolder& folder) {
-  if (part == Part::Etcd)
-    return {installed_program("etcd"), "--config-file", folder.file("master/etcd.yaml")};
+  if (part == Part::Etcd) {
+    // etcd would call the other members through a proxy that is meant for the internet.
+    return {"/usr/bin/env", "NO_PROXY=*", installed_program("etcd"), "--config-file",
+            folder.file("master/etcd.yaml")};
+  }
   const std::string name = part_name(part);
   return {own_program(), name, "--config", folder.file(name + "/" + name + ".yaml")};
 }

@@ -13,6 +13,7 @@
 #include "cli/linux/machine/machine_plan.hpp"
 #include "cli/linux/machine/machine_set_up.hpp"
 #include "cli/linux/machine/machine_start.hpp"
+#include "cli/linux/machine/private_range.hpp"
 #include "cli/linux/machine/welcome.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"
@@ -31,6 +32,8 @@ class MachineSetUp {
   [[nodiscard]] Result<void> run() {
     TRY(read_token());
     TRY(folder_.has("machine.json") ? take_record() : plan());
+    TRY(check_same_range(flags_, folder_));
+    if (!record_.complete) TRY(plan_range());
     if (record_.has_units) TRY(check_units(folder_));
     TRY(make_folder(folder_.path()));
     const auto lock = try_lock(folder_.file("lock"));
@@ -93,6 +96,18 @@ class MachineSetUp {
     return check_free_ports(record_);
   }
 
+  // A join that was interrupted may have no contact, and asks for the range again.
+  [[nodiscard]] Result<void> plan_range() {
+    if (is_init_)
+      return plan_private_range(flags_, record_).map([&](const auto& text) { range_ = text; });
+    if (invited_) {
+      range_ = invited_->contact.private_range;
+    } else if (token_) {
+      range_ = contact_cluster(*token_).value_or(FirstContact()).private_range;
+    }
+    return {};
+  }
+
   [[nodiscard]] Result<void> take_record() {
     auto stored = folder_.record();
     TRY(stored);
@@ -113,6 +128,7 @@ class MachineSetUp {
       return refuse("--recover is for a master with an etcd of its own");
     if (!record_.has_units && !flags_.has("foreground") && !is_locked(folder_.file("lock")))
       return refuse(folder_.path() + " was set up with --foreground; add that");
+    if (is_copy_of_master(folder_, record_)) return refuse(copy_refusal(record_));
     TRY(check_same_machine(flags_, folder_, record_));
     if (own || record_.is_first) return {};
     if (!token_) return refuse("missing TOKEN, as the join was interrupted");
@@ -125,8 +141,9 @@ class MachineSetUp {
     TRY(folder_.save(record_));
     TRY(make_machine_folders(folder_, record_));
     if (invited_) TRY(folder_.write("ca.pem", invited_->contact.authority, true));
-    TRY(is_init_ ? steps().found_cluster() : steps().join_cluster(token_ ? token_->secret : ""));
-    std::string text = machine_report(folder_, record_);
+    TRY(is_init_ ? steps().found_cluster(range_)
+                 : steps().join_cluster(token_ ? token_->secret : "", range_));
+    std::string text = machine_report(folder_, record_) + overlap_report(range_, record_);
     if (is_init_) {
       const auto login = log_admin_in(folder_, record_);
       TRY(login);
@@ -173,6 +190,10 @@ class MachineSetUp {
 
   [[nodiscard]] Result<std::string> go_on(bool runs_elsewhere) {
     std::string text;
+    // The clock may have been corrected since the certificates were made.
+    if (!runs_elsewhere) TRY(repair_authorities(folder_, [&] { daemons_->stop(); }));
+    if (record_.is_master && runs_elsewhere)
+      TRY(folder_.renew_master(record_, accounts::unix_now()));
     if (has_master()) TRY(use_master(flags_.get("master").value_or("")));
     const bool has_moved = moves() && record_.is_master;
     if (moves()) {
@@ -204,6 +225,7 @@ class MachineSetUp {
   std::optional<accounts::Token> token_;
   std::optional<Invited> invited_;
   accounts::MachineRecord record_;
+  std::string range_;  // The private range of a machine that is not complete. It can be unknown.
   std::unique_ptr<MachineDaemons> daemons_;
 };
 
@@ -239,6 +261,7 @@ CommandLine init_line() {
                         .value = "FILE",
                         .help = "Key for the secrets of services, such as that of the backup.",
                         .standard = "a new one"});
+  line.flags.push_back(private_range_flag());
   line.flags.push_back({.name = "recover",
                         .help = "After most masters are lost for good: go on with this one alone, "
                                 "and remove the machines of the other masters."});

@@ -3,9 +3,13 @@
 #include <chrono>
 #include <csignal>
 #include <thread>
+#include <utility>
 
 #include "backends/linux/accounts/account_entries.hpp"
 #include "backends/linux/accounts/etcd_member.hpp"
+#include "backends/linux/accounts/machine_marks.hpp"
+#include "backends/linux/daemon/accounts/machine_calls.hpp"
+#include "backends/linux/daemon/transport/identity_guard.hpp"
 #include "backends/linux/io/os/file_lock.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/programs.hpp"
@@ -46,9 +50,12 @@ Result<void> remove_own_member(const accounts::MachineFolder& folder,
   return {};
 }
 
-enum class Standing : std::uint8_t { OneOfSeveral, LastMaster, OnlyMachine };
+enum class Standing : std::uint8_t { OneOfSeveral, LastMaster, OnlyMachine, Copy };
 
 Standing standing_of(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
+  // A master is an original by its address, whatever has happened to its agent.
+  if (record.is_master ? is_copy_of_master(folder, record) : accounts::is_marked_as_copy(folder))
+    return Standing::Copy;
   const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
   if (!known || known->find(accounts::machine_principal(record.name)) == nullptr ||
       known->masters().size() != 1)
@@ -59,16 +66,20 @@ Standing standing_of(const accounts::MachineFolder& folder, const accounts::Mach
   return has_agents ? Standing::LastMaster : Standing::OnlyMachine;
 }
 
-// Returns whether the cluster ends with this machine.
+// Returns whether the cluster ends with this machine. The leader can correct `standing`.
 Result<bool> tell_cluster(const accounts::MachineFolder& folder,
-                          const accounts::MachineRecord& record, Standing standing) {
+                          const accounts::MachineRecord& record, Standing& standing) {
+  if (standing == Standing::Copy) return false;
   if (standing == Standing::OnlyMachine) return true;
   if (standing == Standing::LastMaster) return refuse(kLastMasterText);
   if (!folder.has("credential.json") || !folder.has("ca.pem")) return false;
   auto master = masters_as_machine(folder, record);
   TRY(master);
-  const auto left = master->call("/machines/leave");
-  if (left) return false;
+  const auto claim = accounts::machine_claim(folder, nullptr);
+  TRY(claim);
+  const auto left = master->call("/machines/leave", *claim);
+  if (std::cmp_equal(master->status(), kCopyStatus) && !record.is_master) standing = Standing::Copy;
+  if (left || standing == Standing::Copy) return false;
   if (master->status() != 401) return refuse(left.error().message);
   if (record.has_etcd()) TRY(remove_own_member(folder, record));  // It was removed before.
   return false;
@@ -96,11 +107,11 @@ Result<std::string> leave_cluster(const Flags& flags) {
     return refuse(folder->path() + " is no machine of a cluster; name the right one with --dir");
   const auto record = folder->record();
   TRY(record);
-  const Standing standing = standing_of(*folder, *record);
+  Standing standing = standing_of(*folder, *record);
   if (standing == Standing::LastMaster && !flags.has("force"))
     return refuse(std::string(kLastMasterText) + kForceAdvice);
-  TRY(guard_loss("leave", flags,
-                 loss_of_leaving(*folder, *record, flags, standing != Standing::OneOfSeveral)));
+  const bool is_last = standing == Standing::LastMaster || standing == Standing::OnlyMachine;
+  TRY(guard_loss("leave", flags, loss_of_leaving(*folder, *record, flags, is_last)));
   const auto ends = tell_cluster(*folder, *record, standing);
   if (!ends && !flags.has("force")) return refuse(ends.error().message + kForceAdvice);
   // `sudo meseta init` has logged that user in, too.
@@ -127,6 +138,8 @@ Result<std::string> leave_cluster(const Flags& flags) {
   std::string text =
       record->name + (ends.value_or(false) ? " has left, and the cluster has ended.\n"
                                            : " has left the cluster.\n");
+  if (standing == Standing::Copy)
+    text = "This copy of " + record->name + " has left. The other machine stays in the cluster.\n";
   if (!ends) text += "If the cluster goes on, run `meseta machine remove " + record->name + "`.\n";
   if (folder->has("agent/work"))
     text += "Volumes and sandboxes stay in " + folder->file("agent/work") + ".\n";

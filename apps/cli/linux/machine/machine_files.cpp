@@ -5,6 +5,7 @@
 
 #include <cstring>
 
+#include "backends/linux/accounts/machine_marks.hpp"
 #include "backends/linux/accounts/token.hpp"
 #include "backends/linux/containers/containerizers/containerizers.hpp"
 #include "backends/linux/containers/containerizers/isolation.hpp"
@@ -14,6 +15,7 @@
 #include "cli/flags/flag_text.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/linux/machine/machine_plan.hpp"
+#include "cli/linux/machine/private_range.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
@@ -39,7 +41,7 @@ Result<void> write_once(const MachineFolder& folder, const std::string& name,
 Result<void> make_authority(const MachineFolder& folder, const std::string& purpose,
                             const std::string& certificate, const std::string& key) {
   if (folder.has(certificate)) return {};
-  const auto made = accounts::Authority::make(purpose, accounts::unix_now());
+  const auto made = accounts::Authority::make(purpose);
   TRY(folder.write(key, made.key));
   return folder.write(certificate, made.certificate, true);
 }
@@ -133,11 +135,29 @@ Result<void> make_cluster_keys(const Flags& flags, const MachineFolder& folder,
 }
 
 Result<void> write_daemon_settings(const Flags& flags, const MachineFolder& folder,
-                                   const MachineRecord& record) {
-  if (record.is_master)
-    TRY(write_once(folder, "master/master.yaml", settings_of("master", folder, record)));
+                                   const MachineRecord& record, const std::string& private_range) {
+  if (record.is_master) {
+    TRY(write_once(folder, "master/master.yaml",
+                   settings_of("master", folder, record) + private_range_setting(private_range)));
+  }
   if (!record.place.has_agent || folder.has("agent/agent.yaml")) return {};
   return folder.write("agent/agent.yaml", agent_settings(flags, folder, record));
+}
+
+Result<void> repair_authorities(const MachineFolder& folder, const std::function<void()>& before) {
+  for (const auto& [purpose, certificate, key] :
+       {std::array{"cluster", "ca.pem", "master/ca.key"},
+        std::array{"store", "master/store-ca.pem", "master/store-ca.key"}}) {
+    const auto secret = folder.read(key);
+    if (!secret ||
+        accounts::is_valid_at(folder.read(certificate).value_or(""), accounts::unix_now()))
+      continue;
+    const auto made = accounts::Authority::with_key(purpose, *secret);
+    TRY(made);
+    before();
+    TRY(folder.write(certificate, made->certificate, true));
+  }
+  return {};
 }
 
 bool has_own_work_folder(const MachineFolder& folder) {
@@ -197,6 +217,7 @@ std::string remove_machine_files(const MachineFolder& folder, bool keeps_master)
   std::string kept = folder.file("master-until-" + utc_text(utc_now()));
   if (!keeps_master || rename(folder.file("master").c_str(), kept.c_str()) != 0) kept.clear();
   if (!keeps_master) remove_tree(folder.file("master"));
+  for (const char* const mark : accounts::kMachineMarks) ::unlink(folder.file(mark).c_str());
   // The record goes last, so that `meseta leave` can finish what was interrupted.
   for (const std::string name :
        {"agent/agent.yaml", "agent/agent.key", "agent/agent.pem", "agent/notice.json", "ca.pem",

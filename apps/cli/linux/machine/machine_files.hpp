@@ -4,6 +4,7 @@
 // repeated, and an operator can edit master.yaml and agent.yaml.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "backends/linux/accounts/machine_folder.hpp"
@@ -19,7 +20,12 @@ namespace meseta::cli {
                                              const accounts::MachineRecord& record);
 [[nodiscard]] Result<void> write_daemon_settings(const Flags& flags,
                                                  const accounts::MachineFolder& folder,
-                                                 const accounts::MachineRecord& record);
+                                                 const accounts::MachineRecord& record,
+                                                 const std::string& private_range);
+// Replaces the certificate of each authority that is not valid now, as an earlier release has made
+// it with a wrong clock. Calls `before` first if there is such a one.
+[[nodiscard]] Result<void> repair_authorities(const accounts::MachineFolder& folder,
+                                              const std::function<void()>& before);
 // Whether agent.yaml names one, as that of an agent does that has run before it joined.
 [[nodiscard]] bool has_own_work_folder(const accounts::MachineFolder& folder);
 // Refuses flags that differ from the files.

@@ -1,7 +1,6 @@
 #include "cli/linux/machine/machine_plan.hpp"
 
 #include <arpa/inet.h>
-#include <netdb.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "backends/linux/accounts/etcd_member.hpp"
 #include "backends/linux/io/coordination/coordinator.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/machine.hpp"
@@ -30,22 +30,6 @@ constexpr std::int64_t kMachineClockSecondsMax = 60;
 constexpr int kPortTries = 20;
 constexpr std::chrono::milliseconds kPortPause(50);
 
-// The address from which this machine would reach the host. Nothing is sent.
-std::string ip_towards(const std::string& host) {
-  const addrinfo wanted{.ai_family = AF_INET, .ai_socktype = SOCK_DGRAM};
-  addrinfo* found = nullptr;
-  if (getaddrinfo(host.c_str(), "9", &wanted, &found) != 0) return reachable_ip("0.0.0.0");
-  const Descriptor probe(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
-  sockaddr_in own{};
-  socklen_t size = sizeof own;
-  const bool routed = connect(probe.get(), found->ai_addr, found->ai_addrlen) == 0 &&
-                      getsockname(probe.get(), reinterpret_cast<sockaddr*>(&own), &size) == 0;
-  freeaddrinfo(found);
-  std::array<char, INET_ADDRSTRLEN> text{};
-  return routed ? inet_ntop(AF_INET, &own.sin_addr, text.data(), text.size())
-                : reachable_ip("0.0.0.0");
-}
-
 // Returns errno, or 0.
 int try_to_listen(const std::string& ip, int port) {
   const Descriptor probe(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
@@ -64,7 +48,8 @@ Result<std::string> planned_ip(const Flags& flags, const std::optional<Invited>&
   const auto given = flags.get("ip");
   if (!given) {  // The second is for examples (RFC 5737), so the default route leads there.
     const std::string& master = invited ? invited->contact.master : "192.0.2.1";
-    return ip_towards(master.substr(0, master.find(':')));
+    const std::string ip = ip_towards(master.substr(0, master.find(':')));
+    return ip.empty() ? reachable_ip("0.0.0.0") : ip;
   }
   in_addr address{};
   if (inet_pton(AF_INET, given->c_str(), &address) != 1 || address.s_addr == 0)
@@ -82,6 +67,13 @@ accounts::StoreKind planned_store(const Flags& flags, const std::optional<Invite
           .has_value();
   return has_client && !installed_program("etcd").empty() ? accounts::StoreKind::OwnEtcd
                                                           : accounts::StoreKind::Folder;
+}
+
+// The first line of the output is `etcd Version: 3.4.23`.
+std::string installed_etcd_version() {
+  std::string text = run_program({{installed_program("etcd"), "--version"}}).value_or("");
+  text.resize(std::min(text.find('\n'), text.size()));
+  return text.substr(text.rfind(' ') + 1);
 }
 
 }  // namespace
@@ -161,6 +153,8 @@ Result<accounts::MachineRecord> plan_machine(const Flags& flags,
   if (invited) TRY(invited->contact.check_clock(kMachineClockSecondsMax));
   if (record.has_etcd() && installed_program("etcd").empty())
     return refuse("the masters of this cluster need etcd; install the package etcd-server");
+  if (invited && record.has_etcd())
+    TRY(accounts::check_etcd_versions(installed_etcd_version(), invited->contact.etcd_version));
   return record;
 }
 
@@ -190,8 +184,6 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
   if (flags.has("foreground") && record.has_units) return differs("with units of systemd");
   return check_same_files(flags, folder);
 }
-
-bool is_own_ip(const std::string& ip) { return try_to_listen(ip, 0) == 0; }
 
 std::string listening_ip(const accounts::MachineRecord& record) {
   return record.place.ip.starts_with("127.") ? record.place.ip : "0.0.0.0";

@@ -32,6 +32,4 @@ struct Invited {
 // 0.0.0.0, unless the machine is only for itself.
 [[nodiscard]] std::string listening_ip(const accounts::MachineRecord& record);
 
-[[nodiscard]] bool is_own_ip(const std::string& ip);
-
 }  // namespace meseta::cli

@@ -8,10 +8,13 @@
 
 #include "backends/linux/accounts/account_entries.hpp"
 #include "backends/linux/accounts/etcd_member.hpp"
+#include "backends/linux/accounts/machine_marks.hpp"
 #include "backends/linux/accounts/notice.hpp"
 #include "backends/linux/accounts/ticket.hpp"
 #include "backends/linux/daemon/accounts/machine_calls.hpp"
+#include "backends/linux/daemon/transport/identity_guard.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "backends/linux/io/os/secret.hpp"
 #include "cli/linux/accounts/logins.hpp"
@@ -29,6 +32,8 @@ namespace meseta::cli {
 namespace {
 
 constexpr Duration kStepTimeout = seconds(60);
+// An agent that was a copy needs a moment to find out that it no longer is one.
+constexpr Duration kCopyPatience = seconds(3);
 constexpr std::chrono::milliseconds kStepPause(50);
 // While this file exists, the cluster may not know the address in the record of this master.
 constexpr const char* kMovingMark = "master/moving";
@@ -90,10 +95,25 @@ Result<MasterQuery> masters_as_machine(const accounts::MachineFolder& folder,
   });
 }
 
+bool is_copy_of_master(const accounts::MachineFolder& folder,
+                       const accounts::MachineRecord& record) {
+  return record.is_master && !is_own_ip(record.place.ip) &&
+         check_page(folder, record.place.master_address(), "/health");
+}
+
+std::string copy_refusal(const accounts::MachineRecord& record) {
+  return "this machine is a copy of " + record.name +
+         ", which still runs; to join as a new machine, run `meseta leave --delete-data` here, and "
+         "then `meseta join` with a new token and another host name";
+}
+
 Result<void> MachineStart::await(Part part, const std::function<Result<void>()>& works) const {
   for (const planning::Stopwatch watch;; std::this_thread::sleep_for(kStepPause)) {
     const Result<void> state = works();
     if (state) return {};
+    if (part == Part::Agent && accounts::is_marked_as_copy(folder) &&
+        watch.elapsed() > kCopyPatience)
+      return refuse(copy_refusal(record));
     if (const auto runs = daemons.check(part); !runs) {
       const bool may_be_removed = part == Part::Etcd && record.complete;
       return refuse(
@@ -197,10 +217,10 @@ Result<void> MachineStart::finish() const {
   return await_work();
 }
 
-Result<void> MachineStart::found_cluster() const {
+Result<void> MachineStart::found_cluster(const std::string& private_range) const {
   TRY(make_cluster_keys(flags, folder, record));
   TRY(folder.renew_master(record, accounts::unix_now()));
-  TRY(write_daemon_settings(flags, folder, record));
+  TRY(write_daemon_settings(flags, folder, record, private_range));
   if (record.has_etcd()) {
     TRY(folder.write("master/etcd.yaml", etcd_settings(folder, record, {.is_new = true})));
     TRY(daemons.start(Part::Etcd));
@@ -226,10 +246,11 @@ Result<void> MachineStart::found_cluster() const {
   return finish();
 }
 
-Result<void> MachineStart::join_cluster(const std::string& token_secret) const {
+Result<void> MachineStart::join_cluster(const std::string& token_secret,
+                                        const std::string& private_range) const {
   // It may be a voter already, without which the cluster has no leader.
   if (folder.has("master/etcd.yaml")) TRY(daemons.start(Part::Etcd));
-  TRY(write_daemon_settings(flags, folder, record));
+  TRY(write_daemon_settings(flags, folder, record, private_range));
   TRY(enroll(token_secret));
   if (record.is_master) {
     TRY(folder.renew_master(record, accounts::unix_now()));
@@ -279,10 +300,27 @@ Result<void> MachineStart::start_again() const {
   return record.place.has_agent ? daemons.start(Part::Agent) : Result<void>();
 }
 
+// An agent that has lost its address takes a new one by itself, and then starts again.
+Result<void> MachineStart::await_agent() const {
+  if (record.is_master || !accounts::has_lost_address(folder, record))
+    return await_page(Part::Agent, "/readyz");
+  TRY(await(Part::Agent, [&]() -> Result<void> {
+    const auto stored = folder.record();
+    TRY(stored);
+    if (stored->place.ip == record.place.ip)
+      return refuse(record.place.ip + " is no address of this machine any more");
+    record = *stored;
+    return {};
+  }));
+  daemons.stop();
+  TRY(daemons.start(Part::Agent));
+  return await_page(Part::Agent, "/readyz");
+}
+
 Result<void> MachineStart::await_work() const {
   if (record.has_etcd()) TRY(await_etcd());
   if (record.is_master) TRY(await_page(Part::Master, "/readyz"));
-  if (record.place.has_agent) TRY(await_page(Part::Agent, "/readyz"));
+  if (record.place.has_agent) TRY(await_agent());
   auto master = masters_as_machine(folder, record);
   TRY(master);
   if (record.is_master) TRY(master->call("/machines/reach", R"({"part": "master"})"));
@@ -299,17 +337,12 @@ Result<void> MachineStart::await_work() const {
 }
 
 Result<void> MachineStart::claim_address(const accounts::Machine& place) const {
-  const auto key = folder.public_key("agent/agent");
-  TRY(key);
-  std::string body;
-  JsonWriter json(body);
-  json.open_object();
-  json.key("public_key").text(*key);
-  write_machine(place, json);
-  json.close();
+  const auto body = accounts::machine_claim(folder, &place);
+  TRY(body);
   auto master = masters_as_machine(folder, record);
   TRY(master);
-  const auto renewed = master->call("/machines/renew", body);
+  const auto renewed = master->call("/machines/renew", *body);
+  if (std::cmp_equal(master->status(), kCopyStatus)) return refuse(copy_refusal(record));
   TRY(renewed);
   return folder.write("agent/agent.pem", text_in(*renewed, "certificate"));
 }

@@ -22,14 +22,21 @@ namespace meseta::cli {
 [[nodiscard]] Result<MasterQuery> masters_as_machine(const accounts::MachineFolder& folder,
                                                      const accounts::MachineRecord& record);
 
+// Returns true if this machine is a copy of a master that still answers at its recorded address.
+[[nodiscard]] bool is_copy_of_master(const accounts::MachineFolder& folder,
+                                     const accounts::MachineRecord& record);
+// Returns the sentence with which a command refuses to run on a copy.
+[[nodiscard]] std::string copy_refusal(const accounts::MachineRecord& record);
+
 struct MachineStart {
   const Flags& flags;
   const accounts::MachineFolder& folder;
   accounts::MachineRecord& record;
   MachineDaemons& daemons;
 
-  [[nodiscard]] Result<void> found_cluster() const;
-  [[nodiscard]] Result<void> join_cluster(const std::string& token_secret) const;
+  [[nodiscard]] Result<void> found_cluster(const std::string& private_range) const;
+  [[nodiscard]] Result<void> join_cluster(const std::string& token_secret,
+                                          const std::string& private_range) const;
   // These two are for a machine that is complete.
   [[nodiscard]] Result<void> start_again() const;
   [[nodiscard]] Result<void> await_work() const;
@@ -43,6 +50,7 @@ struct MachineStart {
   [[nodiscard]] Result<void> await(Part part, const std::function<Result<void>()>& works) const;
   [[nodiscard]] Result<void> await_page(Part part, const std::string& path) const;
   [[nodiscard]] Result<void> await_etcd() const;
+  [[nodiscard]] Result<void> await_agent() const;
   [[nodiscard]] Result<void> enroll(const std::string& token_secret) const;
   [[nodiscard]] Result<void> become_voter() const;
   [[nodiscard]] Result<void> go_on_alone() const;

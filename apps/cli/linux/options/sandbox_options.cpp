@@ -30,6 +30,7 @@ Result<void> read_headroom(const std::string& text, Daemon::Options& to) {
     return invalid_value("--gc-disk-headroom", text, "a number from 0 to 1, such as 0.1");
   }
   to.sandbox_gc.headroom_milli = *milli;
+  to.docker.free_milli = SandboxGc::kept_free_milli(*milli);
   return {};
 }
 

@@ -48,6 +48,7 @@ HostResolver HostResolver::read() {
   std::istringstream own(read_file("/etc/resolv.conf").value_or(""));
   for (std::string line; std::getline(own, line);) {
     const std::string address = name_server_in(line);
+    if (!address.empty()) made.own_servers.push_back(address);
     if (is_only_for_host(address)) {
       list_name_server(address, made.removed);
       continue;
@@ -55,6 +56,7 @@ HostResolver HostResolver::read() {
     if (!address.empty()) list_name_server(address, made.servers);
     made.text.append(line) += '\n';
   }
+  if (made.own_servers.empty()) made.own_servers.emplace_back("127.0.0.1");
   for (const char* const path : kUpstreamResolvers) {
     if (!made.servers.empty()) break;
     std::istringstream upstream(read_file(path).value_or(""));

@@ -5,13 +5,15 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace meseta {
 
 struct HostResolver {
   std::string text;
-  std::string removed;  // Addresses, separated by commas.
-  std::string servers;  // Those in `text`, in the same form.
+  std::string removed;                   // Addresses, separated by commas.
+  std::string servers;                   // Those in `text`, in the same form.
+  std::vector<std::string> own_servers;  // The host asks these, in this order. It is never empty.
 
   [[nodiscard]] static HostResolver read();
 };

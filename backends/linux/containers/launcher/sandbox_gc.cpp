@@ -78,6 +78,10 @@ void remove_members(const Look& look) {
 
 }  // namespace
 
+std::int64_t SandboxGc::kept_free_milli(std::int64_t headroom_milli) {
+  return std::max(headroom_milli * 3 / 2, kKeptFreeMilliMin);
+}
+
 Duration SandboxGc::age_max(const Options& options, double used) {
   const double left = 1 - static_cast<double>(options.headroom_milli) / 1'000 - used;
   return {static_cast<std::int64_t>(static_cast<double>(options.delay.ns) * std::max(0.0, left))};
@@ -126,7 +130,7 @@ SandboxGc::Run SandboxGc::collect(const std::vector<Folders>& agents, const Opti
   Run all;
   std::vector<std::string> full;
   for (const auto& [work, kept] : agents) {
-    keep_disk_free(kept, std::max(options.headroom_milli * 3 / 2, kKeptFreeMilliMin), stopped);
+    keep_disk_free(kept, kept_free_milli(options.headroom_milli), stopped);
     const DiskRoom room = DiskRoom::of(work);
     all.add(remove(work, age_max(options, room.full() ? 1 : room.used()), stopped));
     if (room.full()) full.push_back(work);

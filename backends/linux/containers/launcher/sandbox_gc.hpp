@@ -71,6 +71,8 @@ class SandboxGc {
   // Calls `done` after a run that begins now, or after the present one.
   void run(std::function<void()> done);
 
+  // Returns the thousandths of a disk below which unused images and cached files are removed.
+  [[nodiscard]] static std::int64_t kept_free_milli(std::int64_t headroom_milli);
   // `used`: part of the disk that is used, 0 to 1.
   [[nodiscard]] static Duration age_max(const Options& options, double used);
   // Removes the sandboxes below `work` that are older, and folders that are empty then. Returns

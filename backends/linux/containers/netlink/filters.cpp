@@ -85,7 +85,9 @@ void write_action(const Filter& filter, rtnl_cls* to) {
   const bool mirror = filter.action == Filter::Action::Mirror;
   const auto action = own(rtnl_act_alloc());
   rtnl_tc_set_kind(TC_CAST(action.get()), "mirred");
-  rtnl_mirred_set_action(action.get(), mirror ? TCA_EGRESS_MIRROR : TCA_EGRESS_REDIR);
+  const int redirect =
+      filter.action == Filter::Action::Receive ? TCA_INGRESS_REDIR : TCA_EGRESS_REDIR;
+  rtnl_mirred_set_action(action.get(), mirror ? TCA_EGRESS_MIRROR : redirect);
   rtnl_mirred_set_policy(action.get(), mirror ? TC_ACT_UNSPEC : TC_ACT_STOLEN);
   rtnl_mirred_set_ifindex(action.get(), filter.target);
   rtnl_u32_add_action(to, action.get());
@@ -129,6 +131,7 @@ std::optional<Filter> filter_in(nl_msg* message) {
     const auto& mirred = *static_cast<const tc_mirred*>(nla_data(action));
     const bool mirror = mirred.eaction == TCA_EGRESS_MIRROR;
     filter.action = mirror ? Filter::Action::Mirror : Filter::Action::Redirect;
+    if (mirred.eaction == TCA_INGRESS_REDIR) filter.action = Filter::Action::Receive;
     filter.target = static_cast<int>(mirred.ifindex);
   }
   return filter;

@@ -47,6 +47,7 @@ struct Filter {
     Redirect,  // The link `target` sends it.
     Mirror,    // The link `target` sends a copy, and the next filter is tried.
     Jump,      // The table `target` is tried.
+    Receive,   // The link `target` receives it instead.
   };
 
   FilterPlace place;

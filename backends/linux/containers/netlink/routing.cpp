@@ -33,6 +33,25 @@ std::string address_text(const Address& address) {
   return ip_text(address.ip) + "/" + std::to_string(address.prefix);
 }
 
+Result<void> send_route(Socket& socket, const Route& route, int flags) {
+  const auto made = own(rtnl_route_alloc());
+  rtnl_route_set_dst(made.get(), to_libnl(route.to).get());
+  rtnl_route_set_priority(made.get(), route.priority);
+  if (route.mtu != 0) rtnl_route_set_metric(made.get(), RTAX_MTU, route.mtu);
+  rtnl_nexthop* const hop = rtnl_route_nh_alloc();
+  CHECK(hop != nullptr);
+  rtnl_route_nh_set_ifindex(hop, route.link);
+  if (route.gateway != 0) {
+    rtnl_route_nh_set_gateway(hop, to_libnl({route.gateway}).get());
+    rtnl_route_nh_set_flags(hop, RTNH_F_ONLINK);
+  }
+  rtnl_route_add_nexthop(made.get(), hop);  // The route owns it.
+  return socket.send(
+      {.what = "add route to " + address_text(route.to),
+       .build = [&](nl_msg** to) { return rtnl_route_build_add_request(made.get(), flags, to); },
+       .harmless = {EEXIST}});  // The very same route.
+}
+
 }  // namespace
 
 std::string ip_text(Ip ip) {
@@ -83,23 +102,10 @@ Result<std::vector<Route>> routes(Socket& socket) {
       .map([&] { return std::move(all); });
 }
 
-Result<void> add_route(Socket& socket, const Route& route) {
-  const auto made = own(rtnl_route_alloc());
-  rtnl_route_set_dst(made.get(), to_libnl(route.to).get());
-  rtnl_route_set_priority(made.get(), route.priority);
-  if (route.mtu != 0) rtnl_route_set_metric(made.get(), RTAX_MTU, route.mtu);
-  rtnl_nexthop* const hop = rtnl_route_nh_alloc();
-  CHECK(hop != nullptr);
-  rtnl_route_nh_set_ifindex(hop, route.link);
-  if (route.gateway != 0) {
-    rtnl_route_nh_set_gateway(hop, to_libnl({route.gateway}).get());
-    rtnl_route_nh_set_flags(hop, RTNH_F_ONLINK);
-  }
-  rtnl_route_add_nexthop(made.get(), hop);  // The route owns it.
-  return socket.send(
-      {.what = "add route to " + address_text(route.to),
-       .build = [&](nl_msg** to) { return rtnl_route_build_add_request(made.get(), 0, to); },
-       .harmless = {EEXIST}});  // The very same route.
+Result<void> add_route(Socket& socket, const Route& route) { return send_route(socket, route, 0); }
+
+Result<void> replace_route(Socket& socket, const Route& route) {
+  return send_route(socket, route, NLM_F_REPLACE);
 }
 
 Result<std::vector<Neighbour>> neighbours(Socket& socket, const Link& link) {

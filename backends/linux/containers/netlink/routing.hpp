@@ -35,6 +35,8 @@ struct Route {
 [[nodiscard]] Result<std::vector<Route>> routes(Socket& socket);
 // The gateway is taken to be on the link, so routes can be added in any order.
 [[nodiscard]] Result<void> add_route(Socket& socket, const Route& route);
+// Does the same, but replaces a route with the same destination and priority.
+[[nodiscard]] Result<void> replace_route(Socket& socket, const Route& route);
 
 // A permanent entry of the ARP table.
 struct Neighbour {

@@ -29,6 +29,11 @@ std::string obstacle_of_machine() {
   return system_program("nft").empty() ? "install nftables, and restart its agent" : "";
 }
 
+bool publishes(const services::NetworkUpdate& update) {
+  return std::ranges::any_of(update.entries,
+                             [](const auto& one) { return !one.published.empty(); });
+}
+
 }  // namespace
 
 AgentNetwork::AgentNetwork() = default;
@@ -62,6 +67,13 @@ void AgentNetwork::receive(services::NetworkUpdate update) {
   received_.notify_all();
 }
 
+void AgentNetwork::withdraw() {
+  const std::scoped_lock lock(mutex_);
+  updates_.clear();
+  withdraws_ = true;
+  received_.notify_all();
+}
+
 services::NetworkReport AgentNetwork::report() const {
   const std::scoped_lock lock(mutex_);
   return report_;
@@ -77,11 +89,14 @@ void AgentNetwork::work() {
   auto next_probe = next_tending;
   for (std::unique_lock lock(mutex_); !stopping_;) {
     const std::vector<services::NetworkUpdate> updates = std::exchange(updates_, {});
+    const bool withdraws = std::exchange(withdraws_, false);
     lock.unlock();
     {
       const std::scoped_lock keeping(keeper_mutex_);
       const bool tends = std::chrono::steady_clock::now() >= next_tending;
-      if (tends) keeper_->set_used_ports(private_network::used_ports(options_.offered_ports));
+      if (withdraws) keeper_->withdraw();
+      if (tends || std::ranges::any_of(updates, publishes))
+        keeper_->set_used_ports(private_network::used_ports(options_.offered_ports));
       if (!updates.empty()) keeper_->apply(updates);
       if (tends) keeper_->tend();
       if (tends) next_tending = std::chrono::steady_clock::now() + kNetworkTending;
@@ -96,7 +111,7 @@ void AgentNetwork::work() {
     is_slow_ = is_slow;
     if (std::exchange(report_, keeper_->report()) != report_) options_.reported();
     received_.wait_until(lock, std::min(next_tending, next_probe),
-                         [this] { return stopping_ || !updates_.empty(); });
+                         [this] { return stopping_ || withdraws_ || !updates_.empty(); });
   }
   const std::scoped_lock keeping(keeper_mutex_);
   keeper_->store();

@@ -46,6 +46,8 @@ class AgentNetwork {
   void stop();
 
   void receive(services::NetworkUpdate update);
+  // Leaves the private network soon, until a master sends a table again.
+  void withdraw();
   [[nodiscard]] services::NetworkReport report() const;
   [[nodiscard]] bool is_slow() const;  // Its tunnel is wireguard-go.
 
@@ -68,6 +70,7 @@ class AgentNetwork {
   std::vector<services::NetworkUpdate> updates_;
   services::NetworkReport report_;
   bool is_slow_ = false;
+  bool withdraws_ = false;
   bool stopping_ = false;
   std::thread thread_;
 };

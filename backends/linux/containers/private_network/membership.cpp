@@ -6,7 +6,6 @@
 #include <set>
 #include <sstream>
 
-#include "backends/linux/containers/common/host_resolver.hpp"
 #include "backends/linux/containers/common/network_folder.hpp"
 #include "backends/linux/containers/common/resolver_lines.hpp"
 #include "backends/linux/containers/private_network/hosts_file.hpp"
@@ -42,14 +41,14 @@ std::optional<Membership> Membership::in(const std::string& folder) {
   return words ? std::optional(its) : std::nullopt;
 }
 
-Result<void> Membership::store(const ContainerPlan::Network& network,
+Result<void> Membership::store(const ContainerPlan::Network& network, const std::string& resolver,
                                const std::vector<std::string>& names) const {
   const std::string& folder = network.folder;
   std::string extra_hosts;
   for (const std::string& line : network.extra_hosts) extra_hosts += line + "\n";
   for (const auto& [name, text] :
        {std::pair{"/hostname", hostname + "\n"},
-        {"/resolv.conf", with_resolver_lines(HostResolver::read().text, network.resolver)},
+        {"/resolv.conf", with_resolver_lines(resolver, network.resolver)},
         {kExtraHostsFile, extra_hosts}}) {
     TRY(write_durably(folder + name, text));
     chmod((folder + name).c_str(), 0644);

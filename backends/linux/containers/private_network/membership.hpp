@@ -24,8 +24,10 @@ struct Membership {
 
   // None: the network in this folder is of another kind.
   [[nodiscard]] static std::optional<Membership> in(const std::string& folder);
-  // Also makes the files for /etc. `names` are the lines for the services that the container sees.
+  // Also makes the files for /etc. `resolver` is the default for resolv.conf, and `names` are the
+  // lines for the services that the container sees.
   [[nodiscard]] Result<void> store(const ContainerPlan::Network& network,
+                                   const std::string& resolver,
                                    const std::vector<std::string>& names) const;
   // Writes the names to the hosts file. Returns false if the container hinders that for now.
   [[nodiscard]] Result<bool> update_names(const std::string& folder,

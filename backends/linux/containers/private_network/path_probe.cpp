@@ -6,10 +6,6 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <array>
-#include <set>
-
-#include "backends/linux/containers/private_network/tunnel.hpp"
 
 namespace meseta::private_network {
 
@@ -41,6 +37,9 @@ Result<Descriptor> open_echo_socket(Ip own) {
   constexpr int kBufferBytes = 4 << 20;
   for (const int buffer : {SO_SNDBUFFORCE, SO_RCVBUFFORCE})
     setsockopt(made.get(), SOL_SOCKET, buffer, &kBufferBytes, sizeof kBufferBytes);
+  // The requests must not obey the limit that their answers have led to.
+  constexpr int kProbing = IP_PMTUDISC_PROBE;
+  setsockopt(made.get(), SOL_IP, IP_MTU_DISCOVER, &kProbing, sizeof kProbing);
   const sockaddr_in address = socket_address(own);
   if (bind(made.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
     return refuse("no raw socket");
@@ -50,76 +49,88 @@ Result<Descriptor> open_echo_socket(Ip own) {
 }  // namespace
 
 void PathProbe::count_answers(const RouterTable& table) {
+  std::map<Ip, std::uint32_t> largest;  // The largest answer of each router.
   sockaddr_in from{};
-  std::array<char, kSmallEchoBytes + 1> reply{};
   for (socklen_t size = sizeof from;;) {
-    const ssize_t bytes = recvfrom(socket_.get(), reply.data(), reply.size(), 0,
-                                   reinterpret_cast<sockaddr*>(&from), &size);
+    const ssize_t bytes =
+        recvfrom(socket_.get(), nullptr, 0, MSG_TRUNC, reinterpret_cast<sockaddr*>(&from), &size);
     if (bytes < 0) break;
     const Ip router = ntohl(from.sin_addr.s_addr);
     small_requests_.erase(router);
-    if (bytes <= kSmallEchoBytes) continue;
-    if (const auto asked = full_requests_.extract(router)) full_misses_.erase(asked.mapped());
+    largest[router] = std::max(largest[router], static_cast<std::uint32_t>(bytes));
   }
   services::PeerLiveness::Agents missed;
   for (const auto& [router, agents] : std::exchange(small_requests_, {}))
     missed.insert(agents.begin(), agents.end());
   liveness_.count_round(missed);
-  std::set<Endpoint> used;
-  for (const RouterTable::Peer* const peer : table.used_peers()) used.insert(peer->known.endpoint);
-  for (const auto& [router, endpoint] : std::exchange(full_requests_, {}))
-    full_misses_[endpoint] = std::min(full_misses_[endpoint] + 1, kFullMissesMax);
-  std::erase_if(full_misses_, [&](const auto& one) { return !used.contains(one.first); });
+  for (const auto& [router, endpoint] : std::exchange(large_requests_, {})) {
+    const auto answer = largest.find(router);
+    if (answer == largest.end() || !table.peers().contains(endpoint)) continue;
+    widths_.at(endpoint).count_round(
+        answer->second > kSmallEchoBytes ? std::min(answer->second, mtu_) : 0);
+  }
 }
 
-// A router without instances probes too, so that its first instance avoids dead machines at once.
+// The leader also needs to know which machines without instances are silent.
 void PathProbe::send_small(const RouterTable& table) {
-  std::vector<const services::NetworkPeer*> peers;
+  const std::size_t count = table.peers().size();
+  std::size_t place = count - small_turn_ % count;
   for (const auto& [endpoint, peer] : table.peers()) {
-    if (peer.addresses.size() > 1) peers.push_back(&peer.known);
-  }
-  for (std::size_t i = 0; i < peers.size(); ++i) {
-    const services::NetworkPeer& peer = *peers[(small_turn_ + i) % peers.size()];
     const auto has_missed = [this](std::uint64_t agent) { return liveness_.has_missed(agent); };
-    if (i >= kSmallPerRound && std::ranges::none_of(peer.agents, has_missed)) continue;
-    send_echo_request(socket_, peer.router, kSmallEchoBytes);
-    small_requests_[peer.router] = peer.agents;
+    if (place++ % count >= kSmallPerRound && std::ranges::none_of(peer.known.agents, has_missed) &&
+        !large_requests_.contains(peer.known.router))
+      continue;
+    send_echo_request(socket_, peer.known.router, kSmallEchoBytes);
+    small_requests_[peer.known.router] = peer.known.agents;
   }
   small_turn_ += kSmallPerRound;
 }
 
-void PathProbe::send_full(const RouterTable& table) {
+void PathProbe::send_large(const RouterTable& table) {
   const std::vector<const RouterTable::Peer*> used = table.used_peers();
-  if (used.empty()) return;
-  const std::uint32_t mtu = private_mtu(table.own_endpoint().ip);
-  for (std::size_t i = 0; i < std::min(used.size(), kFullPerRound); ++i) {
-    const services::NetworkPeer& peer = used[full_turn_++ % used.size()]->known;
-    send_echo_request(socket_, peer.router, mtu);
-    full_requests_[peer.router] = peer.endpoint;
+  std::map<Endpoint, services::PathWidth> before = std::exchange(widths_, {});
+  for (const RouterTable::Peer* const peer : used) {
+    auto known = before.extract(peer->known.endpoint);
+    known ? void(widths_.insert(std::move(known)))
+          : void(widths_.emplace(peer->known.endpoint, mtu_));
+  }
+  for (std::size_t i = 0; i < std::min(used.size(), kLargePerRound); ++i) {
+    const services::NetworkPeer& peer = used[large_turn_++ % used.size()]->known;
+    for (const std::uint32_t bytes : widths_.at(peer.endpoint).sizes_to_try())
+      send_echo_request(socket_, peer.router, bytes);
+    large_requests_[peer.router] = peer.endpoint;
   }
 }
 
-void PathProbe::next_round(const Router& router, const RouterTable& table) {
+void PathProbe::next_round(const Router& router, const RouterTable& table, std::uint32_t mtu) {
   if (socket_.get() >= 0) count_answers(table);
   socket_ = Descriptor();
   if (table.peers().empty()) {
     *this = {};
     return;
   }
+  if (std::exchange(mtu_, mtu) != mtu) widths_.clear();
   auto opened = router.inside().run([&] { return open_echo_socket(table.own_router()); });
   if (!opened) return;
   socket_ = *std::move(opened);
+  send_large(table);
   send_small(table);
-  send_full(table);
 }
 
 std::vector<Endpoint> PathProbe::unreached() const {
   std::vector<Endpoint> all;
-  for (const auto& [endpoint, misses] : full_misses_) {
-    if (misses == kFullMissesMax && all.size() < services::NetworkReport::kListMax)
+  for (const auto& [endpoint, width] : widths_) {
+    if (width.is_too_narrow() && all.size() < services::NetworkReport::kListMax)
       all.push_back(endpoint);
   }
   return all;
+}
+
+std::uint32_t PathProbe::packet_limit(std::uint32_t present) const {
+  std::uint32_t limit = mtu_;
+  for (const auto& [endpoint, width] : widths_)
+    limit = std::min(limit, width.bytes().value_or(present == 0 ? mtu_ : present));
+  return limit == mtu_ ? 0 : limit;
 }
 
 }  // namespace meseta::private_network

@@ -11,6 +11,8 @@
 #include <cstring>
 #include <filesystem>
 
+#include "backends/linux/containers/private_network/firewall_check.hpp"
+#include "backends/linux/containers/private_network/udp_flows.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
 #include "backends/linux/io/os/programs.hpp"
@@ -24,6 +26,7 @@ namespace {
 
 constexpr const char* kRouterFolders = "/run/meseta/routers";
 constexpr const char* kUplinkFile = "/uplink";
+constexpr const char* kZoneFile = "/zone";
 
 // Clients at 127.0.0.1 and in the instances get the address of the machine, as the router could not
 // answer theirs.
@@ -213,7 +216,16 @@ std::string Router::machine_script(const Ports& ports) const {
          set_line("open", "inet_proto . inet_service", elements(ports.open, port_element)) +
          set_line("loopback", "inet_proto . inet_service", elements(ports.loopback, port_element)) +
          set_line("daemons", "inet_service", elements(ports.of_daemons, number)) + kMachineChains +
-         guard_script(guarded_) + "}\n";
+         guard_script(guarded_) + firewall_check_script() + "}\n";
+}
+
+Result<void> Router::load_machine_table(const Ports& ports) {
+  TRY(run_tool({"nft", "-f", "-"}, machine_script(ports)));
+  const auto has_udp = [](const auto& keys) { return keys.upper_bound(UINT16_MAX) != keys.end(); };
+  const bool publishes_udp = has_udp(ports.open) || has_udp(ports.loopback);
+  if (std::exchange(has_had_udp_, publishes_udp) || publishes_udp)
+    forget_misled_flows(ports, uplink_);
+  return {};
 }
 
 Result<void> Router::set_up_machine(netlink::Socket& machine, const Ports& ports,
@@ -222,12 +234,12 @@ Result<void> Router::set_up_machine(netlink::Socket& machine, const Ports& ports
   auto links = links_to_guard(machine);
   TRY(links);
   if (std::exchange(guarded_, *std::move(links)) != guarded_ || lacks_table)
-    TRY(run_tool({"nft", "-f", "-"}, machine_script(ports)));
+    TRY(load_machine_table(ports));
   TRY(start_forwarding(guarded_, link_name()));
   for (int changes = 0; changes < kForwardChangesMax; ++changes) {
     // iptables cannot list the whole table if nft has written a rule that it does not understand.
-    auto listing = run_tool({"iptables", "-w", "5", "-S"});
-    if (!listing) listing = run_tool({"iptables", "-w", "5", "-S", "FORWARD"});
+    auto listing = run_tool({"iptables", "-w", "1", "-S"});
+    if (!listing) listing = run_tool({"iptables", "-w", "1", "-S", "FORWARD"});
     if (!listing) break;
     std::vector<std::string> words = next_forward_change(*listing, link_name());
     if (words.empty()) break;
@@ -240,7 +252,7 @@ Result<void> Router::set_up_machine(netlink::Socket& machine, const Ports& ports
 Result<void> Router::set_ports(const Ports& ports) {
   if (ports_ == ports) return {};
   if (std::exchange(ports_, std::nullopt)) {
-    TRY(run_tool({"nft", "-f", "-"}, machine_script(ports)));
+    TRY(load_machine_table(ports));
   } else {
     auto machine = netlink::Socket::open();
     TRY(machine);
@@ -260,8 +272,27 @@ Result<void> Router::mend() {
                         rules.value_or("").find("masquerade") == std::string::npos);
 }
 
+// firewalld has a table of its own, in which others cannot add rules. Docker uses a zone, too.
+void Router::join_trusted_zone() const {
+  if (system_program("firewall-cmd").empty() ||
+      !run_tool({"nft", "--terse", "list", "table", "inet", "firewalld"}) ||
+      run_tool({"firewall-cmd", "--get-zone-of-interface=" + link_name()}))
+    return;
+  if (write_durably(folder_ + kZoneFile, ""))
+    static_cast<void>(
+        run_tool({"firewall-cmd", "--zone=trusted", "--add-interface=" + link_name()}));
+}
+
+std::optional<std::uint32_t> Router::first_open_port() const {
+  return ports_ && !ports_->open.empty() ? std::optional(*ports_->open.begin()) : std::nullopt;
+}
+
 void Router::remove() {
   if (!exists()) return;
+  if (access((folder_ + kZoneFile).c_str(), F_OK) == 0) {
+    static_cast<void>(
+        run_tool({"firewall-cmd", "--zone=trusted", "--remove-interface=" + link_name()}));
+  }
   for (const std::string side : {"-i", "-o"}) {
     while (run_tool({"iptables", "-w", "5", "-D", "FORWARD", side, link_name(), "-j", "ACCEPT"})) {
     }
@@ -279,6 +310,7 @@ void Router::remove() {
   // machine until forwarding is off.
   if (auto machine = netlink::Socket::open()) stop_forwarding(*machine);
   static_cast<void>(run_tool({"nft", "delete", "table", "ip", link_name()}));
+  if (std::exchange(has_had_udp_, false)) forget_misled_flows({}, uplink_);
   if (const auto kept = NetworkNamespace::open(namespace_path()))
     static_cast<void>(kept->run(remove_links));
   inside_.reset();

@@ -6,6 +6,7 @@
 //
 //     /run/meseta/routers/ID/namespace    it is mounted here
 //                           /uplink       the address of up0, once that link is complete
+//                           /zone         exists if the router has put its link into a zone
 //                           /...          key and table, see agent_network.hpp
 //
 // The ID is a checksum of the work folder. The link and the table of nftables on the machine are
@@ -54,7 +55,9 @@ class Router {
   // Makes what is missing. `own`: its address in the private network.
   [[nodiscard]] Result<void> make(const services::IpRange& range, Ip own);
   [[nodiscard]] bool is_made() const { return inside_.has_value(); }
-  // These five need make().
+  [[nodiscard]] std::string link_name() const { return kRouterLinkPrefix + id_; }
+  // The functions from here to remove() need make().
+  [[nodiscard]] Ip uplink() const { return uplink_; }           // The address of up0.
   [[nodiscard]] Ip machine_end() const { return uplink_ - 1; }  // The address beyond up0.
   [[nodiscard]] const NetworkNamespace& inside() const { return *inside_; }
   [[nodiscard]] Result<void> load(const std::string& script) const;
@@ -62,13 +65,16 @@ class Router {
   // Restores our rules in the machine's firewall, which others can reload. It refuses if the link
   // to the machine is damaged, or if a rule cannot be added.
   [[nodiscard]] Result<void> mend();
+  // Puts the link into the zone `trusted` of firewalld, if that runs and the link has no zone.
+  void join_trusted_zone() const;
+  [[nodiscard]] std::optional<std::uint32_t> first_open_port() const;
 
   // With its tunnel. It can be half made.
   void remove();
 
  private:
-  [[nodiscard]] std::string link_name() const { return kRouterLinkPrefix + id_; }
   [[nodiscard]] Result<void> open_namespace();
+  [[nodiscard]] Result<void> load_machine_table(const Ports& ports);
   [[nodiscard]] Result<void> make_uplink(const services::IpRange& range);
   [[nodiscard]] Result<void> check_uplink(netlink::Socket& machine) const;
   [[nodiscard]] std::string machine_script(const Ports& ports) const;
@@ -81,6 +87,7 @@ class Router {
   // The router's address on up0. The machine's end of that link has the preceding address.
   Ip uplink_ = 0;
   std::optional<Ports> ports_;  // The ports in the machine's table. Empty if they are not known.
+  bool has_had_udp_ = false;    // The machine's table has published a UDP port since its last load.
   std::vector<GuardedLink> guarded_;  // The links that the machine's table guards.
 };
 

@@ -16,6 +16,7 @@ namespace {
 constexpr const char* kRouterTableFile = "/table";
 constexpr const char* kOpenedPortsFile = "/ports";
 constexpr const char* kSilentAgentsFile = "/silent";
+constexpr int kTendingsPerCheck = 5;
 
 }  // namespace
 
@@ -39,7 +40,7 @@ RouterKeeper::RouterKeeper(const std::string& work, std::uint16_t port)
   report_.router = table_.own_router();
   report_.key = tunnel_.public_key().value_or("");
   mtu_ = private_mtu(table_.own_endpoint().ip);
-  is_open_ = router_.make(table_.terms().range, table_.own_router()).has_value();
+  is_open_ = router_.make(table_.terms().range, table_.own_router()) && start_relay();
 }
 
 std::set<std::string> RouterKeeper::spaces_with_members() const {
@@ -89,8 +90,10 @@ void RouterKeeper::apply(std::span<const services::NetworkUpdate> updates) {
 
 void RouterKeeper::follow(RouterTable::Change change) {
   if (table_.empty()) {
-    router_.remove();
+    relay_ = nullptr;
+    checks_ = {};
     probe_ = {};
+    router_.remove();
     table_.avoid({}, change);
     opened_.clear();
     is_open_ = false;
@@ -105,12 +108,36 @@ void RouterKeeper::follow(RouterTable::Change change) {
   if (changed) report_.applied = table_.revision();
   // A UDP flow never ends, and would stay with its instance.
   if (changed) forget_flows(change.withdrawn, {"-p", "udp"});
+  // The report that confirms a new port also says whether the port can be reached.
+  if (changed && (change.whole || tendings_until_check_ == 0)) check_machine();
+}
+
+void RouterKeeper::withdraw() {
+  table_ = {};
+  spared_.clear();
+  follow({});
+}
+
+void RouterKeeper::check_machine() {
+  tendings_until_check_ = kTendingsPerCheck;
+  checks_.check_set_up(router_, table_);
+  report_.faults = checks_.faults();
+}
+
+Result<void> RouterKeeper::start_relay() {
+  const Ip gateway = table_.terms().range.gateway();
+  if (relay_ && relay_->gateway() == gateway) return {};
+  auto started = ResolverRelay::start(router_.inside(), gateway);
+  TRY(started);
+  relay_ = *std::move(started);
+  return {};
 }
 
 Result<void> RouterKeeper::change_router(const RouterTable::Change& change) {
   if (change.whole) {
     TRY(router_.make(table_.terms().range, table_.own_router()));
     store();
+    TRY(start_relay());
     mtu_ = private_mtu(table_.own_endpoint().ip);
     report_.router = table_.own_router();
     TRY(tunnel_.public_key().map([&](std::string key) { report_.key = std::move(key); }));
@@ -134,6 +161,7 @@ Result<void> RouterKeeper::open_ports() {
   TRY(router_.set_ports(ports));
   ports.open.merge(ports.loopback);
   if (std::exchange(opened_, ports.open) == opened_) return {};
+  tendings_until_check_ = 0;
   std::string text;
   for (const std::uint32_t key : opened_) text += std::to_string(key) + "\n";
   return write_durably(router_.folder() + kOpenedPortsFile, text);
@@ -202,23 +230,39 @@ void RouterKeeper::tend() {
   if (table_.empty()) return;
   is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check() && rename({});
   if (!is_open_) follow({});
+  if (is_open_ && --tendings_until_check_ <= 0) {
+    checks_.check_resolver(router_, table_.terms().range);
+    check_machine();
+  }
   store();
 }
 
 void RouterKeeper::probe() {
   if (!router_.is_made()) return;
-  probe_.next_round(router_, table_);
+  probe_.next_round(router_, table_, mtu_);
   report_.unreached = is_open_ ? probe_.unreached() : std::vector<Endpoint>();
+  report_.silent.assign(probe_.silent().begin(), probe_.silent().end());
+  report_.silent.resize(
+      is_open_ ? std::min(report_.silent.size(), services::NetworkReport::kListMax) : 0);
+  is_open_ = is_open_ && tunnel_.limit_packets(table_, probe_.packet_limit(tunnel_.packet_limit()));
   if (probe_.silent() == table_.silent()) return;
+  services::PeerLiveness::Agents before = table_.silent();
+  before.insert(probe_.silent().begin(), probe_.silent().end());
   RouterTable::Change change;
   table_.avoid(probe_.silent(), change);
+  // After a kill, the next process must know every agent that the router may still avoid.
+  store_silent(before);
   // After a failure, the router may carry traffic all the same, and tend() loads the whole table.
   is_open_ = is_open_ && router_.load(change.script);
   forget_flows(change.withdrawn, {"-p", "udp"});
   // A client repeats its first packet, which then goes to another instance.
   forget_flows(change.withdrawn, {"-p", "tcp", "--state", "SYN_SENT"});
+  store_silent(table_.silent());
+}
+
+void RouterKeeper::store_silent(const services::PeerLiveness::Agents& agents) const {
   std::string text;
-  for (const std::uint64_t agent : table_.silent()) text += std::to_string(agent) + "\n";
+  for (const std::uint64_t agent : agents) text += std::to_string(agent) + "\n";
   static_cast<void>(write_durably(router_.folder() + kSilentAgentsFile, text));
 }
 
@@ -245,7 +289,8 @@ Result<void> RouterKeeper::admit(const ContainerPlan& plan) const {
     if (line.starts_with(services::kHostGateway))
       line.replace(0, services::kHostGateway.size(), services::ip_text(machine_address()));
   }
-  return member.store(network, table_.as_seen_by(address, table_.names_for(address)));
+  return member.store(network, resolver_text(table_.terms().range),
+                      table_.as_seen_by(address, table_.names_for(address)));
 }
 
 }  // namespace meseta::private_network

@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "backends/linux/containers/common/plan.hpp"
+#include "backends/linux/containers/private_network/machine_checks.hpp"
 #include "backends/linux/containers/private_network/membership.hpp"
 #include "backends/linux/containers/private_network/path_probe.hpp"
+#include "backends/linux/containers/private_network/resolver_relay.hpp"
 #include "backends/linux/containers/private_network/tunnel.hpp"
 
 namespace meseta::private_network {
@@ -24,11 +26,14 @@ class RouterKeeper {
   void apply(std::span<const services::NetworkUpdate> updates);
   // They are not published on this machine. But no program takes a port that is open already.
   void set_used_ports(std::vector<std::uint32_t> keys);
-  // Repairs what others have broken, and stores the table. Call it every few seconds.
+  // Repairs what others have broken, checks the machine, and stores the table. Call it every few
+  // seconds.
   void tend();
   // Tests the paths, and leads connections past dead machines. Call it every PeerLiveness::kRound.
   void probe();
   void store();
+  // Removes the router and forgets the table, even if instances still run.
+  void withdraw();
 
   [[nodiscard]] const services::NetworkReport& report() const { return report_; }
   [[nodiscard]] bool is_slow() const { return tunnel_.is_in_user_space(); }
@@ -43,6 +48,9 @@ class RouterKeeper {
   void follow(RouterTable::Change change);
   [[nodiscard]] Result<void> change_router(const RouterTable::Change& change);
   [[nodiscard]] Result<void> open_ports();
+  [[nodiscard]] Result<void> start_relay();
+  void check_machine();
+  void store_silent(const services::PeerLiveness::Agents& agents) const;
   [[nodiscard]] Result<void> rename(const RouterTable::Change& change);
   [[nodiscard]] Ip machine_address() const;
   void forget_flows(const std::set<Ip>& withdrawn, const std::vector<std::string>& filter) const;
@@ -51,6 +59,9 @@ class RouterKeeper {
   Tunnel tunnel_;
   RouterTable table_;
   PathProbe probe_;
+  MachineChecks checks_;
+  std::unique_ptr<ResolverRelay> relay_;
+  int tendings_until_check_ = 0;
   services::NetworkReport report_;
   std::uint16_t port_;
   std::set<std::uint32_t> opened_;

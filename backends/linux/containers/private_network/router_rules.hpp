@@ -2,6 +2,7 @@
 //
 //     an instance sends to   the address of a service  --> one of its instances that serve
 //                            an instance               --> passes if a label is admitted there
+//                            the gateway's port 53     --> the relay of resolver_relay.hpp
 //                            any other address         --> the machine, unless it is a daemon's
 //                                                          port or the sender is internal
 //     the machine sends to   a published port          --> one of the instances that serve

@@ -97,6 +97,12 @@ void RouterTable::replace(const std::string& key, const Entry* entry, Change& ch
 }
 
 void RouterTable::apply_peers(const services::NetworkUpdate& update, Change& change) {
+  for (const std::uint64_t agent : update.departed) {
+    const auto endpoint = of_agents_.extract(agent);
+    const auto peer = endpoint ? known_.find(endpoint.mapped()) : known_.end();
+    if (peer != known_.end() && peer->first != own_ && peer->second.agents.size() == 1)
+      known_.erase(peer);
+  }
   for (const services::NetworkPeer& peer : update.peers) {
     const auto old = known_.extract(peer.endpoint);
     if (old) {
@@ -134,7 +140,9 @@ void RouterTable::apply(const services::NetworkUpdate& update, Change& change) {
   if (update.whole) apply_whole(update);
   // A new leader needs a moment to find their addresses.
   const bool has_other_masters = !update.masters.empty() && masters_ != update.masters;
-  if (update.whole || !update.peers.empty() || has_other_masters) {
+  const bool has_departures = std::ranges::any_of(
+      update.departed, [this](std::uint64_t agent) { return of_agents_.contains(agent); });
+  if (update.whole || !update.peers.empty() || has_other_masters || has_departures) {
     const RouterRules before = RouterRules::closing(daemons());
     if (has_other_masters) masters_ = update.masters;
     apply_peers(update, change);
@@ -225,7 +233,8 @@ std::vector<const RouterTable::Peer*> RouterTable::used_peers() const {
   std::vector<const Peer*> used;
   if (own_members_.empty() && publishers_.empty()) return used;
   for (const auto& [endpoint, peer] : others_) {
-    if (peer.addresses.size() > 1) used.push_back(&peer);
+    const bool is_entrance = !own_members_.empty() && !publishers_.empty();
+    if (peer.addresses.size() > 1 || is_entrance) used.push_back(&peer);
   }
   return used;
 }

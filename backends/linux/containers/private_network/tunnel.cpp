@@ -29,6 +29,10 @@ bool is_vxlan(const RouterTable& table) {
   return table.terms().tunnel == services::NetworkTerms::Tunnel::Vxlan;
 }
 
+netlink::Address range_of(const RouterTable& table) {
+  return {table.terms().range.first, static_cast<int>(table.terms().range.prefix)};
+}
+
 netlink::Mac mac_of_peer(const Endpoint& endpoint) {
   const std::uint64_t bits = digest_of(endpoint).low();
   netlink::Mac mac{2};  // For one receiver, and not given by a maker.
@@ -151,11 +155,27 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
   const netlink::Mac mac = mac_of_peer(table.own_endpoint());
   if (is_vxlan(table) && link->mac != mac) TRY(netlink::change_link(inside, *link, {.mac = mac}));
   TRY(netlink::change_link(inside, *link, {.up = true}));
-  const services::IpRange& range = table.terms().range;
-  TRY(netlink::add_route(
-      inside, {.to = {range.first, static_cast<int>(range.prefix)}, .link = link->index}));
+  const auto routes = netlink::routes(inside);
+  TRY(routes);
+  // The route can have the limit that an earlier process has measured.
+  const auto kept = std::ranges::find(*routes, range_of(table), &netlink::Route::to);
+  packet_limit_ = kept == routes->end() ? 0 : kept->mtu;
+  if (kept == routes->end())
+    TRY(netlink::add_route(inside, {.to = range_of(table), .link = link->index}));
   name_ = name;
   return link;
+}
+
+// The router lowers the segment size of TCP to the MTU of the route, and tells other senders of it.
+Result<void> Tunnel::limit_packets(const RouterTable& table, std::uint32_t bytes) {
+  if (name_.empty() || bytes == packet_limit_) return {};
+  auto inside = router_.inside().run([] { return netlink::Socket::open(); });
+  TRY(inside);
+  const auto link = netlink::get_link(*inside, name_);
+  TRY(link);
+  TRY(netlink::replace_route(*inside, {.to = range_of(table), .link = link->index, .mtu = bytes}));
+  packet_limit_ = bytes;
+  return {};
 }
 
 // wg empties the list of a peer before it fills it, and packets are lost meanwhile. So a peer whose

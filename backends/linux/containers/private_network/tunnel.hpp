@@ -30,6 +30,9 @@ class Tunnel {
   // Refused: the link is gone, as with the process of wireguard-go.
   [[nodiscard]] Result<void> check() const;
   [[nodiscard]] bool is_in_user_space() const;
+  // Keeps packets in the tunnel at or below this size. With 0, only the size of the link counts.
+  [[nodiscard]] Result<void> limit_packets(const RouterTable& table, std::uint32_t bytes);
+  [[nodiscard]] std::uint32_t packet_limit() const { return packet_limit_; }
 
  private:
   [[nodiscard]] Result<void> make_link(const RouterTable& table, const std::string& name) const;
@@ -43,7 +46,8 @@ class Tunnel {
 
   const Router& router_;
   std::uint16_t port_;
-  std::string name_;                             // Empty: it has no link.
+  std::string name_;  // Empty: it has no link.
+  std::uint32_t packet_limit_ = 0;
   std::map<Endpoint, std::set<Ip>> neighbours_;  // As the link has them.
 };
 

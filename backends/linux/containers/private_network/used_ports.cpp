@@ -13,14 +13,12 @@
 namespace meseta::private_network {
 
 std::vector<std::uint32_t> used_ports(const std::vector<Range>& offered) {
-  constexpr std::uint16_t kFirstClientPort = 32'768;
   std::set<std::uint32_t> keys;
   const auto add = [&](const services::PublishedPort& one) {
     const auto has = [&](const Range& range) {
       return range.begin <= one.port && one.port <= range.end;
     };
-    if (std::ranges::none_of(offered, has) && keys.size() < services::NetworkReport::kListMax)
-      keys.insert(one.key());
+    if (std::ranges::none_of(offered, has)) keys.insert(one.key());
   };
   using netlink::TcpSocket;
   for (const TcpSocket& one :
@@ -29,14 +27,17 @@ std::vector<std::uint32_t> used_ports(const std::vector<Range>& offered) {
   }
   for (const std::string file : {"udp", "udp6"}) {
     std::istringstream lines(read_file("/proc/thread-self/net/" + file).value_or(""));
-    for (std::string number, local, rest; lines >> number >> local && std::getline(lines, rest);) {
+    for (std::string number, local, remote, rest;
+         lines >> number >> local >> remote && std::getline(lines, rest);) {
       const std::size_t colon = local.find(':');  // The heading has none.
       if (colon == std::string::npos) continue;
       const auto port = static_cast<std::uint16_t>(std::strtoul(&local[colon + 1], nullptr, 16));
-      if (port != 0 && port < kFirstClientPort) add({.port = port, .udp = true});
+      if (port != 0 && remote.ends_with(":0000")) add({.port = port, .udp = true});
     }
   }
-  return {keys.begin(), keys.end()};
+  std::vector<std::uint32_t> all(keys.begin(), keys.end());
+  all.resize(std::min(all.size(), services::NetworkReport::kListMax));
+  return all;
 }
 
 }  // namespace meseta::private_network

@@ -9,7 +9,7 @@
 namespace meseta::private_network {
 
 // As PublishedPort::key(), sorted. Without those in `offered`, which come and go with tasks, and
-// without the ports that the kernel picks for clients of UDP.
+// without those of connected UDP sockets, which are clients.
 [[nodiscard]] std::vector<std::uint32_t> used_ports(const std::vector<Range>& offered);
 
 }  // namespace meseta::private_network

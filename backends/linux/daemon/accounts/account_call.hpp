@@ -9,7 +9,13 @@
 #include "backends/linux/daemon/accounts/account_keeper.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
 
+namespace meseta {
+class IdentityGuard;
+}
+
 namespace meseta::accounts {
+
+class MasterUpkeep;
 
 // All references outlive the calls.
 struct CallParts {
@@ -19,6 +25,9 @@ struct CallParts {
   const MachineFolder& folder;
   const MachineRecord& record;
   const Authority& authority;
+  IdentityGuard& identities;
+  const MasterUpkeep& upkeep;
+  const std::string& private_range;
 };
 
 struct AccountCall {

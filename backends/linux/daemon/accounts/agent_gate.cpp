@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "backends/linux/accounts/machine_marks.hpp"
+#include "backends/linux/daemon/accounts/machine_calls.hpp"
 #include "backends/linux/io/net/credentials.hpp"
 #include "backends/linux/io/net/http_client.hpp"
 #include "backends/linux/io/net/secret_hash.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 
@@ -14,21 +17,23 @@ namespace meseta::accounts {
 namespace {
 
 constexpr const char* kNoticeFile = "agent/notice.json";
-constexpr Duration kRenewalInterval = minutes(1);
-constexpr Duration kRenewalRetry = seconds(2);
-constexpr Duration kRenewalTimeout = seconds(5);
+constexpr Duration kRenewalInterval = seconds(2);
+// The leader can take ten seconds to find out that the old address does not answer.
+constexpr Duration kRenewalTimeout = seconds(15);
+constexpr Duration kCopyRenewalInterval = minutes(1);
 
-// Returns whether it was necessary.
-Result<bool> renew_agent(const AgentGate::Options& agent, const Names& masters) {
-  if (!needs_renewal(agent.folder.read("agent/agent.pem").value_or(""), unix_now())) return false;
+Result<void> fetch_certificate(const AgentGate::Options& agent, const Names& masters,
+                               const Machine* new_place) {
   const auto key = agent.folder.public_key("agent/agent");
   TRY(key);
+  const Result<std::string> body = new_place == nullptr
+                                       ? json_object({{"public_key", json_quoted(*key)}})
+                                       : machine_claim(agent.folder, new_place);
+  TRY(body);
   const auto client =
       HttpClient::of(separated(masters, ","), agent.caller, {.answer = kRenewalTimeout});
   TRY(client);
-  const auto answer = client->ask({.method = "POST",
-                                   .path = "/machines/renew",
-                                   .body = json_object({{"public_key", json_quoted(*key)}})});
+  const auto answer = client->ask({.method = "POST", .path = "/machines/renew", .body = *body});
   TRY(answer);
   simdjson::dom::parser parser;
   Json page;
@@ -37,9 +42,41 @@ Result<bool> renew_agent(const AgentGate::Options& agent, const Names& masters) 
   const std::string certificate = text_in(page, "certificate");
   if (needs_renewal(certificate, unix_now()))
     return refuse("the clocks of this machine and the leader differ by more than an hour");
-  TRY(agent.folder.write("agent/agent.pem", certificate));
-  return true;
+  return agent.folder.write("agent/agent.pem", certificate);
 }
+
+// Returns the address that the machine has taken, or an empty text if it keeps its address.
+Result<std::string> follow_address(const AgentGate::Options& agent, const Names& masters) {
+  if (!has_lost_address(agent.folder, agent.record) || agent.record.is_master) return "";
+  auto record = agent.folder.record();
+  TRY(record);
+  const std::string& master = masters.front();
+  const std::string ip = ip_towards(master.substr(0, master.rfind(':')));
+  if (ip.empty() || ip == agent.record.place.ip) return "";  // Its link is down.
+  record->place.ip = ip;
+  TRY(fetch_certificate(agent, masters, &record->place));
+  TRY(agent.folder.save(*record));
+  return std::string(ip);
+}
+
+struct AgentUpkeep {
+  std::string new_ip;
+  bool is_renewed = false;
+  bool is_copy = false;
+  std::string failure;
+
+  void run(const AgentGate::Options& agent, const Names& masters) {
+    is_copy = is_marked_as_copy(agent.folder);
+    const auto moved = follow_address(agent, masters);
+    new_ip = moved.value_or("");
+    if (!moved) failure = "the new address: " + moved.error().message;
+    if (!moved || !needs_renewal(agent.folder.read("agent/agent.pem").value_or(""), unix_now()))
+      return;
+    const auto fetched = fetch_certificate(agent, masters, nullptr);
+    is_renewed = fetched.has_value();
+    if (!fetched) failure = "certificates: " + fetched.error().message;
+  }
+};
 
 }  // namespace
 
@@ -95,18 +132,22 @@ void AgentGate::take_notice(const std::string& text) {
 }
 
 void AgentGate::renew() {
-  const auto renewed = std::make_shared<Result<bool>>();
+  const auto done = std::make_shared<AgentUpkeep>();
   options_.reactor.run_in_background(
       Reactor::BackgroundQueue::General,
-      [renewed, options = options_, masters = notice_.masters] {
-        *renewed = renew_agent(options, masters);
-      },
-      [this, renewed] {
-        const std::string why = *renewed ? "" : "certificates: " + renewed->error().message;
-        if (std::exchange(failure_, why) != why && !why.empty())
-          options_.log.write(LogLevel::Error, "upkeep_failed", {{"why", why}});
-        if (renewed->value_or(false)) options_.log.write(LogLevel::Info, "certificate_renewed", {});
-        options_.reactor.after(*renewed ? kRenewalInterval : kRenewalRetry, [this] { renew(); });
+      [done, options = options_, masters = notice_.masters] { done->run(options, masters); },
+      [this, done] {
+        if (std::exchange(failure_, done->failure) != failure_ && !failure_.empty())
+          options_.log.write(LogLevel::Error, "upkeep_failed", {{"why", failure_}});
+        if (done->is_renewed) options_.log.write(LogLevel::Info, "certificate_renewed", {});
+        new_ip_ = done->new_ip;
+        if (!has_moved()) {
+          return options_.reactor.after(done->is_copy ? kCopyRenewalInterval : kRenewalInterval,
+                                        [this] { renew(); });
+        }
+        options_.log.write(LogLevel::Warning, "address_changed",
+                           {{"from", options_.record.place.ip}, {"to", new_ip_}});
+        options_.reactor.stop();
       });
 }
 

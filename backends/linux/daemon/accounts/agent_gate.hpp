@@ -2,6 +2,9 @@
 //
 // It also keeps what the leader tells it (accounts/notice.hpp), and renews the agent's certificate.
 // An agent proves itself by its secret, so that also works after the certificate has expired.
+//
+// If the machine loses its address, the gate claims the new one from the leader, stores it, and
+// stops the reactor. A machine with a master does not do that, as all others depend on its address.
 #pragma once
 
 #include <functional>
@@ -33,6 +36,7 @@ class AgentGate final : public Gate {
 
   [[nodiscard]] std::optional<HttpResponse> admit(std::string_view path,
                                                   HttpRequest& head) override;
+  [[nodiscard]] bool has_moved() const { return !new_ip_.empty(); }
 
  private:
   void take_notice(const std::string& text);
@@ -42,6 +46,7 @@ class AgentGate final : public Gate {
   TicketReader tickets_;
   std::string notice_text_;
   Notice notice_;
+  std::string new_ip_;   // Empty unless the machine has moved.
   std::string failure_;  // Of the latest renewal, so that it is logged once.
 };
 

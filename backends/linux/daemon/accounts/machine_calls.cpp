@@ -8,7 +8,9 @@
 
 #include "backends/linux/accounts/account_entries.hpp"
 #include "backends/linux/accounts/etcd_member.hpp"
+#include "backends/linux/accounts/machine_marks.hpp"
 #include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/daemon/transport/identity_guard.hpp"
 #include "backends/linux/io/net/async_request.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
@@ -133,7 +135,48 @@ void forget_machine(const CallParts& parts, const Call& call, const Account& acc
       });
 }
 
+// The other machine has lost this address, because the request comes from there. It gets the old
+// address of the caller, until it claims its own new one. A master never follows by itself.
+ErrorOr<void> move_machine(Accounts& accounts, const Call& call, const Machine& place) {
+  const auto claimed = check_claimed_ip(accounts, call->request, place.ip);
+  if (!claimed) return refuse_as(ErrorKind::Invalid, claimed.error().message);
+  const Account* const own = accounts.find(call->caller());
+  const bool may_swap = own != nullptr && own->rights.role == Role::Agent &&
+                        doubt_named(call->text("doubt")) == IdentityClaims::Doubt::LostAddress &&
+                        ntohl(inet_addr(place.ip.c_str())) == call->request.peer_ip;
+  for (const auto& [principal, other] : accounts.all) {
+    if (may_swap && other.get() != own && other->rights.role == Role::Agent &&
+        other->machine.ip == place.ip && other->machine.port == own->machine.port)
+      return accounts.swap_addresses(call->caller(), std::string(principal));
+  }
+  return accounts.move(call->caller(), place.ip);
+}
+
 }  // namespace
+
+Result<std::string> machine_claim(const MachineFolder& folder, const Machine* place) {
+  std::string body;
+  JsonWriter json(body);
+  json.open_object();
+  json.key("process").text(agent_process(folder));
+  json.key("doubt").text(word_of(doubt_of(folder)));
+  if (place != nullptr) {
+    const auto key = folder.public_key("agent/agent");
+    TRY(key);
+    json.key("public_key").text(*key);
+    write_machine(*place, json);
+  }
+  json.close();
+  return body;
+}
+
+void unless_copy(const CallParts& parts, const Call& call, std::function<void()> next) {
+  parts.identities.check({.identity = call->caller(),
+                          .process = call->text("process"),
+                          .address = call->request.peer_ip,
+                          .doubt = doubt_named(call->text("doubt"))},
+                         call->exchange, std::move(next));
+}
 
 void list_machines(const CallParts& parts, const Call& call) {
   const auto answer = [parts, call](const ErrorOr<void>& listed, const Members& members) {
@@ -196,14 +239,12 @@ void renew_certificate(const CallParts& parts, const Call& call) {
     call->answer([&](JsonWriter& json) { json.key("certificate").text(text); });
   };
   if (!moves || place->ip == account->machine.ip) return answer();
-  const auto edit = [call, ip = place->ip](Accounts& accounts) -> ErrorOr<void> {
-    const auto claimed = check_claimed_ip(accounts, call->request, ip);
-    if (!claimed) return refuse_as(ErrorKind::Invalid, claimed.error().message);
-    return accounts.move(call->caller(), ip);
-  };
-  change_then(parts.keeper, call, edit, [parts, call, answer] {
-    call->log(parts.log, call->caller() + " at " + call->text("ip"));
-    answer();
+  const auto edit = [call, to = *place](Accounts& all) { return move_machine(all, call, to); };
+  unless_copy(parts, call, [=] {
+    change_then(parts.keeper, call, edit, [parts, call, answer] {
+      call->log(parts.log, call->caller() + " at " + call->text("ip"));
+      answer();
+    });
   });
 }
 

@@ -13,8 +13,16 @@ inline constexpr std::array kSharedMasterFiles{
     "ca.key",          "secrets.key",         "store-ca.pem",          "store-ca.key",
     "given-store.url", "given-store-ca-file", "given-store-cert-file", "given-store-key-file"};
 
+// Returns the body of a machine's call to /machines/renew, with which it claims this place, or to
+// /machines/leave if `place` is null.
+[[nodiscard]] Result<std::string> machine_claim(const MachineFolder& folder, const Machine* place);
+
 // Calls `done` when the agent is marked gone, or cannot be.
 using MarkGone = std::function<void(const std::string& agent, std::function<void()> done)>;
+
+// Calls `next`, now or within seconds, unless the caller is a copy of the machine that it claims to
+// be. Every call by which a machine changes its own account passes through this.
+void unless_copy(const CallParts& parts, const Call& call, std::function<void()> next);
 
 void list_machines(const CallParts& parts, const Call& call);
 void join_machine(const CallParts& parts, const Call& call);

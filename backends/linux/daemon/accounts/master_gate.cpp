@@ -21,6 +21,8 @@ void show_authority(const CallParts& parts, const Call& call) {
     json.key("certificate").text(parts.authority.certificate);
     json.key("time").fixed(unix_now(), 0);
     json.key("store").text(name_of(parts.record.store));
+    json.key("etcd_version").text(parts.upkeep.etcd_version());
+    json.key("private_network_range").text(parts.private_range);
   });
 }
 
@@ -68,8 +70,15 @@ MasterGate::MasterGate(Options options)
                options_.tls, options_.policy, options_.other_leader, options_.wrote,
                [this](const Accounts& before) { changed(before); }}),
       upkeep_(options_.reactor, options_.log, options_.machine),
-      parts_{options_.reactor,        options_.log,      keeper_, options_.machine.folder,
-             options_.machine.record, options_.authority},
+      parts_{options_.reactor,
+             options_.log,
+             keeper_,
+             options_.machine.folder,
+             options_.machine.record,
+             options_.authority,
+             options_.agents.identities(),
+             upkeep_,
+             options_.private_range},
       tickets_{options_.authority.certificate, Ticket::kForMasters} {
   options_.agents.guard({.check = std::bind_front(&MasterGate::check_agent, this),
                          .registered = [this](const std::string& principal, AgentId agent) {
@@ -95,6 +104,9 @@ std::optional<HttpResponse> MasterGate::admit(std::string_view path, HttpRequest
       role = accounts.find(given->principal)->rights.role;
       head.principal = given->principal;
       head.login = Accounts::login_key(given->principal, *login);
+    } else if (path == "/peer" && head.parameter("probe").empty() &&
+               accounts.was_removed(given->secret)) {
+      return refused(kRemovedStatus, "This machine was removed from the cluster");
     }
   } else if (const std::string_view bearer = head.credentials("Bearer"); !bearer.empty()) {
     if (const auto ticket = tickets_.read(bearer, unix_now())) {
@@ -126,8 +138,11 @@ bool MasterGate::handle(std::string_view path, const HttpRequest& request,
   const std::string caller = call->caller();
   const std::string own =
       caller.starts_with(kMachinePrefix) ? caller.substr(kMachinePrefix.size()) : "";
-  remove_machine(parts_, call, path == "/machines/leave" ? own : call->text("name"),
-                 std::bind_front(&MasterGate::mark_gone, this));
+  const auto remove = [this, call](const std::string& name) {
+    remove_machine(parts_, call, name, std::bind_front(&MasterGate::mark_gone, this));
+  };
+  if (path == "/machines/remove") return remove(call->text("name")), true;
+  unless_copy(parts_, call, [=] { remove(own); });
   return true;
 }
 

@@ -28,6 +28,7 @@ class MasterGate final : public Gate {
     AccountPolicy& policy;
     MasterUpkeep::Options machine;
     Authority authority;
+    std::string private_range;  // The value of --private-network-range.
     std::shared_ptr<const Tls> tls;
     std::function<std::string()> other_leader;  // Empty: none.
     std::function<void(bool written)> wrote;    // After each write to the registry.

@@ -1,10 +1,15 @@
 #include "backends/linux/daemon/accounts/master_upkeep.hpp"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
 #include "backends/linux/accounts/etcd_member.hpp"
+#include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/disk_room.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "backends/linux/io/store/backup_file.hpp"
 #include "backends/linux/io/store/remote_registry.hpp"
@@ -20,6 +25,19 @@ constexpr std::int64_t kUpkeepSeconds = 60;
 // A smaller database is not worth the pause.
 constexpr std::int64_t kShrunkBytesMin = 64 << 20;
 constexpr std::string_view kBackupSuffix = ".backup";
+constexpr Duration kEtcdLookPause = seconds(10);
+constexpr std::int64_t kEtcdReserveBytes = 16 << 20;
+
+// etcd ends at the first write that a full disk refuses. It allocates its log in advance, but its
+// database is a sparse file. This allocates the holes of that file and some space beyond its end,
+// which changes neither its size nor its contents.
+void reserve_space_for_etcd(const MachineFolder& folder) {
+  const Descriptor database(
+      open(folder.file("master/etcd/member/snap/db").c_str(), O_WRONLY | O_CLOEXEC));
+  struct stat about {};
+  if (fstat(database.get(), &about) != 0) return;
+  fallocate(database.get(), FALLOC_FL_KEEP_SIZE, 0, about.st_size + kEtcdReserveBytes);
+}
 
 }  // namespace
 
@@ -49,7 +67,12 @@ struct MasterUpkeep::Round {
     TRY(status);
     const bool wasteful = status->bytes > std::max(2 * status->used_bytes, kShrunkBytesMin);
     if (!status->is_full && (!wasteful || !has_turn(*etcd))) return {};
+    // etcd writes a second database for this, and can end if that fails.
+    if (std::cmp_less(DiskRoom::of(options.folder.file("master")).bytes_free,
+                      status->used_bytes + 2 * kEtcdReserveBytes))
+      return refuse("the disk is too full to defragment it");
     TRY(etcd->shrink(*status));
+    reserve_space_for_etcd(options.folder);
     shrunk = true;
     return {};
   }
@@ -103,6 +126,23 @@ struct MasterUpkeep::Round {
 MasterUpkeep::MasterUpkeep(Reactor& reactor, EventLog& log, Options options)
     : reactor_(reactor), log_(log), options_(std::move(options)) {
   reactor_.after(kFirstUpkeep, [this] { look(); });
+  if (options_.record.has_etcd()) look_at_etcd();
+}
+
+void MasterUpkeep::look_at_etcd() {
+  const auto version = std::make_shared<std::string>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [version, folder = options_.folder, record = options_.record] {
+        reserve_space_for_etcd(folder);
+        if (const auto etcd = EtcdMember::of(folder, record))
+          *version = etcd->cluster_version().value_or("");
+      },
+      [this, version] {
+        if (!version->empty()) etcd_version_ = *version;
+        reactor_.after(etcd_version_.empty() ? seconds(1) : kEtcdLookPause,
+                       [this] { look_at_etcd(); });
+      });
 }
 
 void MasterUpkeep::look() {

@@ -1,5 +1,6 @@
 // MasterUpkeep is what a master of `meseta init` or `join` does for its own machine, whether it
-// leads or not: it renews its certificates, backs up the registry, and keeps its etcd small.
+// leads or not: it renews its certificates, backs up the registry, keeps its etcd small, and
+// reserves disk space for its etcd.
 #pragma once
 
 #include <cstdint>
@@ -29,16 +30,20 @@ class MasterUpkeep {
   MasterUpkeep(Reactor& reactor, EventLog& log, Options options);
 
   void write(MetricWriter& out) const;
+  // Returns the version of the cluster's etcd, or an empty text if it is not known.
+  [[nodiscard]] const std::string& etcd_version() const { return etcd_version_; }
 
  private:
   struct Round;
 
   void look();
+  void look_at_etcd();
 
   Reactor& reactor_;
   EventLog& log_;
   const Options options_;
   std::int64_t backup_at_ = 0;
+  std::string etcd_version_;
   Names failures_;  // Of the latest round, so that each is logged once.
 };
 

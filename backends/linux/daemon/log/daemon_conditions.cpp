@@ -34,6 +34,11 @@ constexpr auto kLastingEvents = std::to_array<LastingEvent>({
     {"module_failed", services::kErrorSeverity, "{module}", "the module {module} fails: {why}", "",
      "", minutes(10)},
     {"degraded", services::kErrorSeverity, "", "it is degraded: {why}", "", "no_longer_degraded"},
+    // A copy tries again at least once a minute.
+    {"copy_refused", services::kErrorSeverity, "{identity}",
+     "a second machine at {address} claims to be {identity}; it is refused, but takes over if the "
+     "first one is given up",
+     "stop the copy, or let it join as a new machine, as its log says", "", seconds(90)},
     {"flag_without_effect", services::kWarningSeverity, "{flag}", "{flag} has no effect: {why}"},
     {"cgroups_not_delegated", services::kWarningSeverity, "",
      "the cgroups of its tasks are outside those of systemd: {why}"},

@@ -1,7 +1,9 @@
 #include "backends/linux/daemon/process/agent_health.hpp"
 
+#include <memory>
 #include <utility>
 
+#include "backends/linux/containers/launcher/disk_users.hpp"
 #include "backends/linux/io/os/disk_room.hpp"
 
 namespace meseta {
@@ -12,8 +14,15 @@ void AgentHealth::add(NodeId agent, const std::string& folder) {
 }
 
 void AgentHealth::look() {
-  if (!DiskRoom::of(folder_).full()) return judge();
-  collector_.run([this] { judge(); });
+  if (DiskRoom::of(folder_).full()) {
+    return collector_.run([this] {
+      if (DiskRoom::of(folder_).full()) find_disk_user();
+      judge();
+    });
+  }
+  disk_user_.clear();
+  if (next_search_ != kTimeMax) next_search_ = {};
+  judge();
 }
 
 std::string AgentHealth::find_trouble() const {
@@ -22,7 +31,22 @@ std::string AgentHealth::find_trouble() const {
     if (!obstacle.empty()) return "its checkpoint cannot be written: " + obstacle;
   }
   const std::string lack(DiskRoom::of(folder_).lack());
-  return lack.empty() ? "" : "its disk has no " + lack + " left";
+  if (lack.empty()) return "";
+  return "its disk has no " + lack + " left at " + mount_point_of(folder_) +
+         (disk_user_.empty() ? "" : "; " + disk_user_);
+}
+
+void AgentHealth::find_disk_user() {
+  if (services_.reactor.clock().now() < next_search_) return;
+  next_search_ = kTimeMax;
+  const auto found = std::make_shared<std::string>();
+  services_.reactor.run_in_background(
+      Reactor::BackgroundQueue::DiskUsage,
+      [found, folder = folder_] { *found = largest_disk_user(folder); },
+      [this, found] {
+        disk_user_ = *found;
+        next_search_ = services_.reactor.clock().now() + minutes(1);
+      });
 }
 
 void AgentHealth::judge() {

@@ -1,7 +1,8 @@
 // AgentHealth is what keeps the agents of a daemon from running tasks: a full disk, or a checkpoint
 // that cannot be written. With such a trouble an agent is degraded.
 //
-// It looks each second. A full disk counts only if a collection of sandboxes has not helped.
+// It looks each second. A full disk counts only if a collection of sandboxes has not helped. The
+// trouble then names the disk, and as soon as that is known, what has filled it.
 #pragma once
 
 #include <string>
@@ -27,12 +28,15 @@ class AgentHealth {
   void look();
   [[nodiscard]] std::string find_trouble() const;
   void judge();
+  void find_disk_user();
 
   DaemonServices services_;
   SandboxGc& collector_;
   std::vector<NodeId> agents_;
   std::string folder_;
   std::string trouble_;
+  std::string disk_user_;  // The result of the latest search. Empty while the disk is not full.
+  Time next_search_;
 };
 
 }  // namespace meseta

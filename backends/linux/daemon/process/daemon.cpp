@@ -19,6 +19,7 @@
 #include "backends/linux/daemon/process/agent_reporter.hpp"
 #include "backends/linux/daemon/process/daemon_address.hpp"
 #include "backends/linux/daemon/process/departure.hpp"
+#include "backends/linux/daemon/process/identity_keeper.hpp"
 #include "backends/linux/daemon/process/network_link.hpp"
 #include "backends/linux/daemon/process/path_answers.hpp"
 #include "backends/linux/daemon/process/request_path.hpp"
@@ -338,6 +339,8 @@ Result<void> Daemon::add_agents() {
         reactor_, log_, options_, agents_.nodes(),
         local_master_ ? &local_master_->network() : nullptr, remote_master_.get()});
     reporter_ = std::make_unique<AgentReporter>(services(), options_, agents_);
+    if (remote_master_)
+      identity_ = std::make_unique<IdentityKeeper>(services(), options_, agents_, *remote_master_);
   }
   // Containers of an earlier process can have networks, whatever the isolators are now.
   if (!options_.launcher && geteuid() == 0) {
@@ -496,6 +499,8 @@ void Daemon::run() {
   reactor_.run();
   log_.write(LogLevel::Info, "stopped", {});
 }
+
+bool Daemon::needs_restart() const { return agent_gate_ && agent_gate_->has_moved(); }
 
 void Daemon::stop() { reactor_.stop(); }
 

@@ -36,6 +36,7 @@ namespace meseta {
 
 class HttpMessenger;
 class AgentReporter;
+class IdentityKeeper;
 class NetworkLink;
 class VolumeTransfers;
 namespace accounts {
@@ -56,6 +57,9 @@ class Daemon {
   void run();             // Until stop().
   void stop();            // Thread-safe.
   void stop_on_signal();  // SIGINT or SIGTERM call stop(). For SIGUSR1 see departure.hpp.
+  // Returns true if run() has ended because the machine has a new address. Only a new process can
+  // announce that address.
+  [[nodiscard]] bool needs_restart() const;
 
   [[nodiscard]] std::uint16_t port() const { return options_.port; }  // On which it listens.
   [[nodiscard]] const Resources& resources() const { return options_.resources; }
@@ -118,6 +122,7 @@ class Daemon {
   std::unique_ptr<NetworkLink> network_link_;   // Null without agents.
   std::unique_ptr<VolumeTransfers> transfers_;  // The same.
   std::unique_ptr<AgentReporter> reporter_;     // Null without agents.
+  std::unique_ptr<IdentityKeeper> identity_;    // Null if the master is local.
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
   Login readers_;

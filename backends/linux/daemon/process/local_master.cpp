@@ -147,6 +147,7 @@ Result<void> LocalMaster::add_accounts() {
       .policy = *options_.security.accounts,
       .machine = {folder, *record, options_.store, options_.work},
       .authority = *authority,
+      .private_range = options_.private_network.range.text(),
       .tls = caller->tls,
       .other_leader = [this] { return candidate_->other(); },
       .wrote = [this](bool written) { static_cast<void>(goes_on(written)); }});

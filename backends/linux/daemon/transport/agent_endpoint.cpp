@@ -7,6 +7,23 @@
 
 namespace meseta {
 
+namespace {
+
+// The principal is part of the identity, so that no other client can hold an agent's id against it.
+std::string identity_of_agent(const std::string& principal, const std::string& id) {
+  return "the agent " + id + (principal.empty() ? "" : " of " + principal);
+}
+
+}  // namespace
+
+// A process that asks for a session. The identity of its claim is empty if it has none yet.
+struct AgentEndpoint::Applicant {
+  IdentityGuard::Claim claim;
+  std::string principal;
+  std::uint32_t encoding = kEncoding;
+  bool is_older = false;
+};
+
 // An agent's process, over all its sessions. They and the watch keep it alive.
 class AgentEndpoint::RemoteAgent final : public RemotePeer,
                                          public std::enable_shared_from_this<RemoteAgent> {
@@ -18,19 +35,19 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
 
   [[nodiscard]] std::shared_ptr<PeerSession> newest() const { return newest_.lock(); }
 
-  void connect(std::shared_ptr<FrameStream> stream, const AgentEndpoint& endpoint,
-               const std::string& principal, std::uint32_t encoding) {
+  void connect(std::shared_ptr<FrameStream> stream, AgentEndpoint& endpoint,
+               const Applicant& applicant) {
+    const std::string& principal = applicant.principal;
+    const auto own = std::make_shared<std::weak_ptr<PeerSession>>();
     PeerSession::Remote remote{.role = PeerRole::Agent,
                                .node = node_,
                                .principal = Text(principal),
-                               .encoding = encoding,
+                               .encoding = applicant.encoding,
                                .accepts_frame = [self = shared_from_this(), &endpoint] {
                                  self->answered();
                                  return endpoint.master_.leading();
                                }};
     if (endpoint.guard_.check) {
-      // Otherwise a session that is not the newest would outlast the machine's secret.
-      if (const auto earlier = newest()) earlier->cut();
       remote.registered = std::bind_front(endpoint.guard_.registered, principal);
       remote.may_register = [&endpoint, principal](const RegisterAgent& greeting) {
         const Result<void> valid = endpoint.guard_.check(principal, greeting);
@@ -39,8 +56,17 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
                             {{"principal", principal}, {"why", valid.error().message}});
         return false;
       };
+    } else if (applicant.claim.identity.empty()) {
+      remote.registered = [&endpoint, own, applicant](AgentId id) {
+        IdentityGuard::Claim claim = applicant.claim;
+        claim.identity = identity_of_agent(applicant.principal, to_string(id));
+        // To end an earlier session is an event, and the master is still handling one.
+        endpoint.reactor_.post([&endpoint, own, claim] {
+          const auto session = own->lock();
+          if (session && session->is_open()) endpoint.identities_.hold(claim, session);
+        });
+      };
     }
-    const auto own = std::make_shared<std::weak_ptr<PeerSession>>();
     remote.network = [&endpoint, own, node = node_](std::string_view message) {
       if (endpoint.network_) endpoint.network_(node, own->lock(), message);
     };
@@ -49,6 +75,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
     const auto session = std::make_shared<PeerSession>(reactor_, router_, log_, std::move(stream),
                                                        std::move(remote));
     *own = session;
+    if (!applicant.claim.identity.empty()) endpoint.identities_.hold(applicant.claim, session);
     router_.set_trouble(node_, {});  // It tells of it again.
     session->begin(router_.accept(*session, node_, endpoint.node_));
     if (!endpoint.notice_.empty()) session->notify(endpoint.notice_);
@@ -133,14 +160,29 @@ void AgentEndpoint::handle(const HttpRequest& request,
                                              ", that of this master, or that of the release "
                                              "before it"));
   }
+  Applicant applicant{.claim = {.process = process,
+                                .address = request.peer_ip,
+                                .doubt = doubt_named(request.parameter("doubt"))},
+                      .principal = identity->value_or(""),
+                      .encoding = *encoding,
+                      .is_older = request.parameter("fields").empty()};
+  constexpr std::size_t kIdBytesMax = 64;
+  const std::string id = request.parameter("agent").substr(0, kIdBytesMax);
+  if (!guard_.check && id.empty()) return accept(applicant, exchange);
+  applicant.claim.identity =
+      guard_.check ? applicant.principal : identity_of_agent(applicant.principal, id);
+  identities_.check(applicant.claim, exchange, [=, this] { accept(applicant, exchange); });
+}
+
+void AgentEndpoint::accept(const Applicant& applicant,
+                           const std::shared_ptr<HttpExchange>& exchange) {
   if (agents_.size() >= agents_max_) forget_others();
-  std::shared_ptr<RemoteAgent>& agent = agents_[process];
+  std::shared_ptr<RemoteAgent>& agent = agents_[applicant.claim.process];
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
   by_node_[agent->node()] = agent.get();
-  if (request.parameter("fields").empty()) older_.insert(agent->node());
-  exchange->upgrade([this, agent, principal = identity->value_or(""),
-                     encoding = *encoding](std::shared_ptr<FrameStream> stream) {
-    agent->connect(std::move(stream), *this, principal, encoding);
+  if (applicant.is_older) older_.insert(agent->node());
+  exchange->upgrade([this, agent, applicant](std::shared_ptr<FrameStream> stream) {
+    agent->connect(std::move(stream), *this, applicant);
   });
 }
 

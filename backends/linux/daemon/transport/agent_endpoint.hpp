@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "backends/linux/daemon/log/event_log.hpp"
+#include "backends/linux/daemon/transport/identity_guard.hpp"
 #include "backends/linux/daemon/transport/session_router.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
 #include "backends/linux/io/net/login.hpp"
@@ -46,6 +47,7 @@ class AgentEndpoint {
     std::function<void(const std::string&, AgentId)> registered;
   };
   void guard(Guard guard) { guard_ = std::move(guard); }
+  [[nodiscard]] IdentityGuard& identities() { return identities_; }
   // To all agents, also to later ones.
   void announce(const std::string& notice);
   void disconnect(const std::string& principal);
@@ -64,6 +66,9 @@ class AgentEndpoint {
  private:
   class RemoteAgent;
 
+  struct Applicant;
+
+  void accept(const Applicant& applicant, const std::shared_ptr<HttpExchange>& exchange);
   void forget_others();
 
   Reactor& reactor_;
@@ -73,6 +78,7 @@ class AgentEndpoint {
   NodeId node_;
   Login login_;
   Guard guard_;
+  IdentityGuard identities_{reactor_, log_, master_};
   NetworkListener network_;
   SideMessages* side_ = nullptr;
   std::string notice_;

@@ -94,7 +94,16 @@ void PeerSession::expect_answers(Duration next) {
   });
 }
 
-void PeerSession::ping() { stream_->write({&kPing, 1}); }
+void PeerSession::ping() {
+  ++pings_;
+  stream_->write({&kPing, 1});
+}
+
+void PeerSession::challenge(std::function<void()> answered) {
+  ping();
+  challenge_ = pings_;
+  challenge_answered_ = std::move(answered);
+}
 
 void PeerSession::notify(const std::string& notice) { stream_->write(kNotice + notice); }
 
@@ -157,6 +166,7 @@ void PeerSession::receive(std::string_view frame) {
   if (frame.front() == kNetwork && remote_.network) remote_.network(frame.substr(1));
   if (frame.front() == kSide && remote_.side) remote_.side(frame.substr(1));
   if (frame.front() == kPing) stream_->write({&kAnswer, 1});
+  if (frame.front() == kAnswer && ++answers_ == challenge_) challenge_answered_();
   if (frame.front() == kTrouble) {
     std::string trouble(frame.substr(1, kTroubleBytesMax));
     std::erase_if(trouble, [](char letter) { return letter < ' ' || letter > '~'; });
@@ -188,6 +198,8 @@ void PeerSession::receive(std::string_view frame) {
     hold_folder_frameworks(greeting);
     message = bodies.make(std::move(greeting));
   }
+  if (remote_.removed && message.is<ShutdownAgent>() && message.as<ShutdownAgent>().gone)
+    remote_.removed();
   router_.deliver(session_, std::move(message));
   reactor_.turn();
 }

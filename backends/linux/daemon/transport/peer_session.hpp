@@ -49,6 +49,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     std::function<void()> late = {};
     std::function<void()> lost = {};
     std::function<void(std::string_view)> noticed = {};
+    std::function<void()> removed = {};  // The master has said that the agent is gone for good.
     // Of an agent. False: the session ends.
     std::function<bool(const RegisterAgent&)> may_register = {};
     std::function<void(AgentId)> registered = {};
@@ -62,6 +63,9 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
 
   void begin(SessionId session);
   void ping();
+  // Sends a ping, and calls `answered` when the peer has answered this very ping. It replaces the
+  // callback of an earlier call.
+  void challenge(std::function<void()> answered);
   void notify(const std::string& notice);
   void send_network(const std::string& message);
   void send_side(std::string_view frame);
@@ -90,7 +94,11 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   std::shared_ptr<FrameStream> stream_;
   Remote remote_;
   SessionId session_;
-  std::uint32_t unanswered_ = 0;        // Pings since the latest frame.
+  std::uint32_t unanswered_ = 0;  // Pings since the latest frame.
+  std::uint64_t pings_ = 0;
+  std::uint64_t answers_ = 0;
+  std::uint64_t challenge_ = 0;  // The number of the ping that `challenge_answered_` waits for.
+  std::function<void()> challenge_answered_;
   std::size_t registration_bytes_ = 0;  // Of the latest frame with one.
   std::size_t registration_hash_ = 0;
   Time answer_awaited_until_;  // The answer to it is on its way.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "api/error_texts.hpp"
+#include "backends/linux/daemon/transport/identity_guard.hpp"
 #include "backends/linux/daemon/transport/leader_search.hpp"
 #include "backends/linux/daemon/transport/peer_session.hpp"
 #include "backends/linux/daemon/transport/side_messages.hpp"
@@ -45,7 +46,8 @@ RemoteMaster::RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& lo
       leader_(addresses_.empty() ? "" : addresses_.front()),
       caller_(std::move(caller)),
       silence_max_(silence_max),
-      query_("process=" + new_secret() + "&fields=1&version="),
+      process_(new_secret()),
+      query_("process=" + process_ + "&fields=1&version="),
       node_(router.add_peer(*this)) {}
 
 RemoteMaster::~RemoteMaster() = default;
@@ -88,9 +90,11 @@ void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t 
   Link& link = links_[from];
   if (link.give_up) link.give_up();
   link = {.address = address, .number = link.number + 1};
+  const std::string claim = claimant_.query ? claimant_.query(from) : "";
   link.give_up = meseta::dial(
-      reactor_, address, caller_, "/peer?" + query_ + std::to_string(encoding),
-      [=, this, &link](Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect) {
+      reactor_, address, caller_, "/peer?" + query_ + std::to_string(encoding) + claim,
+      [=, this, &link](Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect,
+                       unsigned status) {
         link.give_up = nullptr;
         if (stream) return begin_session(from, *std::move(stream), encoding);
         const auto older = encoding_of_older_master(stream.error().message);
@@ -99,6 +103,8 @@ void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t 
           return dial_at(from, redirect, redirects + 1);
         }
         report(link.address + ": " + stream.error().message);
+        if (status == kCopyStatus && claimant_.refused_as_copy) claimant_.refused_as_copy(from);
+        if (status == kRemovedStatus && claimant_.removed) claimant_.removed();
         fail(from);
       },
       address == found_ ? std::exchange(found_connection_, nullptr) : nullptr);
@@ -115,12 +121,14 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
   remember_text(leading_, leader_);
   reported_.clear();
   end_search();
+  if (claimant_.admitted) claimant_.admitted();
   PeerSession::Remote remote{.role = PeerRole::Master,
                              .node = node_,
                              .encoding = encoding,
                              .accepts_frame = [this] { return end_search(), true; },
                              .silence_max = silence_max_,
                              .noticed = noticed_,
+                             .removed = claimant_.removed,
                              .network = network_};
   if (side_ != nullptr) remote.side = std::bind_front(&SideMessages::deliver_to_agent, side_, from);
   if (has_choice() || noticed_) {

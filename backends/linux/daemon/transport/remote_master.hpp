@@ -53,6 +53,17 @@ class RemoteMaster final : public RemotePeer {
   void on_notice(std::function<void(std::string_view)> noticed) { noticed_ = std::move(noticed); }
   void set_addresses(std::vector<std::string> addresses) { addresses_ = std::move(addresses); }
 
+  // These are for the process's claim to its identity. See process/identity_keeper.hpp.
+  struct Claimant {
+    std::function<std::string(NodeId)> query;  // Returns further parameters for a dial, after `&`.
+    std::function<void()> admitted;
+    std::function<void(NodeId)> refused_as_copy;
+    std::function<void()> removed;
+  };
+  void claim_by(Claimant claimant) { claimant_ = std::move(claimant); }
+  // Returns the name by which masters recognize this process.
+  [[nodiscard]] const std::string& process() const { return process_; }
+
   // `heard` gets the messages about the private network. Each session begins with `report()`.
   void on_network(std::function<void(std::string_view)> heard, std::function<std::string()> report);
   void send_network_report();
@@ -94,7 +105,9 @@ class RemoteMaster final : public RemotePeer {
   std::set<std::string> leading_;  // Those that led when they were last heard of.
   Caller caller_;
   Duration silence_max_;
-  std::string query_;               // With the name by which masters recognize this process.
+  std::string process_;
+  std::string query_;  // It ends with the name of the parameter for the encoding.
+  Claimant claimant_;
   std::set<std::string> reported_;  // The errors since the latest session began.
   NodeId node_;
   std::map<NodeId, Link> links_;

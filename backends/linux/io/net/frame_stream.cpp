@@ -167,7 +167,7 @@ void report_refusal(const std::shared_ptr<ClientConnection>& connection, const D
     const std::string target = connection->redirection().value_or("");
     const std::string leader = target.substr(0, target.find('/'));
     dialed(refuse(said.empty() ? connection->status_line() : said),
-           is_address(leader) ? leader : "");
+           is_address(leader) ? leader : "", connection->head().status);
   });
 }
 
@@ -183,19 +183,19 @@ std::function<void()> dial(Reactor& reactor, const std::string& address, const C
   const auto connection =
       open ? open : std::make_shared<ClientConnection>(reactor.io(), caller, kUpgradeLimits);
   const auto wanted = std::make_shared<bool>(true);
-  const Dialed tell = [wanted, dialed = std::move(dialed)](auto stream,
-                                                           const std::string& redirect) {
-    if (*wanted) dialed(std::move(stream), redirect);
+  const Dialed tell = [wanted, dialed = std::move(dialed)](auto stream, const std::string& redirect,
+                                                           unsigned status) {
+    if (*wanted) dialed(std::move(stream), redirect, status);
   };
   const auto answered = [connection, tell](const Result<void>& head) {
     if (!head) {
       connection->socket()->close();
-      return tell(tl::unexpected(head.error()), {});
+      return tell(tl::unexpected(head.error()), {}, 0);
     }
     if (connection->head().status != 101) return report_refusal(connection, tell);
     // The server sends nothing after the head before it has received a frame.
     connection->socket()->expires_never();
-    tell(make_frame_stream(connection->socket()), {});
+    tell(make_frame_stream(connection->socket()), {}, 0);
   };
   const auto connected = [=](const Result<void>& ready) {
     if (!*wanted) return connection->socket()->cut();

@@ -50,9 +50,10 @@ class Socket;
 [[nodiscard]] std::shared_ptr<FrameStream> make_frame_stream(std::shared_ptr<Socket> socket);
 
 // The outcome of dial(). The error is the text of the server's answer, if there was one. `redirect`
-// is the HOST:PORT to which the server has redirected the request, else empty.
-using Dialed =
-    std::function<void(Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect)>;
+// is the HOST:PORT to which the server has redirected the request, else empty. `status` is that of
+// a refusal, else 0.
+using Dialed = std::function<void(Result<std::shared_ptr<FrameStream>> stream,
+                                  const std::string& redirect, unsigned status)>;
 
 // Requests `path` at `address` (address.hpp), and calls `dialed` later. Until then the result gives
 // the request up, and `dialed` is not called. `open`: a connection to that address, or null.

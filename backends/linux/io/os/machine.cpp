@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <net/if.h>
+#include <netdb.h>
 #include <sys/resource.h>
 #include <sys/statvfs.h>
 #include <sys/sysinfo.h>
@@ -11,6 +12,8 @@
 #include <algorithm>
 #include <array>
 #include <thread>
+
+#include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta {
 
@@ -81,6 +84,35 @@ std::vector<std::uint32_t> machine_ips() {
   }
   freeifaddrs(all);
   return ips;
+}
+
+bool is_own_ip(const std::string& ip) {
+  const std::vector<std::uint32_t> own = machine_ips();
+  return ip.starts_with("127.") || std::ranges::count(own, ntohl(inet_addr(ip.c_str()))) > 0;
+}
+
+std::string ip_towards(const std::string& host) {
+  const addrinfo wanted{.ai_family = AF_INET, .ai_socktype = SOCK_DGRAM};
+  addrinfo* found = nullptr;
+  if (getaddrinfo(host.c_str(), "9", &wanted, &found) != 0) return "";
+  const Descriptor probe(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  sockaddr_in own{};
+  socklen_t size = sizeof own;
+  const bool routed = connect(probe.get(), found->ai_addr, found->ai_addrlen) == 0 &&
+                      getsockname(probe.get(), reinterpret_cast<sockaddr*>(&own), &size) == 0;
+  freeaddrinfo(found);
+  std::array<char, INET_ADDRSTRLEN> text{};
+  return routed ? inet_ntop(AF_INET, &own.sin_addr, text.data(), text.size()) : "";
+}
+
+std::string full_hostname() {
+  std::string name = machine_hostname();
+  const addrinfo wanted{.ai_flags = AI_CANONNAME, .ai_socktype = SOCK_STREAM};
+  addrinfo* found = nullptr;
+  if (getaddrinfo(name.c_str(), nullptr, &wanted, &found) != 0) return name;
+  if (found->ai_canonname != nullptr) name = found->ai_canonname;
+  freeaddrinfo(found);
+  return name;
 }
 
 void raise_file_limit() {

@@ -16,12 +16,19 @@ namespace meseta {
 [[nodiscard]] Resources machine_resources(const std::string& work, std::uint32_t agents);
 
 [[nodiscard]] std::string machine_hostname();
+// Returns what `hostname --fqdn` prints. It can wait for a name server.
+[[nodiscard]] std::string full_hostname();
 
 // The address at which others reach a server that listens on `ip`. For 0.0.0.0 (all addresses) it
 // is the first address that is not a loopback address.
 [[nodiscard]] std::string reachable_ip(const std::string& ip);
 // All its IPv4 addresses, in its byte order.
 [[nodiscard]] std::vector<std::uint32_t> machine_ips();
+// Returns true if the address is a loopback address, or if a link of this machine has it.
+[[nodiscard]] bool is_own_ip(const std::string& ip);
+// Returns the address from which this machine would reach the host, or an empty text if it has no
+// route. Nothing is sent to the host.
+[[nodiscard]] std::string ip_towards(const std::string& host);
 
 // Raises the limit of open files and sockets of this process to its maximum.
 void raise_file_limit();

@@ -33,6 +33,10 @@ std::vector<services::Endpoint> endpoints_of(const std::vector<std::string>& add
   return {all.begin(), all.end()};
 }
 
+std::uint64_t word_in_tables(AgentId agent) {
+  return api::FrameworkCodec::agent_id_of(to_string(agent)).word();
+}
+
 std::string obstacle_in(const services::NetworkReport& report, const AgentInfo& agent) {
   std::string why = report.obstacle.empty() ? report.failure : report.obstacle;
   if (why.empty() && services::ip_in(agent.ip.view()) == 0) why = "its agent has no IPv4 address";
@@ -59,6 +63,8 @@ void MasterNetwork::hear(Channel channel, std::string_view report) {
 
 void MasterNetwork::begin() {
   tables_.emplace(options_.terms, now());
+  agents_.clear();
+  for (const auto& [id, agent] : options_.master.registry().agents()) agents_.insert(id);
   for (const auto& [link, process] : processes_) untold_.insert(link);
   flush_soon();
 }
@@ -137,7 +143,8 @@ void MasterNetwork::tell(Link link, Process& process) {
   const std::string obstacle = obstacle_in(process.report, info);
   for (const AgentRecord* const agent : agents) {
     const std::string id = to_string(agent->id);
-    sender.agents.push_back(api::FrameworkCodec::agent_id_of(id).word());
+    sender.agents.push_back(word_in_tables(agent->id));
+    agents_.insert(agent->id);
     news_.obstacles[id] = obstacle;
   }
   if (sender.endpoint.ip == 0) return;
@@ -177,13 +184,25 @@ void MasterNetwork::flush() {
     const std::string bytes = to_bytes(delivery.update);
     for (const Link link : delivery.links) processes_.at(link).channel.send(bytes);
   }
-  const bool has_all =
-      options_.master.agents_reached() >= options_.master.registry().agents().size();
-  const bool lacks_agents = has_inherited_ && !(has_all && untold_.empty());
   const std::size_t known = news_.routed.size();
-  for (auto& entry : tables_->take_routed(now(), lacks_agents))
+  for (auto& entry : tables_->take_routed(now(), missing_agents()))
     news_.routed.push_back(std::move(entry));
   if (news_.routed.size() > known && hurry_) hurry_();
+}
+
+std::size_t MasterNetwork::missing_agents() const {
+  if (!has_inherited_) return 0;
+  const std::size_t known = options_.master.agents_known();
+  const std::size_t absent = known - std::min<std::size_t>(known, options_.master.agents_reached());
+  return std::max(absent, untold_.size());
+}
+
+void MasterNetwork::remove_departed() {
+  std::erase_if(agents_, [this](AgentId agent) {
+    if (options_.master.registry().agent(agent) != nullptr) return false;
+    tables_->remove_agent(word_in_tables(agent));
+    return true;
+  });
 }
 
 void MasterNetwork::look_up_daemons() {
@@ -211,6 +230,7 @@ void MasterNetwork::tick() {
     drop(link, process);
     next = processes_.erase(next);
   }
+  if (tables_ && !spaces_.empty()) remove_departed();
   flush();
   if (!tables_ || spaces_.empty()) return;
   if (auto found = tables_->problems(now()); found != problems_) news_.problems = problems_ = found;

@@ -67,6 +67,8 @@ class MasterNetwork {
   void note_ports(Link link, Process& process, std::vector<std::uint32_t> ports);
   void drop(Link link, Process& process);
   void look_up_daemons();
+  void remove_departed();
+  [[nodiscard]] std::size_t missing_agents() const;
   [[nodiscard]] std::vector<const AgentRecord*> agents_of(const Process& process) const;
   [[nodiscard]] Time now() const { return options_.reactor.clock().now(); }
 
@@ -74,6 +76,7 @@ class MasterNetwork {
   std::function<void()> hurry_;
   std::map<Link, Process> processes_;  // By their first node.
   std::set<Link> untold_;
+  std::set<AgentId> agents_;  // Routers may know these agents.
   std::optional<services::NetworkTables> tables_;
   bool follows_ = false;
   bool has_inherited_ = false;  // There were namespaces at the election.

@@ -37,7 +37,7 @@ TEST(Token, APartOfItOrAWrongLetterIsRefusedAndNotRepeated) {
 }
 
 TEST(Ticket, HoldsOnlyOnItsAgentUntilItsEndAndAsItWasSigned) {
-  const Authority own = Authority::make("cluster", kSomeDay);
+  const Authority own = Authority::make("cluster");
   Ticket ticket{"ci", "ci:1", Role::Team, {"namespace/shop"}, "10.0.0.2:5051", kSomeDay + 1};
   const auto bearer_of = [&](const Authority& signer) {
     return ticket_header(ticket, signer)->substr(std::string_view("Bearer ").size());
@@ -46,7 +46,7 @@ TEST(Ticket, HoldsOnlyOnItsAgentUntilItsEndAndAsItWasSigned) {
   const std::string bearer = bearer_of(own);
   EXPECT_EQ(agent.read(bearer, kSomeDay).value_or(Ticket()), ticket);
   EXPECT_FALSE(agent.read(bearer, kSomeDay + 1));
-  EXPECT_FALSE(agent.read(bearer_of(Authority::make("cluster", kSomeDay)), kSomeDay));
+  EXPECT_FALSE(agent.read(bearer_of(Authority::make("cluster")), kSomeDay));
   for (const char* const other : {"10.0.0.3:5051", Ticket::kForMasters})
     EXPECT_FALSE((TicketReader{own.certificate, other}.read(bearer, kSomeDay)));
   ticket.role = Role::Admin;
@@ -56,7 +56,7 @@ TEST(Ticket, HoldsOnlyOnItsAgentUntilItsEndAndAsItWasSigned) {
 }
 
 TEST(Authority, ACertificateIsRenewedAfterTenDays) {
-  const Authority own = Authority::make("cluster", kSomeDay);
+  const Authority own = Authority::make("cluster");
   const auto issued = own.issue(*public_key_of(new_private_key()), {.ips = {"10.0.0.2"}}, kSomeDay);
   ASSERT_TRUE(issued);
   constexpr std::int64_t kDay = 86'400;
@@ -66,10 +66,19 @@ TEST(Authority, ACertificateIsRenewedAfterTenDays) {
   EXPECT_TRUE(needs_renewal("", kSomeDay));
 }
 
+TEST(Authority, ItsCertificateDoesNotDependOnAClock) {
+  const Authority own = Authority::make("cluster");
+  for (const std::int64_t time : {std::int64_t{0}, kSomeDay, 100 * kSomeDay})
+    EXPECT_TRUE(is_valid_at(own.certificate, time)) << time;
+  const std::string signature = own.sign("text").value_or("");
+  const auto renewed = Authority::with_key("cluster", own.key);
+  ASSERT_TRUE(renewed);
+  EXPECT_TRUE(is_signed(renewed->certificate, "text", signature));
+}
+
 TEST(Authority, ACertificateBehindThePinnedOneIsDropped) {
-  const std::string own = Authority::make("cluster", kSomeDay).certificate;
-  EXPECT_EQ(first_certificate(own + Authority::make("other", kSomeDay).certificate).value_or(""),
-            own);
+  const std::string own = Authority::make("cluster").certificate;
+  EXPECT_EQ(first_certificate(own + Authority::make("other").certificate).value_or(""), own);
 }
 
 }  // namespace

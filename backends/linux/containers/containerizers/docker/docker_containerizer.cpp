@@ -48,6 +48,7 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   std::vector<std::string>& arguments = launch.command.argv;
   arguments = {std::to_string(options_.timeout / milliseconds(1)),
                keeper_protocol::kVariables + std::string("=own")};
+  arguments.push_back(keeper_protocol::kFreeMilli + ("=" + std::to_string(options_.free_milli)));
   // Other frameworks get TASK_FINISHED after `docker stop`, as they do from Mesos.
   if (is_instance) arguments.push_back(keeper_protocol::kTellsStops + std::string("=true"));
   if (request) {
@@ -115,6 +116,7 @@ std::string DockerContainerizer::socket_of(const TaskFolder& folder) const {
 }
 
 void DockerContainerizer::sweep(const std::string& work) const {
+  worker_.limit_images(work);
   if (options_.kill_orphans) worker_.remove_orphans(agent_label(work));
 }
 

@@ -10,6 +10,7 @@
 #include <iterator>
 
 #include "backends/linux/containers/common/task_folder.hpp"
+#include "backends/linux/containers/containerizers/docker/pulled_images.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "engine/resources/compact_json.hpp"
 
@@ -18,6 +19,7 @@ namespace meseta {
 namespace {
 
 constexpr int kEngineRetryMs = 1'000;
+constexpr int kImageRemovalMs = 60'000;
 constexpr Duration kLastRemoval = seconds(2);  // The agent's process ends meanwhile.
 constexpr int kRefusalsMax = 60;               // Then the container is left to the next sweep.
 constexpr std::size_t kRemovalsMax = 10'000;   // Further containers are found as orphans.
@@ -72,6 +74,12 @@ void EngineWorker::remove_orphans(const std::string& label) {
   wake();
 }
 
+void EngineWorker::limit_images(const std::string& work) {
+  const std::lock_guard lock(mutex_);
+  incoming_.works.insert(work);
+  wake();
+}
+
 void EngineWorker::wake() {
   eventfd_write(woken_.get(), 1);
   if (!thread_.joinable()) thread_ = std::thread([this] { run(); });
@@ -87,6 +95,7 @@ void EngineWorker::run() {
     if (!jobs_.labels.empty()) follow_events(engine);
     if (jobs_.sweep) sweep(engine);
     send_removals(wait_limit);
+    remove_images(engine);
   }
   take_jobs();
   send_removals({.timeout = kLastRemoval});
@@ -97,7 +106,7 @@ bool EngineWorker::await_work() {
   if (events_) all[2] = {events_->descriptor(), events_->events(), 0};
   const bool done = jobs_.updates.empty() && jobs_.removals.empty() && !jobs_.sweep &&
                     (events_ || jobs_.labels.empty());
-  poll(all.data(), all.size(), done ? -1 : kEngineRetryMs);
+  poll(all.data(), all.size(), done ? kImageRemovalMs : kEngineRetryMs);
   return all[0].revents == 0;
 }
 
@@ -111,6 +120,7 @@ void EngineWorker::take_jobs() {
     if (jobs_.removals.size() < kRemovalsMax) jobs_.removals[name] = socket;
   }
   jobs_.labels.merge(incoming_.labels);
+  jobs_.works.merge(incoming_.works);
   jobs_.sweep = jobs_.sweep || incoming_.sweep;
   incoming_ = {};
 }
@@ -167,6 +177,14 @@ void EngineWorker::note_if_orphan(const std::string& id, const JsonValue* labels
   if (agent == nullptr || !jobs_.labels.contains(agent->text)) return;
   const JsonValue* const folder = labels->find(kFolderLabel);
   if (folder == nullptr || !has_folder(folder->text)) jobs_.removals[id] = options_.socket;
+}
+
+void EngineWorker::remove_images(DockerEngine& engine) {
+  const auto now = std::chrono::steady_clock::now();
+  if (now < next_image_removal_) return;
+  next_image_removal_ = now + std::chrono::milliseconds(kImageRemovalMs);
+  for (const std::string& work : jobs_.works)
+    docker::PulledImages(work, engine).make_room(options_.free_milli);
 }
 
 void EngineWorker::send_updates(DockerEngine& engine) {

@@ -7,6 +7,7 @@
 // task has ended, and their end shows that the engine restarts.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -34,12 +35,15 @@ class EngineWorker {
   void remove(const std::string& name, const std::string& socket);
   // From now on removes containers that have this label (agent_label) and no folder.
   void remove_orphans(const std::string& label);
+  // From now on removes the pulled images of the agent in this folder when the disk fills up.
+  void limit_images(const std::string& work);
 
  private:
   struct Jobs {
     std::map<std::string, ContainerConfig> updates;  // By the name of the container.
     std::map<std::string, std::string> removals;     // Sockets by the name of the container.
     std::set<std::string> labels;
+    std::set<std::string> works;
     bool sweep = false;  // All containers have to be looked at.
   };
 
@@ -51,6 +55,7 @@ class EngineWorker {
   void sweep(DockerEngine& engine);
   void note_created(DockerEngine& engine, const std::string& id, const JsonValue* labels);
   void note_if_orphan(const std::string& id, const JsonValue* labels);
+  void remove_images(DockerEngine& engine);
   void send_updates(DockerEngine& engine);
   void send_removals(WaitLimit wait_limit);
 
@@ -63,6 +68,7 @@ class EngineWorker {
   Jobs jobs_;
   std::map<std::string, int> refusals_;  // Of removals, by the name of the container.
   std::optional<HttpCall> events_;
+  std::chrono::steady_clock::time_point next_image_removal_;
   JsonLines lines_;  // Of the events.
 };
 

@@ -44,6 +44,8 @@ inline constexpr const char* kImages = "images";
 inline constexpr const char* kTellsStops = "tells-stops";
 // The agent's --docker-registry. The engine does not use it, which the error of a pull says.
 inline constexpr const char* kRegistry = "registry";
+// Thousandths of the engine's disk that should be free before a pull. See pulled_images.hpp.
+inline constexpr const char* kFreeMilli = "free-milli";
 // These have the value of the parameter.
 inline constexpr const char* kEnvFile = "env-file";
 inline constexpr const char* kLabelFile = "label-file";

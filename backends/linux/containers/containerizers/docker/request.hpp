@@ -40,6 +40,8 @@ struct DockerOptions {
   std::shared_ptr<AgentNetwork> private_network;
   std::string images = {};    // The absolute path of --images-dir. Empty: there is none.
   std::string registry = {};  // The value of --docker-registry. Empty if it is Docker's own.
+  // Pulled images are removed while fewer thousandths of the engine's disk are free.
+  std::int64_t free_milli = 150;
 };
 
 // What a container's labels say, so that its agent finds it again.

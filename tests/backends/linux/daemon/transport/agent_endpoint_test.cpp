@@ -29,7 +29,7 @@ class AgentEndpointTest : public testing::Test {
   std::shared_ptr<FrameStream> connect(const std::string& process) {
     std::shared_ptr<FrameStream> stream;
     dial(reactor_, address_, {}, "/peer?process=" + process + "&version=" + peer_version(),
-         [&](const Result<std::shared_ptr<FrameStream>>& dialed, const std::string&) {
+         [&](const Result<std::shared_ptr<FrameStream>>& dialed, const std::string&, unsigned) {
            EXPECT_TRUE(dialed) << dialed.error().message;
            stream = dialed.value_or(nullptr);
            reactor_.stop();

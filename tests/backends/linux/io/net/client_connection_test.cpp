@@ -63,9 +63,10 @@ class ClientConnectionTest : public testing::Test {
   Refused upgrade(const std::string& answer) {
     serve(answer);
     std::optional<Refused> outcome;
-    dial(reactor_, address_, {}, "/peer", [&](const auto& stream, const std::string& redirect) {
-      outcome = {stream ? "" : stream.error().message, redirect};
-    });
+    dial(reactor_, address_, {}, "/peer",
+         [&](const auto& stream, const std::string& redirect, unsigned) {
+           outcome = {stream ? "" : stream.error().message, redirect};
+         });
     EXPECT_TRUE(eventually(reactor_, [&] { return outcome.has_value(); }));
     return outcome.value_or(Refused());
   }

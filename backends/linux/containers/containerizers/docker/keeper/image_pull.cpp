@@ -207,8 +207,13 @@ ErrorOr<void> pull_from_registry(const std::string& name, const ImageReference& 
 
 }  // namespace
 
+// The record of the container is WORK/meta/FRAMEWORK/TASK/docker. See TaskFolder.
+PulledImages pulled_images_of(const ContainerPlan::Docker& container, DockerEngine& engine) {
+  return {container.record.substr(0, container.record.rfind('/')) + "/../../..", engine};
+}
+
 ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const init::Ids& owner,
-                         DockerEngine& engine) {
+                         DockerEngine& engine, Descriptor& hold) {
   const std::string& name = plan.docker.image;
   const auto image = parse_image_reference(name, kDockerHub);
   TRY(image);
@@ -232,7 +237,18 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
   }
   const auto chosen = login_for_engine(*login, *image, plan, owner, engine);
   TRY(chosen);
-  return pull_from_registry(name, *image, *chosen, wish, not_loaded, records, engine);
+  const PulledImages own = pulled_images_of(plan.docker, engine);
+  own.make_room(wish.free_milli);
+  const std::string before = own.id_of(name);
+  const auto pull = [&] {
+    return pull_from_registry(name, *image, *chosen, wish, not_loaded, records, engine);
+  };
+  auto pulled = pull();
+  const bool lacks_space =
+      !pulled && pulled.error().message.find("no space left") != std::string::npos;
+  if (lacks_space && own.make_room(PulledImages::kAll)) pulled = pull();
+  if (pulled) hold = own.note_pulled(name, before);
+  return pulled;
 }
 
 }  // namespace meseta::docker

@@ -21,6 +21,7 @@
 #include "backends/linux/containers/containerizers/docker/keeper/gpu_request.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/image_pull.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/json_edits.hpp"
+#include "backends/linux/containers/containerizers/docker/keeper/log_limit.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/network_wait.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/parameter_files.hpp"
 #include "backends/linux/containers/containerizers/docker/keeper/private_images.hpp"
@@ -192,6 +193,7 @@ Result<void> Launch::take_steps() {
     TRY(take("pull", &Launch::pull));
     TRY(take("mount", &Launch::create));
   }
+  image_hold_ = Descriptor();
   return take("run", &Launch::start);
 }
 
@@ -217,12 +219,14 @@ Result<void> Launch::fetch() {
 }
 
 Result<void> Launch::pull() {
-  const auto pulled = pull_image(plan_,
-                                 {.forced = always_pulls(),
-                                  .platform = platform_query(),
-                                  .folder = orders_.last(keeper_protocol::kImages),
-                                  .unused_registry = orders_.last(keeper_protocol::kRegistry)},
-                                 owner_, engine_);
+  const auto pulled =
+      pull_image(plan_,
+                 {.forced = always_pulls(),
+                  .platform = platform_query(),
+                  .folder = orders_.last(keeper_protocol::kImages),
+                  .unused_registry = orders_.last(keeper_protocol::kRegistry),
+                  .free_milli = std::atoll(orders_.last(keeper_protocol::kFreeMilli).c_str())},
+                 owner_, engine_, image_hold_);
   denied_ = failed_as(pulled, ErrorKind::Denied);
   if (!pulled) return refuse(pulled.error().message);
   return {};
@@ -275,6 +279,8 @@ Result<void> Launch::prepare() {
   auto request = with_parameter_files(plan_.docker.request, orders_, user);
   TRY(request);
   request = with_gpus(*request, plan_, engine_);
+  TRY(request);
+  request = with_log_limit(*request, engine_);
   TRY(request);
   request_ = *std::move(request);
   return {};
@@ -348,6 +354,7 @@ Result<void> Launch::join_networks() {
 Result<void> Launch::admit_user() {
   const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
   if (!state || !state->good()) return failure_of(state);
+  pulled_images_of(plan_.docker, engine_).note_used(state->value("Image"));
   const auto user = find_user(state->value("Config.User"), container_.id, engine_);
   TRY(user);
   const std::string field = orders_.last(keeper_protocol::kNeedsRoot);

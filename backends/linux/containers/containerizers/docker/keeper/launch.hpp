@@ -77,8 +77,9 @@ class Launch {
   std::string report_;
   bool ended_ = false;
   bool created_ = false;
-  bool denied_ = false;   // The registry has refused the pull for lack of a login.
-  bool missing_ = false;  // The engine did not have the image.
+  bool denied_ = false;    // The registry has refused the pull for lack of a login.
+  bool missing_ = false;   // The engine did not have the image.
+  Descriptor image_hold_;  // Keeps a pulled image until the container uses it.
   ImageVolumes image_volumes_;
   Launched container_;
 };

@@ -1,0 +1,223 @@
+#include "backends/linux/containers/private_network/firewall_check.hpp"
+
+#include <arpa/inet.h>
+#include <linux/if_ether.h>
+#include <linux/if_packet.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <sstream>
+
+#include "backends/linux/containers/netlink/filters.hpp"
+#include "backends/linux/containers/netlink/queueing.hpp"
+#include "backends/linux/io/os/machine.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta::private_network {
+
+namespace {
+
+// The packets of the check have this IP id and this source port.
+constexpr std::uint16_t kCheckId = 19'795;
+constexpr std::uint16_t kCheckPort = 1;
+constexpr std::uint32_t kHttpsKey = 443;  // A firewall that lets anything out lets this out.
+
+// The counters stand in the order of Counts. The last rule drops the refusals of a firewall.
+constexpr const char* kCheckChains = R"(
+  chain check_before {
+    type filter hook forward priority -500
+    ip id $id th sport 1 iifname $link counter
+    ip id $id th sport 1 oifname $link counter
+  }
+  chain check_after {
+    type filter hook postrouting priority 99
+    ip id $id th sport 1 ip saddr $router counter drop
+    ip id $id th sport 1 oifname $link counter drop
+    ip daddr $outsider ip id != $id drop
+  }
+)";
+
+struct CheckCounts {
+  long outgoing_entered = 0;
+  long incoming_entered = 0;
+  long outgoing_passed = 0;
+  long incoming_passed = 0;
+};
+
+Result<CheckCounts> read_counts(const std::string& table) {
+  constexpr std::string_view kCounter = "counter packets ";
+  const auto listing = run_tool({"nft", "--terse", "list", "table", "ip", table});
+  TRY(listing);
+  std::array<long, 4> counts{};
+  std::size_t at = 0;
+  for (long& count : counts) {
+    at = listing->find(kCounter, at);
+    if (at == std::string::npos) return refuse("the table has no counters");
+    count = std::atol(listing->c_str() + (at += kCounter.size()));
+  }
+  return CheckCounts{counts[0], counts[1], counts[2], counts[3]};
+}
+
+struct Outside {
+  Ip ip = 0;
+  int link = 0;
+};
+
+Result<Outside> find_outside(netlink::Socket& machine) {
+  constexpr int kLanPrefixMax = 29;
+  const auto routes = netlink::routes(machine);
+  TRY(routes);
+  const auto widest = std::ranges::min_element(*routes, {}, [](const netlink::Route& one) {
+    return std::pair(one.to.prefix, one.priority);
+  });
+  if (widest == routes->end() || widest->to.prefix > kLanPrefixMax)
+    return refuse("the machine has no network");
+  if (widest->to.prefix == 0) return Outside{services::ip_in(kOutsider), widest->link};
+  Ip ip = widest->to.ip + 1;
+  while (is_own_ip(services::ip_text(ip)) && ip < widest->to.ip + 6) ++ip;
+  return Outside{ip, widest->link};
+}
+
+using Words = std::vector<std::uint16_t>;
+
+std::uint16_t checksum_of(const Words& words) {
+  std::uint32_t sum = 0;
+  for (const std::uint16_t word : words) sum += word;
+  while (sum > UINT16_MAX) sum = (sum & UINT16_MAX) + (sum >> 16U);
+  return static_cast<std::uint16_t>(~sum);
+}
+
+// Returns a SYN of TCP or an empty datagram, in the byte order of the network. Its time to live
+// ends at the next machine, in case that a reload of the firewall has just removed our table.
+Words check_packet(Ip from, Ip to, std::uint32_t port_key) {
+  constexpr std::uint16_t kVersionAndLength = 0x4500;
+  constexpr std::uint16_t kTimeToLive = 0x0200;
+  constexpr std::uint16_t kSyn = 0x5002;
+  const bool is_udp = port_key > UINT16_MAX;
+  const auto port = static_cast<std::uint16_t>(port_key);
+  const std::uint16_t protocol = is_udp ? IPPROTO_UDP : IPPROTO_TCP;
+  const Words ends{static_cast<std::uint16_t>(from >> 16U), static_cast<std::uint16_t>(from),
+                   static_cast<std::uint16_t>(to >> 16U), static_cast<std::uint16_t>(to)};
+  Words body{kCheckPort, port, 8, 0};  // UDP needs no checksum.
+  if (!is_udp) {
+    body = {kCheckPort, port, 0, 1, 0, 0, kSyn, 1'024, 0, 0};
+    Words covered = body;
+    covered.insert(covered.end(), ends.begin(), ends.end());
+    covered.insert(covered.end(), {protocol, static_cast<std::uint16_t>(2 * body.size())});
+    body[8] = checksum_of(covered);
+  }
+  Words packet{kVersionAndLength,
+               static_cast<std::uint16_t>(20 + 2 * body.size()),
+               kCheckId,
+               0,
+               static_cast<std::uint16_t>(kTimeToLive | protocol),
+               0};
+  packet.insert(packet.end(), ends.begin(), ends.end());
+  packet[5] = checksum_of(packet);
+  packet.insert(packet.end(), body.begin(), body.end());
+  for (std::uint16_t& word : packet) word = htons(word);
+  return packet;
+}
+
+// The router gives all that it forwards its own address, so no instance can use this filter.
+Result<void> receive_as_from(const Outside& outside, netlink::Socket& machine,
+                             const netlink::Link& link) {
+  constexpr int kSourceOffset = 12;
+  const netlink::Filter wanted{.keys = {{{kSourceOffset, UINT32_MAX}, outside.ip}},
+                               .action = netlink::Filter::Action::Receive,
+                               .target = outside.link};
+  const auto present = netlink::find_filter(machine, link, wanted.place);
+  TRY(present);
+  if (*present == wanted) return {};
+  TRY(*present ? netlink::remove_filter(machine, link, wanted.place)
+               : netlink::add_ingress(machine, link));
+  return netlink::add_filter(machine, link, wanted);
+}
+
+// This runs in the router, and bypasses its rules.
+Result<void> send_to_machine(const std::vector<Words>& packets, const netlink::Mac& receiver) {
+  const auto uplink = netlink::Socket::open().and_then(
+      [](netlink::Socket socket) { return netlink::get_link(socket, kUplink); });
+  TRY(uplink);
+  const Descriptor sender(socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  sockaddr_ll to{.sll_family = AF_PACKET,
+                 .sll_protocol = htons(ETH_P_IP),
+                 .sll_ifindex = uplink->index,
+                 .sll_halen = ETH_ALEN};
+  std::ranges::copy(receiver, std::begin(to.sll_addr));
+  for (const Words& packet : packets) {
+    if (sendto(sender.get(), packet.data(), 2 * packet.size(), 0,
+               reinterpret_cast<const sockaddr*>(&to), sizeof to) < 0)
+      return refuse("the router cannot send");
+  }
+  return {};
+}
+
+// Returns the chains of others at the forward hook, as `TABLE CHAIN`. If some drop by default, it
+// returns only these. FORWARD of iptables does not count as such, because our rules are in it.
+std::vector<std::string> forward_chains_in(const std::string& listing) {
+  std::vector<std::string> all;
+  std::vector<std::string> dropping;
+  std::string table;
+  std::string chain;
+  std::istringstream lines(listing);
+  for (std::string line; std::getline(lines, line);) {
+    std::array<std::string, 4> words;
+    std::istringstream(line) >> words[0] >> words[1] >> words[2] >> words[3];
+    const bool is_ours = words[2].starts_with(kRouterLinkPrefix);
+    if (words[0] == "table")
+      table = (words[1] == "ip" || words[1] == "inet") && !is_ours ? words[1] + " " + words[2] : "";
+    if (words[0] == "chain") chain = words[1];
+    if (words[0] != "type" || words[3] != "forward" || table.empty()) continue;
+    all.push_back("`" + table + " " + chain + "`");
+    if (line.ends_with("policy drop;") && chain != "FORWARD") dropping.push_back(all.back());
+  }
+  return dropping.empty() ? all : dropping;
+}
+
+}  // namespace
+
+std::string firewall_check_script() {
+  return "  define id = " + std::to_string(kCheckId) + "\n  define outsider = " + kOutsider +
+         kCheckChains;
+}
+
+Result<BlockedWays> check_firewall(const Router& router, std::optional<std::uint32_t> port) {
+  auto machine = netlink::Socket::open();
+  TRY(machine);
+  const auto link = netlink::get_link(*machine, router.link_name());
+  TRY(link);
+  const auto outside = find_outside(*machine);
+  TRY(outside);
+  std::vector<Words> packets{check_packet(router.uplink(), outside->ip, kHttpsKey)};
+  const Ip own = services::ip_in(ip_towards(services::ip_text(outside->ip)));
+  if (port && own != 0 && receive_as_from(*outside, *machine, *link))
+    packets.push_back(check_packet(outside->ip, own, *port));
+  const auto before = read_counts(link->name);
+  TRY(before);
+  TRY(router.inside().run(
+      [&] { return send_to_machine(packets, link->mac.value_or(netlink::Mac())); }));
+  const auto after = read_counts(link->name);
+  TRY(after);
+  return BlockedWays{.outgoing = after->outgoing_entered > before->outgoing_entered &&
+                                 after->outgoing_passed == before->outgoing_passed,
+                     .incoming = after->incoming_entered > before->incoming_entered &&
+                                 after->incoming_passed == before->incoming_passed};
+}
+
+std::string firewall_fault(BlockedWays blocked, const std::string& chains,
+                           const std::string& link) {
+  constexpr std::size_t kChainsMax = 3;
+  std::vector<std::string> ways;
+  if (blocked.outgoing) ways.emplace_back("from instances to the outside");
+  if (blocked.incoming) ways.emplace_back("from the outside to published ports");
+  std::vector<std::string> suspects = forward_chains_in(chains);
+  suspects.resize(std::min(suspects.size(), kChainsMax));
+  return "the firewall blocks connections " + separated(ways, " and ") + "; let " +
+         (suspects.empty() ? "it" : "its chain " + separated(suspects, " or ")) +
+         " accept forwarded packets from and to the link " + link;
+}
+
+}  // namespace meseta::private_network

@@ -1,0 +1,41 @@
+// The firewall check sends packets through the machine's firewall, to see what it lets pass.
+//
+//     outgoing   router --> link --> forward hook --> counted and dropped
+//     incoming   router --> link ~~> received by the link to the outside --> published port
+//                                    --> forward hook --> counted and dropped
+//
+// The packets never leave the machine. They have the address kOutsider, or, on a machine without a
+// default route, an address of one of its networks. A way counts as blocked only if a packet has
+// entered the forward hook and has not come out of it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "backends/linux/containers/private_network/router.hpp"
+
+namespace meseta::private_network {
+
+inline constexpr const char* kOutsider = "192.0.2.213";  // It is reserved for examples.
+
+// Returns the chains that the machine's table needs for the check.
+[[nodiscard]] std::string firewall_check_script();
+
+struct BlockedWays {
+  bool outgoing = false;
+  bool incoming = false;
+
+  [[nodiscard]] bool any() const { return outgoing || incoming; }
+};
+// `port` is the key of a published port, if there is one. It refuses if it cannot send.
+[[nodiscard]] Result<BlockedWays> check_firewall(const Router& router,
+                                                 std::optional<std::uint32_t> port);
+
+// Returns a sentence that says what is blocked and where. `chains` is the output of
+// `nft list chains`.
+[[nodiscard]] std::string firewall_fault(BlockedWays blocked, const std::string& chains,
+                                         const std::string& link);
+
+}  // namespace meseta::private_network

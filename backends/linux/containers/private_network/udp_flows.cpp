@@ -1,0 +1,46 @@
+#include "backends/linux/containers/private_network/udp_flows.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <sstream>
+
+#include "backends/linux/io/os/machine.hpp"
+
+namespace meseta::private_network {
+
+// A line has `src=`, `dst=`, `sport=` and `dport=` of the first packet, and then those of a reply.
+std::set<Endpoint> misled_flows(const std::string& listing, const std::vector<Ip>& own,
+                                const Router::Ports& ports, Ip router) {
+  constexpr Ip kLoopbackNetwork = 127;
+  std::set<Endpoint> misled;
+  std::istringstream lines(listing);
+  for (std::string line; std::getline(lines, line);) {
+    std::vector<std::string> values;
+    std::istringstream words(line);
+    for (std::string word; words >> word;) {
+      const std::string key = word.substr(0, word.find('=') + 1);
+      if (key == "src=" || key == "dst=" || key == "dport=")
+        values.push_back(word.substr(key.size()));
+    }
+    if (values.size() < 4) continue;
+    const Endpoint to{services::ip_in(values[1]),
+                      static_cast<std::uint16_t>(std::atoi(values[2].c_str()))};
+    if (std::ranges::count(own, to.ip) == 0) continue;
+    const std::uint32_t key = services::PublishedPort{.port = to.port, .udp = true}.key();
+    const bool is_published = ports.open.contains(key) ||
+                              (ports.loopback.contains(key) && to.ip >> 24U == kLoopbackNetwork);
+    const Ip receiver = services::ip_in(values[3]);
+    if (receiver == (is_published ? to.ip : router)) misled.insert(to);
+  }
+  return misled;
+}
+
+void forget_misled_flows(const Router::Ports& ports, Ip router) {
+  const std::string listing = run_tool({"conntrack", "-L", "-p", "udp"}).value_or("");
+  for (const Endpoint& to : misled_flows(listing, machine_ips(), ports, router)) {
+    static_cast<void>(run_tool({"conntrack", "-D", "-p", "udp", "--orig-dst",
+                                services::ip_text(to.ip), "--dport", std::to_string(to.port)}));
+  }
+}
+
+}  // namespace meseta::private_network

@@ -1,0 +1,73 @@
+#include "backends/linux/daemon/process/identity_keeper.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/linux/accounts/machine_marks.hpp"
+#include "backends/linux/containers/private_network/agent_network.hpp"
+#include "backends/linux/daemon/process/local_agents.hpp"
+#include "backends/linux/daemon/transport/identity_guard.hpp"
+#include "backends/linux/daemon/transport/remote_master.hpp"
+#include "engine/event/messages.hpp"
+#include "engine/event/registration_messages.hpp"
+
+namespace meseta {
+
+IdentityKeeper::IdentityKeeper(const DaemonServices& services, const DaemonOptions& options,
+                               const LocalAgents& agents, RemoteMaster& master)
+    : services_(services), options_(options), agents_(agents) {
+  if (!options.security.machine_folder.empty()) {
+    folder_.emplace(options.security.machine_folder);
+    process_lock_ = accounts::announce_agent_process(*folder_, master.process());
+    is_copy_ = accounts::is_marked_as_copy(*folder_);
+  }
+  master.claim_by({.query = std::bind_front(&IdentityKeeper::query, this),
+                   .admitted = [this] { note_admission(); },
+                   .refused_as_copy = [this](NodeId node) { yield(node); },
+                   .removed = [this] { leave(); }});
+}
+
+std::string IdentityKeeper::query(NodeId node) const {
+  using Doubt = IdentityClaims::Doubt;
+  std::string text;
+  const std::vector<NodeId>& nodes = agents_.nodes();
+  const AgentId id = agents_.agents().at(std::ranges::find(nodes, node) - nodes.begin())->id();
+  // An id without a cluster can belong to another agent in another cluster.
+  if (id.valid() && id.cluster.valid()) text += "&agent=" + to_string(id);
+  Doubt doubt = folder_ ? accounts::doubt_of(*folder_) : Doubt::None;
+  if (is_copy_) doubt = Doubt::RefusedBefore;
+  return doubt == Doubt::None ? text : text + "&doubt=" + std::string(word_of(doubt));
+}
+
+void IdentityKeeper::note_admission() {
+  has_yielded_ = false;
+  if (std::exchange(is_copy_, false) && folder_) accounts::mark_as_copy(*folder_, false);
+}
+
+void IdentityKeeper::yield(NodeId node) {
+  if (std::exchange(has_yielded_, true)) return;
+  is_copy_ = true;
+  if (folder_) accounts::mark_as_copy(*folder_, true);
+  const std::string remedy =
+      folder_ ? "run `meseta leave --delete-data` here, and then `meseta join` with a new token "
+                "and another host name"
+              : "start this agent with an empty --work-dir";
+  services_.log.write(LogLevel::Error, "machine_is_copy", {{"to_join_as_new_machine", remedy}});
+  Reactor& reactor = services_.reactor;
+  reactor.loop().post(node, AgentRefused{Text("Another machine runs as this agent")},
+                      reactor.clock().now());
+  options_.containers.private_network->withdraw();
+}
+
+// Without accounts, nothing has verified the master, and only the engine obeys it.
+void IdentityKeeper::leave() {
+  if (!folder_ || std::exchange(has_left_, true)) return;
+  services_.log.write(LogLevel::Error, "machine_removed",
+                      {{"to_join_again", "run `meseta leave` here, and then `meseta join`"}});
+  Reactor& reactor = services_.reactor;
+  for (const NodeId node : agents_.nodes())
+    reactor.loop().post(node, UnregisterAgent{}, reactor.clock().now());
+  options_.containers.private_network->withdraw();
+}
+
+}  // namespace meseta

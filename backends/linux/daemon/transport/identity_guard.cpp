@@ -1,0 +1,102 @@
+#include "backends/linux/daemon/transport/identity_guard.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "backends/linux/daemon/transport/peer_session.hpp"
+#include "services/network/ip_range.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::array<std::string_view, 3> kDoubtWords{"", "lost_address", "refused_before"};
+constexpr Duration kClaimPoll = milliseconds(20);
+constexpr Duration kClaimWaitMax = IdentityClaims::kAnswerWait + seconds(2);
+// The guard remembers at least this many identities beyond the agents of the registry.
+constexpr std::size_t kEndedIdentitiesMax = 1'000;
+
+}  // namespace
+
+std::string_view word_of(IdentityClaims::Doubt doubt) {
+  return kDoubtWords.at(static_cast<std::size_t>(doubt));
+}
+
+IdentityClaims::Doubt doubt_named(std::string_view word) {
+  const auto* const found = std::ranges::find(kDoubtWords, word);
+  return found == kDoubtWords.end()
+             ? IdentityClaims::Doubt::None
+             : static_cast<IdentityClaims::Doubt>(found - kDoubtWords.begin());
+}
+
+IdentityGuard::IdentityGuard(Reactor& reactor, EventLog& log, const Master& master)
+    : reactor_(reactor), log_(log), master_(master) {}
+
+// A refused copy waits as long as the master waits before it gives an agent up.
+void IdentityGuard::follow_epoch() {
+  if (claims_ && epoch_ == master_.epoch()) return;
+  epoch_ = master_.epoch();
+  const MasterOptions& options = master_.options();
+  claims_.emplace(options.agent_ping_interval * std::int64_t{options.agent_pings_missed_max});
+  sessions_.clear();
+}
+
+void IdentityGuard::forget_ended() {
+  if (sessions_.size() < 2 * master_.registry().agents().size() + kEndedIdentitiesMax) return;
+  std::erase_if(sessions_, [this](const auto& one) {
+    if (!one.second.expired()) return false;
+    claims_->forget(one.first);
+    return true;
+  });
+}
+
+std::shared_ptr<PeerSession> IdentityGuard::session_of(const std::string& identity) {
+  auto session = sessions_[identity].lock();
+  return session && session->is_open() ? session : nullptr;
+}
+
+void IdentityGuard::check(Claim claim, std::shared_ptr<HttpExchange> exchange,
+                          std::function<void()> admitted) {
+  follow_epoch();
+  forget_ended();
+  claim.since = reactor_.clock().now();
+  decide(claim, exchange, admitted);
+}
+
+void IdentityGuard::decide(const Claim& claim, const std::shared_ptr<HttpExchange>& exchange,
+                           const std::function<void()>& admitted) {
+  using Verdict = IdentityClaims::Verdict;
+  if (!master_.leading() || epoch_ != master_.epoch())
+    return exchange->answer(refused(503, "This master is not the leader"));
+  const Time now = reactor_.clock().now();
+  const auto holder = session_of(claim.identity);
+  const Verdict verdict = claims_->judge(claim, holder != nullptr, now);
+  if (verdict == Verdict::Admit) return admitted();
+  if (verdict == Verdict::Refuse) {
+    log_.write(LogLevel::Warning, "copy_refused",
+               {{"identity", claim.identity}, {"address", services::ip_text(claim.address)}});
+    return exchange->answer(refused(
+        kCopyStatus, "Another machine runs as " + claim.identity + ", so this one is a copy"));
+  }
+  if (verdict == Verdict::Ping) {
+    holder->challenge(
+        [this, identity = claim.identity, now] { claims_->note_answer(identity, now); });
+  }
+  if (now - claim.since >= kClaimWaitMax || exchange->disconnected()) {
+    return exchange->answer(
+        refused(503, "The leader waits for the machine that has run as " + claim.identity));
+  }
+  reactor_.after(kClaimPoll, [=, this] { decide(claim, exchange, admitted); });
+}
+
+void IdentityGuard::hold(const Claim& claim, const std::shared_ptr<PeerSession>& session) {
+  follow_epoch();
+  const auto earlier = session_of(claim.identity);
+  if (earlier == session) return;
+  sessions_[claim.identity] = session;
+  claims_->hold(claim);
+  if (earlier) earlier->cut();
+}
+
+}  // namespace meseta
