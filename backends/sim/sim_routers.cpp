@@ -54,6 +54,9 @@ void SimRouters::follow_leader(Time now) {
   for (Router& router : routers_) router.connected_since = router.behind_since = kTimeMax;
   if (!leads) return;
   tables_.emplace(services::NetworkTerms(), now);
+  std::set<std::uint64_t> numbers;
+  while (numbers.size() < routers_.size()) numbers.insert(numbers.size() + 1);
+  tables_->expect(std::move(numbers));
   epoch_ = leader->epoch();
   leader_ = {0};
   while (world_.master(leader_.value) != leader) ++leader_.value;
@@ -200,8 +203,8 @@ void SimRouters::due(std::uint64_t, std::uint32_t, Time now) {
       }
     }
     const auto connected = std::ranges::count_if(sessions_, &Session::agent);
-    const auto missing = std::max<std::int64_t>(0, world_.leader()->agents_known() - connected);
-    for (auto& entry : tables_->take_routed(now, static_cast<std::size_t>(missing))) {
+    if (std::cmp_greater_equal(connected, world_.leader()->agents_known())) tables_->expect({});
+    for (auto& entry : tables_->take_routed(now)) {
       const auto latest = entries_.find(entry->service);
       if (latest != entries_.end() && latest->second == entry) routed_[entry->service] = entry;
     }

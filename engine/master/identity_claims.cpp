@@ -15,8 +15,11 @@ Duration IdentityClaims::wait_for(const Claim& claim, const Holder& holder,
 
 IdentityClaims::Verdict IdentityClaims::judge(const Claim& claim, bool is_connected, Time now) {
   Holder& holder = holders_[claim.identity];
-  const bool is_holder = !holder.process.empty() && holder.address == claim.address &&
-                         (claim.process.empty() || claim.process == holder.process);
+  const bool is_same_process = claim.process == holder.process;
+  const bool is_holder = !holder.process.empty() &&
+                         (holder.address == claim.address
+                              ? is_same_process || claim.process.empty()
+                              : is_same_process && claim.is_command && claim.doubt == Doubt::None);
   const Duration wait = wait_for(claim, holder, is_connected);
   if (is_holder || wait == Duration{}) return Verdict::Admit;
   if (is_connected && holder.answered_ping >= claim.since) return Verdict::Refuse;

@@ -37,6 +37,7 @@ class IdentityClaims {
     std::uint32_t address = 0;  // The source of the request.
     Doubt doubt = Doubt::None;
     Time since;
+    bool is_command = false;  // A command beside `process` asks. It can use another route.
   };
   // After Ping, the caller pings the holder and reports its answer. After Ping and Wait, it asks
   // again shortly.

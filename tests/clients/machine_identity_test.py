@@ -47,10 +47,10 @@ class Identities(JoinedCase):
     def test_no_command_on_a_copy_harms_the_original(self) -> None:
         before = self.processes(), self.addresses()
         unstarted, copy = self.copy_of_second(), self.copy_of_second()
-        self.assertIn("is a copy of second", unstarted.refusal("join", "--ip", unstarted.ip, *unstarted.flags))
-        self.assertIn("This copy of second has left", unstarted.run("leave", "--dir", unstarted.folder, "--yes"))
+        self.assertIn("as a copy of second", unstarted.refusal("join", "--ip", unstarted.ip, *unstarted.flags))
+        self.assertIn("the cluster keeps second", unstarted.run("leave", "--dir", unstarted.folder, "--yes"))
         copy.begin("join")
-        wait_until(lambda: "is a copy of second" in (copy.home / "errors").read_text(encoding="utf-8"))
+        wait_until(lambda: "as a copy of second" in (copy.home / "errors").read_text(encoding="utf-8"))
         self.assertIn("meseta leave --delete-data", copy.log("agent"))
         self.assertIn(f"a second machine at {copy.ip}", self.first.refusal("doctor"))
         self.second.stop()
@@ -58,10 +58,20 @@ class Identities(JoinedCase):
         self.assertIn("This copy of second has left", copy.run("leave", "--dir", copy.folder, "--delete-data", "--yes"))
         self.assertEqual((self.processes(), self.addresses()), before)
         self.assertTrue(self.is_served())
+        copy.stop()
         copy.flags[copy.flags.index("second")] = "third"
         copy.start("join", self.token)
         self.assertIn("second has left the cluster", self.second.run("leave", "--dir", self.second.folder, "--yes"))
         self.assertEqual(sorted(self.addresses()), ["first", "third"])
+
+    def test_the_original_returns_after_a_copy_has_taken_its_place(self) -> None:
+        self.second.stop()
+        copy = self.copy_of_second()
+        copy.start("join")
+        self.assertEqual(self.addresses()["second"], copy.ip)
+        copy.stop()
+        self.second.start("join")
+        self.assertEqual(self.addresses()["second"], self.second.ip)
 
     def test_an_agent_follows_a_new_address_while_it_runs_and_while_it_is_down(self) -> None:
         before, address = self.processes(), self.second.ip
@@ -88,7 +98,7 @@ class Identities(JoinedCase):
         drop_no_packets()
         self.second.begin("join")
         wait_until(lambda: not self.processes() and "meseta" not in self.machines[1].run("ip link; nft list ruleset"))
-        self.assertIn("machine_removed", self.second.log("agent"))
+        wait_until(lambda: "this machine was removed" in (self.second.home / "errors").read_text(encoding="utf-8"))
 
 
 if __name__ == "__main__":

@@ -154,7 +154,7 @@ class OwnEtcd(JoinedCase):
 
         copy = self.host("second", network=Machine(), etcd=True)
         shutil.copytree(second.folder, copy.folder)
-        self.assertIn("is a copy of second", copy.refusal("join", "--ip", copy.ip, *copy.flags))
+        self.assertIn("as a copy of second", copy.refusal("join", "--ip", copy.ip, *copy.flags))
         self.assertIn("This copy of second has left", copy.run("leave", "--dir", copy.folder))
         self.assertEqual(self.members(first), {"first": "voter", "second": "voter"})
 

@@ -97,6 +97,8 @@ FIREWALLS = {
                                             "blocks connections from the outside to published ports;"),
     "a rule is aimed at Meseta": Row("iptables -I FORWARD -i meseta+ -m conntrack --ctstate NEW -j DROP",
                                      "blocks connections from instances to the outside;"),
+    "a VPN takes all routes": Row("ip route add default dev wire table 52; ip rule add to 10.0.0.0/8 lookup 52",
+                                  "a routing rule, such as that of a VPN", "ip rule delete to 10.0.0.0/8 lookup 52"),
     "iptables drops DNS": Row("iptables -I FORWARD -p udp --dport 53 -j DROP", f"no answer from the name server {OUTSIDE}"),
 }
 
@@ -145,7 +147,7 @@ class UntidyHosts(JoinedCase):
                 self.up()
                 wait_until(self.works)
                 self.node.run("down", "-n", "shop", "--yes")
-                wait_until(lambda: "meseta" not in self.machine.run("iptables -S; nft list ruleset"))
+                wait_until(lambda: "meseta" not in self.machine.run("iptables -S; nft list tables"))
                 self.assertIn("-P FORWARD DROP", self.machine.run("iptables -S FORWARD"))
 
     def test_a_local_resolver(self) -> None:
@@ -158,7 +160,9 @@ class UntidyHosts(JoinedCase):
                 self.up(WEB | {"environment": {"ROUND": str(number)}})
                 wait_until(self.works)
                 self.assertEqual(self.inside("sh", "-c", "printf abc | busybox nc 10.208.0.1 53"), "cba")
-        self.up(WEB | {"publish": [], "networks": [{"name": "back", "internal": True}]})
+        RESOLVER.write_text(f"nameserver {OUTSIDE}\n", encoding="utf-8")
+        wait_until(lambda: self.inside("cat", "/etc/resolv.conf") == f"nameserver {OUTSIDE}\n")
+        self.up(WEB | {"publish": [], "ports": [80], "networks": [{"name": "back", "internal": True}]})
         wait_until(lambda: self.inside("sh", "-c", "printf abc | busybox nc 10.208.0.1 53 || echo refused") == "refused\n")
 
     def test_an_overlapping_network(self) -> None:

@@ -53,10 +53,11 @@ TEST_F(NetworkTablesTest, ANewAgentGetsAllAndTheOthersOnlyTheChange) {
 }
 
 TEST_F(NetworkTablesTest, ANewLeaderWaitsForItsAgentsButNotForEver) {
+  tables_.expect({1});
   put("db");
   static_cast<void>(tables_.take_updates(now_));
-  EXPECT_TRUE(tables_.take_routed(now_, 1).empty());
-  EXPECT_EQ(tables_.take_routed(now_ + NetworkTables::kAgentsWait, 1).size(), 1U);
+  EXPECT_TRUE(tables_.take_routed(now_).empty());
+  EXPECT_EQ(tables_.take_routed(now_ + NetworkTables::kAgentsWait).size(), 1U);
 }
 
 TEST_F(NetworkTablesTest, AnEntryIsRoutedWhenTheLastAgentHasItOrIsTooLate) {
@@ -106,12 +107,62 @@ TEST_F(NetworkTablesTest, TheWaitForAnAgentEndsWhenItsMachineIsSilentOrTheTimeIs
   EXPECT_EQ(tables_.take_routed(now_ + NetworkTables::kAgentsWait).size(), 1U);
 }
 
-TEST_F(NetworkTablesTest, ANewLeaderDoesNotWaitForASilentMachine) {
+TEST_F(NetworkTablesTest, ANewLeaderDoesNotWaitForAMachineThatMostRoutersFindSilent) {
+  tables_.expect({1, 2, 3});
   hear(1);
+  hear(3);
   put("db");
-  hear(1, {.applied = tables_.take_updates(now_).front().update.revision, .silent = {2}});
-  EXPECT_TRUE(tables_.take_routed(now_, 2).empty());
-  EXPECT_EQ(tables_.take_routed(now_, 1).size(), 1U);
+  const std::uint64_t revision = tables_.take_updates(now_).front().update.revision;
+  hear(1, {.applied = revision, .router = 1, .silent = {2, 9}});
+  hear(3, {.applied = revision, .router = 3, .silent = {9}});
+  EXPECT_TRUE(tables_.take_routed(now_).empty());
+  hear(3, {.applied = revision, .router = 3, .silent = {2}});
+  EXPECT_EQ(tables_.take_routed(now_).size(), 1U);
+}
+
+TEST_F(NetworkTablesTest, AnAgentThatCrashesAgainAndAgainIsAwaitedOnlyOnce) {
+  begin();
+  tables_.lose(2, now_);
+  put("web");
+  for (int second = 0; second <= 60; second += 5) {
+    const Time now = now_ + seconds(second);
+    hear(2, {.router = 2});
+    const auto updates = tables_.take_updates(now);
+    hear(1, {.applied = updates.front().update.revision});
+    tables_.lose(2, now);
+    EXPECT_EQ(tables_.take_routed(now).size(), second == 60 ? 1U : 0U);
+  }
+}
+
+TEST_F(NetworkTablesTest, ANewInstanceServesOnlyWhenAllRoutersKnowIt) {
+  using Members = std::vector<NetworkEntry::Member>;
+  const auto send = [&] {
+    const NetworkUpdate update = tables_.take_updates(now_).back().update;
+    hear(1, {.applied = update.revision});
+    hear(2, {.applied = update.revision});
+    return update.entries.back().members;
+  };
+  const auto put_members = [&](const Members& members) {
+    NetworkTables::Entry entry = std::make_shared<NetworkEntry>(
+        NetworkEntry{.space = "shop", .service = "web", .members = members});
+    tables_.put(entry);
+    return entry;
+  };
+  begin();
+  put_members({{11, 1, true}});
+  send();
+  ASSERT_EQ(tables_.take_routed(now_).size(), 1U);
+  const auto wanted = put_members({{11, 1, false}, {12, 1, true}});
+  EXPECT_EQ(send(), (Members{{11, 1, true}, {12, 1, false}}));
+  EXPECT_THAT(tables_.take_routed(now_), ElementsAre(testing::Ne(wanted)));
+  EXPECT_EQ(send(), wanted->members);
+  EXPECT_THAT(tables_.take_routed(now_), ElementsAre(wanted));
+}
+
+TEST_F(NetworkTablesTest, AnAddressOfAnotherRangeIsAProblem) {
+  tables_.put(std::make_shared<NetworkEntry>(
+      NetworkEntry{.space = "shop", .service = "db", .address = ip_in("10.192.1.1")}));
+  EXPECT_THAT(tables_.problems(now_), ElementsAre(HasSubstr("10.192.1.1, which is outside")));
 }
 
 TEST_F(NetworkTablesTest, OnlyMachinesThatBothRunAreToldToOpenPorts) {
@@ -134,6 +185,16 @@ TEST_F(NetworkTablesTest, AgentsKeepTheirRoutersUnlessTwoClaimTheSame) {
   EXPECT_EQ(peers[0].router, wish);
   EXPECT_NE(peers[1].router, wish);
   EXPECT_TRUE(IpRange().routers().contains(peers[1].router));
+}
+
+TEST_F(NetworkTablesTest, MachinesThatSwapTheirAddressesKeepTheirRouters) {
+  const Ip first = IpRange().routers().first;
+  hear(1, {.router = first + 1});
+  hear(2, {.router = first + 2});
+  tables_.hear({3, "host1", {2, 5051}, {1}}, {.router = first + 1});
+  tables_.hear({4, "host2", {1, 5051}, {2}}, {.router = first + 2});
+  EXPECT_EQ(tables_.take_updates(now_).back().update.peers,
+            (std::vector<NetworkPeer>{{{1, 5051}, {2}, first + 2}, {{2, 5051}, {1}, first + 1}}));
 }
 
 TEST(NetworkMessages, AppendedListsArriveAndMayBeMissing) {

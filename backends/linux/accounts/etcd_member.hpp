@@ -15,8 +15,8 @@
 
 namespace meseta::accounts {
 
-// Refuses unless an etcd of the version `own` can join members of the version `cluster`. A version
-// that is not known refuses nothing.
+// Refuses unless an etcd of the version `own` can join members of the version `cluster`. Without
+// such a version, `own` must only be new enough for a master.
 [[nodiscard]] Result<void> check_etcd_versions(const std::string& own, const std::string& cluster);
 
 class EtcdMember {

@@ -13,6 +13,11 @@ namespace {
 constexpr const char* kProcessMark = kMachineMarks[0];
 constexpr const char* kCopyMark = kMachineMarks[1];
 constexpr const char* kOwnIpMark = kMachineMarks[2];
+constexpr const char* kRemovalMark = kMachineMarks[3];
+
+void set_mark(const MachineFolder& folder, const char* mark, bool is_set) {
+  is_set ? void(folder.write(mark, "")) : void(::unlink(folder.file(mark).c_str()));
+}
 
 }  // namespace
 
@@ -29,8 +34,14 @@ std::string agent_process(const MachineFolder& folder) {
 }
 
 void mark_as_copy(const MachineFolder& folder, bool is_copy) {
-  is_copy ? void(folder.write(kCopyMark, "")) : void(::unlink(folder.file(kCopyMark).c_str()));
+  set_mark(folder, kCopyMark, is_copy);
 }
+
+void mark_as_removed(const MachineFolder& folder, bool is_removed) {
+  set_mark(folder, kRemovalMark, is_removed);
+}
+
+bool is_marked_as_removed(const MachineFolder& folder) { return folder.has(kRemovalMark); }
 
 bool is_marked_as_copy(const MachineFolder& folder) { return folder.has(kCopyMark); }
 

@@ -5,7 +5,7 @@
 namespace meseta::accounts {
 
 Notice notice_of(const Accounts& accounts) {
-  Notice notice{.revoked = accounts.revoked};
+  Notice notice{.revoked = accounts.revoked, .refuses_copies = true};
   for (const auto& [principal, account] : accounts.all) {
     if (account->rights.role == Role::Master)
       notice.masters.push_back(account->machine.master_address());
@@ -24,6 +24,7 @@ std::string to_text(const Notice& notice) {
   for (const auto& [principal, hash] : notice.scrapers) json.key(hash).text(principal);
   json.close();
   write_names("revoked", notice.revoked, json);
+  json.key("refuses_copies").boolean(notice.refuses_copies);
   json.close();
   return text;
 }
@@ -32,7 +33,9 @@ Result<Notice> read_notice(const std::string& text) {
   simdjson::dom::parser parser;
   Json page;
   if (parser.parse(text).get(page) != simdjson::SUCCESS) return refuse("the notice is no JSON");
-  Notice notice{.masters = texts_in(page, "masters"), .revoked = texts_in(page, "revoked")};
+  Notice notice{.masters = texts_in(page, "masters"),
+                .revoked = texts_in(page, "revoked"),
+                .refuses_copies = is_set(page, "refuses_copies")};
   if (!parse_addresses(separated(notice.masters, ","))) return refuse("the notice has no masters");
   for (const auto& [hash, principal] : members_in(page, "scrapers"))
     notice.scrapers.emplace_back(value_text(principal), hash);

@@ -14,7 +14,8 @@ struct Notice {
   Names masters;  // IP:PORT
   // The logins of the role `metrics`: principal and hash.
   std::vector<std::pair<std::string, std::string>> scrapers;
-  Names revoked;  // See Accounts. Their tickets and sessions end.
+  Names revoked;                // See Accounts. Their tickets and sessions end.
+  bool refuses_copies = false;  // False from a leader before 0.4.0, which takes any new address.
 };
 
 [[nodiscard]] Notice notice_of(const Accounts& accounts);

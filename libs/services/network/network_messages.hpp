@@ -91,11 +91,12 @@ struct NetworkReport {
   Ip router = 0;              // The address that its router has. 0: it has none.
   std::string key;
   std::vector<std::uint32_t> used_ports;  // By programs of its machine. See PublishedPort::key().
-  std::vector<Endpoint> unreached;        // Peers that answer only very small packets.
+  std::vector<Endpoint> unreached;        // Peers that answer no large packet.
   // The next two lists are appended to the message, so they are not among the fields below.
   std::vector<std::uint64_t> silent = {};  // The machines of these agents do not answer at all.
   // Each sentence says what the agent's checks have found wrong with its own machine.
   std::vector<std::string> faults = {};
+  std::string why_unchecked = {};  // Why the firewall could not be checked. It is not sent.
 
   friend bool operator==(const NetworkReport&, const NetworkReport&) = default;
   template <class Self, class V>

@@ -14,13 +14,45 @@ NetworkTables::NetworkTables(NetworkTerms terms, Time now)
       knows_all_peers_at_(now + kPeerMemory),
       revision_(static_cast<std::uint64_t>(now.ns) >> 1U) {}
 
+NetworkTables::Entry NetworkTables::without_unknown_servers(const Entry& entry) const {
+  using Member = NetworkEntry::Member;
+  const auto routed = routed_.find(entry->key());
+  if (routed == routed_.end()) return entry;
+  std::set<Ip> known;
+  for (const Member& one : routed->second->members) known.insert(one.address);
+  const auto is_early = [&](const Member& one) {
+    return one.serves && !known.contains(one.address);
+  };
+  if (std::ranges::none_of(entry->members, is_early)) return entry;
+  NetworkEntry changed = *entry;
+  for (Member& one : changed.members) one.serves = one.serves && known.contains(one.address);
+  if (std::ranges::none_of(changed.members, &Member::serves)) {
+    // The instances that are about to be replaced run on until the entry is routed.
+    std::set<Ip> served;
+    for (const Member& one : entries_.at(entry->key())->members) {
+      if (one.serves && known.contains(one.address)) served.insert(one.address);
+    }
+    for (Member& one : changed.members) one.serves = served.contains(one.address);
+  }
+  if (std::ranges::none_of(changed.members, &Member::serves)) return entry;
+  return std::make_shared<const NetworkEntry>(std::move(changed));
+}
+
 void NetworkTables::put(const Entry& entry) {
-  if (std::exchange(entries_[entry->key()], entry) == entry) return;
-  changed_entries_.insert(entry->key());
+  const std::string key = entry->key();
+  outside_range_.erase(key);
+  if (entry->address != 0 && !terms_.range.contains(entry->address)) outside_range_.insert(key);
+  const Entry sent = without_unknown_servers(entry);
+  sent == entry ? void(withheld_.erase(key)) : void(withheld_[key] = entry);
+  if (std::exchange(entries_[key], sent) == sent) return;
+  changed_entries_.insert(key);
   has_changed_ = true;
 }
 
 void NetworkTables::remove(const std::string& key) {
+  withheld_.erase(key);
+  routed_.erase(key);
+  outside_range_.erase(key);
   if (entries_.erase(key) == 0) return;
   changed_entries_.insert(key);
   has_changed_ = true;
@@ -59,7 +91,15 @@ void NetworkTables::hear(const Sender& sender, NetworkReport report) {
     forget_peer(other);
     break;
   }
-  for (const std::uint64_t agent : sender.agents) departed_.erase(agent);
+  for (const std::uint64_t agent : sender.agents) {
+    departed_.erase(agent);
+    expected_.erase(agent);
+  }
+  // If two machines have swapped their addresses, the router at this endpoint is another one.
+  if (const auto before = peers_.find(sender.endpoint);
+      is_new && before != peers_.end() && before->second.peer.agents != sender.agents &&
+      report.router != 0 && report.router != before->second.peer.router)
+    forget_peer(before);
   Known& known = peers_[sender.endpoint];
   NetworkPeer peer{sender.endpoint, sender.agents, known.peer.router, report.key};
   if (peer.router == 0 && report.obstacle.empty())
@@ -68,18 +108,20 @@ void NetworkTables::hear(const Sender& sender, NetworkReport report) {
     changed_peers_.insert(sender.endpoint);
     has_changed_ = true;
   }
-  known = {std::move(peer), sender.hostname, sender.link};
+  known = {std::move(peer), sender.hostname, sender.link, kTimeMax, known.away_since};
   Session& session = found->second;
   auto& unanswered = session.unanswered;
   const bool is_answer = !unanswered.empty() && report.applied >= unanswered.front().first &&
                          report.applied <= unanswered.back().first;
   if (is_answer) {
     session.applied = report.applied;
+    known.away_since = kTimeMax;
     while (!unanswered.empty() && unanswered.front().first <= report.applied)
       unanswered.pop_front();
   }
   has_newcomers_ =
       has_newcomers_ || (!session.follows && (!entries_.empty() || report.router != 0));
+  session.away_since = session.follows || report.router != 0 ? known.away_since : kTimeMax;
   session.sender = sender;
   session.report = std::move(report);
 }
@@ -92,11 +134,13 @@ void NetworkTables::lose(Link link, Time now) {
   known->second.lost_at = now;
   lost_.emplace_back(now, known->first);
   const Session& ended = session.mapped();
+  if (ended.follows) known->second.away_since = std::min(known->second.away_since, now);
   if (known->second.peer.router != 0 && ended.report.failure.empty() && !ended.is_late(now))
     known->second.applied = ended.applied;
 }
 
 void NetworkTables::remove_agent(std::uint64_t agent) {
+  expected_.erase(agent);
   const auto known = std::ranges::find_if(
       peers_, [&](const auto& one) { return std::ranges::count(one.second.peer.agents, agent); });
   if (known == peers_.end()) {
@@ -184,15 +228,23 @@ std::vector<NetworkTables::Delivery> NetworkTables::take_updates(Time now) {
   return all;
 }
 
+// One router can find all others silent, if its own port is closed.
 std::set<std::uint64_t> NetworkTables::silent_agents() const {
-  std::set<std::uint64_t> silent;
-  for (const auto& [link, session] : sessions_)
-    silent.insert(session.report.silent.begin(), session.report.silent.end());
-  if (silent.empty()) return silent;
+  std::map<std::uint64_t, std::size_t> votes;
+  std::size_t voters = 0;
   for (const auto& [link, session] : sessions_) {
-    for (const std::uint64_t agent : session.sender.agents) silent.erase(agent);
+    voters += session.report.router != 0 ? 1 : 0;
+    for (const std::uint64_t agent : session.report.silent) ++votes[agent];
+  }
+  std::set<std::uint64_t> silent;
+  for (const auto& [agent, count] : votes) {
+    if (2 * count > voters) silent.insert(agent);
   }
   return silent;
+}
+
+bool NetworkTables::expects_agents(Time now) const {
+  return !expected_.empty() && now < awaits_agents_until_;
 }
 
 std::uint64_t NetworkTables::applied_by_all(Time now) const {
@@ -211,67 +263,94 @@ std::uint64_t NetworkTables::applied_by_all(Time now) const {
     const auto found = peers_.find(lost->second);
     if (found == peers_.end() || found->second.lost_at != lost->first) continue;
     const Known& known = found->second;
-    if (known.applied && !silent.contains(known.peer.agents.front()))
+    if (known.applied && known.away_since > now - kAgentsWait &&
+        !silent.contains(known.peer.agents.front()))
       applied = std::min(applied, *known.applied);
   }
   return applied;
 }
 
-std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now, std::size_t missing) {
+std::vector<NetworkTables::Entry> NetworkTables::take_routed(Time now) {
   if (unrouted_.empty()) return {};
-  if (missing > 0 && now < awaits_agents_until_ && missing > silent_agents().size()) return {};
+  if (expects_agents(now) && !std::ranges::includes(silent_agents(), expected_)) return {};
   const std::uint64_t applied = applied_by_all(now);
   std::vector<Entry> routed;
   for (; !unrouted_.empty() && unrouted_.front().first <= applied; unrouted_.pop_front())
     routed.push_back(std::move(unrouted_.front().second));
+  for (const Entry& entry : routed) {
+    if (entries_.contains(entry->key())) routed_[entry->key()] = entry;
+  }
+  for (const Entry& entry : routed) {
+    const auto withheld = withheld_.find(entry->key());
+    if (withheld == withheld_.end()) continue;
+    const Entry wanted = withheld->second;
+    if (*without_unknown_servers(wanted) != *entries_.at(entry->key())) put(wanted);
+  }
   return routed;
 }
 
 // A dead machine sends no more reports. So if two machines report each other, both of them run.
-std::string NetworkTables::path_problem(const Session& session) const {
-  const NetworkReport& report = session.report;
-  if (report.silent.empty() && report.unreached.empty()) return "";
+std::string NetworkTables::path_problem(
+    const Session& session, const std::map<std::uint64_t, const Session*>& by_agent) const {
   const Sender& own = session.sender;
-  for (const auto& [link, other] : sessions_) {
-    const Sender& its = other.sender;
-    if (!other.report.failure.empty()) continue;
-    if (std::ranges::count(report.silent, its.agents.front()) > 0) {
-      if (std::ranges::count(other.report.silent, own.agents.front()) == 0) {
-        return its.hostname + " does not answer in the private network, so connections avoid its " +
-               "instances; the machine is down, or cut off";
-      }
-      const auto& [first, second] = own.link < link ? std::tie(own, its) : std::tie(its, own);
-      return "the private network carries no packets between " + first.hostname + " and " +
-             second.hostname + ", although both run; open the UDP ports " + first.endpoint.text() +
-             " and " + second.endpoint.text();
+  const auto ports = [](const Sender& a, const Sender& b) {
+    return "open the UDP ports " + a.endpoint.text() + " and " + b.endpoint.text();
+  };
+  for (const std::uint64_t agent : session.report.silent) {
+    const auto other = by_agent.find(agent);
+    if (other == by_agent.end()) continue;
+    const Sender& its = other->second->sender;
+    if (std::ranges::count(other->second->report.silent, own.agents.front()) == 0) {
+      return its.hostname + " does not answer in the private network, so connections avoid its " +
+             "instances; the machine is down, or cut off";
     }
-    if (std::ranges::count(report.unreached, its.endpoint) > 0) {
-      return "the private network does not carry large packets from " + own.hostname + " to " +
-             its.hostname + " and back; check the MTU of the path between them";
-    }
+    const auto& [first, second] = own.link < its.link ? std::tie(own, its) : std::tie(its, own);
+    return "the private network carries no packets between " + first.hostname + " and " +
+           second.hostname + ", although both run; " + ports(first, second);
+  }
+  for (const Endpoint& endpoint : session.report.unreached) {
+    const auto peer = peers_.find(endpoint);
+    if (peer == peers_.end() || !by_agent.contains(peer->second.peer.agents.front())) continue;
+    // An agent of an earlier release does not tell this apart from a closed port.
+    const Sender& its = by_agent.at(peer->second.peer.agents.front())->sender;
+    return "the private network does not carry large packets from " + own.hostname + " to " +
+           its.hostname + " and back; check the MTU of the path, and " + ports(own, its);
   }
   return "";
 }
 
 std::vector<std::string> NetworkTables::problems(Time now) const {
-  constexpr std::size_t kProblemsMax = 4;
-  std::vector<std::string> all;
-  const auto add = [&](std::string problem) {
-    if (!problem.empty() && std::ranges::count(all, problem) == 0)
-      all.push_back(std::move(problem));
+  constexpr std::size_t kProblemsMax = 4;  // The limit is for each of the three kinds.
+  std::vector<std::string> failures;
+  std::vector<std::string> paths;
+  std::vector<std::string> faults;
+  const auto add = [&](std::vector<std::string>& to, std::string problem) {
+    if (!problem.empty() && to.size() < kProblemsMax && std::ranges::count(to, problem) == 0)
+      to.push_back(std::move(problem));
   };
+  if (!outside_range_.empty()) {
+    const std::string& key = *outside_range_.begin();
+    add(failures, "the service " + key + " has the address " + ip_text(entries_.at(key)->address) +
+                      ", which is outside " + terms_.range.text() +
+                      "; give the masters their earlier --private-network-range");
+  }
+  std::map<std::uint64_t, const Session*> by_agent;
+  for (const auto& [link, session] : sessions_) {
+    if (session.report.failure.empty()) by_agent[session.sender.agents.front()] = &session;
+  }
   for (const auto& [link, session] : sessions_) {
     const std::string& host = session.sender.hostname;
     if (!session.report.failure.empty()) {
-      add("the private network fails on " + host + ": " + session.report.failure);
-    } else if (session.is_late(now)) {
-      add(host + " does not apply the changes of the private network");
+      add(failures, "the private network fails on " + host + ": " + session.report.failure);
+    } else if (session.has_not_answered(now)) {
+      add(failures, host + " does not apply the changes of the private network");
     }
-    for (const std::string& fault : session.report.faults) add("on " + host + ", " + fault);
-    add(path_problem(session));
-    if (all.size() >= kProblemsMax) break;
+    add(paths, path_problem(session, by_agent));
+    for (const std::string& fault : session.report.faults) add(faults, "on " + host + ", " + fault);
   }
-  return all;
+  failures.insert(failures.end(), paths.begin(), paths.end());
+  failures.insert(failures.end(), faults.begin(), faults.end());
+  return failures;
 }
 
 }  // namespace meseta::services

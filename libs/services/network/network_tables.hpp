@@ -8,9 +8,11 @@
 //   2. An entry is routed when each of these agents has applied it. One that reports a failure, or
 //      has let an update wait for kPatience, is a problem and holds nothing up.
 //   3. A router goes on with its old table while its agent is away. So an entry also waits for such
-//      an agent, and a new leader waits for the agents that it has not heard of. This wait ends
-//      after kAgentsWait, or when another router reports that the agent's machine is silent.
-//   4. A peer is forgotten kPeerMemory after its session, as instances outlive their agent. It is
+//      an agent, and a new leader waits for the agents that it expects. This wait ends kAgentsWait
+//      after the agent's last answer, or when most routers report that its machine is silent.
+//   4. A new instance gets no connections before all routers know it, if another one can serve.
+//      Otherwise it could not reach the instances behind those routers.
+//   5. A peer is forgotten kPeerMemory after its session, as instances outlive their agent. It is
 //      forgotten at once when its agents have left the cluster.
 #pragma once
 
@@ -55,14 +57,19 @@ class NetworkTables {
   void keep(std::set<std::string> spaces);
   void set_masters(std::vector<Endpoint> masters);
 
+  // An earlier leader may have given these agents tables.
+  void expect(std::set<std::uint64_t> agents) { expected_ = std::move(agents); }
+  void stop_expecting(std::uint64_t agent) { expected_.erase(agent); }
+  [[nodiscard]] bool expects_agents(Time now) const;
+
   void hear(const Sender& sender, NetworkReport report);
   void lose(Link link, Time now);
   void remove_agent(std::uint64_t agent);
 
   [[nodiscard]] std::vector<Delivery> take_updates(Time now);
-  // Returns the entries that have become routed. `missing` is the number of agents that an earlier
-  // leader may have given tables, and that are not connected.
-  [[nodiscard]] std::vector<Entry> take_routed(Time now, std::size_t missing = 0);
+  // Returns the entries that have become routed. There can be new updates afterwards.
+  [[nodiscard]] std::vector<Entry> take_routed(Time now);
+  [[nodiscard]] bool has_updates() const { return has_changed_; }
   // For users, and only the first few.
   [[nodiscard]] std::vector<std::string> problems(Time now) const;
 
@@ -72,10 +79,15 @@ class NetworkTables {
     NetworkReport report;
     bool follows = false;  // It has got the whole table.
     std::uint64_t applied = 0;
+    Time away_since = kTimeMax;                             // See Known.
     std::deque<std::pair<std::uint64_t, Time>> unanswered;  // Revisions, and when they were sent.
 
-    [[nodiscard]] bool is_late(Time now) const {
+    [[nodiscard]] bool has_not_answered(Time now) const {
       return !unanswered.empty() && now - unanswered.front().second >= kPatience;
+    }
+    // An agent that crashes again and again has a new session each time.
+    [[nodiscard]] bool is_late(Time now) const {
+      return has_not_answered(now) || away_since <= now - kAgentsWait;
     }
   };
   struct Known {
@@ -83,6 +95,7 @@ class NetworkTables {
     std::string hostname;
     Link link = 0;
     Time lost_at = kTimeMax;
+    Time away_since = kTimeMax;  // The end of its first session since its last answer.
     // The revision that it had applied when its session ended. Empty if no entry waits for it.
     std::optional<std::uint64_t> applied = {};
   };
@@ -92,7 +105,9 @@ class NetworkTables {
   void forget_peers(Time now);
   [[nodiscard]] std::set<std::uint64_t> silent_agents() const;
   [[nodiscard]] std::uint64_t applied_by_all(Time now) const;
-  [[nodiscard]] std::string path_problem(const Session& session) const;
+  [[nodiscard]] std::string path_problem(
+      const Session& session, const std::map<std::uint64_t, const Session*>& by_agent) const;
+  [[nodiscard]] Entry without_unknown_servers(const Entry& entry) const;
   [[nodiscard]] NetworkUpdate take_change();
   [[nodiscard]] NetworkUpdate whole() const;
   [[nodiscard]] NetworkUpdate frame() const;
@@ -102,7 +117,11 @@ class NetworkTables {
   Time knows_all_peers_at_;
   bool knows_all_peers_ = false;
   std::uint64_t revision_;
-  std::map<std::string, Entry> entries_;
+  std::map<std::string, Entry> entries_;   // As the agents get them.
+  std::map<std::string, Entry> withheld_;  // As they were put, if rule 4 has changed them.
+  std::map<std::string, Entry> routed_;    // The latest ones that all routers have.
+  std::set<std::string> outside_range_;    // The keys of entries with an address outside the range.
+  std::set<std::uint64_t> expected_;
   std::set<std::string> kept_;
   std::vector<Endpoint> masters_;
   std::map<Link, Session> sessions_;

@@ -89,7 +89,10 @@ class Examination {
 
   // False if it has not answered.
   bool check_state(const DaemonReadings& one) {
-    if (!one.state.empty()) {
+    if (one.is_degraded) {
+      add("agent", one.name, one.state,
+          "Stop what fills that disk and free some space, or repair the disk.");
+    } else if (!one.state.empty()) {
       add(one.is_master ? "master" : "agent", one.name, one.state,
           std::string("Its log has the cause. ") +
               (one.misses_leader ? "If the masters have new addresses, give it one with --master. "

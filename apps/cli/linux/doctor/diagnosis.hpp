@@ -31,6 +31,7 @@ struct DaemonReadings {
   bool misses_leader = false;  // An agent that the registry has, and the leader has not heard of.
   // The conditions of a master and of its agents. Absent if the master does not tell them.
   std::optional<std::vector<SeenCondition>> conditions = std::vector<SeenCondition>();
+  bool is_degraded = false;  // An agent that runs, but whose disk is full or broken.
 
   [[nodiscard]] std::optional<double> metric(const std::string& key) const;
 };

@@ -130,6 +130,7 @@ class ClusterSurvey {
       if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(one, "hostname"));
       DaemonReadings agent{.name = "agent " + text_in(one, "hostname")};
       if (json_at(one, "degraded")) agent.state = "it is degraded: " + text_in(one, "degraded");
+      agent.is_degraded = json_at(one, "degraded") && is_set(one, "connected");
       if (!is_set(one, "connected")) agent.silence = agent.state = "it is disconnected";
       add(address, std::move(agent));
     }

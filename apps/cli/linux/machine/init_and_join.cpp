@@ -33,7 +33,7 @@ class MachineSetUp {
     TRY(read_token());
     TRY(folder_.has("machine.json") ? take_record() : plan());
     TRY(check_same_range(flags_, folder_));
-    if (!record_.complete) TRY(plan_range());
+    if (!record_.complete) TRY(fit_to_cluster());
     if (record_.has_units) TRY(check_units(folder_));
     TRY(make_folder(folder_.path()));
     const auto lock = try_lock(folder_.file("lock"));
@@ -96,16 +96,13 @@ class MachineSetUp {
     return check_free_ports(record_);
   }
 
-  // A join that was interrupted may have no contact, and asks for the range again.
-  [[nodiscard]] Result<void> plan_range() {
-    if (is_init_)
-      return plan_private_range(flags_, record_).map([&](const auto& text) { range_ = text; });
-    if (invited_) {
-      range_ = invited_->contact.private_range;
-    } else if (token_) {
-      range_ = contact_cluster(*token_).value_or(FirstContact()).private_range;
-    }
-    return {};
+  // This is also done when an interrupted run goes on, which may have no contact yet.
+  [[nodiscard]] Result<void> fit_to_cluster() {
+    FirstContact contact = invited_ ? invited_->contact : FirstContact();
+    if (!invited_ && token_) contact = contact_cluster(*token_).value_or(contact);
+    if (record_.has_etcd()) TRY(check_installed_etcd(contact.etcd_version));
+    const auto range = is_init_ ? plan_private_range(flags_, record_) : contact.private_range;
+    return range.map([&](const std::string& text) { range_ = text; });
   }
 
   [[nodiscard]] Result<void> take_record() {
@@ -191,7 +188,11 @@ class MachineSetUp {
   [[nodiscard]] Result<std::string> go_on(bool runs_elsewhere) {
     std::string text;
     // The clock may have been corrected since the certificates were made.
-    if (!runs_elsewhere) TRY(repair_authorities(folder_, [&] { daemons_->stop(); }));
+    if (!runs_elsewhere) {
+      const auto repaired = repair_authorities(folder_, [&] { daemons_->stop(); });
+      TRY(repaired);
+      text = *repaired;
+    }
     if (record_.is_master && runs_elsewhere)
       TRY(folder_.renew_master(record_, accounts::unix_now()));
     if (has_master()) TRY(use_master(flags_.get("master").value_or("")));
@@ -203,9 +204,9 @@ class MachineSetUp {
     if (flags_.has("recover")) {
       const auto others = steps().recover();
       TRY(others);
-      text = "This is now the only master. Removed: " +
-             (others->empty() ? "none" : separated(*others, ", ")) +
-             ". Before such a machine starts Meseta again, run `meseta leave --force` there.\n";
+      text += "This is now the only master. Removed: " +
+              (others->empty() ? "none" : separated(*others, ", ")) +
+              ". Before such a machine starts Meseta again, run `meseta leave --force` there.\n";
     } else if (!runs_elsewhere) {
       TRY(steps().start_again());
     }

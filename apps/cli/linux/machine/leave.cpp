@@ -12,6 +12,7 @@
 #include "backends/linux/daemon/transport/identity_guard.hpp"
 #include "backends/linux/io/os/file_lock.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "backends/linux/io/os/programs.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/accounts/logins.hpp"
@@ -50,7 +51,7 @@ Result<void> remove_own_member(const accounts::MachineFolder& folder,
   return {};
 }
 
-enum class Standing : std::uint8_t { OneOfSeveral, LastMaster, OnlyMachine, Copy };
+enum class Standing : std::uint8_t { OneOfSeveral, LastMaster, OnlyMachine, Copy, MaybeCopy };
 
 Standing standing_of(const accounts::MachineFolder& folder, const accounts::MachineRecord& record) {
   // A master is an original by its address, whatever has happened to its agent.
@@ -58,8 +59,11 @@ Standing standing_of(const accounts::MachineFolder& folder, const accounts::Mach
     return Standing::Copy;
   const auto known = folder.read("master/accounts.json").and_then(accounts::read_accounts_copy);
   if (!known || known->find(accounts::machine_principal(record.name)) == nullptr ||
-      known->masters().size() != 1)
-    return Standing::OneOfSeveral;
+      known->masters().size() != 1) {
+    const bool is_elsewhere =
+        record.is_master ? !is_own_ip(record.place.ip) : accounts::has_lost_address(folder, record);
+    return is_elsewhere ? Standing::MaybeCopy : Standing::OneOfSeveral;
+  }
   const bool has_agents = std::ranges::any_of(known->all, [](const auto& entry) {
     return entry.second->rights.role == accounts::Role::Agent;
   });
@@ -69,7 +73,7 @@ Standing standing_of(const accounts::MachineFolder& folder, const accounts::Mach
 // Returns whether the cluster ends with this machine. The leader can correct `standing`.
 Result<bool> tell_cluster(const accounts::MachineFolder& folder,
                           const accounts::MachineRecord& record, Standing& standing) {
-  if (standing == Standing::Copy) return false;
+  if (standing == Standing::Copy || standing == Standing::MaybeCopy) return false;
   if (standing == Standing::OnlyMachine) return true;
   if (standing == Standing::LastMaster) return refuse(kLastMasterText);
   if (!folder.has("credential.json") || !folder.has("ca.pem")) return false;
@@ -78,8 +82,8 @@ Result<bool> tell_cluster(const accounts::MachineFolder& folder,
   const auto claim = accounts::machine_claim(folder, nullptr);
   TRY(claim);
   const auto left = master->call("/machines/leave", *claim);
-  if (std::cmp_equal(master->status(), kCopyStatus) && !record.is_master) standing = Standing::Copy;
-  if (left || standing == Standing::Copy) return false;
+  if (std::cmp_equal(master->status(), kCopyStatus)) standing = Standing::MaybeCopy;
+  if (left || standing == Standing::MaybeCopy) return false;
   if (master->status() != 401) return refuse(left.error().message);
   if (record.has_etcd()) TRY(remove_own_member(folder, record));  // It was removed before.
   return false;
@@ -110,6 +114,11 @@ Result<std::string> leave_cluster(const Flags& flags) {
   Standing standing = standing_of(*folder, *record);
   if (standing == Standing::LastMaster && !flags.has("force"))
     return refuse(std::string(kLastMasterText) + kForceAdvice);
+  if (standing == Standing::MaybeCopy && record->is_master && !flags.has("force")) {
+    return refuse(record->place.ip + " is no address of this machine, so it can be a copy of " +
+                  record->name + "; if it is the original, first run `meseta join --ip ADDRESS`" +
+                  kForceAdvice);
+  }
   const bool is_last = standing == Standing::LastMaster || standing == Standing::OnlyMachine;
   TRY(guard_loss("leave", flags, loss_of_leaving(*folder, *record, flags, is_last)));
   const auto ends = tell_cluster(*folder, *record, standing);
@@ -134,12 +143,18 @@ Result<std::string> leave_cluster(const Flags& flags) {
     return refuse("cannot remove all of " + folder->file("agent/work"));
   if (ends.value_or(false)) forget_logins_of(*folder);
   // A master that has left in order must not keep the keys of a cluster that goes on.
-  const std::string registry = remove_machine_files(*folder, ends.value_or(true) && !deletes);
+  const std::string registry = remove_machine_files(
+      *folder, (ends.value_or(true) || standing == Standing::MaybeCopy) && !deletes);
   std::string text =
       record->name + (ends.value_or(false) ? " has left, and the cluster has ended.\n"
                                            : " has left the cluster.\n");
   if (standing == Standing::Copy)
     text = "This copy of " + record->name + " has left. The other machine stays in the cluster.\n";
+  if (standing == Standing::MaybeCopy) {
+    text = "This machine has left, but the cluster keeps " + record->name +
+           ", as this one may be a copy of it. If it is not, run `meseta machine remove " +
+           record->name + "`.\n";
+  }
   if (!ends) text += "If the cluster goes on, run `meseta machine remove " + record->name + "`.\n";
   if (folder->has("agent/work"))
     text += "Volumes and sandboxes stay in " + folder->file("agent/work") + ".\n";

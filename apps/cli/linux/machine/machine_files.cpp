@@ -144,7 +144,9 @@ Result<void> write_daemon_settings(const Flags& flags, const MachineFolder& fold
   return folder.write("agent/agent.yaml", agent_settings(flags, folder, record));
 }
 
-Result<void> repair_authorities(const MachineFolder& folder, const std::function<void()>& before) {
+Result<std::string> repair_authorities(const MachineFolder& folder,
+                                       const std::function<void()>& before) {
+  std::string text;
   for (const auto& [purpose, certificate, key] :
        {std::array{"cluster", "ca.pem", "master/ca.key"},
         std::array{"store", "master/store-ca.pem", "master/store-ca.key"}}) {
@@ -156,8 +158,11 @@ Result<void> repair_authorities(const MachineFolder& folder, const std::function
     TRY(made);
     before();
     TRY(folder.write(certificate, made->certificate, true));
+    text += folder.file(certificate) +
+            " was not valid at this time, and is replaced. Copy it to the other machines that have "
+            "it.\n";
   }
-  return {};
+  return text.empty() ? text : text + "Earlier tokens do not work any more.\n";
 }
 
 bool has_own_work_folder(const MachineFolder& folder) {

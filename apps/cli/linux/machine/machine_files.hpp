@@ -23,9 +23,9 @@ namespace meseta::cli {
                                                  const accounts::MachineRecord& record,
                                                  const std::string& private_range);
 // Replaces the certificate of each authority that is not valid now, as an earlier release has made
-// it with a wrong clock. Calls `before` first if there is such a one.
-[[nodiscard]] Result<void> repair_authorities(const accounts::MachineFolder& folder,
-                                              const std::function<void()>& before);
+// it with a wrong clock. Calls `before` first if there is such a one. Returns a text for the user.
+[[nodiscard]] Result<std::string> repair_authorities(const accounts::MachineFolder& folder,
+                                                     const std::function<void()>& before);
 // Whether agent.yaml names one, as that of an agent does that has run before it joined.
 [[nodiscard]] bool has_own_work_folder(const accounts::MachineFolder& folder);
 // Refuses flags that differ from the files.

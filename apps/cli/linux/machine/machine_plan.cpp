@@ -69,13 +69,6 @@ accounts::StoreKind planned_store(const Flags& flags, const std::optional<Invite
                                                           : accounts::StoreKind::Folder;
 }
 
-// The first line of the output is `etcd Version: 3.4.23`.
-std::string installed_etcd_version() {
-  std::string text = run_program({{installed_program("etcd"), "--version"}}).value_or("");
-  text.resize(std::min(text.find('\n'), text.size()));
-  return text.substr(text.rfind(' ') + 1);
-}
-
 }  // namespace
 
 Flag machine_folder_flag() {
@@ -153,8 +146,6 @@ Result<accounts::MachineRecord> plan_machine(const Flags& flags,
   if (invited) TRY(invited->contact.check_clock(kMachineClockSecondsMax));
   if (record.has_etcd() && installed_program("etcd").empty())
     return refuse("the masters of this cluster need etcd; install the package etcd-server");
-  if (invited && record.has_etcd())
-    TRY(accounts::check_etcd_versions(installed_etcd_version(), invited->contact.etcd_version));
   return record;
 }
 
@@ -183,6 +174,13 @@ Result<void> check_same_machine(const Flags& flags, const accounts::MachineFolde
     return differs("without --store");
   if (flags.has("foreground") && record.has_units) return differs("with units of systemd");
   return check_same_files(flags, folder);
+}
+
+// The first line of its output is `etcd Version: 3.4.23`.
+Result<void> check_installed_etcd(const std::string& cluster_version) {
+  std::string line = run_program({{installed_program("etcd"), "--version"}}).value_or("");
+  line.resize(std::min(line.find('\n'), line.size()));
+  return accounts::check_etcd_versions(line.substr(line.rfind(' ') + 1), cluster_version);
 }
 
 std::string listening_ip(const accounts::MachineRecord& record) {

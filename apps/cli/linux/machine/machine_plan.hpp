@@ -28,6 +28,8 @@ struct Invited {
                                               const accounts::MachineFolder& folder,
                                               const accounts::MachineRecord& record);
 [[nodiscard]] Result<void> check_free_ports(const accounts::MachineRecord& record);
+// Refuses unless this machine's etcd can join members of that version.
+[[nodiscard]] Result<void> check_installed_etcd(const std::string& cluster_version);
 
 // 0.0.0.0, unless the machine is only for itself.
 [[nodiscard]] std::string listening_ip(const accounts::MachineRecord& record);

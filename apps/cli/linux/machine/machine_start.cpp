@@ -32,8 +32,8 @@ namespace meseta::cli {
 namespace {
 
 constexpr Duration kStepTimeout = seconds(60);
-// An agent that was a copy needs a moment to find out that it no longer is one.
-constexpr Duration kCopyPatience = seconds(3);
+// A new agent needs a moment to correct the marks of the one before it.
+constexpr Duration kMarkPatience = seconds(3);
 constexpr std::chrono::milliseconds kStepPause(50);
 // While this file exists, the cluster may not know the address in the record of this master.
 constexpr const char* kMovingMark = "master/moving";
@@ -102,9 +102,8 @@ bool is_copy_of_master(const accounts::MachineFolder& folder,
 }
 
 std::string copy_refusal(const accounts::MachineRecord& record) {
-  return "this machine is a copy of " + record.name +
-         ", which still runs; to join as a new machine, run `meseta leave --delete-data` here, and "
-         "then `meseta join` with a new token and another host name";
+  return "this machine counts as a copy of " + record.name + ", because another one has answered " +
+         "under that name; " + accounts::kAdviceToCopy;
 }
 
 Result<void> MachineStart::await(Part part, const std::function<Result<void>()>& works) const {
@@ -112,8 +111,12 @@ Result<void> MachineStart::await(Part part, const std::function<Result<void>()>&
     const Result<void> state = works();
     if (state) return {};
     if (part == Part::Agent && accounts::is_marked_as_copy(folder) &&
-        watch.elapsed() > kCopyPatience)
+        watch.elapsed() > kMarkPatience)
       return refuse(copy_refusal(record));
+    if (part == Part::Agent && accounts::is_marked_as_removed(folder) &&
+        watch.elapsed() > kMarkPatience)
+      return refuse(
+          "this machine was removed from its cluster; run `meseta leave`, and join again");
     if (const auto runs = daemons.check(part); !runs) {
       const bool may_be_removed = part == Part::Etcd && record.complete;
       return refuse(
@@ -302,7 +305,9 @@ Result<void> MachineStart::start_again() const {
 
 // An agent that has lost its address takes a new one by itself, and then starts again.
 Result<void> MachineStart::await_agent() const {
-  if (record.is_master || !accounts::has_lost_address(folder, record))
+  const auto notice = folder.read("agent/notice.json").and_then(accounts::read_notice);
+  if (record.is_master || !notice || !notice->refuses_copies ||
+      !accounts::has_lost_address(folder, record))
     return await_page(Part::Agent, "/readyz");
   TRY(await(Part::Agent, [&]() -> Result<void> {
     const auto stored = folder.record();

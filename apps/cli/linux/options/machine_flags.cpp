@@ -1,6 +1,7 @@
 #include "cli/linux/options/machine_flags.hpp"
 
 #include "backends/linux/accounts/account_policy.hpp"
+#include "backends/linux/io/os/machine.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {
@@ -70,6 +71,11 @@ Result<Flags> with_machine_flags(Flags flags, accounts::Server server) {
     record = refuse(std::string("the machine has not joined as ") +
                     (is_master ? "a master" : "an agent"));
   if (!record) return refuse("--machine-dir: " + record.error().message);
+  // In a shared store, a copy of a master would stand for election with the original's address.
+  if (is_master && record->store == accounts::StoreKind::Given && !is_own_ip(record->place.ip)) {
+    return refuse("--machine-dir: " + record->place.ip +
+                  " is no address of this machine; run `meseta join` to see what to do");
+  }
   if (is_master) {
     const auto renewed = folder.renew_master(*record, accounts::unix_now());
     if (!renewed) return refuse("--machine-dir: " + renewed.error().message);

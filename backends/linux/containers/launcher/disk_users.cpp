@@ -75,8 +75,11 @@ std::string largest_disk_user(const std::string& work) {
                    [&](const std::string& one) { measure("the volume " + name_of(one), {one}); });
   });
   if (largest.empty()) return "no sandbox or volume takes much of it";
-  return largest + " takes most of it, " +
-         (counts_files ? counted(most, "file") : readable_bytes(static_cast<double>(most)));
+  const auto amount = [&](std::uint64_t count) {
+    return counts_files ? counted(count, "file") : readable_bytes(static_cast<double>(count));
+  };
+  return largest + " is the largest, with " + amount(most) + " of " +
+         amount(counts_files ? room.inodes : room.bytes);
 }
 
 }  // namespace meseta

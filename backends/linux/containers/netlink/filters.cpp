@@ -85,9 +85,7 @@ void write_action(const Filter& filter, rtnl_cls* to) {
   const bool mirror = filter.action == Filter::Action::Mirror;
   const auto action = own(rtnl_act_alloc());
   rtnl_tc_set_kind(TC_CAST(action.get()), "mirred");
-  const int redirect =
-      filter.action == Filter::Action::Receive ? TCA_INGRESS_REDIR : TCA_EGRESS_REDIR;
-  rtnl_mirred_set_action(action.get(), mirror ? TCA_EGRESS_MIRROR : redirect);
+  rtnl_mirred_set_action(action.get(), mirror ? TCA_EGRESS_MIRROR : TCA_EGRESS_REDIR);
   rtnl_mirred_set_policy(action.get(), mirror ? TC_ACT_UNSPEC : TC_ACT_STOLEN);
   rtnl_mirred_set_ifindex(action.get(), filter.target);
   rtnl_u32_add_action(to, action.get());
@@ -100,6 +98,14 @@ const nlattr* below(const nlattr* from, std::initializer_list<int> path) {
     from = nla_find(static_cast<const nlattr*>(nla_data(from)), nla_len(from), type);
   }
   return from;
+}
+
+// libnl can only redirect a packet to be sent, so this changes the message that it has built.
+void redirect_to_receiver(nl_msg* message) {
+  const nlattr* const options = nlmsg_find_attr(nlmsg_hdr(message), sizeof(tcmsg), TCA_OPTIONS);
+  const nlattr* const action = below(options, {TCA_U32_ACT, 1, TCA_ACT_OPTIONS, TCA_MIRRED_PARMS});
+  CHECK(action != nullptr);
+  static_cast<tc_mirred*>(nla_data(action))->eaction = TCA_INGRESS_REDIR;
 }
 
 // libnl's own objects do not tell where a filter jumps. None: a table, or another kind of filter.
@@ -158,8 +164,12 @@ Result<void> add_filter(Socket& socket, const Link& link, const Filter& filter) 
     rtnl_u32_add_key(made.get(), htonl(key.value), htonl(key.bits.mask), key.bits.offset, 0);
   }
   write_action(filter, made.get());
-  return socket.send(
-      {.what = "add " + place_text(place) + " to " + link.name, .build = addition_of(made)});
+  const auto build = [&](nl_msg** to) {
+    const int error = addition_of(made)(to);
+    if (error == 0 && filter.action == Filter::Action::Receive) redirect_to_receiver(*to);
+    return error;
+  };
+  return socket.send({.what = "add " + place_text(place) + " to " + link.name, .build = build});
 }
 
 Result<void> remove_filter(Socket& socket, const Link& link, const FilterPlace& place) {

@@ -33,6 +33,25 @@ std::string address_text(const Address& address) {
   return ip_text(address.ip) + "/" + std::to_string(address.prefix);
 }
 
+Result<std::vector<Route>> list_routes(Socket& socket, bool only_main) {
+  std::vector<Route> all;
+  const auto add = [&](rtnl_route* route) {
+    rtnl_nexthop* const hop = rtnl_route_nexthop_n(route, 0);
+    if (hop == nullptr || (only_main && rtnl_route_get_table(route) != RT_TABLE_MAIN)) return;
+    if (rtnl_route_get_type(route) != RTN_UNICAST) return;
+    all.push_back({.to = address_of(rtnl_route_get_dst(route)),
+                   .link = rtnl_route_nh_get_ifindex(hop),
+                   .gateway = address_of(rtnl_route_nh_get_gateway(hop)).ip,
+                   .priority = rtnl_route_get_priority(route)});
+    rtnl_route_get_metric(route, RTAX_MTU, &all.back().mtu);
+  };
+  return socket
+      .send({.what = "list routes",
+             .build = query(RTM_GETROUTE, NLM_F_DUMP, rtmsg{.rtm_family = AF_INET}),
+             .read = each<rtnl_route>(add)})
+      .map([&] { return std::move(all); });
+}
+
 Result<void> send_route(Socket& socket, const Route& route, int flags) {
   const auto made = own(rtnl_route_alloc());
   rtnl_route_set_dst(made.get(), to_libnl(route.to).get());
@@ -83,23 +102,19 @@ Result<void> add_address(Socket& socket, const Link& link, const Address& addres
        .build = [&](nl_msg** to) { return rtnl_addr_build_add_request(made.get(), 0, to); }});
 }
 
-Result<std::vector<Route>> routes(Socket& socket) {
-  std::vector<Route> all;
-  const auto add = [&](rtnl_route* route) {
-    rtnl_nexthop* const hop = rtnl_route_nexthop_n(route, 0);
-    if (hop == nullptr || rtnl_route_get_table(route) != RT_TABLE_MAIN) return;
-    if (rtnl_route_get_type(route) != RTN_UNICAST) return;
-    all.push_back({.to = address_of(rtnl_route_get_dst(route)),
-                   .link = rtnl_route_nh_get_ifindex(hop),
-                   .gateway = address_of(rtnl_route_nh_get_gateway(hop)).ip,
-                   .priority = rtnl_route_get_priority(route)});
-    rtnl_route_get_metric(route, RTAX_MTU, &all.back().mtu);
-  };
-  return socket
-      .send({.what = "list routes",
-             .build = query(RTM_GETROUTE, NLM_F_DUMP, rtmsg{.rtm_family = AF_INET}),
-             .read = each<rtnl_route>(add)})
-      .map([&] { return std::move(all); });
+Result<void> remove_address(Socket& socket, const Link& link, const Address& address) {
+  const auto made = own(rtnl_addr_alloc());
+  rtnl_addr_set_ifindex(made.get(), link.index);
+  rtnl_addr_set_local(made.get(), to_libnl(address).get());
+  return socket.send(
+      {.what = "remove address " + address_text(address) + " from " + link.name,
+       .build = [&](nl_msg** to) { return rtnl_addr_build_delete_request(made.get(), 0, to); }});
+}
+
+Result<std::vector<Route>> routes(Socket& socket) { return list_routes(socket, true); }
+
+Result<std::vector<Route>> routes_of_all_tables(Socket& socket) {
+  return list_routes(socket, false);
 }
 
 Result<void> add_route(Socket& socket, const Route& route) { return send_route(socket, route, 0); }

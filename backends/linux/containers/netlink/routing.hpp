@@ -22,6 +22,7 @@ struct Address {
 [[nodiscard]] Result<std::vector<Address>> addresses(Socket& socket, const Link& link);
 // Adds no route to the address's network.
 [[nodiscard]] Result<void> add_address(Socket& socket, const Link& link, const Address& address);
+[[nodiscard]] Result<void> remove_address(Socket& socket, const Link& link, const Address& address);
 
 // A unicast route of the main table. Of several next hops, only the first is seen.
 struct Route {
@@ -33,6 +34,8 @@ struct Route {
   friend auto operator<=>(const Route&, const Route&) = default;
 };
 [[nodiscard]] Result<std::vector<Route>> routes(Socket& socket);
+// Returns the unicast routes of the other tables too, in which VPNs often have theirs.
+[[nodiscard]] Result<std::vector<Route>> routes_of_all_tables(Socket& socket);
 // The gateway is taken to be on the link, so routes can be added in any order.
 [[nodiscard]] Result<void> add_route(Socket& socket, const Route& route);
 // Does the same, but replaces a route with the same destination and priority.

@@ -87,6 +87,7 @@ bool AgentNetwork::is_slow() const {
 void AgentNetwork::work() {
   auto next_tending = std::chrono::steady_clock::now();
   auto next_probe = next_tending;
+  std::vector<std::uint32_t> used = private_network::used_ports(options_.offered_ports);
   for (std::unique_lock lock(mutex_); !stopping_;) {
     const std::vector<services::NetworkUpdate> updates = std::exchange(updates_, {});
     const bool withdraws = std::exchange(withdraws_, false);
@@ -95,8 +96,13 @@ void AgentNetwork::work() {
       const std::scoped_lock keeping(keeper_mutex_);
       const bool tends = std::chrono::steady_clock::now() >= next_tending;
       if (withdraws) keeper_->withdraw();
-      if (tends || std::ranges::any_of(updates, publishes))
-        keeper_->set_used_ports(private_network::used_ports(options_.offered_ports));
+      const bool may_open_ports = std::ranges::any_of(updates, publishes);
+      if (tends || may_open_ports) {
+        const auto before =
+            std::exchange(used, private_network::used_ports(options_.offered_ports));
+        keeper_->set_used_ports(may_open_ports ? used
+                                               : private_network::lasting_ports(before, used));
+      }
       if (!updates.empty()) keeper_->apply(updates);
       if (tends) keeper_->tend();
       if (tends) next_tending = std::chrono::steady_clock::now() + kNetworkTending;

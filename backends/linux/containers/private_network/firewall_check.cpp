@@ -28,14 +28,14 @@ constexpr std::uint32_t kHttpsKey = 443;  // A firewall that lets anything out l
 constexpr const char* kCheckChains = R"(
   chain check_before {
     type filter hook forward priority -500
-    ip id $id th sport 1 iifname $link counter
-    ip id $id th sport 1 oifname $link counter
+    ip id $check_id th sport 1 iifname $link counter
+    ip id $check_id th sport 1 oifname $link counter
   }
   chain check_after {
     type filter hook postrouting priority 99
-    ip id $id th sport 1 ip saddr $router counter drop
-    ip id $id th sport 1 oifname $link counter drop
-    ip daddr $outsider ip id != $id drop
+    ip id $check_id th sport 1 ip saddr $router counter drop
+    ip id $check_id th sport 1 oifname $link counter drop
+    ip daddr $outsider ip id != $check_id drop
   }
 )";
 
@@ -65,19 +65,24 @@ struct Outside {
   int link = 0;
 };
 
-Result<Outside> find_outside(netlink::Socket& machine) {
+// Without a default route, the outside is the network in which the agent has its address.
+std::optional<Outside> find_outside(const std::vector<netlink::Route>& routes, Ip agent) {
   constexpr int kLanPrefixMax = 29;
-  const auto routes = netlink::routes(machine);
-  TRY(routes);
-  const auto widest = std::ranges::min_element(*routes, {}, [](const netlink::Route& one) {
-    return std::pair(one.to.prefix, one.priority);
-  });
-  if (widest == routes->end() || widest->to.prefix > kLanPrefixMax)
-    return refuse("the machine has no network");
-  if (widest->to.prefix == 0) return Outside{services::ip_in(kOutsider), widest->link};
-  Ip ip = widest->to.ip + 1;
-  while (is_own_ip(services::ip_text(ip)) && ip < widest->to.ip + 6) ++ip;
-  return Outside{ip, widest->link};
+  const netlink::Route* best = nullptr;
+  for (const netlink::Route& one : routes) {
+    const auto prefix = static_cast<std::uint32_t>(one.to.prefix);
+    if (one.to.prefix > kLanPrefixMax ||
+        (prefix > 0 && !services::IpRange{one.to.ip, prefix}.contains(agent)))
+      continue;
+    if (best == nullptr ||
+        std::pair(one.to.prefix, one.priority) < std::pair(best->to.prefix, best->priority))
+      best = &one;
+  }
+  if (best == nullptr) return std::nullopt;
+  if (best->to.prefix == 0) return Outside{services::ip_in(kOutsider), best->link};
+  Ip ip = best->to.ip + 1;
+  while (is_own_ip(services::ip_text(ip)) && ip < best->to.ip + 6) ++ip;
+  return Outside{ip, best->link};
 }
 
 using Words = std::vector<std::uint16_t>;
@@ -180,21 +185,27 @@ std::vector<std::string> forward_chains_in(const std::string& listing) {
 }  // namespace
 
 std::string firewall_check_script() {
-  return "  define id = " + std::to_string(kCheckId) + "\n  define outsider = " + kOutsider +
+  return "  define check_id = " + std::to_string(kCheckId) + "\n  define outsider = " + kOutsider +
          kCheckChains;
 }
 
-Result<BlockedWays> check_firewall(const Router& router, std::optional<std::uint32_t> port) {
+Result<BlockedWays> check_firewall(const Router& router, Ip agent) {
   auto machine = netlink::Socket::open();
   TRY(machine);
   const auto link = netlink::get_link(*machine, router.link_name());
   TRY(link);
-  const auto outside = find_outside(*machine);
-  TRY(outside);
+  const auto routes = netlink::routes(*machine);
+  TRY(routes);
+  const auto outside = find_outside(*routes, agent);
+  if (!outside) return BlockedWays();
   std::vector<Words> packets{check_packet(router.uplink(), outside->ip, kHttpsKey)};
   const Ip own = services::ip_in(ip_towards(services::ip_text(outside->ip)));
-  if (port && own != 0 && receive_as_from(*outside, *machine, *link))
-    packets.push_back(check_packet(outside->ip, own, *port));
+  std::string unchecked;
+  if (const auto port = router.first_open_port(); port && own != 0) {
+    const auto redirected = receive_as_from(*outside, *machine, *link);
+    redirected ? packets.push_back(check_packet(outside->ip, own, *port))
+               : void(unchecked = redirected.error().message);
+  }
   const auto before = read_counts(link->name);
   TRY(before);
   TRY(router.inside().run(
@@ -204,10 +215,12 @@ Result<BlockedWays> check_firewall(const Router& router, std::optional<std::uint
   return BlockedWays{.outgoing = after->outgoing_entered > before->outgoing_entered &&
                                  after->outgoing_passed == before->outgoing_passed,
                      .incoming = after->incoming_entered > before->incoming_entered &&
-                                 after->incoming_passed == before->incoming_passed};
+                                 after->incoming_passed == before->incoming_passed,
+                     .outsider = outside->ip,
+                     .why_unchecked = unchecked};
 }
 
-std::string firewall_fault(BlockedWays blocked, const std::string& chains,
+std::string firewall_fault(const BlockedWays& blocked, const std::string& chains,
                            const std::string& link) {
   constexpr std::size_t kChainsMax = 3;
   std::vector<std::string> ways;
@@ -217,7 +230,8 @@ std::string firewall_fault(BlockedWays blocked, const std::string& chains,
   suspects.resize(std::min(suspects.size(), kChainsMax));
   return "the firewall blocks connections " + separated(ways, " and ") + "; let " +
          (suspects.empty() ? "it" : "its chain " + separated(suspects, " or ")) +
-         " accept forwarded packets from and to the link " + link;
+         " accept forwarded packets from and to the link " + link + " (tested with " +
+         services::ip_text(blocked.outsider) + ")";
 }
 
 }  // namespace meseta::private_network

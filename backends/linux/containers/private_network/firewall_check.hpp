@@ -5,14 +5,11 @@
 //                                    --> forward hook --> counted and dropped
 //
 // The packets never leave the machine. They have the address kOutsider, or, on a machine without a
-// default route, an address of one of its networks. A way counts as blocked only if a packet has
+// default route, an address of the agent's network. A way counts as blocked only if a packet has
 // entered the forward hook and has not come out of it.
 #pragma once
 
-#include <cstdint>
-#include <optional>
 #include <string>
-#include <vector>
 
 #include "backends/linux/containers/private_network/router.hpp"
 
@@ -26,16 +23,17 @@ inline constexpr const char* kOutsider = "192.0.2.213";  // It is reserved for e
 struct BlockedWays {
   bool outgoing = false;
   bool incoming = false;
+  Ip outsider = 0;                 // The address that has stood for the outside.
+  std::string why_unchecked = {};  // Empty unless a way could not be tried.
 
-  [[nodiscard]] bool any() const { return outgoing || incoming; }
+  [[nodiscard]] int count() const { return (outgoing ? 1 : 0) + (incoming ? 1 : 0); }
 };
-// `port` is the key of a published port, if there is one. It refuses if it cannot send.
-[[nodiscard]] Result<BlockedWays> check_firewall(const Router& router,
-                                                 std::optional<std::uint32_t> port);
+// `agent` is the address of the agent. The check refuses if it cannot send.
+[[nodiscard]] Result<BlockedWays> check_firewall(const Router& router, Ip agent);
 
 // Returns a sentence that says what is blocked and where. `chains` is the output of
 // `nft list chains`.
-[[nodiscard]] std::string firewall_fault(BlockedWays blocked, const std::string& chains,
+[[nodiscard]] std::string firewall_fault(const BlockedWays& blocked, const std::string& chains,
                                          const std::string& link);
 
 }  // namespace meseta::private_network

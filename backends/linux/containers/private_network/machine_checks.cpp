@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "backends/linux/containers/private_network/firewall_check.hpp"
 #include "backends/linux/containers/private_network/resolver_relay.hpp"
 #include "backends/linux/containers/private_network/used_ranges.hpp"
+#include "backends/linux/io/os/machine.hpp"
 
 namespace meseta::private_network {
 
@@ -31,23 +33,39 @@ bool has_dns_answer(const Descriptor& query) {
 }  // namespace
 
 void MachineChecks::check_set_up(Router& router, const RouterTable& table) {
+  const Ip agent = table.own_endpoint().ip;
   const auto check = [&] {
-    return check_firewall(router, router.first_open_port()).value_or(BlockedWays());
+    const auto found = check_firewall(router, agent);
+    return found ? *found : BlockedWays{.why_unchecked = found.error().message};
   };
   BlockedWays blocked = check();
-  if (blocked.any()) {
+  if (blocked.count() > 0) {
     // The firewall may have been reloaded just now. A slow kernel also gets a second chance.
     static_cast<void>(router.mend());
-    router.join_trusted_zone();
+    resolver_misses_ = 0;
+    query_of_machine_ = Descriptor();
     blocked = check();
   }
-  firewall_ = blocked.any()
-                  ? firewall_fault(blocked, run_tool({"nft", "list", "chains"}).value_or(""),
-                                   router.link_name())
-                  : "";
-  overlap_ =
-      overlap_with(table.terms().range, used_ranges({table.own_endpoint().ip}), Overlap::Within);
-  if (!overlap_.empty()) overlap_ += "; give the masters another --private-network-range";
+  if (blocked.count() > blocked_ways_ && router.join_trusted_zone()) {
+    const BlockedWays before = std::exchange(blocked, check());
+    if (blocked.count() == before.count()) router.leave_trusted_zone();
+  }
+  blocked_ways_ = blocked.count();
+  why_unchecked_ = blocked.why_unchecked;
+  firewall_.clear();
+  if (blocked_ways_ > 0) {
+    firewall_ = firewall_fault(blocked, run_tool({"nft", "list", "chains"}).value_or(""),
+                               router.link_name());
+  }
+  const services::IpRange& range = table.terms().range;
+  overlap_ = overlap_with(range, used_ranges({agent}), Overlap::Within);
+  if (!overlap_.empty()) {
+    overlap_ += "; give the masters another --private-network-range";
+  } else if (ip_towards(services::ip_text(router.uplink())) !=
+             services::ip_text(router.machine_end())) {
+    overlap_ = "a routing rule, such as that of a VPN, takes the packets for instances away from " +
+               router.link_name() + "; exclude " + range.text() + " from it";
+  }
 }
 
 void MachineChecks::check_resolver(const Router& router, const services::IpRange& range) {
@@ -55,8 +73,8 @@ void MachineChecks::check_resolver(const Router& router, const services::IpRange
   resolver_misses_ = is_missed ? std::min(resolver_misses_ + 1, kResolverMissesMax) : 0;
   const HostResolver resolver = HostResolver::read();
   name_server_ = resolver.own_servers.front();
-  const std::string of_instances =
-      needs_relay(resolver, range) ? services::ip_text(range.gateway()) : name_server_;
+  is_relayed_ = needs_relay(resolver, range);
+  const std::string of_instances = is_relayed_ ? services::ip_text(range.gateway()) : name_server_;
   query_of_machine_ = *ask_name_server(name_server_);
   auto asked = router.inside().run([&] { return ask_name_server(of_instances); });
   query_of_router_ = asked ? *std::move(asked) : Descriptor();
@@ -66,7 +84,8 @@ std::vector<std::string> MachineChecks::faults() const {
   std::vector<std::string> all{firewall_, overlap_};
   if (resolver_misses_ == kResolverMissesMax && firewall_.empty()) {
     all.push_back("instances get no answer from the name server " + name_server_ +
-                  ", although the machine does; let its firewall forward their UDP port 53");
+                  ", although the machine does" +
+                  (is_relayed_ ? "" : "; let its firewall forward their UDP port 53"));
   }
   std::erase(all, "");
   return all;

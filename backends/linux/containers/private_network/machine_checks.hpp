@@ -2,8 +2,6 @@
 // the name server of instances, and the range of addresses.
 #pragma once
 
-#include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,10 +21,15 @@ class MachineChecks {
 
   // Returns a sentence for each fault.
   [[nodiscard]] std::vector<std::string> faults() const;
+  // Returns why the firewall could not be checked, or an empty text.
+  [[nodiscard]] const std::string& why_unchecked() const { return why_unchecked_; }
 
  private:
   std::string firewall_;
+  int blocked_ways_ = 0;  // firewalld is tried only when this number rises.
+  std::string why_unchecked_;
   std::string overlap_;
+  bool is_relayed_ = false;
   std::string name_server_;  // The machine's first one.
   Descriptor query_of_machine_;
   Descriptor query_of_router_;

@@ -1,8 +1,11 @@
 #include "backends/linux/containers/private_network/membership.hpp"
 
+#include <fcntl.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <fstream>
 #include <set>
 #include <sstream>
 
@@ -13,6 +16,7 @@
 #include "backends/linux/containers/private_network/visible_names.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
 #include "backends/linux/io/os/read_file.hpp"
+#include "text/page_values.hpp"
 
 namespace meseta::private_network {
 
@@ -20,6 +24,8 @@ namespace {
 
 constexpr const char* kMembershipFile = "/membership";
 constexpr const char* kExtraHostsFile = "/extra_hosts";
+constexpr const char* kResolverLinesFile = "/resolver_lines";  // It has the task's own lines.
+constexpr const char* kWrittenResolverFile = "/resolver";      // It is a copy of resolv.conf.
 constexpr const char* kInnerLink = "eth0";
 
 std::string outer_link(Ip address) { return "i" + std::to_string(address); }
@@ -46,10 +52,13 @@ Result<void> Membership::store(const ContainerPlan::Network& network, const std:
   const std::string& folder = network.folder;
   std::string extra_hosts;
   for (const std::string& line : network.extra_hosts) extra_hosts += line + "\n";
-  for (const auto& [name, text] :
-       {std::pair{"/hostname", hostname + "\n"},
-        {"/resolv.conf", with_resolver_lines(resolver, network.resolver)},
-        {kExtraHostsFile, extra_hosts}}) {
+  const std::string written_resolver = with_resolver_lines(resolver, network.resolver);
+  // These two are not synced, as no container outlives its machine.
+  std::ofstream(folder + kResolverLinesFile) << separated(network.resolver, "\n");
+  std::ofstream(folder + kWrittenResolverFile) << written_resolver;
+  for (const auto& [name, text] : {std::pair{"/hostname", hostname + "\n"},
+                                   {"/resolv.conf", written_resolver},
+                                   {kExtraHostsFile, extra_hosts}}) {
     TRY(write_durably(folder + name, text));
     chmod((folder + name).c_str(), 0644);
   }
@@ -75,6 +84,23 @@ Result<bool> Membership::update_names(const std::string& folder,
   std::istringstream extra_hosts(read_file(folder + kExtraHostsFile).value_or(""));
   for (std::string line; std::getline(extra_hosts, line);) lines.push_back(line);
   return update_hosts_file(folder + "/hosts", with_other_names(std::move(lines), names));
+}
+
+// The container has the file itself mounted, so it is written in place. A lease must not block.
+void Membership::update_resolver(const std::string& folder, const std::string& resolver) {
+  const auto before = read_file(folder + kWrittenResolverFile);
+  std::vector<std::string> lines;
+  std::istringstream own(read_file(folder + kResolverLinesFile).value_or(""));
+  for (std::string line; std::getline(own, line);) lines.push_back(line);
+  const std::string text = with_resolver_lines(resolver, lines);
+  if (!before || *before == text) return;
+  const Descriptor file(open((folder + "/resolv.conf").c_str(), O_RDWR | O_NONBLOCK | O_CLOEXEC));
+  std::string present(before->size() + 1, '\0');
+  present.resize(static_cast<std::size_t>(
+      std::max<ssize_t>(0, pread(file.get(), present.data(), present.size(), 0))));
+  if (present == *before && pwrite(file.get(), text.data(), text.size(), 0) == std::ssize(text) &&
+      ftruncate(file.get(), std::ssize(text)) == 0)
+    std::ofstream(folder + kWrittenResolverFile) << text;
 }
 
 Result<void> Membership::connect(const std::string& folder) const {

@@ -33,6 +33,9 @@ struct Membership {
   [[nodiscard]] Result<bool> update_names(const std::string& folder,
                                           const std::vector<std::string>& names) const;
 
+  // Rewrites resolv.conf with this new default, unless the container has changed the file.
+  static void update_resolver(const std::string& folder, const std::string& resolver);
+
   // Gives the namespace in the folder its eth0, unless it has that. The default route comes last.
   [[nodiscard]] Result<void> connect(const std::string& folder) const;
   [[nodiscard]] static Result<void> disconnect(const std::string& folder);

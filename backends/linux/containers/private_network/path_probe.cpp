@@ -111,16 +111,17 @@ void PathProbe::next_round(const Router& router, const RouterTable& table, std::
   }
   if (std::exchange(mtu_, mtu) != mtu) widths_.clear();
   auto opened = router.inside().run([&] { return open_echo_socket(table.own_router()); });
-  if (!opened) return;
+  if (!opened) return widths_.clear();
   socket_ = *std::move(opened);
   send_large(table);
   send_small(table);
 }
 
-std::vector<Endpoint> PathProbe::unreached() const {
+std::vector<Endpoint> PathProbe::unreached(const RouterTable& table) const {
   std::vector<Endpoint> all;
   for (const auto& [endpoint, width] : widths_) {
-    if (width.is_too_narrow() && all.size() < services::NetworkReport::kListMax)
+    const bool is_silent = silent().contains(table.peers().at(endpoint).known.agents.front());
+    if ((is_silent || width.is_too_narrow()) && all.size() < services::NetworkReport::kListMax)
       all.push_back(endpoint);
   }
   return all;

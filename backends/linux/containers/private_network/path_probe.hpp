@@ -29,8 +29,8 @@ class PathProbe {
   void next_round(const Router& router, const RouterTable& table, std::uint32_t mtu);
 
   [[nodiscard]] const services::PeerLiveness::Agents& silent() const { return liveness_.silent(); }
-  // Returns the peers that answer small requests, but no large ones.
-  [[nodiscard]] std::vector<Endpoint> unreached() const;
+  // Returns the peers in use that answer no large request.
+  [[nodiscard]] std::vector<Endpoint> unreached(const RouterTable& table) const;
   // Returns the width of the narrowest path in use, or 0 if no path is narrower than the link. The
   // `present` limit counts for the paths that have not been measured yet.
   [[nodiscard]] std::uint32_t packet_limit(std::uint32_t present) const;

@@ -10,6 +10,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <map>
 #include <utility>
 
 #include "backends/linux/io/os/machine.hpp"
@@ -64,6 +65,14 @@ struct RelayedStream {
   }
 };
 
+template <class Request>
+void end_oldest_of_busiest(std::list<Request>& all) {
+  std::map<in_addr_t, std::size_t> counts;
+  for (const Request& one : all) ++counts[one.client.sin_addr.s_addr];
+  all.erase(std::ranges::max_element(
+      all, {}, [&](const Request& one) { return counts[one.client.sin_addr.s_addr]; }));
+}
+
 // poll() reports a hang-up even if nothing is wanted, so such a socket is left out.
 pollfd wish_for(const Descriptor& socket, int events) {
   return {events == 0 ? -1 : socket.get(), static_cast<short>(events), 0};
@@ -105,7 +114,8 @@ struct ResolverRelay::Query {
 };
 
 struct ResolverRelay::Connection {
-  Descriptor client;
+  sockaddr_in client;
+  Descriptor accepted;
   Descriptor server;
   Clock::time_point deadline;
   RelayedStream queries;
@@ -167,7 +177,7 @@ void ResolverRelay::take_query() {
   if (std::cmp_less(bytes, kDnsHeaderBytes)) return;
   query.message.resize(static_cast<std::size_t>(bytes));
   if (!ask_next_server(query)) return;
-  if (queries_.size() == kQueriesMax) queries_.pop_front();
+  if (queries_.size() == kQueriesMax) end_oldest_of_busiest(queries_);
   queries_.push_back(std::move(query));
 }
 
@@ -183,20 +193,27 @@ bool ResolverRelay::advance(Query& query, bool is_readable) {
 }
 
 void ResolverRelay::take_connection() {
-  Descriptor client(accept4(listener_.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
-  if (client.get() < 0) return;
+  sockaddr_in client{};
+  socklen_t size = sizeof client;
+  Descriptor accepted(accept4(listener_.get(), reinterpret_cast<sockaddr*>(&client), &size,
+                              SOCK_NONBLOCK | SOCK_CLOEXEC));
+  if (accepted.get() < 0) return;
   const std::vector<std::string>& all = servers();
   Descriptor server = connect_to_name_server(all[answering_ % all.size()], SOCK_STREAM);
   if (server.get() < 0) return;
-  if (connections_.size() == kConnectionsMax) connections_.pop_front();
-  connections_.push_back(
-      {std::move(client), std::move(server), Clock::now() + 3 * kLastNameServerPatience, {}, {}});
+  if (connections_.size() == kConnectionsMax) end_oldest_of_busiest(connections_);
+  connections_.push_back({client,
+                          std::move(accepted),
+                          std::move(server),
+                          Clock::now() + 3 * kLastNameServerPatience,
+                          {},
+                          {}});
 }
 
 bool ResolverRelay::advance(Connection& connection) {
   return Clock::now() < connection.deadline &&
-         connection.queries.pass(connection.client, connection.server) &&
-         connection.answers.pass(connection.server, connection.client) &&
+         connection.queries.pass(connection.accepted, connection.server) &&
+         connection.answers.pass(connection.server, connection.accepted) &&
          !connection.answers.has_ended;
 }
 
@@ -208,7 +225,7 @@ void ResolverRelay::run() {
     for (const Query& query : queries_) all.push_back(wish_for(query.socket, POLLIN));
     for (const Connection& one : connections_) {
       all.push_back(
-          wish_for(one.client, one.queries.wanted_of_source() | one.answers.wanted_of_target()));
+          wish_for(one.accepted, one.queries.wanted_of_source() | one.answers.wanted_of_target()));
       all.push_back(
           wish_for(one.server, one.answers.wanted_of_source() | one.queries.wanted_of_target()));
     }

@@ -32,7 +32,7 @@ namespace meseta::private_network {
 
 class ResolverRelay {
  public:
-  // A further query or connection ends the oldest one of its kind.
+  // A further query or connection ends the oldest one of the client that has most.
   static constexpr std::size_t kQueriesMax = 256;
   static constexpr std::size_t kConnectionsMax = 64;
 

@@ -26,7 +26,6 @@ namespace {
 
 constexpr const char* kRouterFolders = "/run/meseta/routers";
 constexpr const char* kUplinkFile = "/uplink";
-constexpr const char* kZoneFile = "/zone";
 
 // Clients at 127.0.0.1 and in the instances get the address of the machine, as the router could not
 // answer theirs.
@@ -87,6 +86,11 @@ Result<Ip> free_uplink(netlink::Socket& machine, const services::IpRange& range,
     if (std::ranges::count(*routes, netlink::Address{ip}, &netlink::Route::to) == 0) return ip;
   }
   return refuse("the machine has too many routers; see /run/meseta/routers");
+}
+
+void change_trusted_zone(const std::string& change) {
+  static_cast<void>(run_tool({"firewall-cmd", "--zone=trusted", change}));
+  static_cast<void>(run_tool({"firewall-cmd", "--zone=trusted", change, "--permanent"}));
 }
 
 std::string set_line(const char* name, const char* type, const std::vector<std::string>& elements) {
@@ -193,6 +197,12 @@ Result<void> Router::make(const services::IpRange& range, Ip own) {
   TRY(loopback);
   TRY(netlink::change_link(*router, *loopback, {.up = true}));
   for (const Ip ip : {own, range.gateway()}) TRY(ensure_address(*router, *loopback, ip));
+  // An earlier address of this router can belong to another one now.
+  for (const auto& one :
+       netlink::addresses(*router, *loopback).value_or(std::vector<netlink::Address>())) {
+    if (one.ip != own && range.routers().contains(one.ip))
+      TRY(netlink::remove_address(*router, *loopback, one));
+  }
   return make_uplink(range);
 }
 
@@ -273,14 +283,18 @@ Result<void> Router::mend() {
 }
 
 // firewalld has a table of its own, in which others cannot add rules. Docker uses a zone, too.
-void Router::join_trusted_zone() const {
+// The permanent entry lasts through a reload.
+bool Router::join_trusted_zone() const {
   if (system_program("firewall-cmd").empty() ||
       !run_tool({"nft", "--terse", "list", "table", "inet", "firewalld"}) ||
       run_tool({"firewall-cmd", "--get-zone-of-interface=" + link_name()}))
-    return;
-  if (write_durably(folder_ + kZoneFile, ""))
-    static_cast<void>(
-        run_tool({"firewall-cmd", "--zone=trusted", "--add-interface=" + link_name()}));
+    return false;
+  change_trusted_zone("--add-interface=" + link_name());
+  return true;
+}
+
+void Router::leave_trusted_zone() const {
+  change_trusted_zone("--remove-interface=" + link_name());
 }
 
 std::optional<std::uint32_t> Router::first_open_port() const {
@@ -289,10 +303,7 @@ std::optional<std::uint32_t> Router::first_open_port() const {
 
 void Router::remove() {
   if (!exists()) return;
-  if (access((folder_ + kZoneFile).c_str(), F_OK) == 0) {
-    static_cast<void>(
-        run_tool({"firewall-cmd", "--zone=trusted", "--remove-interface=" + link_name()}));
-  }
+  leave_trusted_zone();
   for (const std::string side : {"-i", "-o"}) {
     while (run_tool({"iptables", "-w", "5", "-D", "FORWARD", side, link_name(), "-j", "ACCEPT"})) {
     }

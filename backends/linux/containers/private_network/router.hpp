@@ -6,7 +6,6 @@
 //
 //     /run/meseta/routers/ID/namespace    it is mounted here
 //                           /uplink       the address of up0, once that link is complete
-//                           /zone         exists if the router has put its link into a zone
 //                           /...          key and table, see agent_network.hpp
 //
 // The ID is a checksum of the work folder. The link and the table of nftables on the machine are
@@ -66,7 +65,10 @@ class Router {
   // to the machine is damaged, or if a rule cannot be added.
   [[nodiscard]] Result<void> mend();
   // Puts the link into the zone `trusted` of firewalld, if that runs and the link has no zone.
-  void join_trusted_zone() const;
+  // Returns true if it has done so.
+  [[nodiscard]] bool join_trusted_zone() const;
+  // Undoes join_trusted_zone(), also that of an earlier process.
+  void leave_trusted_zone() const;
   [[nodiscard]] std::optional<std::uint32_t> first_open_port() const;
 
   // With its tunnel. It can be half made.

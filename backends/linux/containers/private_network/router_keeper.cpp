@@ -122,11 +122,25 @@ void RouterKeeper::check_machine() {
   tendings_until_check_ = kTendingsPerCheck;
   checks_.check_set_up(router_, table_);
   report_.faults = checks_.faults();
+  report_.why_unchecked = checks_.why_unchecked();
+}
+
+void RouterKeeper::follow_resolver() {
+  if (!start_relay()) return;
+  const std::string text = resolver_text(table_.terms().range);
+  if (std::exchange(resolver_, text) == text) return;
+  std::error_code error;
+  for (const auto& folder : std::filesystem::directory_iterator(kNetworkFolders, error)) {
+    const auto member = Membership::in(folder.path());
+    if (member && member->router == router_.namespace_path())
+      Membership::update_resolver(folder.path(), text);
+  }
 }
 
 Result<void> RouterKeeper::start_relay() {
   const Ip gateway = table_.terms().range.gateway();
   if (relay_ && relay_->gateway() == gateway) return {};
+  if (!needs_relay(HostResolver::read(), table_.terms().range)) return {};
   auto started = ResolverRelay::start(router_.inside(), gateway);
   TRY(started);
   relay_ = *std::move(started);
@@ -231,6 +245,7 @@ void RouterKeeper::tend() {
   is_open_ = is_open_ && open_ports() && router_.mend() && tunnel_.check() && rename({});
   if (!is_open_) follow({});
   if (is_open_ && --tendings_until_check_ <= 0) {
+    follow_resolver();
     checks_.check_resolver(router_, table_.terms().range);
     check_machine();
   }
@@ -240,7 +255,7 @@ void RouterKeeper::tend() {
 void RouterKeeper::probe() {
   if (!router_.is_made()) return;
   probe_.next_round(router_, table_, mtu_);
-  report_.unreached = is_open_ ? probe_.unreached() : std::vector<Endpoint>();
+  report_.unreached = is_open_ ? probe_.unreached(table_) : std::vector<Endpoint>();
   report_.silent.assign(probe_.silent().begin(), probe_.silent().end());
   report_.silent.resize(
       is_open_ ? std::min(report_.silent.size(), services::NetworkReport::kListMax) : 0);
@@ -276,7 +291,9 @@ bool RouterKeeper::expects(Ip address) const {
   return is_open_ && !table_.space_of(address).empty();
 }
 
-Result<void> RouterKeeper::admit(const ContainerPlan& plan) const {
+Result<void> RouterKeeper::admit(const ContainerPlan& plan) {
+  TRY(start_relay());
+  resolver_.clear();
   const Ip address = services::ip_in(plan.network.private_address);
   const Membership member{.router = router_.namespace_path(),
                           .space = table_.space_of(address),

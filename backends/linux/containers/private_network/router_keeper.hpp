@@ -39,7 +39,7 @@ class RouterKeeper {
   [[nodiscard]] bool is_slow() const { return tunnel_.is_in_user_space(); }
   // Whether the router is ready for an instance with this address.
   [[nodiscard]] bool expects(Ip address) const;
-  [[nodiscard]] Result<void> admit(const ContainerPlan& plan) const;
+  [[nodiscard]] Result<void> admit(const ContainerPlan& plan);
 
  private:
   [[nodiscard]] std::set<std::string> spaces_with_members() const;
@@ -49,6 +49,7 @@ class RouterKeeper {
   [[nodiscard]] Result<void> change_router(const RouterTable::Change& change);
   [[nodiscard]] Result<void> open_ports();
   [[nodiscard]] Result<void> start_relay();
+  void follow_resolver();
   void check_machine();
   void store_silent(const services::PeerLiveness::Agents& agents) const;
   [[nodiscard]] Result<void> rename(const RouterTable::Change& change);
@@ -61,6 +62,7 @@ class RouterKeeper {
   PathProbe probe_;
   MachineChecks checks_;
   std::unique_ptr<ResolverRelay> relay_;
+  std::string resolver_;  // All instances have this default of resolv.conf. Empty if unknown.
   int tendings_until_check_ = 0;
   services::NetworkReport report_;
   std::uint16_t port_;

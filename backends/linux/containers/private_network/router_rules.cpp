@@ -37,7 +37,7 @@ table ip meseta {
   chain input {
     type filter hook input priority filter
     iifname "m*" ip protocol icmp accept
-    iifname "i*" ip saddr != @internal ip daddr $gateway meta l4proto { tcp, udp } th dport 53 accept
+    iifname "i*" ip saddr != @internal ip daddr $relay_ip meta l4proto { tcp, udp } th dport 53 accept
     iifname "up0" ct direction reply accept
     iifname != "lo" goto refuse
   }
@@ -188,7 +188,7 @@ void RouterRules::add(RouterRules other) {
 
 std::string empty_table_script(const services::IpRange& range, const RouterAddresses& addresses) {
   return "define range = " + range.text() + "\ndefine routers = " + range.routers().text() +
-         "\ndefine gateway = " + ip_text(range.gateway()) +
+         "\ndefine relay_ip = " + ip_text(range.gateway()) +
          "\ndefine own = " + ip_text(addresses.own) +
          "\ndefine machine = " + ip_text(addresses.machine) + "\n" + kEmptyTable;
 }

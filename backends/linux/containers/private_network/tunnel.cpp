@@ -140,7 +140,6 @@ Result<void> Tunnel::make_link(const RouterTable& table, const std::string& name
   }
   const auto link = netlink::get_link(*machine, name);
   TRY(link);
-  TRY(netlink::change_link(*machine, *link, {.mtu = private_mtu(table.own_endpoint().ip)}));
   return netlink::change_link(*machine, *link, {.to_namespace = router_.inside().descriptor()});
 }
 
@@ -149,12 +148,13 @@ Result<netlink::Link> Tunnel::ensure_link(netlink::Socket& inside, const RouterT
   TRY(remove_link_named(inside, (is_vxlan(table) ? "mw" : "mv") + router_.id()));
   if (!is_vxlan(table) && system_program("wg").empty())
     return refuse("several machines need the program wg; install wireguard-tools");
+  const std::uint32_t mtu = private_mtu(table.own_endpoint().ip);
   if (!netlink::get_link(inside, name)) TRY(make_link(table, name));
   auto link = netlink::get_link(inside, name);
   TRY(link);
   const netlink::Mac mac = mac_of_peer(table.own_endpoint());
   if (is_vxlan(table) && link->mac != mac) TRY(netlink::change_link(inside, *link, {.mac = mac}));
-  TRY(netlink::change_link(inside, *link, {.up = true}));
+  TRY(netlink::change_link(inside, *link, {.mtu = mtu, .up = true}));
   const auto routes = netlink::routes(inside);
   TRY(routes);
   // The route can have the limit that an earlier process has measured.

@@ -40,4 +40,13 @@ std::vector<std::uint32_t> used_ports(const std::vector<Range>& offered) {
   return all;
 }
 
+std::vector<std::uint32_t> lasting_ports(const std::vector<std::uint32_t>& before,
+                                         std::vector<std::uint32_t> now) {
+  const std::uint32_t first_of_clients = services::PublishedPort{.port = 32'768, .udp = true}.key();
+  std::erase_if(now, [&](std::uint32_t key) {
+    return key >= first_of_clients && !std::ranges::binary_search(before, key);
+  });
+  return now;
+}
+
 }  // namespace meseta::private_network

@@ -29,7 +29,7 @@ std::vector<UsedRange> used_ranges(const std::vector<services::Ip>& addresses) {
     if (ip != 0) used.push_back({{ip, kOneAddress}, kind + services::ip_text(ip)});
   };
   const auto routes = netlink::Socket::open().and_then(
-      [](netlink::Socket socket) { return netlink::routes(socket); });
+      [](netlink::Socket socket) { return netlink::routes_of_all_tables(socket); });
   for (const netlink::Route& route : routes.value_or(std::vector<netlink::Route>())) {
     // A VPN replaces the default route by two halves.
     const services::IpRange range{route.to.ip, static_cast<std::uint32_t>(route.to.prefix)};
@@ -57,16 +57,14 @@ std::string overlap_with(const services::IpRange& range, const std::vector<UsedR
   return "";
 }
 
-// Docker takes its networks from 172.16.0.0/12 and 192.168.0.0/16, so these are left to it.
+// Docker takes its networks from 172.16.0.0/12 and 192.168.0.0/16, and VPNs take addresses from
+// 100.64.0.0/10 at any time. So these ranges are left to them.
 std::optional<services::IpRange> free_range(const std::vector<UsedRange>& used) {
   constexpr services::Ip kTen = 10U << 24U;
-  constexpr services::IpRange kShared{0x64400000, 10};      // 100.64.0.0, of RFC 6598.
   constexpr services::IpRange kBenchmarks{0xc6120000, 15};  // 198.18.0.0, of RFC 2544.
   std::vector<services::IpRange> candidates;
   const services::IpRange usual;
   for (services::Ip first = usual.first; first >= kTen; first -= usual.size())
-    candidates.push_back({first, usual.prefix});
-  for (services::Ip first = kShared.first; kShared.contains(first); first += usual.size())
     candidates.push_back({first, usual.prefix});
   candidates.push_back(kBenchmarks);
   for (const services::IpRange& range : candidates) {

@@ -20,6 +20,8 @@ constexpr const char* kNoticeFile = "agent/notice.json";
 constexpr Duration kRenewalInterval = seconds(2);
 // The leader can take ten seconds to find out that the old address does not answer.
 constexpr Duration kRenewalTimeout = seconds(15);
+// An address can come late after a boot, or be away while its link restarts.
+constexpr Duration kLostAddressPatience = seconds(10);
 constexpr Duration kCopyRenewalInterval = minutes(1);
 
 Result<void> fetch_certificate(const AgentGate::Options& agent, const Names& masters,
@@ -47,7 +49,6 @@ Result<void> fetch_certificate(const AgentGate::Options& agent, const Names& mas
 
 // Returns the address that the machine has taken, or an empty text if it keeps its address.
 Result<std::string> follow_address(const AgentGate::Options& agent, const Names& masters) {
-  if (!has_lost_address(agent.folder, agent.record) || agent.record.is_master) return "";
   auto record = agent.folder.record();
   TRY(record);
   const std::string& master = masters.front();
@@ -60,6 +61,8 @@ Result<std::string> follow_address(const AgentGate::Options& agent, const Names&
 }
 
 struct AgentUpkeep {
+  bool may_move = false;
+  bool lacks_address = false;
   std::string new_ip;
   bool is_renewed = false;
   bool is_copy = false;
@@ -67,7 +70,9 @@ struct AgentUpkeep {
 
   void run(const AgentGate::Options& agent, const Names& masters) {
     is_copy = is_marked_as_copy(agent.folder);
-    const auto moved = follow_address(agent, masters);
+    lacks_address = has_lost_address(agent.folder, agent.record);
+    const Result<std::string> moved =
+        lacks_address && may_move ? follow_address(agent, masters) : std::string();
     new_ip = moved.value_or("");
     if (!moved) failure = "the new address: " + moved.error().message;
     if (!moved || !needs_renewal(agent.folder.read("agent/agent.pem").value_or(""), unix_now()))
@@ -133,10 +138,14 @@ void AgentGate::take_notice(const std::string& text) {
 
 void AgentGate::renew() {
   const auto done = std::make_shared<AgentUpkeep>();
+  const Time now = options_.reactor.clock().now();
+  done->may_move = notice_.refuses_copies && !options_.record.is_master &&
+                   address_lost_at_ <= now - kLostAddressPatience;
   options_.reactor.run_in_background(
       Reactor::BackgroundQueue::General,
       [done, options = options_, masters = notice_.masters] { done->run(options, masters); },
-      [this, done] {
+      [this, done, now] {
+        address_lost_at_ = done->lacks_address ? std::min(address_lost_at_, now) : kTimeMax;
         if (std::exchange(failure_, done->failure) != failure_ && !failure_.empty())
           options_.log.write(LogLevel::Error, "upkeep_failed", {{"why", failure_}});
         if (done->is_renewed) options_.log.write(LogLevel::Info, "certificate_renewed", {});

@@ -46,8 +46,9 @@ class AgentGate final : public Gate {
   TicketReader tickets_;
   std::string notice_text_;
   Notice notice_;
-  std::string new_ip_;   // Empty unless the machine has moved.
-  std::string failure_;  // Of the latest renewal, so that it is logged once.
+  Time address_lost_at_ = kTimeMax;  // kTimeMax while the machine has its address.
+  std::string new_ip_;               // Empty unless the machine has moved.
+  std::string failure_;              // Of the latest renewal, so that it is logged once.
 };
 
 }  // namespace meseta::accounts

@@ -174,7 +174,8 @@ void unless_copy(const CallParts& parts, const Call& call, std::function<void()>
   parts.identities.check({.identity = call->caller(),
                           .process = call->text("process"),
                           .address = call->request.peer_ip,
-                          .doubt = doubt_named(call->text("doubt"))},
+                          .doubt = doubt_named(call->text("doubt")),
+                          .is_command = true},
                          call->exchange, std::move(next));
 }
 

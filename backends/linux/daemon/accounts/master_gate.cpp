@@ -11,6 +11,7 @@
 #include "backends/linux/io/net/credentials.hpp"
 #include "backends/linux/io/net/media_types.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
+#include "services/network/ip_range.hpp"
 
 namespace meseta::accounts {
 
@@ -150,17 +151,34 @@ std::string MasterGate::ticket(const HttpRequest& request, const std::string& ag
   return ticket_for(parts_, request, agent).value_or("");
 }
 
+// The account has another address if a copy has had the identity meanwhile, or if a move was
+// interrupted. The session has passed the identity guard, so the agent's own record is right.
+void MasterGate::follow_announced_address(const Account& account, const AgentInfo& info) {
+  const std::string ip = info.ip.str();
+  if (account.rights.role != Role::Agent || info.hostname.view() != account.machine_name() ||
+      services::ip_in(ip) == 0 || ip.starts_with("127.") || ip == account.machine.ip)
+    return;
+  keeper_.change(
+      [ip, principal = account.principal](Accounts& accounts) -> ErrorOr<void> {
+        const auto has_it = [&](const auto& one) { return one.second->machine.ip == ip; };
+        if (std::ranges::any_of(accounts.all, has_it)) return refuse("a machine has the address");
+        return accounts.move(principal, ip);
+      },
+      [](const ErrorOr<void>&) {});
+}
+
 // Constraints go by the hostname, and tickets by the address.
-Result<void> MasterGate::check_agent(const std::string& principal,
-                                     const RegisterAgent& greeting) const {
+Result<void> MasterGate::check_agent(const std::string& principal, const RegisterAgent& greeting) {
   const Account* const account = keeper_.accounts().find(principal);
   if (account == nullptr || !is_machine(account->rights.role) || !account->machine.has_agent)
     return refuse("it has not joined as an agent");
   if (!greeting.info || greeting.info->hostname.view() != account->machine_name() ||
       greeting.info->ip.str() + ":" + greeting.info->port.str() !=
           account->machine.agent_address()) {
-    return refuse("it has joined with the hostname " + account->machine_name() +
-                  " and the address " + account->machine.agent_address());
+    const auto refusal = refuse("it has joined with the hostname " + account->machine_name() +
+                                " and the address " + account->machine.agent_address());
+    if (greeting.info) follow_announced_address(*account, *greeting.info);
+    return refusal;
   }
   return keeper_.accounts().check_agent(principal,
                                         greeting.agent.valid() ? to_string(greeting.agent) : "");

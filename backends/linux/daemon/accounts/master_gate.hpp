@@ -50,7 +50,8 @@ class MasterGate final : public Gate {
 
  private:
   [[nodiscard]] Result<void> check_agent(const std::string& principal,
-                                         const RegisterAgent& greeting) const;
+                                         const RegisterAgent& greeting);
+  void follow_announced_address(const Account& account, const AgentInfo& info);
   void changed(const Accounts& before);
   void mark_gone(const std::string& agent, std::function<void()> done);
 

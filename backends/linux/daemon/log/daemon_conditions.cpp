@@ -36,10 +36,13 @@ constexpr auto kLastingEvents = std::to_array<LastingEvent>({
     {"degraded", services::kErrorSeverity, "", "it is degraded: {why}", "", "no_longer_degraded"},
     // A copy tries again at least once a minute.
     {"copy_refused", services::kErrorSeverity, "{identity}",
-     "a second machine at {address} claims to be {identity}; it is refused, but takes over if the "
-     "first one is given up",
+     "a second machine at {address} has lately claimed to be {identity}; it was refused, but takes "
+     "over if the first one is given up",
      "stop the copy, or let it join as a new machine, as its log says", "", seconds(90)},
     {"flag_without_effect", services::kWarningSeverity, "{flag}", "{flag} has no effect: {why}"},
+    {"firewall_not_checked", services::kWarningSeverity, "",
+     "it cannot check whether its firewall blocks the private network: {why}", "",
+     "firewall_checked"},
     {"cgroups_not_delegated", services::kWarningSeverity, "",
      "the cgroups of its tasks are outside those of systemd: {why}"},
     {"tasks_end_with_service", services::kWarningSeverity, "{service}",

@@ -19,6 +19,7 @@ IdentityKeeper::IdentityKeeper(const DaemonServices& services, const DaemonOptio
   if (!options.security.machine_folder.empty()) {
     folder_.emplace(options.security.machine_folder);
     process_lock_ = accounts::announce_agent_process(*folder_, master.process());
+    accounts::mark_as_removed(*folder_, false);  // The leader says so again if it still holds.
     is_copy_ = accounts::is_marked_as_copy(*folder_);
   }
   master.claim_by({.query = std::bind_front(&IdentityKeeper::query, this),
@@ -45,25 +46,25 @@ void IdentityKeeper::note_admission() {
 }
 
 void IdentityKeeper::yield(NodeId node) {
-  if (std::exchange(has_yielded_, true)) return;
-  is_copy_ = true;
-  if (folder_) accounts::mark_as_copy(*folder_, true);
-  const std::string remedy =
-      folder_ ? "run `meseta leave --delete-data` here, and then `meseta join` with a new token "
-                "and another host name"
-              : "start this agent with an empty --work-dir";
-  services_.log.write(LogLevel::Error, "machine_is_copy", {{"to_join_as_new_machine", remedy}});
   Reactor& reactor = services_.reactor;
   reactor.loop().post(node, AgentRefused{Text("Another machine runs as this agent")},
                       reactor.clock().now());
+  if (std::exchange(has_yielded_, true)) return;
+  is_copy_ = true;
+  if (folder_) accounts::mark_as_copy(*folder_, true);
+  services_.log.write(
+      LogLevel::Error, "machine_is_copy",
+      {{"remedy", folder_ ? accounts::kAdviceToCopy
+                          : "stop the other agent, or start this one with an empty --work-dir"}});
   options_.containers.private_network->withdraw();
 }
 
 // Without accounts, nothing has verified the master, and only the engine obeys it.
 void IdentityKeeper::leave() {
   if (!folder_ || std::exchange(has_left_, true)) return;
+  accounts::mark_as_removed(*folder_, true);
   services_.log.write(LogLevel::Error, "machine_removed",
-                      {{"to_join_again", "run `meseta leave` here, and then `meseta join`"}});
+                      {{"remedy", "run `meseta leave` here, and then `meseta join`"}});
   Reactor& reactor = services_.reactor;
   for (const NodeId node : agents_.nodes())
     reactor.loop().post(node, UnregisterAgent{}, reactor.clock().now());

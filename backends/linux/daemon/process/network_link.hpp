@@ -39,7 +39,8 @@ class NetworkLink {
 
   Parts parts_;
   std::shared_ptr<AgentNetwork> network_;
-  std::string failure_;  // As it was logged.
+  std::string failure_;        // As it was logged.
+  std::string why_unchecked_;  // As it was logged.
 };
 
 }  // namespace meseta

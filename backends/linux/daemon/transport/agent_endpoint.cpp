@@ -22,6 +22,12 @@ struct AgentEndpoint::Applicant {
   std::string principal;
   std::uint32_t encoding = kEncoding;
   bool is_older = false;
+
+  [[nodiscard]] IdentityGuard::Claim claim_to(AgentId id) const {
+    IdentityGuard::Claim made = claim;
+    made.identity = identity_of_agent(principal, to_string(id));
+    return made;
+  }
 };
 
 // An agent's process, over all its sessions. They and the watch keep it alive.
@@ -57,9 +63,12 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
         return false;
       };
     } else if (applicant.claim.identity.empty()) {
+      remote.may_register = [&endpoint, applicant](const RegisterAgent& greeting) {
+        return !greeting.agent.cluster.valid() ||
+               endpoint.identities_.admits_now(applicant.claim_to(greeting.agent));
+      };
       remote.registered = [&endpoint, own, applicant](AgentId id) {
-        IdentityGuard::Claim claim = applicant.claim;
-        claim.identity = identity_of_agent(applicant.principal, to_string(id));
+        const IdentityGuard::Claim claim = applicant.claim_to(id);
         // To end an earlier session is an event, and the master is still handling one.
         endpoint.reactor_.post([&endpoint, own, claim] {
           const auto session = own->lock();

@@ -64,14 +64,30 @@ void IdentityGuard::check(Claim claim, std::shared_ptr<HttpExchange> exchange,
   decide(claim, exchange, admitted);
 }
 
+bool IdentityGuard::admits_now(Claim claim) {
+  follow_epoch();
+  forget_ended();
+  claim.since = reactor_.clock().now();
+  return !session_of(claim.identity) || judge(claim) == IdentityClaims::Verdict::Admit;
+}
+
+IdentityClaims::Verdict IdentityGuard::judge(const Claim& claim) {
+  const Time now = reactor_.clock().now();
+  const auto holder = session_of(claim.identity);
+  const IdentityClaims::Verdict verdict = claims_->judge(claim, holder != nullptr, now);
+  if (verdict == IdentityClaims::Verdict::Ping) {
+    holder->challenge(
+        [this, identity = claim.identity, now] { claims_->note_answer(identity, now); });
+  }
+  return verdict;
+}
+
 void IdentityGuard::decide(const Claim& claim, const std::shared_ptr<HttpExchange>& exchange,
                            const std::function<void()>& admitted) {
   using Verdict = IdentityClaims::Verdict;
   if (!master_.leading() || epoch_ != master_.epoch())
     return exchange->answer(refused(503, "This master is not the leader"));
-  const Time now = reactor_.clock().now();
-  const auto holder = session_of(claim.identity);
-  const Verdict verdict = claims_->judge(claim, holder != nullptr, now);
+  const Verdict verdict = judge(claim);
   if (verdict == Verdict::Admit) return admitted();
   if (verdict == Verdict::Refuse) {
     log_.write(LogLevel::Warning, "copy_refused",
@@ -79,11 +95,7 @@ void IdentityGuard::decide(const Claim& claim, const std::shared_ptr<HttpExchang
     return exchange->answer(refused(
         kCopyStatus, "Another machine runs as " + claim.identity + ", so this one is a copy"));
   }
-  if (verdict == Verdict::Ping) {
-    holder->challenge(
-        [this, identity = claim.identity, now] { claims_->note_answer(identity, now); });
-  }
-  if (now - claim.since >= kClaimWaitMax || exchange->disconnected()) {
+  if (reactor_.clock().now() - claim.since >= kClaimWaitMax || exchange->disconnected()) {
     return exchange->answer(
         refused(503, "The leader waits for the machine that has run as " + claim.identity));
   }

@@ -38,12 +38,16 @@ class IdentityGuard {
 
   // Calls `admitted`, now or within seconds, or else answers the request with a refusal.
   void check(Claim claim, std::shared_ptr<HttpExchange> exchange, std::function<void()> admitted);
+  // Returns true if the claim can be admitted at once. This is for agents of earlier releases,
+  // which name their id only when they register, and which try again.
+  [[nodiscard]] bool admits_now(Claim claim);
   // Gives the identity to this session, and ends the session that has had it.
   void hold(const Claim& claim, const std::shared_ptr<PeerSession>& session);
 
  private:
   void decide(const Claim& claim, const std::shared_ptr<HttpExchange>& exchange,
               const std::function<void()>& admitted);
+  [[nodiscard]] IdentityClaims::Verdict judge(const Claim& claim);
   void follow_epoch();
   void forget_ended();
   [[nodiscard]] std::shared_ptr<PeerSession> session_of(const std::string& identity);

@@ -65,6 +65,11 @@ void MasterNetwork::begin() {
   tables_.emplace(options_.terms, now());
   agents_.clear();
   for (const auto& [id, agent] : options_.master.registry().agents()) agents_.insert(id);
+  std::set<std::uint64_t> expected;
+  for (const AgentId id : agents_) expected.insert(word_in_tables(id));
+  for (const auto& [since, id] : options_.master.registry().unreachable())
+    expected.erase(word_in_tables(id));
+  tables_->expect(std::move(expected));
   for (const auto& [link, process] : processes_) untold_.insert(link);
   flush_soon();
 }
@@ -97,7 +102,7 @@ void MasterNetwork::follow(const NamespaceViews& changed) {
     for (const auto& [service, entry] : before) tables_->remove(entry->key());
   }
   tables_->keep(kept_);
-  if (!std::exchange(follows_, true)) has_inherited_ = !spaces_.empty();
+  if (!std::exchange(follows_, true) && spaces_.empty()) tables_->expect({});
   flush();
 }
 
@@ -185,23 +190,25 @@ void MasterNetwork::flush() {
     for (const Link link : delivery.links) processes_.at(link).channel.send(bytes);
   }
   const std::size_t known = news_.routed.size();
-  for (auto& entry : tables_->take_routed(now(), missing_agents()))
-    news_.routed.push_back(std::move(entry));
+  for (auto& entry : tables_->take_routed(now())) news_.routed.push_back(std::move(entry));
   if (news_.routed.size() > known && hurry_) hurry_();
+  if (tables_->has_updates()) flush_soon();
 }
 
-std::size_t MasterNetwork::missing_agents() const {
-  if (!has_inherited_) return 0;
-  const std::size_t known = options_.master.agents_known();
-  const std::size_t absent = known - std::min<std::size_t>(known, options_.master.agents_reached());
-  return std::max(absent, untold_.size());
-}
-
-void MasterNetwork::remove_departed() {
-  std::erase_if(agents_, [this](AgentId agent) {
-    if (options_.master.registry().agent(agent) != nullptr) return false;
-    tables_->remove_agent(word_in_tables(agent));
-    return true;
+void MasterNetwork::review_agents() {
+  const auto& table = options_.master.agents();
+  const bool expects_agents = tables_->expects_agents(now());
+  std::erase_if(agents_, [&](AgentId agent) {
+    if (options_.master.registry().agent(agent) == nullptr) {
+      tables_->remove_agent(word_in_tables(agent));
+      return true;
+    }
+    // An agent from before the private network registers, and never reports.
+    const Slot slot = expects_agents ? table.find(agent) : kNoSlot;
+    if (slot != kNoSlot && table[slot].state == AgentState::Registered &&
+        !processes_.contains(table[slot].node.value))
+      tables_->stop_expecting(word_in_tables(agent));
+    return false;
   });
 }
 
@@ -230,7 +237,7 @@ void MasterNetwork::tick() {
     drop(link, process);
     next = processes_.erase(next);
   }
-  if (tables_ && !spaces_.empty()) remove_departed();
+  if (tables_ && !spaces_.empty()) review_agents();
   flush();
   if (!tables_ || spaces_.empty()) return;
   if (auto found = tables_->problems(now()); found != problems_) news_.problems = problems_ = found;

@@ -67,8 +67,7 @@ class MasterNetwork {
   void note_ports(Link link, Process& process, std::vector<std::uint32_t> ports);
   void drop(Link link, Process& process);
   void look_up_daemons();
-  void remove_departed();
-  [[nodiscard]] std::size_t missing_agents() const;
+  void review_agents();
   [[nodiscard]] std::vector<const AgentRecord*> agents_of(const Process& process) const;
   [[nodiscard]] Time now() const { return options_.reactor.clock().now(); }
 
@@ -79,7 +78,6 @@ class MasterNetwork {
   std::set<AgentId> agents_;  // Routers may know these agents.
   std::optional<services::NetworkTables> tables_;
   bool follows_ = false;
-  bool has_inherited_ = false;  // There were namespaces at the election.
   std::map<std::string, std::map<std::string, services::NetworkTables::Entry>> spaces_;
   std::set<std::string> kept_;
   std::map<std::uint32_t, std::set<Link>> port_users_;

@@ -15,6 +15,7 @@ TEST(EtcdVersions, AMemberHasTheMinorReleaseOfItsClusterOrTheNextOne) {
                 testing::AllOf(testing::HasSubstr(own), testing::HasSubstr("etcd 3.5 ")));
   }
   EXPECT_TRUE(check_etcd_versions("3.4.23", ""));
+  EXPECT_FALSE(check_etcd_versions("3.3.15", ""));
 }
 
 }  // namespace

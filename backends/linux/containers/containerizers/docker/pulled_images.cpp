@@ -12,6 +12,7 @@
 #include "backends/linux/containers/common/image_reference.hpp"
 #include "backends/linux/io/os/disk_room.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 
 namespace meseta::docker {
@@ -33,14 +34,18 @@ std::string line_of_tag(const std::string& name) {
 
 }  // namespace
 
-std::string PulledImages::id_of(const std::string& name) const {
-  const auto answer = engine_.ask("GET", "/images/" + name + "/json");
-  return answer && answer->good() ? digits_of_image(answer->value("Id")) : "";
+std::optional<std::string> PulledImages::list() const {
+  auto answer = engine_.ask("GET", "/images/json");
+  return answer && answer->good() ? std::optional(std::move(answer->body)) : std::nullopt;
 }
 
-Descriptor PulledImages::note_pulled(const std::string& name, const std::string& id_before) const {
-  const std::string id = id_of(name);
-  if (id.empty() || id == id_before) return Descriptor();
+Descriptor PulledImages::note_pulled(const std::string& name,
+                                     const std::optional<std::string>& before) const {
+  const auto answer = engine_.ask("GET", "/images/" + name + "/json");
+  const std::string id = answer && answer->good() ? digits_of_image(answer->value("Id")) : "";
+  if (id.empty() || !before) return Descriptor();
+  if (before->find(id) != std::string::npos && access((folder_ + "/" + id).c_str(), F_OK) != 0)
+    return Descriptor();
   mkdir(folder_.c_str(), 0700);
   Descriptor file(
       open((folder_ + "/" + id).c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600));
@@ -70,7 +75,13 @@ bool PulledImages::remove(const std::string& id) const {
     names.push_back(tags->items[i].text);
     if (own.find("\n" + line_of_tag(names.back())) == std::string::npos) return false;
   }
-  // The engine removes an image by its id only if it has at most one tag.
+  // The engine removes an image by its id only if it has at most one tag. It would take the other
+  // tags even from an image that is in use.
+  if (names.size() > 1) {
+    const auto users = engine_.ask("GET", "/containers/json?all=1&filters=" +
+                                              percent_encoded(R"({"ancestor":[")" + id + "\"]}"));
+    if (!users || !users->good() || !users->body.starts_with("[]")) return false;
+  }
   if (!names.empty()) names.pop_back();
   names.push_back(id);
   for (const std::string& name : names) {

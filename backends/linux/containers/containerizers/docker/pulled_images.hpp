@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "backends/linux/containers/containerizers/docker/engine.hpp"
@@ -27,11 +28,12 @@ class PulledImages {
   PulledImages(const std::string& work, DockerEngine& engine)
       : folder_(work + "/pulled-images"), engine_(engine) {}
 
-  // Returns the id of the image with this name, or an empty text if the engine does not have it.
-  [[nodiscard]] std::string id_of(const std::string& name) const;
-  // Records that a pull has brought the image with this name, unless its id is `id_before`. The
-  // image is not removed while the returned descriptor is open.
-  [[nodiscard]] Descriptor note_pulled(const std::string& name, const std::string& id_before) const;
+  // Returns the engine's list of its images, or nothing if it does not tell.
+  [[nodiscard]] std::optional<std::string> list() const;
+  // Records that a pull has brought the image with this name, unless the engine has had it from
+  // somebody else in the list `before`. It is not removed while the returned descriptor is open.
+  [[nodiscard]] Descriptor note_pulled(const std::string& name,
+                                       const std::optional<std::string>& before) const;
   // `id` is as the engine tells it.
   void note_used(const std::string& id) const;
 

@@ -239,7 +239,7 @@ ErrorOr<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const 
   TRY(chosen);
   const PulledImages own = pulled_images_of(plan.docker, engine);
   own.make_room(wish.free_milli);
-  const std::string before = own.id_of(name);
+  const auto before = own.list();
   const auto pull = [&] {
     return pull_from_registry(name, *image, *chosen, wish, not_loaded, records, engine);
   };
