@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from docker_engine import NO_SECCOMP, Engine
+from firewalld import FIREWALL_CMD, firewalld_on, offer_firewall_cmd
 from joined import Host, JoinedCase, service
 from own_network import shell
 from routed_machines import Machine, become_router
@@ -134,6 +135,19 @@ class UntidyHosts(JoinedCase):
                 finally:
                     self.machine.run(row.undo)
                 wait_until(lambda: self.works() and not self.findings())
+
+    def test_firewalld_with_its_default_settings(self) -> None:
+        offer_firewall_cmd()
+        (self.node.home / "firewall-cmd").symlink_to(FIREWALL_CMD)  # The PATH of a host has only its home.
+        self.enterContext(firewalld_on(self.machine))
+        self.node.init()
+        self.up()
+        self.assertEqual((self.works(), self.findings()), (True, ""))
+        self.machine.run("firewall-cmd --reload")
+        self.assertEqual((self.works(), self.findings()), (True, ""))
+        self.node.run("down", "-n", "shop", "--yes")
+        zones = "firewall-cmd --get-active-zones; firewall-cmd --permanent --zone=trusted --list-interfaces"
+        wait_until(lambda: "meseta" not in self.machine.run(zones))
 
     def test_docker_before_and_after_meseta(self) -> None:
         need("dockerd")

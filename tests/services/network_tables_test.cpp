@@ -214,9 +214,12 @@ TEST(NetworkMessages, NoCutOrStrangeUpdateIsRead) {
   EXPECT_EQ(read_network_update(bytes).value_or(NetworkUpdate()).entries, update.entries);
   std::string of_older_master;
   Encoder(of_older_master, kNetworkEncoding).encode(update);
+  std::string with_joins = of_older_master;
+  Encoder(with_joins, kNetworkEncoding).encode(update.entries[0].joins);
   for (std::size_t size = 0; size < bytes.size(); ++size) {
     const std::string part = bytes.substr(0, size);
-    EXPECT_EQ(read_network_update(part).has_value(), part == of_older_master) << size;
+    const bool is_whole = part == of_older_master || part == with_joins;
+    EXPECT_EQ(read_network_update(part).has_value(), is_whole) << size;
   }
   update.entries[0].aliases = {"pg\n10.0.0.1 bank"};
   EXPECT_FALSE(read_network_update(to_bytes(update)));

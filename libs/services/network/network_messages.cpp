@@ -80,13 +80,11 @@ bool has_valid_names(const NetworkEntry::Joins& joins) {
 std::string to_bytes(const NetworkUpdate& update) {
   std::string bytes = network_bytes(update);
   for (const NetworkEntry& entry : update.entries) bytes += network_bytes(entry.joins);
-  return update.departed.empty() ? bytes : bytes + network_bytes(update.departed);
+  return bytes + network_bytes(update.departed);
 }
 
 std::string to_bytes(const NetworkReport& report) {
-  std::string bytes = network_bytes(report);
-  if (report.silent.empty() && report.faults.empty()) return bytes;
-  return bytes + network_bytes(report.silent) + network_bytes(report.faults);
+  return network_bytes(report) + network_bytes(report.silent) + network_bytes(report.faults);
 }
 
 std::optional<NetworkUpdate> read_network_update(std::string_view bytes) {

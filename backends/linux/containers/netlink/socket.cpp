@@ -3,6 +3,7 @@
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstring>
 
@@ -57,7 +58,8 @@ Socket::Socket() : socket_(nl_socket_alloc(), nl_socket_free) { CHECK(socket_ !=
 Result<Socket> Socket::open(Family family) {
   Socket made;
   nl_sock* const socket = made.socket_.get();
-  if (nl_connect(socket, family == Family::Route ? NETLINK_ROUTE : NETLINK_SOCK_DIAG) < 0) {
+  constexpr std::array kProtocols{NETLINK_ROUTE, NETLINK_SOCK_DIAG, NETLINK_NETFILTER};
+  if (nl_connect(socket, kProtocols.at(static_cast<std::size_t>(family))) < 0) {
     return refuse(std::string("open a netlink socket: ") + strerror(errno));
   }
   nl_socket_set_msg_buf_size(socket, kAnswerBytesMax);

@@ -22,7 +22,7 @@ namespace meseta::netlink {
 
 class Socket {
  public:
-  enum class Family : std::uint8_t { Route, Diagnostics };
+  enum class Family : std::uint8_t { Route, Diagnostics, Netfilter };
   [[nodiscard]] static Result<Socket> open(Family family = Family::Route);
 
   // The rest is for the other files of this folder.

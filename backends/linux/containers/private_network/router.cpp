@@ -11,6 +11,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "backends/linux/containers/netlink/firewall_generation.hpp"
 #include "backends/linux/containers/private_network/firewall_check.hpp"
 #include "backends/linux/containers/private_network/udp_flows.hpp"
 #include "backends/linux/io/os/durable_file.hpp"
@@ -238,25 +239,28 @@ Result<void> Router::load_machine_table(const Ports& ports) {
   return {};
 }
 
-Result<void> Router::set_up_machine(netlink::Socket& machine, const Ports& ports,
-                                    bool lacks_table) {
-  constexpr int kForwardChangesMax = 6;
+Result<void> Router::guard_links(netlink::Socket& machine, const Ports& ports, bool lacks_table) {
   auto links = links_to_guard(machine);
   TRY(links);
   if (std::exchange(guarded_, *std::move(links)) != guarded_ || lacks_table)
     TRY(load_machine_table(ports));
-  TRY(start_forwarding(guarded_, link_name()));
+  return start_forwarding(guarded_, link_name());
+}
+
+Result<bool> Router::place_forward_rules() const {
+  constexpr int kForwardChangesMax = 6;
+  if (system_program("iptables").empty()) return true;
   for (int changes = 0; changes < kForwardChangesMax; ++changes) {
     // iptables cannot list the whole table if nft has written a rule that it does not understand.
     auto listing = run_tool({"iptables", "-w", "1", "-S"});
     if (!listing) listing = run_tool({"iptables", "-w", "1", "-S", "FORWARD"});
     if (!listing) break;
     std::vector<std::string> words = next_forward_change(*listing, link_name());
-    if (words.empty()) break;
+    if (words.empty()) return true;
     words.insert(words.begin(), {"iptables", "-w", "5"});
     TRY(run_tool(std::move(words)));
   }
-  return {};
+  return false;
 }
 
 Result<void> Router::set_ports(const Ports& ports) {
@@ -266,7 +270,8 @@ Result<void> Router::set_ports(const Ports& ports) {
   } else {
     auto machine = netlink::Socket::open();
     TRY(machine);
-    TRY(set_up_machine(*machine, ports, true));
+    TRY(guard_links(*machine, ports, true));
+    TRY(place_forward_rules());
   }
   ports_ = ports;
   return {};
@@ -277,9 +282,14 @@ Result<void> Router::mend() {
   TRY(machine);
   TRY(check_uplink(*machine));
   if (!ports_) return {};
+  const std::optional<std::uint32_t> generation = netlink::firewall_generation();
+  if (generation && generation == mended_) return guard_links(*machine, *ports_, false);
   const auto rules = run_tool({"nft", "list", "chain", "ip", link_name(), "postrouting"});
-  return set_up_machine(*machine, *ports_,
-                        rules.value_or("").find("masquerade") == std::string::npos);
+  TRY(guard_links(*machine, *ports_, rules.value_or("").find("masquerade") == std::string::npos));
+  const Result<bool> are_placed = place_forward_rules();
+  TRY(are_placed);
+  if (*are_placed) mended_ = generation;
+  return {};
 }
 
 // firewalld has a table of its own, in which others cannot add rules. Docker uses a zone, too.

@@ -80,8 +80,10 @@ class Router {
   [[nodiscard]] Result<void> make_uplink(const services::IpRange& range);
   [[nodiscard]] Result<void> check_uplink(netlink::Socket& machine) const;
   [[nodiscard]] std::string machine_script(const Ports& ports) const;
-  [[nodiscard]] Result<void> set_up_machine(netlink::Socket& machine, const Ports& ports,
-                                            bool lacks_table);
+  [[nodiscard]] Result<void> guard_links(netlink::Socket& machine, const Ports& ports,
+                                         bool lacks_table);
+  // Returns false if the chain could not be read, or if changes are left to do.
+  [[nodiscard]] Result<bool> place_forward_rules() const;
 
   std::string id_;
   std::string folder_;
@@ -90,7 +92,8 @@ class Router {
   Ip uplink_ = 0;
   std::optional<Ports> ports_;  // The ports in the machine's table. Empty if they are not known.
   bool has_had_udp_ = false;    // The machine's table has published a UDP port since its last load.
-  std::vector<GuardedLink> guarded_;  // The links that the machine's table guards.
+  std::vector<GuardedLink> guarded_;     // The links that the machine's table guards.
+  std::optional<std::uint32_t> mended_;  // The generation of the firewall that mend() has seen.
 };
 
 }  // namespace meseta::private_network

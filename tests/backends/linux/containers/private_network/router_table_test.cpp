@@ -121,7 +121,7 @@ TEST(RouterTableTest, ReleasesWithAndWithoutNetworksReadEachOthersUpdates) {
   };
   EXPECT_TRUE(entries_in(earlier) == plain.entries);
   EXPECT_TRUE(entries_in(bytes + "later fields") == std::vector{entry});
-  EXPECT_FALSE(services::read_network_update(bytes.substr(0, bytes.size() - 1)));
+  EXPECT_FALSE(services::read_network_update(bytes.substr(0, earlier.size() + 1)));
   entry.joins.networks[0].name = "back/open";
   EXPECT_FALSE(
       services::read_network_update(to_bytes(services::NetworkUpdate{.entries = {entry}})));
