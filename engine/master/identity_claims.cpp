@@ -35,6 +35,12 @@ void IdentityClaims::hold(const Claim& claim) {
   holders_[claim.identity] = {.process = claim.process, .address = claim.address};
 }
 
+bool IdentityClaims::is_held_by_other(const Claim& claim) const {
+  const auto found = holders_.find(claim.identity);
+  return found != holders_.end() && !found->second.process.empty() &&
+         found->second.process != claim.process;
+}
+
 void IdentityClaims::note_answer(const std::string& identity, Time pinged_at) {
   const auto found = holders_.find(identity);
   if (found == holders_.end() || found->second.silent_since != pinged_at) return;

@@ -51,6 +51,8 @@ class IdentityClaims {
   void hold(const Claim& claim);
   // The holder has answered the ping that judge() demanded at `pinged_at`.
   void note_answer(const std::string& identity, Time pinged_at);
+  // Returns true if another process than the claimant has had the latest session of the identity.
+  [[nodiscard]] bool is_held_by_other(const Claim& claim) const;
   void forget(const std::string& identity) { holders_.erase(identity); }
 
  private:

@@ -175,7 +175,7 @@ class Revocation(unittest.TestCase):
         wait_until(lambda: "agent_shut_down" in second.log("agent"))
         second.stop()
         second.begin("join")
-        wait_until(lambda: "was revoked" in second.log("agent"))
+        wait_until(lambda: "This machine was removed" in second.log("agent"))
 
 
 if __name__ == "__main__":

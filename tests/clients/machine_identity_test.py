@@ -73,6 +73,17 @@ class Identities(JoinedCase):
         self.second.start("join")
         self.assertEqual(self.addresses()["second"], self.second.ip)
 
+    def test_an_original_that_was_cut_off_returns_without_a_restart(self) -> None:
+        self.addCleanup(drop_no_packets)
+        drop_packets(self.machines[1:], self.machines[:1])
+        copy = self.copy_of_second()
+        copy.start("join")
+        self.assertEqual(self.addresses()["second"], copy.ip)
+        copy.stop()
+        drop_no_packets()
+        wait_until(lambda: self.second.log("agent").count("agent_registered") == 2, 90)
+        self.assertEqual(self.addresses()["second"], self.second.ip)
+
     def test_an_agent_follows_a_new_address_while_it_runs_and_while_it_is_down(self) -> None:
         before, address = self.processes(), self.second.ip
         network = address.rsplit(".", 1)[0]

@@ -14,8 +14,8 @@ namespace meseta::cli {
 
 namespace {
 
-// A flag that fewer sections share is described in each of them.
-constexpr int kCommonUsesMin = 5;
+// A description that this many sections share stands once, under Common flags.
+constexpr int kCommonUsesMin = 2;
 
 constexpr const char* kReferenceHead = R"(# Commands
 

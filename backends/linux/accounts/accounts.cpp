@@ -255,7 +255,9 @@ ErrorOr<void> Accounts::check_place(Role role, const std::string& name,
   if (const auto valid = check_machine_name(name); !valid) return invalid(valid.error().message);
   if (find(machine_principal(name)) != nullptr) {
     return invalid("the cluster has a machine named " + name +
-                   "; choose another --hostname, or run `meseta machine remove " + name + "`");
+                   "; choose another --hostname, or, if that machine is gone for good, run `meseta "
+                   "machine remove " +
+                   name + "`");
   }
   for (const auto& [principal, other] : all) {
     if (other->machine.ip != machine.ip ||

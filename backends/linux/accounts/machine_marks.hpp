@@ -29,8 +29,9 @@ inline constexpr std::array kMachineMarks{"agent/process", "agent/copy", "agent/
 
 // The refused machine can be the original, if a copy has taken over while it was away.
 inline constexpr const char* kAdviceToCopy =
-    "if this machine has the data that you want, stop the other one; otherwise run `meseta leave "
-    "--delete-data` here, and then `meseta join` with a new token and another host name";
+    "if this machine has the data that you want, switch the other machine off; otherwise run "
+    "`meseta leave --delete-data` here, and then `meseta join` with a new token and another host "
+    "name";
 
 void mark_as_copy(const MachineFolder& folder, bool is_copy);
 [[nodiscard]] bool is_marked_as_copy(const MachineFolder& folder);

@@ -141,13 +141,11 @@ void NetworkTables::lose(Link link, Time now) {
 
 void NetworkTables::remove_agent(std::uint64_t agent) {
   expected_.erase(agent);
+  // A router that is away now keeps the peers that its next whole table does not mention.
+  if (!knows_all_peers_) has_changed_ |= departed_.insert(agent).second;
   const auto known = std::ranges::find_if(
       peers_, [&](const auto& one) { return std::ranges::count(one.second.peer.agents, agent); });
-  if (known == peers_.end()) {
-    if (!knows_all_peers_) has_changed_ |= departed_.insert(agent).second;
-  } else if (known->second.peer.agents.size() == 1) {
-    forget_peer(known);
-  }
+  if (known != peers_.end() && known->second.peer.agents.size() == 1) forget_peer(known);
 }
 
 void NetworkTables::forget_peer(std::map<Endpoint, Known>::iterator known) {

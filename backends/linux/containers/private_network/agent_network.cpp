@@ -133,6 +133,10 @@ Result<void> AgentNetwork::admit(const ContainerPlan& plan) {
   return refuse(failure.empty() ? "the master has not given this address to this agent" : failure);
 }
 
-void AgentNetwork::remove(const std::string& work) { private_network::Router(work).remove(); }
+void AgentNetwork::remove(const std::string& work) {
+  private_network::Router router(work);
+  // A reboot ends the router, but not its entry in the permanent settings of firewalld.
+  router.exists() ? router.remove() : router.leave_trusted_zone();
+}
 
 }  // namespace meseta

@@ -36,9 +36,15 @@ constexpr auto kLastingEvents = std::to_array<LastingEvent>({
     {"degraded", services::kErrorSeverity, "", "it is degraded: {why}", "", "no_longer_degraded"},
     // A copy tries again at least once a minute.
     {"copy_refused", services::kErrorSeverity, "{identity}",
-     "a second machine at {address} has lately claimed to be {identity}; it was refused, but takes "
-     "over if the first one is given up",
-     "stop the copy, or let it join as a new machine, as its log says", "", seconds(90)},
+     "a second machine at {address} has lately claimed to be {identity}; it was refused, but if it "
+     "keeps trying, it takes over when the first one is given up",
+     "decide which of the two has the data that you want; the log of the refused one says how to "
+     "go on",
+     "", seconds(90)},
+    {"copy_took_over", services::kWarningSeverity, "{identity}",
+     "the refused machine at {address} has taken over as {identity}, with its own data; the other "
+     "machine was silent, and may still run its tasks",
+     "switch the other machine off, or start its agent, which then ends them", "", minutes(60)},
     {"flag_without_effect", services::kWarningSeverity, "{flag}", "{flag} has no effect: {why}"},
     {"firewall_not_checked", services::kWarningSeverity, "",
      "it cannot check whether its firewall blocks the private network: {why}", "",

@@ -52,9 +52,11 @@ void NetworkLink::send_report() {
   if (std::exchange(failure_, report.failure) != failure_ && !failure_.empty())
     parts_.log.write(LogLevel::Error, "private_network_failed", {{"why", failure_}});
   if (std::exchange(why_unchecked_, report.why_unchecked) != why_unchecked_) {
-    why_unchecked_.empty()
-        ? parts_.log.write(LogLevel::Info, "firewall_checked", {})
-        : parts_.log.write(LogLevel::Warning, "firewall_not_checked", {{"why", why_unchecked_}});
+    if (why_unchecked_.empty()) {
+      parts_.log.write(LogLevel::Info, "firewall_checked", {});
+    } else {
+      parts_.log.write(LogLevel::Warning, "firewall_not_checked", {{"why", why_unchecked_}});
+    }
   }
   if (parts_.remote_master != nullptr) return parts_.remote_master->send_network_report();
   parts_.local_master->hear({.nodes = parts_.agents,

@@ -4,6 +4,7 @@
 
 #include "backends/linux/daemon/transport/peer_session.hpp"
 #include "backends/linux/daemon/transport/side_messages.hpp"
+#include "backends/linux/io/os/secret.hpp"
 
 namespace meseta {
 
@@ -187,6 +188,10 @@ void AgentEndpoint::accept(const Applicant& applicant,
                            const std::shared_ptr<HttpExchange>& exchange) {
   if (agents_.size() >= agents_max_) forget_others();
   std::shared_ptr<RemoteAgent>& agent = agents_[applicant.claim.process];
+  // The master ignores a node that is older than the present one of its agent. So a process that
+  // takes its identity back from a copy needs a new node. forget_others() removes the old one.
+  if (agent && identities_.is_held_by_other(applicant.claim))
+    agents_[new_secret()] = std::exchange(agent, nullptr);
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
   by_node_[agent->node()] = agent.get();
   if (applicant.is_older) older_.insert(agent->node());

@@ -108,6 +108,10 @@ void IdentityGuard::hold(const Claim& claim, const std::shared_ptr<PeerSession>&
   if (earlier == session) return;
   sessions_[claim.identity] = session;
   claims_->hold(claim);
+  if (claim.doubt == IdentityClaims::Doubt::RefusedBefore) {
+    log_.write(LogLevel::Warning, "copy_took_over",
+               {{"identity", claim.identity}, {"address", services::ip_text(claim.address)}});
+  }
   if (earlier) earlier->cut();
 }
 

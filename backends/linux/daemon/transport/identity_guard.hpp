@@ -41,6 +41,9 @@ class IdentityGuard {
   // Returns true if the claim can be admitted at once. This is for agents of earlier releases,
   // which name their id only when they register, and which try again.
   [[nodiscard]] bool admits_now(Claim claim);
+  [[nodiscard]] bool is_held_by_other(const Claim& claim) const {
+    return claims_ && claims_->is_held_by_other(claim);
+  }
   // Gives the identity to this session, and ends the session that has had it.
   void hold(const Claim& claim, const std::shared_ptr<PeerSession>& session);
 

@@ -198,9 +198,9 @@ void PeerSession::receive(std::string_view frame) {
     hold_folder_frameworks(greeting);
     message = bodies.make(std::move(greeting));
   }
-  if (remote_.removed && message.is<ShutdownAgent>() && message.as<ShutdownAgent>().gone)
-    remote_.removed();
+  const bool is_removal = message.is<ShutdownAgent>() && message.as<ShutdownAgent>().gone;
   router_.deliver(session_, std::move(message));
+  if (is_removal && remote_.removed) remote_.removed();
   reactor_.turn();
 }
 
