@@ -200,8 +200,8 @@ void PeerSession::receive(std::string_view frame) {
   }
   const bool is_removal = message.is<ShutdownAgent>() && message.as<ShutdownAgent>().gone;
   router_.deliver(session_, std::move(message));
-  if (is_removal && remote_.removed) remote_.removed();
   reactor_.turn();
+  if (is_removal && remote_.removed) reactor_.post(remote_.removed);  // The engine hears it first.
 }
 
 void PeerSession::end() {

@@ -4,6 +4,7 @@
 #include <rapidcheck/gtest.h>
 
 #include <functional>
+#include <utility>
 
 namespace meseta::accounts {
 namespace {
@@ -25,6 +26,7 @@ class MachineRules {
   void pass(Duration span, bool has_leader = true) {
     for (const Time end = cluster_.now() + span; cluster_.now() < end;) {
       cluster_.step();
+      earlier_ = std::exchange(since_, {});
       std::size_t index = 0;
       for (const Computer& one : cluster_.computers()) check(index++, one, has_leader);
     }
@@ -36,8 +38,9 @@ class MachineRules {
  private:
   // Returns true if the state that `key` names has lasted for `limit`.
   bool lasts(const std::string& key, bool holds, Duration limit) {
-    if (!holds) since_.erase(key);
-    return holds && cluster_.now() - since_.try_emplace(key, cluster_.now()).first->second >= limit;
+    if (!holds) return false;
+    since_[key] = earlier_.contains(key) ? earlier_.at(key) : cluster_.now();
+    return cluster_.now() - since_[key] >= limit;
   }
 
   void check(std::size_t index, const Computer& one, bool has_leader) {
@@ -69,7 +72,9 @@ class MachineRules {
 
   MachineSimulation& cluster_;
   bool checks_peers_ = true;
+  // When each state began that holds in this step, and each that held in the step before.
   std::map<std::string, Time> since_;
+  std::map<std::string, Time> earlier_;
 };
 
 template <class T>
