@@ -22,10 +22,10 @@ void on_executor_update(State& a, const ExecutorUpdate& message, const Turn& tur
 }
 
 void on_message_to_framework(State& a, const MessageToFramework& message, const Turn& turn) {
-  auto [framework, executor] = a.custom_executors.identify(turn.event.session);
-  if (executor.empty() || a.standing != Standing::Registered) return;
+  auto sender = a.custom_executors.identify(turn.event.session);
+  if (sender.second.empty() || a.standing != Standing::Registered) return;
   turn.out.send(a.link.session(),
-                MessageToFramework{framework, a.id, std::move(executor), message.data});
+                MessageToFramework{sender.first, a.id, std::move(sender.second), message.data});
 }
 
 void on_shutdown_executor(State& a, const ShutdownExecutor& message, const Turn& turn) {

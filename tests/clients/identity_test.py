@@ -132,7 +132,7 @@ class Clusters(Identity):
         shutil.rmtree(copy.folder.name)
         shutil.copytree(agent.folder.name, copy.folder.name, symlinks=True)
         copy.start()
-        wait_until(lambda: copy.logged("which belongs to the agent at"))
+        wait_until(lambda: copy.logged("machine_is_copy"))
         copy.close()
         self.assertTrue(self.runs(framework, master))
         self.assertFalse(agent.logged("master_lost"))

@@ -16,7 +16,7 @@ from typing import Any
 
 from joined import Host, JoinedCase, service
 from own_network import shell
-from routed_machines import Machine, become_router, drop_no_packets
+from routed_machines import Machine, become_router
 from sizes import sized
 from two_computers import need
 from waiting import wait_until

@@ -92,7 +92,8 @@ FIREWALLS = {
     "ufw rejects": Row("ufw default reject routed; ufw allow 5050:5051/tcp; ufw logging off; ufw --force enable",
                        undo="ufw disable; nft flush ruleset"),
     "nftables has Debian's empty table": Row(OWN_TABLE.replace("drop", "accept") + "'"),
-    "nftables drops by default": Row(OWN_TABLE + "'", "to the outside and from the outside to published ports; let its chain `inet own routed`"),
+    "nftables drops by default": Row(OWN_TABLE + "'",
+                                     "to the outside and from the outside to published ports; let its chain `inet own routed`"),
     "nftables lets only instances out": Row(OWN_TABLE + """add rule inet own routed ct state established accept;
                                             add rule inet own routed iifname "meseta*" accept'""",
                                             "blocks connections from the outside to published ports;"),
