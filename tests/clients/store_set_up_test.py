@@ -165,7 +165,8 @@ class OwnEtcd(JoinedCase):
         first.folder = Path(disk.folder, "machine")
         first.flags[first.flags.index("--dir") + 1] = str(first.folder)
         first.init("--resources", "disk:100")
-        first.run("up", first.file({"services": [service("hog", command="while :; do cat /dev/zero >> log; sleep 0.1; done 2>&-")]}))
+        hog = service("hog", command="while :; do cat /dev/zero >> log; sleep 0.1; done 2>&-")
+        first.run("up", first.file({"namespace": "app", "services": [hog]}))
         wait_until(lambda: f"no space left at {disk.folder}; the task hog." in first.attempt("doctor").stdout)
         for number in range(30):
             first.run("account", "add", f"n{number}", "--deploy", ",".join(f"space{number}-{one:040}" for one in range(99)))
