@@ -52,7 +52,8 @@ class Fleet {
       frameworks_.emplace_back(masters_, inbox_, "team-" + std::to_string(frameworks_.size()));
     for (std::uint64_t filled = 1; filled <= others_; ++filled) {
       while (unfilled_.empty() || starting_.size() > kStartingMax) hear();
-      const auto [framework, offer] = unfilled_.front();
+      FarFramework* const framework = unfilled_.front().first;
+      const Offer offer = unfilled_.front().second;
       unfilled_.pop_front();
       const std::uint64_t count = options_.tasks * filled / others_ - launched_;
       launch(*framework, offer, std::string(IdleLauncher::kLasting), count);

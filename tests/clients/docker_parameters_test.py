@@ -173,7 +173,9 @@ class Parameters(Docker):
 
         for number, line in enumerate(COMMON):
             with self.subTest(line):
-                ran = self.engine.client("create", "--name=other", *flags_of(pairs_of(line, self.folder)), "busybox", "sleep", "1000")
+                # The agent limits the default log.
+                flags = [*flags_of(pairs_of(line, self.folder)), "--log-opt=max-size=10m", "--log-opt=max-file=2"]
+                ran = self.engine.client("create", "--name=other", *flags, "busybox", "sleep", "1000")
                 self.assertEqual(ran.returncode, 0, ran.stderr)
                 expected = described("other")
                 self.name = f"t{number}"

@@ -232,6 +232,10 @@ class SharedFolder(SweepCase):
         self.stop_owner("out")
         killed.kill()
         killed.communicate()
+        # A claim that the kill has left unsigned could be that of another computer, so the sweep would wait for it.
+        for claim in (self.folder / "out").rglob("*.claim*"):
+            if claim.stat().st_size == 0:
+                claim.unlink()
         done = {path: path.stat().st_ino for path in self.rows_in("out")}
         # It does not wait for the claims of a process that has died on this computer.
         _, errors = self.sweep(*SLOW, "--out", "out", "--take-over-after", "24h")
