@@ -161,7 +161,10 @@ class Teams(unittest.TestCase):
     def test_the_login_is_stored_kept_renewed_and_forgotten(self) -> None:
         services = both(self.registry.add("app")[0], update={"order": "stop_first"})
         self.assert_refused(self.shop, services)
-        told = [self.up(self.shop, services, FLAG, "--dry-run"), self.up(self.shop, services, FLAG)]
+        # The refused services are launched again and again, and a launch between two reads makes the forecast unknown (status 4).
+        dry = self.shop.attempt("up", self.shop.file({"services": services}), FLAG, "--dry-run")
+        self.assertIn(dry.returncode, (0, 4), dry.stdout + dry.stderr)
+        told = [dry.stdout + dry.stderr, self.up(self.shop, services, FLAG)]
         self.assertIn("stores the login for " + self.registry.address, told[1])
         request = {"file": json.dumps({"services": services}), "dry_run": True,
                    "logins": [{"registry": self.registry.address, "auth": self.registry.login, "services": ["mesos"]}]}

@@ -18,10 +18,11 @@ class Degraded(browser.BrowserCase):
         self.open(cluster, "agents")
         self.until(lambda: self.rows("All agents", "State"), [["active"]])
         disk.fill()
-        self.until(lambda: self.rows("All agents", "State"), [["degraded its disk has no space left"]])
+        why = f"its disk has no space left at {disk.folder}; no sandbox or volume takes much of it"
+        self.until(lambda: self.rows("All agents", "State"), [[f"degraded {why}"]])
         self.screenshot("degraded")
         self.go("agents/" + cluster.page("/slaves")["slaves"][0]["id"])
-        self.shows("main", "This agent is degraded: its disk has no space left.")
+        self.shows("main", f"This agent is degraded: {why}.")
         disk.make_room()
         self.until(lambda: "degraded" in self.text("main"), False)
 
