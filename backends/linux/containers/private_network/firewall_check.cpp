@@ -24,7 +24,7 @@ constexpr std::uint16_t kCheckId = 19'795;
 constexpr std::uint16_t kCheckPort = 1;
 constexpr std::uint32_t kHttpsKey = 443;  // A firewall that lets anything out lets this out.
 
-// The counters stand in the order of Counts. The last rule drops the refusals of a firewall.
+// The counters stand in the order of CheckCounts. The last rule drops the refusals of a firewall.
 constexpr const char* kCheckChains = R"(
   chain check_before {
     type filter hook forward priority -500
@@ -95,7 +95,7 @@ std::uint16_t checksum_of(const Words& words) {
 }
 
 // Returns a SYN of TCP or an empty datagram, in the byte order of the network. Its time to live
-// ends at the next machine, in case that a reload of the firewall has just removed our table.
+// ends at the next machine, in case a reload of the firewall has just removed our table.
 Words check_packet(Ip from, Ip to, std::uint32_t port_key) {
   constexpr std::uint16_t kVersionAndLength = 0x4500;
   constexpr std::uint16_t kTimeToLive = 0x0200;
