@@ -141,7 +141,8 @@ void NetworkTables::lose(Link link, Time now) {
 
 void NetworkTables::remove_agent(std::uint64_t agent) {
   expected_.erase(agent);
-  // A router that is away now keeps the peers that its next whole table does not mention.
+  // Until this leader knows all peers, routers keep those that a whole table leaves out. So a
+  // router that is away now must be told of the removal.
   if (!knows_all_peers_) has_changed_ |= departed_.insert(agent).second;
   const auto known = std::ranges::find_if(
       peers_, [&](const auto& one) { return std::ranges::count(one.second.peer.agents, agent); });

@@ -129,7 +129,7 @@ class NetworkTables {
   std::map<Endpoint, Known> peers_;
   std::map<Ip, Endpoint> routers_;
   std::deque<std::pair<Time, Endpoint>> lost_;
-  std::set<std::uint64_t> departed_;  // Routers may know these removed agents from earlier leaders.
+  std::set<std::uint64_t> departed_;  // Routers may still have these removed agents as peers.
   // Since the latest update:
   std::set<std::string> changed_entries_;
   std::set<Endpoint> changed_peers_;

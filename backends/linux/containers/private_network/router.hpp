@@ -80,9 +80,12 @@ class Router {
   [[nodiscard]] Result<void> make_uplink(const services::IpRange& range);
   [[nodiscard]] Result<void> check_uplink(netlink::Socket& machine) const;
   [[nodiscard]] std::string machine_script(const Ports& ports) const;
+  // Turns forwarding on for the machine's links. Before that, it loads the machine's table if that
+  // is missing or guards other links.
   [[nodiscard]] Result<void> guard_links(netlink::Socket& machine, const Ports& ports,
                                          bool lacks_table);
-  // Returns false if the chain could not be read, or if changes are left to do.
+  // Puts our two rules into the FORWARD chain of iptables. Returns false if the chain could not be
+  // read, or if changes are left to do.
   [[nodiscard]] Result<bool> place_forward_rules() const;
 
   std::string id_;

@@ -189,7 +189,8 @@ void AgentEndpoint::accept(const Applicant& applicant,
   if (agents_.size() >= agents_max_) forget_others();
   std::shared_ptr<RemoteAgent>& agent = agents_[applicant.claim.process];
   // The master ignores a node that is older than the present one of its agent. So a process that
-  // takes its identity back from a copy needs a new node. forget_others() removes the old one.
+  // takes its identity back from a copy needs a new node. The router still refers to the old one,
+  // so that stays under a random name until forget_others() removes it.
   if (agent && identities_.is_held_by_other(applicant.claim))
     agents_[new_secret()] = std::exchange(agent, nullptr);
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);

@@ -41,6 +41,7 @@ class IdentityGuard {
   // Returns true if the claim can be admitted at once. This is for agents of earlier releases,
   // which name their id only when they register, and which try again.
   [[nodiscard]] bool admits_now(Claim claim);
+  // Returns true if another process than the claimant has had the latest session of the identity.
   [[nodiscard]] bool is_held_by_other(const Claim& claim) const {
     return claims_ && claims_->is_held_by_other(claim);
   }

@@ -201,7 +201,8 @@ void PeerSession::receive(std::string_view frame) {
   const bool is_removal = message.is<ShutdownAgent>() && message.as<ShutdownAgent>().gone;
   router_.deliver(session_, std::move(message));
   reactor_.turn();
-  if (is_removal && remote_.removed) reactor_.post(remote_.removed);  // The engine hears it first.
+  // The engine must handle the message first, because `removed` makes it close this session.
+  if (is_removal && remote_.removed) reactor_.post(remote_.removed);
 }
 
 void PeerSession::end() {
