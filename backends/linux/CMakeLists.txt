@@ -27,7 +27,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     !services/use/use_report !services/use/use_snapshot
                     daemon/election/* daemon/scenario/* daemon/web/* daemon/why/* daemon/usage/usage_folder daemon/usage/usage_writer
                     daemon/process/* !daemon/process/daemon !daemon/process/local_master !daemon/process/agent_transport
-                    !daemon/process/task_changes !daemon/process/master_endpoints !daemon/process/request_path
+                    !daemon/process/task_changes !daemon/process/master_endpoints
                     daemon/endpoints/agent/* !daemon/endpoints/agent/*_feed daemon/endpoints/*executor* daemon/endpoints/daemon_calls
                     daemon/endpoints/operators/*setting* daemon/endpoints/operators/operator_session daemon/endpoints/scheduler_tap
                     daemon/endpoints/v0/cram_* daemon/log/log_toggle

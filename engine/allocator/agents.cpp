@@ -33,11 +33,12 @@ void Allocator::add_agent(AgentId agent, const Resources& total, Time now,
   if (state.agent_ids.size() <= slot) state.agent_ids.resize(slot + 1);
   state.agent_ids[slot] = agent;
   state.present.set(slot);
+  state.teams.stop_awaiting(agent);
   state.exclusions.set_agent(slot, facts, total.gpus() > Quantity{});
   state.set_total(slot, total);
   state.refresh_idle(slot);
   state.candidates.changed(slot, now);
-  if (state.quotas.any()) state.candidates.all_changed(now);
+  if (state.rations()) state.candidates.all_changed(now);
 }
 
 void Allocator::prefetch(AgentId agent) const {
@@ -69,7 +70,7 @@ void Allocator::remove_agent(AgentId agent, Time now) {
   state.candidates.set_idle(slot, false);
   state.demands.touch(slot);
   state.mixed_agents.clear(slot);
-  if (state.quotas.any()) {
+  if (state.rations()) {
     state.pool_again(slot);
     state.candidates.all_freed(now);  // Its reservations are removed, too.
   }
@@ -126,7 +127,7 @@ void Allocator::update_agent(AgentId agent, const Resources& total, Time now) {
   state.exclusions.set_gpus(slot, total.gpus() > Quantity{});
   state.refresh_idle(slot);
   state.candidates.changed(slot, now);
-  if (state.quotas.any()) state.candidates.all_changed(now);
+  if (state.rations()) state.candidates.all_changed(now);
 }
 
 void Allocator::deactivate_agent(AgentId agent) {
@@ -146,7 +147,7 @@ void Allocator::activate_agent(AgentId agent, Time now) {
   state.agents[slot].active = true;
   state.refresh_idle(slot);
   state.candidates.freed(slot, now);
-  if (state.quotas.any()) state.candidates.all_freed(now);
+  if (state.rations()) state.candidates.all_freed(now);
   state.ask_agent(slot);
 }
 

@@ -34,6 +34,8 @@ Allocator::Allocator(AllocatorOptions options) {
   state_ = std::make_unique<State>(std::move(options));
   CHECK(configure(state_->quotas, state_->options.quotas, {.forced = true}).has_value());
   state_->find_lenders();
+  CHECK(validate_teams(state_->options.teams).has_value());
+  state_->teams.set(state_->options.teams);
 }
 
 void Allocator::set_weight(const Text& role, std::int64_t weight_milli) {

@@ -119,7 +119,7 @@ class Allocator : public AllocatorBooks {
   void release(FrameworkId framework, const Text& role, AgentId agent, const Resources& resources,
                Time now);
   // Grants these resources without a run, whatever the order, filters and quotas say. False unless
-  // they are free, and the agent can be offered to the client.
+  // they are free and within the limits of teams, and the agent can be offered to the client.
   [[nodiscard]] bool offer(FrameworkId framework, const Text& role, AgentId agent,
                            const Resources& resources, Time now);
   // Adds resources in use without an offer, as for the tasks of a reregistered agent. The framework
@@ -133,6 +133,15 @@ class Allocator : public AllocatorBooks {
   // Sets all quotas or none. See check() for the rules. The capacity is the total of all agents.
   // A run is due at once.
   Result<void> set_quotas(const std::vector<QuotaConfig>& configs, bool forced, Time now);
+
+  // Replaces the teams, which validate_teams() must accept. A run is due at once.
+  void set_teams(std::span<const TeamTerms> teams, Time now);
+  // Counts the total of an agent against the limit of every team, until the agent is added or
+  // stop_awaiting() is called.
+  void await_agent(AgentId agent, const Resources& total);
+  void stop_awaiting(AgentId agent);
+  // Returns true if a team may have got above its limit since the last call.
+  [[nodiscard]] bool take_team_growth();
 
   // Only agents with these hostnames are offered. If absent, all agents are. At most kWhitelistMax.
   void set_whitelist(const std::optional<std::vector<Text>>& hostnames, Time now);

@@ -95,6 +95,8 @@ bool AllocatorBooks::suppressed(FrameworkId framework, const Text& role) const {
 
 Quantities AllocatorBooks::revocable() const { return state_->totals - state_->capacity; }
 
+const TeamBooks& AllocatorBooks::teams() const { return state_->teams; }
+
 const Quotas& AllocatorBooks::quotas() const { return state_->quotas; }
 
 const Quantities& AllocatorBooks::capacity() const { return state_->capacity; }

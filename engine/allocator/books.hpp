@@ -9,6 +9,7 @@
 #include "engine/allocator/answers.hpp"
 #include "engine/allocator/offer_diagnosis.hpp"
 #include "engine/allocator/quotas.hpp"
+#include "engine/allocator/team_books.hpp"
 #include "engine/allocator/why.hpp"  // Programs expect the older names here, too.
 #include "engine/base/id.hpp"
 #include "engine/base/result.hpp"
@@ -44,6 +45,7 @@ class AllocatorBooks {
   [[nodiscard]] Share share_of(const Quantities& held) const;
 
   [[nodiscard]] const Quotas& quotas() const;
+  [[nodiscard]] const TeamBooks& teams() const;
   [[nodiscard]] const Quantities& capacity() const;  // The total of all agents.
   [[nodiscard]] Quantities revocable() const;        // What agents lend in addition to that.
   // Whether an agent with this total can be added without a sum above kQuantityMax.

@@ -71,12 +71,17 @@ void Allocator::convert(FrameworkId framework, const Text& role, AgentId agent,
   record.total += to;
   state.classify(slot);
   state.quotas.discharge(client.quota, from.ordinary());
+  state.teams.discharge(holder, from);
   state.count_reserved(from, false);
   state.count_reserved(to, true);
+  state.teams.charge(holder, to);
   state.quotas.charge(client.quota, to.ordinary());
   if (!from.shared().empty() || !to.shared().empty()) {
     state.convert_shared({holder, slot}, from, to);
   }
+  if (state.teams.is_limited(holder)) state.teams.note_growth();
+  if (state.teams.any())
+    state.candidates.all_from(state.candidates.grid_after(state.seen), state.seen);
   if (!state.quotas.any()) return;
   if (concerns_others(from, role) || concerns_others(to, role)) state.candidates.all();
 }

@@ -1,5 +1,6 @@
 // Cuts offers to quota limits, to the resources that guarantees of other roles leave, and to
-// `max_offer`. Only ordinary resources are cut. See Resource::ordinary().
+// `max_offer`. These cut only ordinary resources, see Resource::ordinary(). The limit of a team
+// also cuts revocable resources, and those that others have reserved.
 #include <algorithm>
 #include <utility>
 
@@ -21,6 +22,7 @@ Quantities non_revocable(const Resources& total, Quantities scalars) {
 }  // namespace
 
 void Allocator::State::count_reserved(const Resources& total, bool there) {
+  teams.count_reserved(total, there);
   for_each_listed(total, [&](const Resource& resource) {
     if (!resource.reserved() || resource.kind != ValueKind::Scalar) return;
     const Text& role = resource.reservations->back().role;
@@ -66,6 +68,7 @@ Limits Allocator::State::offer_limit(ClientSlot client) const {
   const RoleSlot role = clients[client].quota;
   Limits most = quotas.room(role);
   most.lower(options.max_offer);
+  if (teams.is_limited(client)) most.lower(teams.room(client));
   const Quantities& owed = quotas.headroom();
   if (owed.empty()) return most;
   const Quantities spare = pool - owed;
@@ -94,8 +97,9 @@ std::optional<Resources> Allocator::State::offer(AgentSlot slot, ClientSlot clie
   if (!cuts()) return all;
   const Limits limits = offer_limit(client);
   const Quantities ordinary = all.ordinary();
-  if (limits.cap(ordinary) == ordinary) return all;
-  Resources part = limits.cut(all);
+  const bool exceeds_team = agent.mixed && teams.is_limited(client) && !teams.admits(client, all);
+  if (limits.cap(ordinary) == ordinary && !exceeds_team) return all;
+  Resources part = limits.cut(exceeds_team ? teams.cut(client, all) : all);
   if (large_enough(counting(slot, part), client)) {
     if (filters.refuses(client, slot, part)) return std::nullopt;
     return part;
@@ -127,5 +131,24 @@ Result<void> Allocator::set_quotas(const std::vector<QuotaConfig>& configs, bool
   state.candidates.all();
   return done;
 }
+
+void Allocator::set_teams(std::span<const TeamTerms> teams, Time now) {
+  State& state = *state_;
+  state.advance_to(now);
+  state.teams.set(teams);
+  state.present.for_each(
+      [&](AgentSlot agent) { state.teams.count_reserved(state.agents[agent].total, true); });
+  state.candidates.all();
+}
+
+void Allocator::await_agent(AgentId agent, const Resources& total) {
+  state_->teams.await_agent(agent, total);
+}
+
+void Allocator::stop_awaiting(AgentId agent) {
+  if (state_->teams.stop_awaiting(agent) && state_->teams.any()) state_->candidates.all();
+}
+
+bool Allocator::take_team_growth() { return state_->teams.take_growth(); }
 
 }  // namespace meseta

@@ -107,6 +107,11 @@ Allocator::DemandSearch::Offer Allocator::DemandSearch::cut(AgentSlot slot, cons
         offer.capped = state_.options.max_offer.cap(sum) != sum;
         break;
       }
+      if (!free->simple() && state_.teams.is_limited(client_) &&
+          !state_.teams.admits(client_, offer.resources + *copy)) {
+        held_back_ = true;
+        break;
+      }
     }
     left -= *copy;
     offer.resources += *copy;

@@ -65,6 +65,8 @@ struct FrameworkEntry {
   bool active = false;
   Clients clients;  // One for each role it has had.
   std::optional<Priority> priority = {};
+  Text principal = {};  // This and the next field are those of its Subscription.
+  Text space = {};
 };
 
 // A client with resources on an agent.

@@ -19,6 +19,7 @@ ClientSlot Allocator::State::client_made(std::uint32_t framework, const Text& ro
   known_clients.set(slot);
   order->add(slot, role, frameworks[framework].name, frameworks[framework].id);
   clients[slot].quota = quotas.hold(role);
+  teams.set_client(slot, frameworks[framework].principal, frameworks[framework].space);
   return slot;
 }
 
@@ -64,6 +65,15 @@ void Allocator::State::wake(ClientSlot client) {
 // Clients are woken last: which agents are idle, and so what a client can get, depends on the
 // smallest offers of all roles.
 void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscription) {
+  const bool has_other_owner = frameworks[slot].principal != subscription.principal ||
+                               frameworks[slot].space != subscription.space;
+  frameworks[slot].principal = subscription.principal;
+  frameworks[slot].space = subscription.space;
+  if (has_other_owner && !frameworks[slot].clients.empty()) {
+    for (const ClientSlot client : frameworks[slot].clients)
+      teams.set_client(client, subscription.principal, subscription.space);
+    if (teams.any()) candidates.all();
+  }
   for (const Text& role : subscription.roles) client_made(slot, role);
   set_active(slot, subscription.active);
   frameworks[slot].priority = subscription.priority;
@@ -115,6 +125,7 @@ void Allocator::remove_framework(FrameworkId framework) {
     if (state.set_smallest(client, std::span<const SmallestOffer>())) state.refresh_all_idle();
     state.order->remove(client);
     state.quotas.drop(state.clients[client].quota);
+    state.teams.drop_client(client);
     state.known_clients.clear(client);
     state.clients.release(client);
   }

@@ -16,6 +16,7 @@ using Part = SharedVolumes::Part;
   if (!resources.simple()) {
     taken.add_scalars_to(sums.special);
     sums.ordinary += resources.ordinary();
+    teams.discharge(holder.client, resources);
   }
   agent.take_back(taken);
   if (agent.sharing) volumes.take(holder.client, holder.agent, resources, Part::Offered);
@@ -27,6 +28,7 @@ void Allocator::State::discharge(ClientSlot client, const OfferSums& sums) {
   clients[client].offered -= sums.scalars;
   order->discharge(client, sums.scalars);
   quotas.discharge(clients[client].quota, sums.scalars - sums.special + sums.ordinary);
+  teams.discharge(client, sums.scalars - sums.special);
 }
 
 Holder Allocator::State::take_offer_back(FrameworkId framework, const Text& role, AgentId agent,
@@ -46,10 +48,10 @@ void Allocator::State::refuse_offer(ClientSlot client, AgentSlot agent, const Re
   if (!resources.simple() && record.free == resources) record.free = refused;
 }
 
-// With quotas released resources of one agent can allow offers of other agents.
+// With quotas or limits, released resources of one agent can allow offers of other agents.
 void Allocator::State::free_again(AgentSlot agent, Time now) {
   candidates.freed(agent, now);
-  if (quotas.any()) candidates.all_freed(now);
+  if (rations()) candidates.all_freed(now);
 }
 
 // The last instant before the next instant of the grid. Until then a client is not offered the
@@ -86,13 +88,13 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
     const bool all = state.agents[slot].free.empty();
     state.free_offer({client, slot}, *resources, sums);
     state.refuse_offer(client, slot, *resources, end);
-    if (state.quotas.any()) continue;
+    if (state.rations()) continue;
     // If all clients have refused the resources now, nothing has changed.
     if (!state.agents[slot].mixed && ((alone && all) || state.everybody_refuses(slot))) continue;
     state.candidates.from(slot, grid, now);
   }
   state.discharge(client, sums);
-  if (state.quotas.any()) state.candidates.all_from(grid, now);
+  if (state.rations()) state.candidates.all_from(grid, now);
 }
 
 void Allocator::rescind(FrameworkId framework, const Text& role, AgentId agent,
@@ -142,6 +144,8 @@ void Allocator::release(FrameworkId framework, const Text& role, AgentId agent,
   state.order->discharge(client, scalars);
   state.quotas.discharge(state.clients[client].quota,
                          resources.simple() ? scalars : resources.ordinary());
+  resources.simple() ? state.teams.discharge(client, scalars)
+                     : state.teams.discharge(client, resources);
   state.agents[slot].take_back(taken);
   if (state.agents[slot].sharing) state.volumes.take(client, slot, resources, Part::Used);
   if (state.maintenance.planned(slot)) {
@@ -161,6 +165,8 @@ bool Allocator::offer(FrameworkId framework, const Text& role, AgentId agent,
   const bool excluded = !state.exclusions.none() && state.exclusions.excluded(slot).test(client);
   if (!record.active || excluded || !resources.shared().empty() || !record.free.contains(resources))
     return false;
+  if (!state.teams.admits(client, resources)) return false;
+  state.teams.charge(client, resources);
   state.order->charge(client, resources.scalars());
   state.quotas.charge(state.clients[client].quota, resources.ordinary());
   state.clients[client].offered += resources.scalars();
@@ -180,12 +186,14 @@ void Allocator::occupy(FrameworkId framework, const Text& role, AgentId agent,
   const Resources& taken = state.unshared(slot, resources);
   state.order->charge(client, taken.scalars());
   state.quotas.charge(state.clients[client].quota, resources.ordinary());
+  state.teams.charge(client, resources);
+  if (state.teams.is_limited(client)) state.teams.note_growth();
   if (record.sharing) state.volumes.add(client, slot, resources, Part::Used);
   record.give(taken);
   state.begin_use(state.clients[client].framework, slot, resources);
   state.refresh_idle(slot);
   // It may have satisfied a guarantee with resources that the agent no longer has.
-  if (state.quotas.any()) state.candidates.all_from(state.candidates.grid_after(now), now);
+  if (state.rations()) state.candidates.all_from(state.candidates.grid_after(now), now);
 }
 
 }  // namespace meseta

@@ -10,6 +10,7 @@ bool Allocator::State::still_wanted(AgentSlot agent, const Hold& hold) {
   if (!hold.shape) return true;
   if (seen >= hold.until || clients[hold.client].suppressed) return false;
   if (!agents[agent].total.contains(hold.wanted)) return false;
+  if (teams.exceeds(hold.client, hold.wanted)) return false;
   if (!exclusions.none() && exclusions.excluded(agent).test(hold.client)) return false;
   const ShapeEntry* const entry = demands.of(hold.client).find(hold.shape->name, 0);
   return entry != nullptr && entry->shape == hold.shape && entry->offered <= entry->count;
@@ -31,6 +32,7 @@ void Allocator::State::end_hold(const Hold& hold) {
   --holds.count;
   holds.wanted.subtract(clients[hold.client].role, hold.wanted.ordinary());
   quotas.discharge(clients[hold.client].quota, hold.wanted.ordinary());
+  teams.discharge(hold.client, hold.wanted);
 }
 
 // The caller removes it from the table.

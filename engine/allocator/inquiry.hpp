@@ -67,7 +67,7 @@ class AllocatorBooks::Inquiry {
 
   // inquiry_bounds.cpp: limits and guarantees.
   [[nodiscard]] std::vector<RoleAmount> at_limit(const Ask& ask) const;
-  [[nodiscard]] RoleAmount limit_of(const Text& role, const ResourceName& name) const;
+  [[nodiscard]] RoleAmount limit_of(ClientSlot client, const ResourceName& name) const;
   [[nodiscard]] RoleAmount owed_beside(const Text& role, const ResourceName& name) const;
   [[nodiscard]] bool falls_short(const Ask& ask, const Resources& part,
                                  const ResourceName& name) const;

@@ -14,9 +14,10 @@ bool at_or_above(const Text& role, const Text& other) {
 
 }  // namespace
 
-// The role with the least room among this role and those above it. The lowest one if they are
-// equal.
-RoleAmount Allocator::Inquiry::limit_of(const Text& role, const ResourceName& name) const {
+// Returns the limit with the least room among the client's role, the roles above it, and its teams.
+// Of limits with equal room it returns the first in that order.
+RoleAmount Allocator::Inquiry::limit_of(ClientSlot client, const ResourceName& name) const {
+  const Text& role = state_.clients[client].role;
   RoleAmount least{{}, name, {}};
   Quantity least_room = Limits::kUnlimited;
   for (Text at = role; !at.empty(); at = Text(parent(at.view()))) {
@@ -27,6 +28,13 @@ RoleAmount Allocator::Inquiry::limit_of(const Text& role, const ResourceName& na
     if (room >= least_room) continue;
     least_room = room;
     least = {at, name, limit};
+  }
+  for (const std::uint32_t index : state_.teams.teams_of(client)) {
+    const TeamBooks::Team& team = state_.teams.limited()[index];
+    const Quantity room = state_.teams.room(team).get(name);
+    if (room >= least_room) continue;
+    least_room = room;
+    least = {{}, name, team.limits.get(name), team.terms.name};
   }
   return least;
 }
@@ -61,17 +69,19 @@ std::vector<RoleAmount> Allocator::Inquiry::bounds(const Ask& ask, OfferObstacle
   std::vector<RoleAmount> found;
   if (kind == OfferObstacle::MaxOffer) return found;
   const Text& role = state_.clients[ask.client].role;
-  const Quantities left = part.ordinary();
-  before.ordinary().for_each([&](const ResourceName& name, Quantity amount) {
+  const Quantities left = part.scalars();
+  before.scalars().for_each([&](const ResourceName& name, Quantity amount) {
     if (left.get(name) == amount || !falls_short(ask, part, name)) return;
-    found.push_back(kind == OfferObstacle::Limit ? limit_of(role, name) : owed_beside(role, name));
+    found.push_back(kind == OfferObstacle::Limit ? limit_of(ask.client, name)
+                                                 : owed_beside(role, name));
   });
   return found;
 }
 
 std::vector<RoleAmount> Allocator::Inquiry::at_limit(const Ask& ask) const {
   const ClientEntry& client = state_.clients[ask.client];
-  const Limits room = state_.quotas.room(client.quota);
+  Limits room = state_.quotas.room(client.quota);
+  room.lower(state_.teams.room(ask.client));
   std::vector<Quantities> wanted = state_.smallest_for(ask.client);
   if (!ask.demand.empty()) wanted = {ask.demand};
   Quantities beyond;
@@ -82,7 +92,7 @@ std::vector<RoleAmount> Allocator::Inquiry::at_limit(const Ask& ask) const {
   }
   std::vector<RoleAmount> found;
   beyond.for_each(
-      [&](const ResourceName& name, Quantity) { found.push_back(limit_of(client.role, name)); });
+      [&](const ResourceName& name, Quantity) { found.push_back(limit_of(ask.client, name)); });
   return found;
 }
 

@@ -114,7 +114,8 @@ std::optional<ObstacleDetails> Allocator::Inquiry::cut_down(const Ask& ask, Agen
   if (!state_.cuts()) return std::nullopt;
   Limits limits = state_.quotas.room(state_.clients[ask.client].quota);
   Resources before = offer;
-  Resources part = limits.cut(before);
+  const Resources within_teams = state_.teams.cut(ask.client, offer);
+  Resources part = limits.cut(within_teams);
   const auto cut_by = [&](OfferObstacle kind) {
     ObstacleDetails found = less(ask, kind, counting(slot, part));
     found.bounds = bounds(ask, kind, before, part);
@@ -123,10 +124,10 @@ std::optional<ObstacleDetails> Allocator::Inquiry::cut_down(const Ask& ask, Agen
   if (!enough(ask, counting(slot, part))) return cut_by(OfferObstacle::Limit);
   limits.lower(state_.options.max_offer);
   before = part;
-  part = limits.cut(offer);
+  part = limits.cut(within_teams);
   if (!enough(ask, counting(slot, part))) return cut_by(OfferObstacle::MaxOffer);
   before = part;
-  part = state_.offer_limit(ask.client).cut(offer);
+  part = state_.offer_limit(ask.client).cut(within_teams);
   if (!enough(ask, counting(slot, part))) return cut_by(OfferObstacle::Headroom);
   offer = std::move(part);
   return std::nullopt;

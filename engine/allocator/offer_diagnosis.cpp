@@ -49,7 +49,7 @@ std::string amounts(const Quantities& quantities) {
 
 std::string bound(const RoleAmount& bound, std::string_view joint) {
   return std::string(bound.name.view()) + ":" + to_string(bound.amount) + std::string(joint) +
-         bound.role.str();
+         (bound.team.empty() ? bound.role.str() : "the team " + bound.team.str());
 }
 
 std::string names_of(const Capabilities& needed) {
@@ -107,7 +107,8 @@ void add_lines(const ClientDiagnosis& client, Time now, const DiagnosisNames& na
   }
   lines.push_back(head.substr(0, head.size() - 2));
   for (const RoleAmount& one : client.at_limit) {
-    lines.push_back("  quota limit reached, " + bound(one, " for "));
+    lines.push_back((one.team.empty() ? "  quota limit reached, " : "  limit reached, ") +
+                    bound(one, " for "));
   }
   if (client.paused) lines.emplace_back("  allocator is paused");
   if (client.blocked) lines.emplace_back("  blocked: its resources do not count for its roles");

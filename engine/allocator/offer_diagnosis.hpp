@@ -48,7 +48,7 @@ enum class OfferObstacle : std::uint8_t {
   Refused,          // A filter of the client holds. See filters.hpp.
   RecentlyOffered,  // It was offered a part of the agent in this interval. See turns.hpp.
   // The offer would be cut below what is wanted.
-  Limit,     // By the quota limit of the role or of a role above it.
+  Limit,     // By the limit of its team, or the quota limit of the role or of a role above it.
   MaxOffer,  // By the maximum size of an offer.
   Headroom,  // By resources held for the quota guarantees of other roles.
   // No obstacle but time and other clients.
@@ -65,11 +65,12 @@ enum class OfferObstacle : std::uint8_t {
 // A phrase such as `not enough free`.
 [[nodiscard]] std::string_view to_string(OfferObstacle obstacle);
 
-// An amount of one resource that limits a role or is guaranteed to it.
+// An amount of one resource that limits a role or a team, or is guaranteed to a role.
 struct RoleAmount {
-  Text role;
+  Text role;  // Empty for the limit of a team.
   ResourceName name;
   Quantity amount;
+  Text team = {};  // Empty for a quota.
 
   friend bool operator==(const RoleAmount&, const RoleAmount&) = default;
 };

@@ -15,6 +15,7 @@
 #include "engine/resources/quantities.hpp"
 #include "engine/resources/resource_name.hpp"
 #include "engine/resources/role_weight.hpp"
+#include "engine/resources/team_terms.hpp"
 
 namespace meseta {
 
@@ -73,6 +74,8 @@ struct AllocatorOptions {
 
   // The owner preempts. Then quotas with `lend` do so, and priorities count among all roles.
   bool preemption = false;
+
+  std::vector<TeamTerms> teams = {};  // validate_teams() must accept them.
 };
 
 // Reads a text such as `cpus:4;mem:8192`. Each amount must be more than 0. Empty: no limits.

@@ -46,25 +46,6 @@ std::string fault_of(const Quantities::Amount& amount) {
   return {};
 }
 
-Result<void> validate_field(const Text& role, std::string_view field, const Amounts& amounts) {
-  if (amounts.size() > kQuotaNamesMax) {
-    return refuse_quota(role, field,
-                        std::to_string(amounts.size()) + " resources are too many; at most " +
-                            std::to_string(kQuotaNamesMax));
-  }
-  for (auto amount = amounts.begin(); amount != amounts.end(); ++amount) {
-    if (const std::string fault = fault_of(*amount); !fault.empty()) {
-      return refuse_quota(role, field, fault);
-    }
-    if (std::any_of(amounts.begin(), amount,
-                    [&](const Quantities::Amount& a) { return a.name == amount->name; })) {
-      return refuse_quota(role, field,
-                          quote_input(amount->name.view()) + " is listed twice; expected it once");
-    }
-  }
-  return {};
-}
-
 // A text about the first amount in `a` above its `bound`, or an empty text.
 template <class Bound>
 std::string exceeding(const Quantities& a, std::string_view what, Bound&& bound) {
@@ -195,6 +176,21 @@ Result<void> check_capacity(const Quotas& quotas, const Quantities& after,
 
 }  // namespace
 
+Result<void> validate_amounts(const Amounts& amounts) {
+  if (amounts.size() > kQuotaNamesMax) {
+    return refuse(std::to_string(amounts.size()) + " resources are too many; at most " +
+                  std::to_string(kQuotaNamesMax));
+  }
+  for (auto amount = amounts.begin(); amount != amounts.end(); ++amount) {
+    if (const std::string fault = fault_of(*amount); !fault.empty()) return refuse(fault);
+    if (std::any_of(amounts.begin(), amount,
+                    [&](const Quantities::Amount& a) { return a.name == amount->name; })) {
+      return refuse(quote_input(amount->name.view()) + " is listed twice; expected it once");
+    }
+  }
+  return {};
+}
+
 Result<Quota> read_quota(const QuotaConfig& config) {
   const std::string_view role = config.role.view();
   if (auto valid = validate_role(role); !valid) {
@@ -205,9 +201,8 @@ Result<Quota> read_quota(const QuotaConfig& config) {
                   " cannot have a quota; expected another role");
   for (const auto& [field, amounts] :
        {std::pair(kGuarantees, &config.guarantees), std::pair(kLimits, &config.limits)}) {
-    if (auto valid = validate_field(config.role, field, *amounts); !valid) {
-      return refuse(std::move(valid.error().message));
-    }
+    if (const auto valid = validate_amounts(*amounts); !valid)
+      return refuse_quota(config.role, field, valid.error().message);
   }
   auto ranked = validate_priority("priority", config.priority);
   if (ranked) ranked = validate_priority("priority_max", config.priority_max);

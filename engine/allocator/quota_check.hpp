@@ -42,6 +42,9 @@ struct QuotaCheck {
 // names.
 [[nodiscard]] Result<Quota> read_quota(const QuotaConfig& config);
 
+// Applies the rules of read_quota() for one list of guarantees or limits.
+[[nodiscard]] Result<void> validate_amounts(const std::vector<Quantities::Amount>& amounts);
+
 // Checks the quotas without setting them.
 [[nodiscard]] Result<void> check(const Quotas& quotas, const std::vector<QuotaConfig>& configs,
                                  const QuotaCheck& given);

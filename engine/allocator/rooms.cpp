@@ -52,6 +52,10 @@ std::uint32_t Allocator::Rooms::due(const WaitingShape& waiting) const {
   return state_.demands.of(waiting.client).due(*waiting.entry);
 }
 
+bool Allocator::Rooms::is_within_team_limits(const WaitingShape& waiting) const {
+  return state_.teams.admits(waiting.client, waiting.shape().resources);
+}
+
 bool Allocator::Rooms::has_room(const WaitingShape& waiting) {
   return DemandSearch(state_, waiting.client).has_room_within_limits(*waiting.entry);
 }
@@ -124,6 +128,7 @@ void Allocator::Rooms::hold(const WaitingShape& waiting, AgentId agent, Resource
   ++state_.demands.turn;
   state_.refresh_client(waiting.client);
   state_.quotas.charge(state_.clients[waiting.client].quota, copy.ordinary());
+  state_.teams.charge(waiting.client, copy);
   state_.holds.wanted.add(waiting.role, copy.ordinary());
   ++state_.holds.count;
   std::vector<Hold>& held = state_.holds.by_agent[slot];

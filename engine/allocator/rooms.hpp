@@ -44,6 +44,8 @@ class Allocator::Rooms {
   [[nodiscard]] std::uint32_t due(const WaitingShape& waiting) const;
   // Whether it would be offered something but for a filter or a turn.
   [[nodiscard]] bool has_room(const WaitingShape& waiting);
+  // Returns true if the limits of its teams have room for one more copy of the shape.
+  [[nodiscard]] bool is_within_team_limits(const WaitingShape& waiting) const;
   // What it lacks of the resources that need not be kept free for others, once `leaving` are free
   // and all holds are full.
   [[nodiscard]] Quantities lacking_headroom(const WaitingShape& waiting,

@@ -53,6 +53,7 @@ void Allocator::State::grant(ClientSlot client, AgentSlot slot, Resources offer,
   if (agents[slot].sharing) volumes.add(client, slot, offer, SharedVolumes::Part::Offered);
   Client& record = clients[client];
   quotas.charge(record.quota, offer.simple() ? scalars : offer.ordinary());
+  offer.simple() ? teams.charge(client, scalars) : teams.charge(client, offer);
   record.offered += scalars;
   append_made(grants, [&] {
     return Grant{frameworks[record.framework].id, agent_ids[slot], record.role, std::move(offer)};
@@ -146,6 +147,7 @@ void Allocator::State::examine_for(ClientSlot client, std::vector<Grant>& grants
   if (!granted) return;
   order->grant(client, sum);
   quotas.charge(record.quota, sum);
+  teams.charge(client, sum);
   record.offered += sum;
 }
 

@@ -124,8 +124,10 @@ class AllocatorBooks::State {
   void ask_framework(std::uint32_t framework);  // At once, even if it has refused before.
   void leave_agent_alone(AgentSlot agent);
   void set_active(std::uint32_t framework, bool active);
-  // Quotas and the maximum offer size. See cuts.cpp.
-  [[nodiscard]] bool cuts() const { return quotas.any() || has_max_offer; }
+  // Quotas, the limits of teams and the maximum offer size. See cuts.cpp.
+  [[nodiscard]] bool cuts() const { return rations() || has_max_offer; }
+  // Returns true if what is held on one agent can decide the offers of another.
+  [[nodiscard]] bool rations() const { return quotas.any() || teams.any(); }
   void count_reserved(const Resources& total, bool there);
   void pool_again(AgentSlot agent);
   void find_unsatisfied();
@@ -149,6 +151,7 @@ class AllocatorBooks::State {
   Candidates candidates;
   Turns turns;
   Quotas quotas;
+  TeamBooks teams;
   Exclusions exclusions;
   Maintenance maintenance;
   Demands demands;

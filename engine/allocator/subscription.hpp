@@ -26,6 +26,8 @@ struct Subscription {
   // Null if there are none. An equal pointer means that they are unchanged.
   std::shared_ptr<ConstraintFilter> constraints;
   std::optional<Priority> priority = {};
+  Text principal = {};
+  Text space = {};  // The namespace that the framework runs. Empty if it runs none.
 };
 
 }  // namespace meseta

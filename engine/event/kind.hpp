@@ -48,7 +48,7 @@ using EventTypes =
              ExecutorAcknowledged, LaunchTasks, ShutdownExecutor, MessageToExecutor,  //
              MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused, RequestOffers,
              DeactivateFramework, Allot, Allotted, EndAllotment, AllotmentPreempted,
-             DeclareServices>;
+             DeclareServices, UpdateTeams>;
 
 using Kind = std::uint16_t;
 

@@ -9,6 +9,7 @@
 #include "engine/resources/quota_config.hpp"
 #include "engine/resources/rate_limits.hpp"
 #include "engine/resources/role_weight.hpp"
+#include "engine/resources/team_terms.hpp"
 
 namespace meseta {
 
@@ -53,6 +54,18 @@ struct UpdateRateLimits {
     v("call", self.call);
     v("limits", self.limits);
     v("principal", self.principal);
+  }
+};
+
+// Replaces all teams. Only the master's own process can send it, and there is no reply. A master
+// keeps the teams over elections, and also takes them while it does not lead. It does not store
+// them.
+struct UpdateTeams {
+  static constexpr const char* kName = "update_teams";
+  std::vector<TeamTerms> teams;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("teams", self.teams);
   }
 };
 

@@ -147,6 +147,7 @@ void enter(State& m, Slot slot, AgentState state) {
   m.agents_in_transition -= was_in_transition;
   m.agents_awaited += state == AgentState::Awaited;
   m.agents_awaited -= was_awaited;
+  if (state == AgentState::Unreachable) m.allocator->stop_awaiting(agent.id);
   count_reached(m, slot);
 }
 

@@ -3,6 +3,7 @@
 #include "engine/master/dispatch.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/preemption/rounds.hpp"
+#include "engine/master/team_limits.hpp"
 
 namespace meseta::master {
 
@@ -31,6 +32,7 @@ void arm_offers(State& m, const Turn& turn) {
 }  // namespace
 
 void arm_alarms(State& m, const Turn& turn) {
+  if (!m.options.allocator.teams.empty()) rescind_for_teams(m, turn);
   if (!m.kept_room.empty()) offer_kept_room(m, turn);
   arm_run(m, turn);
   arm_offers(m, turn);

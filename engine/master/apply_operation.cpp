@@ -4,12 +4,14 @@
 #include <string>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/event/operation_messages.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/conversion.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/operation_authorization.hpp"
 #include "engine/master/operations.hpp"
+#include "engine/master/team_limits.hpp"
 #include "engine/master/validation.hpp"
 #include "engine/master/volumes.hpp"
 #include "engine/resources/text_form.hpp"
@@ -26,6 +28,11 @@ OperationCaller converter_of(const FrameworkRecord& framework, std::uint16_t rol
   return {.role = framework.roles[role],
           .principal = framework.info->principal,
           .capabilities = framework.info->capabilities};
+}
+
+Reserver reserver_of_bundle(const State& m, const Bundle& bundle) {
+  const FrameworkRecord& framework = m.frameworks[bundle.framework];
+  return {framework.info->principal, &framework, framework.roles[bundle.role]};
 }
 
 Result<Conversion> checked_conversion(State& m, const Bundle& bundle, const Operation& operation) {
@@ -50,6 +57,7 @@ Result<Conversion> checked_conversion(State& m, const Bundle& bundle, const Oper
                       tasks_use(m, bundle.agent, volume, uses_of(volume, bundle.remainder));
     if (used) return refuse("Tasks use " + to_string(volume) + "; expected an unused volume");
   }
+  TRY(check_reservations(m, reserver_of_bundle(m, bundle), *conversion));
   return conversion;
 }
 
@@ -76,6 +84,7 @@ void apply_operation(State& m, Bundle& bundle, const Operation& operation, const
   auto& [from, to] = *conversion;
   const Resources all = all_of(m, bundle, from, turn);
   m.allocator->convert(framework.id, framework.roles[bundle.role], agent, all, to);
+  rescind_for_reserved(m, reserver_of_bundle(m, bundle), to, turn);
   bundle.total -= all;
   bundle.total += to;
   bundle.remainder -= all;

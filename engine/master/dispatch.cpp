@@ -30,6 +30,7 @@
 #include "engine/master/registration.hpp"
 #include "engine/master/spared_tasks.hpp"
 #include "engine/master/tasks.hpp"
+#include "engine/master/team_limits.hpp"
 #include "engine/master/updates.hpp"
 
 namespace meseta::master {
@@ -249,6 +250,7 @@ void dispatch_call(State& m, const Turn& turn) {
 void dispatch(State& m, const Turn& turn) {
   const Event& event = turn.event;
   if (event.kind() == kind_of<Elected>) return on(m, event.as<Elected>(), turn);
+  if (event.kind() == kind_of<UpdateTeams>) return on(m, event.as<UpdateTeams>(), turn);
   if (!m.leading) return;
   switch (event.kind()) {
     case kind_of<Deposed>:

@@ -16,6 +16,7 @@
 #include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/readmission.hpp"
 #include "engine/master/spared_tasks.hpp"
+#include "engine/master/team_limits.hpp"
 #include "engine/master/validation.hpp"
 
 namespace meseta::master {
@@ -65,7 +66,9 @@ Allocator::Subscription terms(const FrameworkRecord& framework, std::span<const 
           .capabilities = framework.info->capabilities,
           .smallest_offers = framework.info->smallest_offers,
           .constraints = framework.constraints,
-          .priority = framework.info->priority};
+          .priority = framework.info->priority,
+          .principal = framework.info->principal,
+          .space = namespace_of(*framework.info)};
 }
 
 void replace_info(State& m, FrameworkRecord& framework) {

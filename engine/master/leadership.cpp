@@ -63,6 +63,7 @@ void recover_agents(State& m, const Turn& turn) {
     const Slot slot = m.agents.make({.id = id, .info = known.info});
     enter(m, slot, known.reachable ? AgentState::Awaited : AgentState::Unreachable);
     m.agents[slot].given_up = !known.reachable;
+    if (known.reachable) m.allocator->await_agent(id, known.info->resources);
     recover_wishes(m, slot, turn);
   }
   if (m.agents_awaited == 0) return;

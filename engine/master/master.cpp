@@ -8,6 +8,7 @@
 #include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/preemption/rounds.hpp"
 #include "engine/master/prefetch.hpp"
+#include "engine/master/team_limits.hpp"
 
 namespace meseta {
 
@@ -55,6 +56,10 @@ std::uint32_t Master::agents_known() const { return master::agents_known(state_)
 
 std::vector<ShapeOutlook> Master::outlook(FrameworkId framework, const Text& role, Time now) const {
   return master::outlook_of(state_, framework, role, now);
+}
+
+std::vector<TeamUse> Master::team_use() const {
+  return state_.leading ? master::team_use(state_) : std::vector<TeamUse>();
 }
 
 Ref<PreemptionCause> Master::preemption_of(Slot task) const {

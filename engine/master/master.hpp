@@ -33,6 +33,7 @@
 
 #include "engine/master/preemption_outlook.hpp"
 #include "engine/master/state.hpp"
+#include "engine/master/team_use.hpp"
 
 namespace meseta {
 
@@ -85,6 +86,8 @@ class Master : public Component {
   // For each shape of a demand, the highest priority first. This must be the leader.
   [[nodiscard]] std::vector<ShapeOutlook> outlook(FrameworkId framework, const Text& role,
                                                   Time now) const;
+  // Returns the teams that have a limit. Returns none if this is not the leader.
+  [[nodiscard]] std::vector<TeamUse> team_use() const;
   // Null unless the task is a victim.
   [[nodiscard]] Ref<PreemptionCause> preemption_of(Slot task) const;
 

@@ -11,6 +11,7 @@
 #include "engine/master/operation_authorization.hpp"
 #include "engine/master/operations.hpp"
 #include "engine/master/operator_calls.hpp"
+#include "engine/master/team_limits.hpp"
 #include "engine/master/volumes.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -100,12 +101,16 @@ void on(State& m, const OperateOnAgent& call, const Turn& turn) {
                      " is not connected; expected a connected agent");
   }
   const AgentId id = m.agents[agent].id;
-  Operation operation = with_own_volumes(call.operation, m.allocator->total(id));
+  Operation operation =
+      in_name_of_team(m, call.principal, with_own_volumes(call.operation, m.allocator->total(id)));
   auto conversion = checked_for_agent(m, agent, operation);
   if (!conversion) return refuse_it(conversion.error().message);
+  if (const auto within = check_reservations(m, {call.principal}, *conversion); !within)
+    return refuse_it(within.error().message);
   auto& [from, to] = *conversion;
   make_room_on_agent(m, agent, from, turn);
   m.allocator->update_agent(id, m.allocator->total(id) - from + to, turn.now);
+  rescind_for_reserved(m, {call.principal}, to, turn);
   send_operation(m,
                  {.status = {.agent = id},
                   .from = std::move(from),

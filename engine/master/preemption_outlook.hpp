@@ -25,6 +25,7 @@ enum class PreemptionObstacle : std::uint8_t {
   Limit,            // Its role would exceed a limit.
   Guarantee,        // A role would fall below its guarantee.
   AwayLimit,        // Too many tasks of a group would be away.
+  TeamLimit,        // Its team would exceed a limit. No search is made then.
 };
 
 struct ShapeOutlook {

@@ -48,31 +48,6 @@ Quotas without_offers(const State& m, Quotas quotas) {
   return quotas;
 }
 
-void rescind_for_limits(State& m, const Text& role, const Turn& turn) {
-  const Quota* const quota = m.allocator->quotas().find(role);
-  if (quota == nullptr) return;
-  Quantities consumed = m.allocator->quotas().consumed(role);
-  const auto excess = [&] { return consumed - quota->limits.cap(consumed); };
-  if (excess().empty()) return;
-  std::vector<OfferTable::Number> candidates;
-  for_each_offer(m, [&](OfferTable::Number offer, const Text& own) {
-    if (lies_within(own, role)) candidates.push_back(offer);
-  });
-  // Room for which tasks have ended goes last.
-  std::stable_partition(candidates.begin(), candidates.end(), [&](OfferTable::Number offer) {
-    const OfferRecord& record = m.offers[offer];
-    return !record.kept && (record.copies == 0 || !record.held);
-  });
-  std::vector<OfferTable::Number> offers;
-  for (const OfferTable::Number offer : candidates) {
-    const Quantities ordinary = m.offers[offer].resources.ordinary();
-    if (ordinary.min(excess()).empty()) continue;
-    consumed -= ordinary;
-    offers.push_back(offer);
-  }
-  rescind_offers(m, offers, turn);
-}
-
 std::size_t frameworks_in(const State& m, const Text& role) {
   const auto slots = m.frameworks.ordered();
   const auto count = std::count_if(slots.begin(), slots.end(), [&](Slot slot) {
@@ -129,6 +104,39 @@ void make_room(State& m, const Text& role, Quantities& free, const Turn& turn) {
 }
 
 }  // namespace
+
+Quantities consumed_without_offers(const State& m, const Text& role) {
+  Quantities consumed = m.allocator->quotas().consumed(role);
+  for_each_offer(m, [&](OfferTable::Number offer, const Text& own) {
+    if (lies_within(own, role)) consumed -= m.offers[offer].resources.ordinary();
+  });
+  return consumed;
+}
+
+void rescind_for_limits(State& m, const Text& role, const Turn& turn) {
+  const Quota* const quota = m.allocator->quotas().find(role);
+  if (quota == nullptr) return;
+  Quantities consumed = m.allocator->quotas().consumed(role);
+  const auto excess = [&] { return consumed - quota->limits.cap(consumed); };
+  if (excess().empty()) return;
+  std::vector<OfferTable::Number> candidates;
+  for_each_offer(m, [&](OfferTable::Number offer, const Text& own) {
+    if (lies_within(own, role)) candidates.push_back(offer);
+  });
+  // Room for which tasks have ended goes last.
+  std::stable_partition(candidates.begin(), candidates.end(), [&](OfferTable::Number offer) {
+    const OfferRecord& record = m.offers[offer];
+    return !record.kept && (record.copies == 0 || !record.held);
+  });
+  std::vector<OfferTable::Number> offers;
+  for (const OfferTable::Number offer : candidates) {
+    const Quantities ordinary = m.offers[offer].resources.ordinary();
+    if (ordinary.min(excess()).empty()) continue;
+    consumed -= ordinary;
+    offers.push_back(offer);
+  }
+  rescind_offers(m, offers, turn);
+}
 
 void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& turn) {
   if (m.offers.size() == 0) return;

@@ -31,6 +31,10 @@ namespace meseta::master {
 void on(State& m, const UpdateQuotas& call, const Turn& turn);
 void on_durable(State& m, const QuotasUpdated& record, const Turn& turn);
 
+// Returns what the role and the roles below it use and have reserved.
+[[nodiscard]] Quantities consumed_without_offers(const State& m, const Text& role);
+// Rescinds offers to the role and the roles below it, until it is within its limit.
+void rescind_for_limits(State& m, const Text& role, const Turn& turn);
 // Rescinds offers for guarantees, of those of the roles that do not lend at present.
 void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& turn);
 

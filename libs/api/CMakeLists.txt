@@ -18,5 +18,5 @@ if(daemons)
   meseta_library(api DEPS engine_event services text api_mesos_proto api_v0_proto simdjson::simdjson
                  COLD limitation refill service_container service_group payload_priorities group_container task_limits volume_uses agent_response executor_* v0/executor_*
                       agent_call agent_client client_task daemon_call error_texts framework_file master_info secret unknown_fields master/call master/policy_responses
-                      image_logins plain_secrets stored_task fields/default_container fields/field_table fields/older_agents fields/watched_fields v0/authentication)
+                      image_logins team_view plain_secrets stored_task fields/default_container fields/field_table fields/older_agents fields/watched_fields v0/authentication)
 endif()

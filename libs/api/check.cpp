@@ -1,6 +1,7 @@
 #include "api/check.hpp"
 
 #include "api/codec/supervision.hpp"
+#include "api/plain_secrets.hpp"
 
 namespace meseta::api {
 
@@ -35,6 +36,7 @@ std::optional<Check> check_of(const TaskInfo& task, CheckPurpose purpose) {
   const wire::HealthCheck& health = info.health_check();
   auto check = check_in(health);
   if (!check) return check;
+  check->command.is_secret = has_secret_health_command(info);
   const bool http = check->kind == CheckKind::Http;
   check->secure = http && health.http().scheme() == "https";
   check->ipv6 =

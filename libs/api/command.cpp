@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/plain_secrets.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
@@ -59,6 +60,8 @@ std::optional<Command> command_of(const TaskInfo& task) {
   Command command = command_from(info.command());
   command.health_secrets = secrets_in(info.health_check().command());
   command.check_secrets = secrets_in(info.check().command().command());
+  if (has_secret_health_command(info))
+    command.secret_health_argv = command_from(info.health_check().command()).argv;
   return command;
 }
 
@@ -107,10 +110,11 @@ ExecutorTitle executor_title(const TaskInfo& task) {
     static_cast<void>(executor.ParsePartialFromString(payload.str()));
     return {executor.name(), executor.source()};
   }
-  const auto command = command_in<mesos::v1::TaskInfo>(task.payload);
+  mesos::v1::TaskInfo info;
+  static_cast<void>(info.ParsePartialFromString(task.payload.str()));
+  if (has_secret_commands(info)) erase_words(*info.mutable_command());
   const std::string name = task.name.str();
-  return {"Command Executor (Task: " + name +
-              ") (Command: " + short_text(command.value_or(mesos::v1::CommandInfo())) + ")",
+  return {"Command Executor (Task: " + name + ") (Command: " + short_text(info.command()) + ")",
           name};
 }
 

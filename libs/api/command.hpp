@@ -38,6 +38,9 @@ struct Command {
   // Of the commands of the task's checks. They are resolved with the task's own.
   SecretVariables health_secrets;
   SecretVariables check_secrets;
+  // The program and the arguments of the task's health check, if they may contain a secret.
+  std::vector<std::string> secret_health_argv;
+  bool is_secret = false;  // True if `argv` may contain a secret, so that a stored task lacks it.
 };
 
 [[nodiscard]] Command command_from(const mesos::v1::CommandInfo& wire);

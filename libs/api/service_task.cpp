@@ -7,6 +7,7 @@
 #include "api/container.hpp"
 #include "api/container_labels.hpp"
 #include "api/image_check.hpp"
+#include "api/plain_secrets.hpp"
 #include "api/refill.hpp"
 #include "api/service_container.hpp"
 #include "api/service_names.hpp"
@@ -312,6 +313,7 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
     set_label(kReadableSandboxLabel);
   if (!task.image.empty() && !instance.docker && !task.arguments.empty())
     set_label(kReplacesCommandLabel);
+  mark_sensitive_parts(task.sensitive, info);
   return Text(info.SerializePartialAsString());
 }
 

@@ -15,6 +15,7 @@ namespace {
 // It adds no field, as the presence of most has a meaning.
 struct SecretEraser {
   std::set<std::string> plain_secrets;
+  bool secret_commands = false;
   bool has_erased = false;
 
   void erase(std::string& value) {
@@ -27,6 +28,7 @@ struct SecretEraser {
   }
 
   void erase(mesos::v1::CommandInfo& command) {
+    if (secret_commands && erase_words(command)) has_erased = true;
     if (!command.has_environment()) return;
     for (auto& variable : *command.mutable_environment()->mutable_variables()) {
       if (variable.has_secret()) erase(*variable.mutable_secret());
@@ -70,7 +72,7 @@ Ref<Record> without_task_secrets(Ref<Record> record) {
   if (accepted == nullptr) return record;
   mesos::v1::TaskInfo given;
   if (!given.ParsePartialFromString(accepted->task->payload.str())) return record;
-  SecretEraser eraser{plain_secret_names(given)};
+  SecretEraser eraser{plain_secret_names(given), has_secret_commands(given)};
   eraser.erase(given);
   if (!eraser.has_erased) return record;
   TaskInfo task = *accepted->task;

@@ -26,6 +26,6 @@ if(reader)
   if(MESETA_WITH_LINUX)
     meseta_library(model_convert FOLDER convert DEPS model_reader COLD convert/*
                    INTERNAL compose_documents compose_file compose_inputs compose_merge compose_outline draft_log
-                            compose_health compose_networks compose_notes compose_ports compose_rights compose_service compose_table compose_values)
+                            compose_health compose_networks compose_notes compose_ports compose_rights compose_sensitive compose_service compose_table compose_values)
   endif()
 endif()

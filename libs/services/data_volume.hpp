@@ -12,12 +12,13 @@
 #include <vector>
 
 #include "engine/base/id.hpp"
+#include "engine/resources/team_terms.hpp"
 #include "services/task_parts.hpp"
 
 namespace meseta::services {
 
 // The reservation of a volume has this label, with its `mark`.
-inline constexpr const char* kVolumeLabel = "meseta.volume";
+inline constexpr const char* kVolumeLabel = kServiceVolumeLabel;
 // The id of a volume with folders ends so. See shared_data.hpp.
 inline constexpr const char* kFoldersSuffix = "-meseta-folders";
 // The id of a volume that is filled by a transfer has this and a number after its index.

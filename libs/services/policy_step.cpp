@@ -281,7 +281,8 @@ void ServicesPolicy::review_findings(Service& service, Time now) const {
       all.insert(all.begin(), *std::move(missing));
   }
   if (const auto* const quotas = host_->quota_limits()) {
-    if (auto exceeded = find_exceeded_quota(service, *quotas)) all.push_back(*std::move(exceeded));
+    if (auto exceeded = find_exceeded_quota(service, *quotas, host_->owner()))
+      all.push_back(*std::move(exceeded));
   }
   if (host_->abilities() != nullptr) {
     if (auto unoffered = watch_offers(service, now)) all.push_back(*std::move(unoffered));

@@ -147,6 +147,17 @@ void drop_stable(Service& service) {
   service.stable.reset();
 }
 
+// An earlier version can have the same password.
+void mark_sensitive(const SensitiveParts& parts, Service& service) {
+  const auto mark = [&](Version& version) {
+    for (const std::string& name : parts.names) version.task.sensitive.add(name);
+  };
+  mark(service.target);
+  if (service.stable) mark(*service.stable);
+  if (service.previous) mark(*service.previous);
+  for (PastVersion& past : service.history) mark(past.version);
+}
+
 Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFacts& facts,
                           const std::set<std::string>& followers) {
   for (const std::string& name : spec.terms.depends_on) {
@@ -182,6 +193,7 @@ Result<Updated> update_to(State& state, const ServiceSpec& spec, const ChangeFac
     note_version(*service, facts);
     service->notices.clear();
   }
+  mark_sensitive(spec.task.sensitive, *service);
   if (is_new && service->has_data()) drop_stable(*service);
   const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
   return Updated{

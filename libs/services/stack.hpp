@@ -4,6 +4,7 @@
 // fields are described in docs/reference/service_files.md.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -19,6 +20,27 @@ inline constexpr std::uint32_t kInstancesMax = 10'000;  // Of all services toget
 inline constexpr std::uint32_t kServicesMax = 1'000;    // With the jobs.
 inline constexpr const char* kFrameworkName = "services";
 inline constexpr Duration kFailoverTimeout = days(7);
+
+// The parts of a task that are stored as secrets are. A change of them makes no new version, so all
+// values are equal.
+struct SensitiveParts {
+  static constexpr const char* kCommands = "command";  // The entry point and the check as well.
+
+  std::vector<std::string> names;  // The names of variables, and kCommands. They are sorted.
+
+  [[nodiscard]] bool has(const std::string& name) const {
+    return std::binary_search(names.begin(), names.end(), name);
+  }
+  void add(const std::string& name) {
+    if (!has(name)) names.insert(std::lower_bound(names.begin(), names.end(), name), name);
+  }
+
+  friend bool operator==(const SensitiveParts& /*a*/, const SensitiveParts& /*b*/) { return true; }
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.names);
+  }
+};
 
 // All that makes an instance. If any of it changes, the instances are replaced.
 struct TaskSpec {
@@ -53,6 +75,7 @@ struct TaskSpec {
   bool private_network = false;
   std::vector<Port> private_ports;  // There they take the place of `ports`, and need no resources.
   ContainerSettings container;
+  SensitiveParts sensitive = {};
 
   [[nodiscard]] bool is_group() const { return !sidecars.empty() || !before.empty(); }
 
@@ -66,6 +89,7 @@ struct TaskSpec {
     visit_later(v, self.data, self.uses, self.templates, self.sidecars, self.before, self.priority,
                 self.arguments);
     visit_for_network(v, self.private_network, self.private_ports, self.container);
+    visit_for_teams(v, self.sensitive);
   }
 };
 
@@ -116,6 +140,10 @@ struct Terms {
   // The items of `depends_on` that need only run, and need not pass the check of their image.
   std::vector<std::string> only_started = {};
   std::vector<std::string> warnings = {};  // Sentences that say why the service may not work.
+  std::vector<std::string> calls = {};  // The namespaces whose names its instances accept, sorted.
+  // Each item is `NAMESPACE/NAME`: that allowed namespace sees this name of the service only if it
+  // `calls` the service's namespace. The master sets them, see network/name_consent.hpp.
+  std::vector<std::string> unagreed = {};
 
   friend bool operator==(const Terms&, const Terms&) = default;
   template <class Self, class V>
@@ -126,6 +154,7 @@ struct Terms {
     visit_for_availability(v, self.at_least);
     visit_for_network(v, self.aliases, self.allowed, self.published);
     visit_for_compose(v, self.networks, self.may_finish, self.only_started, self.warnings);
+    visit_for_teams(v, self.calls, self.unagreed);
   }
 };
 

@@ -37,6 +37,9 @@ struct LaterFieldFinder {
   }
 
   void since(std::uint32_t /*encoding*/, const char* /*name*/, const Journal& /*stored_apart*/) {}
+  void since(std::uint32_t encoding, const char* name, const SensitiveParts& parts) {
+    since(encoding, name, parts.names);
+  }
   template <class T>
   void since(std::uint32_t encoding, const char* name, const T& value) {
     if (encoding <= kNamespacesEncoding) return (*this)(name, value);

@@ -14,7 +14,8 @@ inline constexpr std::uint32_t kNetworkEncoding = 17;
 inline constexpr std::uint32_t kCopiesEncoding = 18;
 inline constexpr std::uint32_t kIdentityEncoding = 20;  // Only scenarios have used 19.
 inline constexpr std::uint32_t kComposeEncoding = 21;
-inline constexpr std::uint32_t kStateEncoding = 21;  // The latest. See state_encoding.hpp.
+inline constexpr std::uint32_t kTeamsEncoding = 22;
+inline constexpr std::uint32_t kStateEncoding = 22;  // The latest. See state_encoding.hpp.
 
 template <class V, class... Fields>
 void visit_all(V& v, Fields&... fields) {
@@ -51,6 +52,11 @@ void visit_for_identity(V& v, Fields&... fields) {
 template <class V, class... Fields>
 void visit_for_compose(V& v, Fields&... fields) {
   (visit_since(kComposeEncoding, v, "", fields), ...);
+}
+
+template <class V, class... Fields>
+void visit_for_teams(V& v, Fields&... fields) {
+  (visit_since(kTeamsEncoding, v, "", fields), ...);
 }
 
 }  // namespace meseta::services

@@ -7,7 +7,7 @@ set(busy bounded_memory calibrate database_image debian_image detail docker dock
          store_mesos_go sweep trace web_manual web_page web_planning web_preemption web_report web_scale web_services wide_jobs)
 # Seconds on an idle computer, for those that take more than 10.
 set(costs manual_containers 20 manual_frameworks 20 manual_operators 20 manual_services 75 web_manual 20
-          accounts 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 private_network 50 docker_private_network 20
+          accounts 20 marked_values 30 team_limits 30 sensitive 20 docker_teams 25 set_up 30 store_set_up 90 teams_flag 15 private_network 50 docker_private_network 20
           docker_container_keys 20 docker_container_rights 30 docker_compose 90 docker_compose_probe 60 data_moves 170 cluster_upgrade 60
           docker_compose_health 60 docker_logins 60
           bounded_memory 15 cni 20 conditions 20 database 20 database_image 40 debian_image 40 docker 40 docker_downloads 20 docker_faults 45

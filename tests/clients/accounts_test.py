@@ -10,9 +10,9 @@ from pathlib import Path
 from framework import Framework, Refused, basic
 from joined import Host, Person, ask, service
 from rights import needs_containers
+from route_table import routes_in
 from waiting import wait_until
 
-REFERENCE = Path("docs/reference/accounts.md").read_text(encoding="utf-8")
 SOURCES = [*Path("backends/linux/daemon").rglob("*.[ch]pp"), Path("backends/linux/services/master/services_endpoint.hpp")]
 # Texts in those sources that look like routes, but are files, or parts of paths.
 NO_ROUTES = {"/candidates", "/checkpoint.db", "/cluster", "/daemon-", "/daemon.lock", "/executors/", "/files/", "/frameworks.db",
@@ -28,7 +28,7 @@ COMMANDS = {
                      "top --once", "why --role shop", "scenario from", "doctor", "volumes"), READERS),
     **dict.fromkeys(("ps -n shop", "history web -n shop", "data -n shop"), "viewer team"),
     **dict.fromkeys(("machine", "containers --once --agent {agent}"), "viewer"),
-    **dict.fromkeys(("account", "account add x --admin", "account token admin", "account revoke 00000000", "account remove admin",
+    **dict.fromkeys(("account", "account add x --admin", "account limit team --resources cpus:9", "account token admin", "account revoke 00000000", "account remove admin",
                      "machine token", "machine remove first", "quota set shop --limit cpus:1", "quota remove quoted", "weights set shop=2",
                      "reserve first --role ops --resources cpus:0.1", "unreserve first --role kept --resources disk:1", "drain first",
                      "deactivate first",
@@ -44,12 +44,6 @@ COMMANDS = {
 }
 # They are for simulated clusters or daemons, or use only routes of which another command above shows the rule.
 UNTRIED = {"fault", "fault heal", "events", "listings", "handover", "promote", "resume", "data forget", "data move"}
-
-
-def routes_in(heading: str) -> dict[str, set[str]]:
-    """The table below this heading of the reference: who besides admins may ask for each route."""
-    rows = re.findall(r"^\| (`/.*) \| (.*) \|$", REFERENCE.split(f"### {heading}\n")[1].split("\n#")[0], re.MULTILINE)
-    return {path: set(roles.split(", ")) for paths, roles in rows for path in re.findall(r"`(.*?)`", paths)}
 
 
 @needs_containers
@@ -79,7 +73,7 @@ class Roles(unittest.TestCase):
                    for role in ("viewer", "team")}
         for heading, address, headers in (("Masters", self.admin.master, secrets), ("Agents", self.admin.agent, secrets | tickets)):
             connections = {role: self.enterContext(self.admin.connect(address)) for role in headers}
-            for path, allowed in routes_in(heading).items():
+            for path, (_, allowed) in routes_in(heading).items():
                 answers = {role: ask(connections[role], path.replace("*", "x"), header) for role, header in headers.items()}
                 passed = {role for role, (status, text) in answers.items() if (status != 401 or path == "/api/v1/executor")
                           and GATE not in text}

@@ -36,13 +36,14 @@ class ComposeCase(NamespaceCase):
         links = ((name, (b"2", f"usr/{name}")) for name in ("lib", "lib64"))
         Image(shell(), layer(*links)).save(str(self.folder / "images/box.tar"), "box:latest")
 
-    def add_machine(self, hostname: str, has_srv: bool = True) -> None:
+    def add_machine(self, hostname: str, has_srv: bool = True) -> Daemon:
         flags = ("--master", self.masters, "--hostname", hostname, "--resources", "cpus:2;mem:1024;disk:9000", "--containerizers", "mesos",
                  "--images-dir", str(self.folder / "images"), "--container-admins", "*",
                  "--docker-registry", f"127.0.0.1:{closed_port(self)}")
-        started(self, Daemon("agent", *flags) if has_srv else AgentWithOwnFolder(self.srv, *flags))
+        agent = started(self, Daemon("agent", *flags) if has_srv else AgentWithOwnFolder(self.srv, *flags))
         self.addCleanup(self.take_down, self.space)
         self.until(lambda: any(one["hostname"] == hostname and one["active"] for one in self.leader().page("/slaves")["slaves"]))
+        return agent
 
     def compose(self, folder: str, services: dict[str, Json], **more: object) -> str:
         """Writes the Compose file of a project, and returns its path."""

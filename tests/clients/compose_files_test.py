@@ -1,5 +1,7 @@
 """How Compose files and their variables are found and read, where Docker's Compose is not installed."""
 
+import json
+import re
 import unicodedata
 import unittest
 
@@ -63,6 +65,21 @@ class ComposeFilesTest(ComposeFolder):
         self.has(self.convert(COMPOSE_ENV_FILES="a.env,b.env")[0], "V=a.ba")
         self.has(self.convert(COMPOSE_DISABLE_ENV_FILE="true")[0], "V=.")
         self.has(self.convert(status=2, COMPOSE_ENV_FILES="none.env")[1], "COMPOSE_ENV_FILES: cannot read")
+
+    def test_only_variables_and_commands_with_values_of_env_files_are_sensitive(self) -> None:
+        self.write({".env": "W=sesame\nN=2\nNONE=", "a.env": "OF_FILE=x"})
+        cases: list[tuple[dict[str, object], str]] = [
+            ({"environment": {"A": "a${W}", "B": "$SHELLS", "C": "${NONE:-2}", "W": None}}, "A W"),
+            ({"environment": ["A=a$W", "B=sesame", "W"]}, "A W"), ({"env_file": "a.env", "environment": ["B=x"]}, "OF_FILE"),
+            ({"command": 'run -p"$W"'}, "command"), ({"entrypoint": ["run", "$W"]}, "command"),
+            ({"healthcheck": {"test": ["CMD", "ask", "$W"]}}, "command"),
+            ({"image": "x:$N", "ports": ["$N:$N"], "deploy": {"replicas": "$N"}, "command": "sleep 2", "environment": ["A=2"],
+              "healthcheck": {"test": "true", "retries": "$N"}}, "")]
+        for keys, marked in cases:
+            self.write({"compose.yaml": json.dumps({"services": {"web": {"image": "x", **keys}}})})
+            text, notes = self.convert(SHELLS="own")
+            self.assertEqual(re.findall(r"- (\w+)", "".join(re.findall(r"sensitive:((?:\s+- \w+)+)", text))), marked.split(), keys)
+            self.assertEqual("do not commit" in notes, bool(marked))
 
     def test_an_env_file_sees_the_environment_and_the_earlier_files(self) -> None:
         self.write({"compose.yaml": "services: {web: {image: x, env_file: [a.env, b.env], environment: {P: own}}}",

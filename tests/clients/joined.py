@@ -55,13 +55,15 @@ class Person:
         self.home.chmod(0o755)
         self.network = network
         self.prefix: list[str] = []
+        self.program = ""  # Empty for the program under test.
         # No engine answers there, whatever this computer has.
         self.variables = {"HOME": str(self.home), "PATH": os.environ["PATH"], "MESETA_DOCKER_REGISTRY": NO_REGISTRY,
                           "DOCKER_HOST": f"unix://{self.home}/no-engine"}
 
     def popen(self, *arguments: object, **more: Any) -> "subprocess.Popen[str]":
         with self.network.entered() if self.network else contextlib.nullcontext():
-            return subprocess.Popen([*self.prefix, program_for_all(), *map(str, arguments)], cwd=self.home, env=self.variables, text=True,
+            return subprocess.Popen([*self.prefix, self.program or program_for_all(), *map(str, arguments)], cwd=self.home,
+                                    env=self.variables, text=True,
                                     **{"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **more})
 
     def attempt(self, *arguments: object) -> Ran:

@@ -36,6 +36,13 @@ class Terms(CommandTest):
         self.assertEqual(self.terms_after("--priority-max", "none"), [None, None, None])
         self.assertEqual(self.rows("quota"), [["eng", "cpus:2", "cpus:3"]])
 
+    def test_a_caller_that_cannot_read_quotas_keeps_the_other_settings(self) -> None:
+        self.start("--acls", '{"get_quotas": [{"principals": {"type": "NONE"}, "roles": {"type": "ANY"}}]}')
+        self.ok("quota", "set", "eng", "--guarantee", "cpus:2")
+        self.fails("guarantee", "quota", "set", "eng", "--limit", "cpus:1")
+        self.ok("quota", "set", "eng", "--limit", "cpus:3")
+        self.fails("limit", "quota", "set", "eng", "--guarantee", "cpus:3.5")
+
     def test_what_cannot_hold_is_refused(self) -> None:
         self.start()
         for value in ("high", "1.5", "1000000001", "99999999999"):

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "services/abilities/cluster_findings.hpp"
+#include "services/host.hpp"
 #include "services/offers/misfits.hpp"
 #include "services/reconcile/end_cause.hpp"
 #include "services/report/agent_remarks.hpp"
@@ -60,7 +61,7 @@ TEST(Conditions, AQuotaIsBlamedOnlyIfItHasNoRoomForTheInstance) {
   web.unplaced = 1;
   const auto is_blamed = [&](const std::string& role, std::int64_t used) {
     const std::vector<QuotaLimit> quotas{{role, "cpus", Quantity{3'000}, Quantity{used}}};
-    return find_exceeded_quota(web, quotas).has_value();
+    return find_exceeded_quota(web, quotas, {}).has_value();
   };
 
   EXPECT_TRUE(is_blamed("batch", 2'001));
@@ -78,7 +79,7 @@ TEST(Conditions, AGuaranteeIsBlamedOnlyIfTheInstanceWouldFitWithoutIt) {
   const auto is_blamed = [&](const std::string& role, std::int64_t used) {
     const std::vector<QuotaLimit> quotas{
         {role, "cpus", Quantity{2'000}, Quantity{used}, Quantity{2'000}}};
-    return find_exceeded_quota(web, quotas).has_value();
+    return find_exceeded_quota(web, quotas, {}).has_value();
   };
 
   EXPECT_TRUE(is_blamed("shop", 2'000));

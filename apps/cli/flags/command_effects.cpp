@@ -15,14 +15,15 @@ struct EffectRow {
 // A command with the effect Ends or Destroys must call the guard in loss_guard.hpp.
 constexpr auto kEffectRows = std::to_array<EffectRow>({
     {Effect::Destroys, "data delete,data forget,volumes destroy,"},
-    {Effect::Ends, "down,drain,leave,machine remove,registry copy,registry restore,teardown,up,"},
+    {Effect::Ends,
+     "account add,down,drain,leave,machine remove,registry copy,registry restore,teardown,up,"},
     {Effect::Disrupts,
-     "account remove,account revoke,acls set,data import,data move,deactivate,kill,"
+     "account limit,account remove,account revoke,acls set,data import,data move,deactivate,kill,"
      "maintenance cancel,maintenance down,maintenance schedule,promote,quota remove,quota set,"
      "rate-limits set,restart,resume,rollback,scale,unreserve,volumes resize,weights set,"
      "whitelist set,"},
     {Effect::Harmless,
-     "account,account add,account token,acls,agent,agents,calibrate,check,completion,containers,"
+     "account,account token,acls,agent,agents,calibrate,check,completion,containers,"
      "convert,data,data export,doctor,events,exec,execute,fault,fault heal,fault kinds,frameworks,"
      "handover,help,history,init,join,listings,local,login,logout,logs,machine,machine token,"
      "maintenance,maintenance up,manual,master,masters,module,module new,plan,plan buy,"

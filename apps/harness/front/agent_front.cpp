@@ -2,12 +2,12 @@
 
 #include <utility>
 
+#include "backends/linux/accounts/routes.hpp"
 #include "backends/linux/daemon/libprocess/message_head.hpp"
 #include "backends/linux/daemon/pages/agent_state_page.hpp"
 #include "backends/linux/daemon/pages/daemon_pages.hpp"
 #include "backends/linux/daemon/pages/metrics_page.hpp"
 #include "backends/linux/daemon/pages/page.hpp"
-#include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/sim/world.hpp"
 #include "harness/tasks/addresses.hpp"
 
@@ -44,7 +44,7 @@ void AgentFront::serve(AgentPort::Exchange exchange, const HttpRequest& request)
       !started_.contains(options_.world.agent_node(agent))) {
     return options_.port.close(exchange);
   }
-  std::string_view path = route_of(request.path);
+  std::string_view path = accounts::route_of(request.path);
   if (options_.executors != nullptr) {
     if (path == "/api/v1/executor") return options_.executors->serve(agent, exchange, request);
     if (const auto message = MessageHead::of(request))

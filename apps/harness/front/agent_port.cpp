@@ -2,8 +2,7 @@
 
 #include <utility>
 
-#include "backends/linux/daemon/process/master_endpoints.hpp"
-#include "backends/linux/daemon/process/request_path.hpp"
+#include "backends/linux/accounts/routes.hpp"
 #include "backends/linux/io/os/machine.hpp"
 
 namespace meseta::harness {
@@ -35,11 +34,11 @@ void AgentPort::start(KnownSites sites) {
 }
 
 HttpServer::Admission AgentPort::admit(HttpRequest& head) const {
-  if (head.path.find('%') != std::string::npos) head.path = plain_path(head.path);
+  if (head.path.find('%') != std::string::npos) head.path = accounts::plain_path(head.path);
   if (auto refusal = sites_.refusal(head)) return {.refusal = std::move(refusal)};
   head.from_known_page = sites_.knows_page(head);
-  if (route_of(head.path) == "/api/v1/executor") return {};
-  return {.body = kOtherBodyMax};
+  if (accounts::route_of(head.path) == "/api/v1/executor") return {};
+  return {.body = accounts::kShortBodyMax};
 }
 
 void AgentPort::add(News news) {

@@ -2,11 +2,11 @@
 
 #include <utility>
 
+#include "backends/linux/accounts/routes.hpp"
 #include "backends/linux/daemon/election/masters_page.hpp"
 #include "backends/linux/daemon/endpoints/scheduler_tap.hpp"
 #include "backends/linux/daemon/log/request_log.hpp"
 #include "backends/linux/daemon/process/daemon_address.hpp"
-#include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/net/redirect.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
@@ -44,9 +44,10 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader)
       messenger_(reactor_, shared_.log, shared_.options.v0, nullptr),
       logged_events_(shared_.log, *master_),
       pending_updates_(reactor_, shared_.world.router(), *master_, logged_events_),
-      pages_(reactor_, shared_.log, {}, *master_),
+      pages_(reactor_, shared_.log, *master_),
       master_history_(show_master()),
-      daemon_calls_(reactor_, pages_, master_->authorizer(), {}),
+      daemon_calls_(reactor_, pages_, master_->authorizer(),
+                    {shared_.options.security, accounts::Server::Master}),
       endpoints_({.reactor = reactor_,
                   .router = shared_.world.router(),
                   .log = shared_.log,
@@ -192,7 +193,7 @@ void LeaderFront::handled(const Handled& what, std::span<const Want> wants) {
 // A paused master reads no requests. Those about faults are not for it, and can end the pause.
 void LeaderFront::receive(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
-  if (!shared_.world.leader().paused || route_of(head.path) == kFaultsPath) {
+  if (!shared_.world.leader().paused || accounts::route_of(head.path) == kFaultsPath) {
     return decided(admit(head));
   }
   if (held_.size() == kHeldRequestsMax) held_.pop_front();  // That closes its connection.
@@ -206,7 +207,7 @@ void LeaderFront::follow_pause() {
 }
 
 HttpServer::Admission LeaderFront::admit(HttpRequest& head) {
-  if (head.path.find('%') != std::string::npos) head.path = plain_path(head.path);
+  if (head.path.find('%') != std::string::npos) head.path = accounts::plain_path(head.path);
   if (auto refusal = sites_.refusal(head)) return {.refusal = std::move(refusal)};
   if (const auto message = MessageHead::of(head)) return messenger_.admit(*message, head);
   head.from_known_page = sites_.knows_page(head);
@@ -214,17 +215,18 @@ HttpServer::Admission LeaderFront::admit(HttpRequest& head) {
       given && !given->principal.empty() && !is_from_pid(*given)) {
     head.principal = given->principal;
   }
-  return endpoints_.admission(route_of(head.path), head);
+  const accounts::RouteAccess& access = daemon_calls_.access();
+  return access.admission(access.route(head), head);
 }
 
 void LeaderFront::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
   if (answer(request, *exchange, leads())) return;
-  if (!endpoints_.handle(route_of(request.path), request, exchange))
+  if (!endpoints_.handle(daemon_calls_.access().route(request), request, exchange))
     pages_.show(request, subject_of(request), exchange);
 }
 
 bool LeaderFront::answer(const HttpRequest& request, HttpExchange& exchange, bool as_leader) {
-  const std::string_view path = route_of(request.path);
+  const std::string_view path = accounts::route_of(request.path);
   std::optional<HttpResponse> response = unserved(path, request);
   if (path == kFaultsPath) {
     response = is_from_other_site(request)
@@ -232,7 +234,7 @@ bool LeaderFront::answer(const HttpRequest& request, HttpExchange& exchange, boo
                    : answer_fault_request(request, shared_.faults, shared_.world.scenario());
   } else if (path == "/masters") {
     response = with_callback(page_of_masters(), ScriptCallback(request));
-  } else if (!response && !as_leader && !is_own_page(request.path)) {
+  } else if (!response && !as_leader && daemon_calls_.access().route(request).needs_leader) {
     response = redirect_to_leader(request, leads() ? address_of(port_) : "");
     if (path == "/api/v1/scheduler") shared_.faults.tap().note_refused(request, *response);
   }

@@ -18,7 +18,7 @@ class StandbyFront final : private Observer {
 
   StandbyFront(Reactor& reactor, EventLog& log, DaemonInfo info, Answered answered,
                HttpServer::Admit admit)
-      : pages_(reactor, log, {}, master_),
+      : pages_(reactor, log, master_),
         http_(
             reactor,
             [this, answered = std::move(answered)](const HttpRequest& request,

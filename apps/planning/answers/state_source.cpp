@@ -39,6 +39,11 @@ Result<StateSource> StateSource::of(const Question& question,
 }
 
 Result<ClusterState> StateSource::state(std::uint64_t seed) const {
+  if (!question_->plan.scenario.policy.teams.empty()) {
+    return refuse(
+        "policy.teams: this question places tasks without the limits of teams; remove "
+        "them, or use `meseta run` or `meseta sweep`");
+  }
   if (recorded_) return recorded_state(question_->plan.scenario);
   return simulated_state(question_->plan, seed, at_);
 }

@@ -32,6 +32,7 @@ class ClusterCopy final : private Component {
 
   [[nodiscard]] const services::State& state() const { return policy_.state(); }
   [[nodiscard]] Time now() const { return clock_.now(); }
+  [[nodiscard]] const ClusterImage& image() const { return cluster_; }
   [[nodiscard]] const Master& master() const { return master_; }
   [[nodiscard]] std::vector<AgentActivity::Victim> take_victims() {
     return std::exchange(activity_.victims, {});

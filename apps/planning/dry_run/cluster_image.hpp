@@ -41,7 +41,8 @@ struct ClusterImage {
   std::vector<Record> records;    // Drains and maintenance, as the registry has them.
   std::vector<std::string> gaps;  // What is left out, and what takes its place.
   bool hides_victims = false;     // The real master may preempt tasks that this one does not.
-  services::ClusterAbilities abilities = {};  // By the ids of the image.
+  services::ClusterAbilities abilities = {};           // By the ids of the image.
+  std::vector<services::QuotaLimit> team_limits = {};  // As the real master has them.
 };
 
 // `changed`: the id of the framework that will act. The tasks of others that nothing can end are

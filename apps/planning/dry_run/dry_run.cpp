@@ -5,6 +5,7 @@
 #include "api/framework_codec.hpp"
 #include "engine/base/try.hpp"
 #include "planning/dry_run/domain_losses.hpp"
+#include "planning/dry_run/image_teams.hpp"
 #include "planning/dry_run/shortage.hpp"
 #include "planning/dry_run/unchecked_needs.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -155,6 +156,7 @@ Result<DryRun> try_change(ClusterImage cluster, DryRunChange change) {
   const auto domains = image_domains(cluster, change.domain_kind);
   TRY(domains);
   const FrameworkId own = register_owner(cluster, change);
+  add_team_limits(change.limits, own, cluster);
   renumber_agents(cluster, change.state);
   prepare_jobs(cluster, own, change);
   add_abilities(change.abilities.value_or(services::ClusterAbilities()), cluster);

@@ -22,6 +22,7 @@ struct DryRunChange {
   Duration time_max;  // Real time.
   // By the ids that FrameworkCodec gives the real agents. Absent: the master does not tell.
   std::optional<services::ClusterAbilities> abilities = {};
+  std::vector<services::QuotaLimit> limits = {};  // Those that the master has reported.
 };
 
 struct DomainLosses {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/abilities/cluster_findings.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/report/condition.hpp"
 #include "services/status.hpp"
@@ -34,6 +35,22 @@ void add_quota_causes(const Master& master, const services::TaskSpec& task,
   if (guarded) causes.emplace_back("room is kept for the guarantees of other roles");
 }
 
+void add_team_causes(const ClusterCopy& copy, const services::Service& service,
+                     std::vector<std::string>& causes) {
+  const Quantities needed = services::needs_of_next_instance(service, service.target.task);
+  for (const TeamUse& team : copy.master().team_use()) {
+    for (const auto& [name, limit] : team.terms.limits) {
+      if (needed.get(name) == Quantity{} || team.used.get(name) + needed.get(name) <= limit)
+        continue;
+      for (const services::QuotaLimit& real : copy.image().team_limits) {
+        if (real.team.name != team.terms.name || real.resource != name.view()) continue;
+        causes.push_back("the team " + real.team.name.str() + " is limited to " + real.resource +
+                         ":" + to_string(real.limit));
+      }
+    }
+  }
+}
+
 }  // namespace
 
 std::uint32_t healthy_instances(const services::Service& service) {
@@ -52,6 +69,7 @@ std::string shortage_of(const ClusterCopy& copy, const services::Service& servic
                      (status.waiting > 1 ? "each of " : "") +
                      counted(status.waiting, extra ? "extra instance" : "instance"));
     add_quota_causes(copy.master(), service.target.task, causes);
+    add_team_causes(copy, service, causes);
   }
   if (!status.detail.empty()) causes.push_back(status.detail);
   return causes.empty() ? "stays " + status.state : separated(causes, "; ");

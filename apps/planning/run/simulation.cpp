@@ -50,7 +50,8 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
       withheld_(world_, tally_) {
   if (cards_) cards_->use_clock_of(world_);
   if (cards_ && light()) world_.add_checker(*cards_);
-  const bool withholds = !scenario.policy.quotas.empty() || !scenario.policy.max_offer.empty();
+  const bool withholds = !scenario.policy.quotas.empty() || !scenario.policy.teams.empty() ||
+                         !scenario.policy.max_offer.empty();
   if (withholds) world_.add_checker(withheld_);
   if (!victims_) return;
   world_.add_checker(*victims_);

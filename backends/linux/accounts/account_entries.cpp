@@ -2,6 +2,7 @@
 
 #include <arpa/inet.h>
 
+#include "backends/linux/accounts/teams.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 
@@ -42,6 +43,7 @@ std::string account_entry(const Account& account) {
   JsonWriter json(text);
   json.open_object(kOneLine);
   write_rights(account.rights, json);
+  if (!account.limit.empty()) json.key("limit").text(limit_text(account.limit));
   if (is_machine(account.rights.role)) write_machine(account.machine, json);
   json.key("logins").open_array(kOneLine);
   for (const Login& login : account.logins) {
@@ -84,6 +86,7 @@ Result<void> read_account_entry(const std::string& principal, Json entry, Accoun
     TRY(machine);
     account.machine = *std::move(machine);
   }
+  TRY(read_limit(entry, account));
   for (const Json one : list_in(entry, "logins")) {
     account.logins.push_back({text_in(one, "hash"), text_in(one, "from"), text_in(one, "token"),
                               integer_in(one, "since").value_or(0)});

@@ -34,6 +34,11 @@ Names owners_of(const Account& account) {
   return owners;
 }
 
+bool owns_framework(const Account& team, std::string_view principal, std::string_view space) {
+  if (principal.starts_with(kNamespacePrefix)) space = principal.substr(kNamespacePrefix.size());
+  return principal == team.principal || has_name(team.rights.namespaces, space);
+}
+
 bool permits(const Accounts& accounts, const AccessRequest& request) {
   const auto action = action_named(request.action);
   if (!action) return false;

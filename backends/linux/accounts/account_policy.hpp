@@ -19,6 +19,11 @@ namespace meseta::accounts {
 // The principals of the frameworks whose tasks a team may read and enter.
 [[nodiscard]] Names owners_of(const Account& account);
 
+// Returns true if the framework is one of the team's. `space` is the name of the namespace that it
+// runs, or empty if it runs none.
+[[nodiscard]] bool owns_framework(const Account& team, std::string_view principal,
+                                  std::string_view space);
+
 // Some actions need an ACL that matches. This adds one for all, so that the policy decides.
 void leave_to_policy(Acls& acls);
 

@@ -144,7 +144,25 @@ ErrorOr<void> Accounts::set(const std::string& name, const Rights& rights) {
     return invalid("the account " + name + " exists as " + described(known->rights) +
                    "; remove it first, or choose another name");
   }
-  put({name, rights, known == nullptr ? std::vector<Login>() : known->logins});
+  Account account = known == nullptr ? Account{.principal = name} : *known;
+  account.rights = rights;
+  put(std::move(account));
+  return {};
+}
+
+ErrorOr<void> Accounts::change_limit(const std::string& name, const std::string& text) {
+  const Account* const known = find(name);
+  if (known == nullptr)
+    return refuse_as(ErrorKind::NotFound, "there is no account " + quote_input(name));
+  if (known->rights.role != Role::Team) {
+    return invalid("the account " + name + " is " + described(known->rights) +
+                   "; only a team can have a limit");
+  }
+  Account account = *known;
+  auto limit = changed_limit(account.limit, text);
+  if (!limit) return invalid("--resources: " + limit.error().message);
+  account.limit = *std::move(limit);
+  put(std::move(account));
   return {};
 }
 

@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "backends/linux/accounts/rights.hpp"
+#include "backends/linux/accounts/team_limit.hpp"
 #include "engine/base/error.hpp"
 
 namespace meseta::accounts {
@@ -67,7 +68,8 @@ struct Account {
   std::string principal;
   Rights rights;
   std::vector<Login> logins;
-  Machine machine;  // Only with such a role.
+  Machine machine;       // Only with such a role.
+  TeamLimit limit = {};  // Only a team can have one. A change of its rights keeps it.
 
   [[nodiscard]] std::string machine_name() const { return principal.substr(kMachinePrefix.size()); }
   friend bool operator==(const Account&, const Account&) = default;
@@ -119,6 +121,8 @@ struct Accounts {
 
   // Adds an account, or replaces its rights.
   [[nodiscard]] ErrorOr<void> set(const std::string& name, const Rights& rights);
+  // Changes the limit of a team by a text of changed_limit().
+  [[nodiscard]] ErrorOr<void> change_limit(const std::string& name, const std::string& text);
   // With its logins and tokens.
   [[nodiscard]] ErrorOr<void> remove(const std::string& principal);
   // Gives the machine of an agent another address.

@@ -8,6 +8,7 @@
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/services_file.hpp"
+#include "text/shell_word.hpp"
 
 namespace meseta::accounts {
 
@@ -115,6 +116,30 @@ std::string described(const Rights& rights) {
   return separated(parts, "; ");
 }
 
+std::string command_for(const std::string& name, const Rights& rights) {
+  Names words{"meseta", "account", "add", name};
+  if (rights.role != Role::Team) words.push_back("--" + std::string(name_of(rights.role)));
+  for (const GrantedList& list : kGrantedLists) {
+    const Names& names = rights.*list.names;
+    if (!names.empty()) words.insert(words.end(), {list.flag, separated(names, ",")});
+  }
+  if (rights.private_network) words.emplace_back("--private-network");
+  if (rights.privileged) words.emplace_back("--privileged");
+  return shell_words(words);
+}
+
+Names lost_grants(const Rights& before, const Rights& after) {
+  Names lost;
+  for (const GrantedList& list : kGrantedLists) {
+    Names names = before.*list.names;
+    std::erase_if(names,
+                  [&](const std::string& name) { return has_name(after.*list.names, name); });
+    if (!names.empty()) lost.push_back(std::string(list.flag) + " " + separated(names, ","));
+  }
+  if (before.privileged && !after.privileged) lost.emplace_back("--privileged");
+  return lost;
+}
+
 void write_names(std::string_view key, const Names& names, JsonWriter& json) {
   json.key(key).open_array(JsonWriter::Shape::Flat);
   for (const std::string& name : names) json.text(name);
@@ -148,6 +173,7 @@ Result<Rights> team_rights_in(Json object) {
   Rights rights{.role = Role::Team, .by_flag = true};
   if (!object.is_object()) return refuse("expected an object such as {\"namespaces\": [\"shop\"]}");
   for (const auto& [key, value] : members_in(object, "")) {
+    if (key == "limit") continue;  // See read_limit().
     if (key == "privileged" || key == "private_network") {
       bool& field = key == "privileged" ? rights.privileged : rights.private_network;
       if (value.get(field) != simdjson::SUCCESS) return refuse(key + ": expected true or false");
@@ -156,8 +182,8 @@ Result<Rights> team_rights_in(Json object) {
     const auto* const list = std::ranges::find(kGrantedLists, key, &GrantedList::key);
     if (list == kGrantedLists.end()) {
       return refuse(quote_input(key) +
-                    ": expected namespaces, roles, users, host_paths, networks, ports, privileged "
-                    "or private_network");
+                    ": expected namespaces, roles, users, host_paths, networks, ports, privileged, "
+                    "private_network or limit");
     }
     const auto is_text = [](Json one) { return one.is_string(); };
     if (!value.is_array() || (key != "ports" && !std::ranges::all_of(list_in(value, ""), is_text)))

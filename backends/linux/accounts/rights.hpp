@@ -44,7 +44,7 @@ struct Rights {
   bool privileged = false;
   bool by_flag = false;          // They are those of --teams, not of an account.
   Names ports;                   // That it may publish, for TCP and UDP.
-  bool private_network = false;  // Its services and jobs must be there.
+  bool private_network = false;  // All its tasks must be there.
 
   // Also the roles below, and the role that has the name of one of its namespaces.
   [[nodiscard]] bool has_role(std::string_view name) const;
@@ -58,6 +58,10 @@ struct Rights {
 [[nodiscard]] Result<void> validate(const Rights& rights);
 // Such as `deploys shop; users www-data`.
 [[nodiscard]] std::string described(const Rights& rights);
+// Returns the command that gives an account exactly these rights, quoted for a shell.
+[[nodiscard]] std::string command_for(const std::string& name, const Rights& rights);
+// Returns the grants of `before` that `after` lacks, each as a flag with its names.
+[[nodiscard]] Names lost_grants(const Rights& before, const Rights& after);
 
 // As keys of an open object.
 void write_rights(const Rights& rights, JsonWriter& json);

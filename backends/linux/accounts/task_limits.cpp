@@ -16,61 +16,28 @@ namespace meseta::accounts {
 
 namespace {
 
-tl::unexpected<Refusal> not_granted(const Rights& rights, const std::string& what,
-                                    const std::string& flag) {
-  std::string key = flag.substr(2);
-  std::ranges::replace(key, '-', '_');
-  return refuse(what + " needs a grant of an admin: " +
-                (rights.by_flag ? key + " in --teams" : flag + " of `meseta account add`"));
+void add_network(const std::string& name, TaskAccess& to) {
+  if (!name.empty() && name != "host" && name != "bridge" && name != "none")
+    to.networks.push_back(name);
 }
 
-Result<void> check_user(const Rights& rights, const std::string& image, const std::string& user) {
-  if (!image.empty() || has_name(rights.users, user)) return {};
-  if (!rights.users.empty()) {
-    return refuse("without an image the account runs tasks only as " +
-                  separated(rights.users, " or ") + ", not as " + quote_input(user) +
-                  "; name that user, or an image");
-  }
-  return not_granted(rights, "a command without an image runs on the machine, which", "--users");
-}
-
-// The fetcher runs on the machine, and other schemes read its files or start its programs.
-Result<void> check_uri(const Rights& rights, const std::string& uri) {
-  for (const char* const scheme : {"http://", "https://", "ftp://", "ftps://"}) {
-    if (uri.starts_with(scheme)) return {};
-  }
-  return not_granted(rights, "uris: another place than a server of HTTP or FTP", "--privileged");
-}
-
-Result<void> check_mounted_path(const Rights& rights, const std::string& path) {
-  if (has_name(rights.host_paths, path.substr(0, path.find_last_not_of('/') + 1))) return {};
-  return not_granted(rights, "volumes: the path " + quote_input(path) + " of the machine",
-                     "--host-paths");
-}
-
-Result<void> check_network(const Rights& rights, const std::string& name) {
-  const bool is_standard = name.empty() || name == "host" || name == "bridge" || name == "none";
-  if (is_standard || has_name(rights.networks, name)) return {};
-  return not_granted(rights, "the network " + quote_input(name), "--networks");
-}
-
-Result<void> check_volume(const Rights& rights, const api::Container::Volume& volume,
-                          const Names& linkless, bool in_docker) {
+void add_volume(const api::Container::Volume& volume, const Names& linkless, bool in_docker,
+                TaskAccess& to) {
   using From = api::Container::Volume::From;
-  if (volume.from == From::Secret) return {};
-  if (volume.from == From::Host && volume.propagation != api::Container::Volume::Propagation::Both)
-    return check_mounted_path(rights, volume.path);
-  if (volume.from != From::Sandbox && volume.from != From::Parent)
-    return not_granted(rights, "volumes: a named or propagating volume", "--privileged");
-  // The engine follows links as root, and an archive or another task can have made one.
-  if (!in_docker || has_name(linkless, volume.path)) return {};
-  return not_granted(rights,
-                     "volumes: with Docker, a part of the sandbox that is no persistent volume",
-                     "--privileged");
+  if (volume.from == From::Secret) return;
+  if (volume.from == From::Host &&
+      volume.propagation != api::Container::Volume::Propagation::Both) {
+    to.host_paths.push_back(volume.path);
+  } else if (volume.from != From::Sandbox && volume.from != From::Parent) {
+    to.privileges.emplace_back("volumes: a named or propagating volume");
+  } else if (in_docker && !has_name(linkless, volume.path)) {
+    // The engine follows links as root, and an archive or another task can have made one.
+    to.privileges.emplace_back(
+        "volumes: with Docker, a part of the sandbox that is no persistent volume");
+  }
 }
 
-Result<void> check_container(const Rights& rights, const api::Container& wants,
-                             const Names& persistent) {
+void add_container(const api::Container& wants, const Names& persistent, TaskAccess& to) {
   const std::pair<bool, const char*> privileges[]{
       {wants.docker.privileged, "docker.privileged"},
       {!wants.docker.parameters.empty(), "docker.parameters"},
@@ -83,19 +50,16 @@ Result<void> check_container(const Rights& rights, const api::Container& wants,
       {wants.seccomp_unconfined || !wants.seccomp.empty(), "linux_info.seccomp"},
       {!wants.limits.empty(), "rlimit_info"}};
   for (const auto& [asked, field] : privileges) {
-    if (asked) return not_granted(rights, "container." + std::string(field), "--privileged");
+    if (asked) to.privileges.push_back("container." + std::string(field));
   }
-  for (const std::string& device : wants.read_only_devices) TRY(check_mounted_path(rights, device));
-  if (!wants.private_address.empty()) return refuse("the private network is only for services");
-  TRY(check_network(rights, wants.docker.network));
+  to.host_paths = wants.read_only_devices;
+  add_network(wants.docker.network, to);
   for (const auto& network : wants.networks) {
-    // Of CNI, also `bridge` is a network that an operator has named.
-    if (network.name != "host" && !has_name(rights.networks, network.name))
-      return not_granted(rights, "the network " + quote_input(network.name), "--networks");
+    // With CNI, also `bridge` is a network that an operator has named.
+    if (network.name != "host") to.networks.push_back(network.name);
   }
   for (const auto& volume : wants.volumes)
-    TRY(check_volume(rights, volume, persistent, wants.type == api::Container::Type::Docker));
-  return {};
+    add_volume(volume, persistent, wants.type == api::Container::Type::Docker, to);
 }
 
 // What the agent starts for the task: the task itself, or its custom executor.
@@ -110,19 +74,21 @@ TaskInfo process_of(const TaskInfo& task, const Ref<ExecutorInfo>& executor) {
   return process;
 }
 
-Result<void> check_process(const Rights& rights, const FrameworkInfo& framework,
+Result<void> check_process(const Account& account, const FrameworkInfo& framework,
                            const TaskInfo& process) {
   const api::Container wants = api::container_of(process);
-  TRY(check_user(rights, wants.image, master::user_of(framework, process).str()));
+  if (!wants.private_address.empty()) return refuse("the private network is only for services");
+  TaskAccess access;
+  if (wants.image.empty()) access.users = {master::user_of(framework, process).str()};
   Names persistent;
   if (!wants.volumes.empty()) {
     for (const auto& volume : persistent_volumes_of_container(process))
       persistent.push_back(volume.target);
   }
-  TRY(check_container(rights, wants, persistent));
+  add_container(wants, persistent, access);
   for (const auto& file : api::command_of(process).value_or(api::Command()).files)
-    TRY(check_uri(rights, file.uri));
-  return {};
+    access.uris.push_back(file.uri);
+  return check_access(account.principal, account.rights, access);
 }
 
 class LaunchLimiter {
@@ -158,7 +124,7 @@ class LaunchLimiter {
   [[nodiscard]] Result<void> check(const TaskInfo& process) const {
     if (is_namespace_) return {};
     if (account_ == nullptr) return refuse("the principal of the framework has no account");
-    return check_process(account_->rights, framework_, process);
+    return check_process(*account_, framework_, process);
   }
 
   [[nodiscard]] bool is_root_of_machine(const TaskInfo& process) const {
@@ -171,40 +137,33 @@ class LaunchLimiter {
   const bool is_namespace_;
 };
 
-bool is_unlimited(const Rights& rights) { return rights.role == Role::Admin || rights.privileged; }
-
 }  // namespace
 
-Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
-                           const std::string& user) {
-  if (rights.private_network && !task.private_network) {
-    return refuse(
-        "an admin requires the private network; expected private_network: true in the "
-        "file, and no network: host");
-  }
-  if (is_unlimited(rights)) return {};
+TaskAccess access_of(const services::TaskSpec& task, const std::string& user) {
+  TaskAccess access{
+      .in_private_network = task.private_network, .is_declared = true, .uris = task.uris};
   const std::string& own_user = task.user.empty() ? user : task.user;
-  TRY(check_user(rights, task.image, own_user));
+  if (task.image.empty()) access.users.push_back(own_user);
   for (const services::Companion* const one : services::companions_of(task)) {
-    TRY(check_user(rights, one->image.empty() ? task.image : one->image,
-                   one->user.empty() ? own_user : one->user));
+    if (one->image.empty() && task.image.empty())
+      access.users.push_back(one->user.empty() ? own_user : one->user);
   }
-  for (const services::Volume& volume : task.volumes) TRY(check_mounted_path(rights, volume.host));
+  for (const services::Volume& volume : task.volumes) access.host_paths.push_back(volume.host);
   for (const services::Volume& device : task.container.devices)
-    TRY(check_mounted_path(rights, device.host));
+    access.host_paths.push_back(device.host);
   if (!services::granted_capabilities(task.container).empty())
-    return not_granted(rights, "capabilities", "--privileged");
+    access.privileges.emplace_back("capabilities");
   for (const auto& [name, value] : task.container.sysctls) {
     if (!services::is_harmless_sysctl(name))
-      return not_granted(rights, "sysctls: " + quote_input(name), "--privileged");
+      access.privileges.push_back("sysctls: " + quote_input(name));
   }
   for (const auto& limit : task.container.rlimits) {
     // With these a task would run before those of other teams.
     if (limit.name == "NICE" || limit.name == "RTPRIO")
-      return not_granted(rights, "rlimits: nice or rtprio", "--privileged");
+      access.privileges.emplace_back("rlimits: nice or rtprio");
   }
-  for (const std::string& uri : task.uris) TRY(check_uri(rights, uri));
-  return check_network(rights, task.network);
+  add_network(task.network, access);
+  return access;
 }
 
 void leave_out_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec) {
@@ -219,18 +178,11 @@ void leave_out_ungranted_sysctls(const Rights& rights, services::ServiceSpec& sp
                                 ", for which its account needs --privileged");
 }
 
-Result<void> check_published(const Rights& rights, const services::Terms& terms) {
-  for (const services::PublishedPort& one : terms.published) {
-    const std::string port = std::to_string(one.port);
-    if (is_unlimited(rights) || has_name(rights.ports, port)) continue;
-    return not_granted(rights, "publish: the port " + port, "--ports");
-  }
-  return {};
-}
-
 void limit_launches(const Account* account, const FrameworkInfo& framework, bool is_namespace,
                     std::vector<Operation>& operations) {
-  if (!is_namespace && account != nullptr && is_unlimited(account->rights)) return;
+  if (!is_namespace && account != nullptr && is_unlimited(account->rights) &&
+      !account->rights.private_network)
+    return;
   const LaunchLimiter limiter(account, framework, is_namespace);
   for (Operation& operation : operations) {
     if (auto* const launch = std::get_if<Operation::Launch>(&operation.content)) {

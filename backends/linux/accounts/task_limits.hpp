@@ -1,7 +1,7 @@
 // Task limits are what keeps the tasks of a team from the machine, and so from other teams.
 //
 //   1. The master refuses what the team was not granted: a service when it is deployed, and a task
-//      of a framework when it is launched. Each error names the flag that would grant it.
+//      of a framework when it is launched. task_access.hpp has the one check for both.
 //   2. It marks the task as confined, and the agent then takes privileges from it
 //      (containerizers/confinement.hpp).
 //
@@ -13,16 +13,15 @@
 #include <vector>
 
 #include "backends/linux/accounts/accounts.hpp"
+#include "backends/linux/accounts/task_access.hpp"
 #include "engine/event/operation.hpp"
 #include "services/stack.hpp"
 
 namespace meseta::accounts {
 
-// `user`: that of the namespace.
-[[nodiscard]] Result<void> check_service(const Rights& rights, const services::TaskSpec& task,
-                                         const std::string& user);
-[[nodiscard]] Result<void> check_published(const Rights& rights, const services::Terms& terms);
-// Replaces the sysctls that check_service() would refuse by a warning. Earlier releases have
+// `user` is that of the namespace. The result has no ports, as they are no part of the task.
+[[nodiscard]] TaskAccess access_of(const services::TaskSpec& task, const std::string& user);
+// Replaces the sysctls that check_access() would refuse by a warning. Earlier releases have
 // ignored the sysctls of Compose files, and those files must still deploy.
 void leave_out_ungranted_sysctls(const Rights& rights, services::ServiceSpec& spec);
 

@@ -42,7 +42,30 @@ Result<Accounts> parse_teams(const std::string& json) {
     if (!rights) return refuse(quote_input(principal) + ": " + rights.error().message);
     if (teams.all.size() == Accounts::kAccountsMax)
       return refuse("expected at most " + std::to_string(Accounts::kAccountsMax) + " teams");
-    teams.all[principal] = std::make_shared<const Account>(Account{principal, *std::move(rights)});
+    Account team{principal, *std::move(rights)};
+    if (const auto read = read_limit(granted, team); !read)
+      return refuse(quote_input(principal) + ": " + read.error().message);
+    teams.all[principal] = std::make_shared<const Account>(std::move(team));
+  }
+  return teams;
+}
+
+Result<void> read_limit(Json object, Account& to) {
+  if (!json_at(object, "limit")) return {};
+  auto limit = changed_limit({}, text_in(object, "limit"));
+  if (!limit) return refuse("limit: " + limit.error().message);
+  to.limit = *std::move(limit);
+  return {};
+}
+
+std::vector<TeamTerms> team_terms(const Accounts& accounts) {
+  std::vector<TeamTerms> teams;
+  for (const auto& [principal, account] : accounts.all) {
+    if (account->rights.role != Role::Team) continue;
+    TeamTerms& team = teams.emplace_back(TeamTerms{.name = Text(principal)});
+    for (const std::string& owner : owners_of(*account)) team.principals.emplace_back(owner);
+    for (const std::string& space : account->rights.namespaces) team.namespaces.emplace_back(space);
+    team.limits = amounts_of(account->limit);
   }
   return teams;
 }

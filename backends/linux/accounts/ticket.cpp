@@ -23,6 +23,7 @@ Result<std::string> ticket_header(const Ticket& ticket, const Authority& authori
   write_names("owners", ticket.owners, json);
   json.key("server").text(ticket.server);
   json.key("ends").fixed(ticket.ends, 0);
+  if (ticket.private_network) json.key("private_network").boolean(true);
   json.close();
   const std::string content = std::string(kTicketPrefix) + to_word(text);
   const auto signature = authority.sign(content);
@@ -53,8 +54,9 @@ Result<Ticket> TicketReader::read(std::string_view bearer, std::int64_t now) con
   const auto role = parsed ? role_named(text_in(page, "role")) : std::nullopt;
   if (!role) return refuse("The ticket is of a later release");
   Ticket ticket{
-      text_in(page, "principal"), text_in(page, "login"),  *role,
-      texts_in(page, "owners"),   text_in(page, "server"), integer_in(page, "ends").value_or(0)};
+      text_in(page, "principal"),     text_in(page, "login"),  *role,
+      texts_in(page, "owners"),       text_in(page, "server"), integer_in(page, "ends").value_or(0),
+      is_set(page, "private_network")};
   if (ticket.server != server) return refuse("The ticket is for " + ticket.server);
   if (ticket.ends <= now) {
     return refuse("The ticket has ended " + std::to_string(now - ticket.ends) +

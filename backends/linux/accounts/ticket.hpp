@@ -22,6 +22,7 @@ struct Ticket {
   Names owners;        // For a team: the principals of the frameworks whose tasks it may use.
   std::string server;  // IP:PORT of the agent, or kForMasters.
   std::int64_t ends = 0;
+  bool private_network = false;  // See Rights.
 
   friend bool operator==(const Ticket&, const Ticket&) = default;
 };

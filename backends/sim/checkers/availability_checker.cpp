@@ -58,8 +58,9 @@ bool AvailabilityChecker::applies_to(const Scenario& scenario) {
   return !scenario.frameworks.empty() && scenario.frameworks.back().runs_services() &&
          std::all_of(scenario.frameworks.begin(), scenario.frameworks.end(), is_own) &&
          std::any_of(scenario.faults.begin(), scenario.faults.end(), is_covered) &&
-         !has_rules(scenario) && policy.quotas.empty() && !policy.whitelist &&
-         policy.max_offer.empty() && policy.acls == Acls{} && policy.rate_limits == RateLimits{};
+         !has_rules(scenario) && policy.quotas.empty() && policy.teams.empty() &&
+         !policy.whitelist && policy.max_offer.empty() && policy.acls == Acls{} &&
+         policy.rate_limits == RateLimits{};
 }
 
 AvailabilityChecker::AvailabilityChecker(const World& world, const Troubles& troubles)

@@ -48,7 +48,8 @@ void RoomMaker::add_loose(const OfferRecord& first) {
 }
 
 bool RoomMaker::wants(const WaitingShape& waiting) const {
-  return rooms_.due(waiting) > 0 && rooms_.holds().count < m_.options.preemption.holds_max;
+  return rooms_.due(waiting) > 0 && rooms_.holds().count < m_.options.preemption.holds_max &&
+         rooms_.is_within_team_limits(waiting);
 }
 
 void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {

@@ -69,6 +69,7 @@ Hindrance hindrance_of(const State& m, const WaitingShape& waiting, Time now) {
   }
   if (!has_claim(m, waiting)) return {PreemptionObstacle::NoLowerPriority};
   if (!can_be_offered(m, waiting.shape())) return {PreemptionObstacle::NeverOffered};
+  if (!rooms.is_within_team_limits(waiting)) return {PreemptionObstacle::TeamLimit};
   if (rooms.holds().count >= m.options.preemption.holds_max)
     return {PreemptionObstacle::TooManyHolds};
   const auto own = p.frameworks.find(m.frameworks.find(waiting.framework));

@@ -6,6 +6,7 @@
 
 #include "api/codec/ids.hpp"
 #include "api/codec/numbers.hpp"
+#include "api/plain_secrets.hpp"
 #include "api/version.hpp"
 
 namespace meseta::api {
@@ -68,6 +69,7 @@ void describe(const TaskDescription& task, wire::Task& to) {
   if (given.has_discovery()) *to.mutable_discovery() = given.discovery();
   if (given.has_container()) *to.mutable_container() = without_logins(given.container());
   if (given.has_health_check()) *to.mutable_health_check() = without_secrets(given.health_check());
+  if (has_secret_health_command(given)) erase_words(*to.mutable_health_check()->mutable_command());
   if (given.has_kill_policy()) *to.mutable_kill_policy() = given.kill_policy();
   if (!given.limits().empty()) *to.mutable_limits() = given.limits();
 }

@@ -38,6 +38,15 @@ enum class PolicyQuery : std::uint8_t {
   MaintenanceSchedule
 };
 
+// Each field is true if a change leaves that setting of a quota as it is.
+struct KeptQuota {
+  bool guarantees = true;
+  bool limits = true;
+  bool lend = true;
+  bool priority = true;
+  bool priority_max = true;
+};
+
 struct MasterChange {
   // Without its number and its principal.
   std::variant<UpdateWeights, UpdateQuotas, UpdateRateLimits, UpdateWhitelist, OperateOnAgent,
@@ -47,6 +56,7 @@ struct MasterChange {
   std::string id;  // Of its agent or framework, as the client wrote it.
   // Of SET_QUOTA and REMOVE_QUOTA: whether the role must have a quota before.
   std::optional<bool> has_quota;
+  std::optional<KeptQuota> kept_quota = {};  // Absent unless the call changes a part of one quota.
 };
 
 struct UnknownCall {

@@ -40,8 +40,13 @@ Duration usual_latency_max(const Distribution& latency) {
   return longest;
 }
 
-Limits limits_of_role(const PolicySpec& policy, const std::string& role) {
+Limits limits_of_framework(const PolicySpec& policy, const FrameworkSpec& framework) {
+  const std::string& role = framework.role;
   Limits limits;
+  for (const TeamTerms& team : policy.teams) {
+    if (!team.has_framework(framework.principal, "")) continue;
+    for (const auto& [name, amount] : team.limits) limits.set(name, amount);
+  }
   for (const QuotaConfig& quota : policy.quotas) {
     if (quota.role.view() != role && !is_ancestor(quota.role.view(), role)) continue;
     for (const auto& [name, amount] : quota.limits) {
@@ -80,7 +85,7 @@ bool leaves_agent_spare(const Limits& limits, const AgentClass& agents, const Tr
 
 // Under a limit the master chooses the agents and shapes that it offers, so they must not matter.
 bool fits_limit(const Scenario& scenario, const FrameworkSpec& framework) {
-  const Limits limits = limits_of_role(scenario.policy, framework.role);
+  const Limits limits = limits_of_framework(scenario.policy, framework);
   const std::vector<TraceJob>& jobs = scenario.traces[framework.trace->trace].jobs;
   if (limits.empty() || jobs.empty()) return true;
   const auto shape = [](const TraceJob& job) {
@@ -157,7 +162,7 @@ JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framew
       .gathering = policy.allocation_interval * (offers_per_agent(scenario) + 2) +
                    policy.allocation_batch.value_or(Duration{}) +
                    usual_latency_max(scenario.network.latency) * 4,
-      .limits = limits_of_role(policy, framework.role),
+      .limits = limits_of_framework(policy, framework),
       .role = Text(framework.role),
       .on_demand = policy.preemption.enabled && can_preempt(framework)};
   terms.lends =

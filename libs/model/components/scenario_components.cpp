@@ -114,6 +114,7 @@ MasterOptions master_options(const PolicySpec& policy) {
       unwrap(parse_smallest_offers(policy.min_allocatable_resources));
   options.allocator.max_offer = unwrap(parse_max_offer(policy.max_offer));
   options.allocator.quotas = policy.quotas;
+  options.allocator.teams = policy.teams;
   options.allocator.weights = policy.weights;
   for (const std::string& name : policy.fair_sharing_excluded_resource_names) {
     options.allocator.excluded_names.emplace_back(name);

@@ -85,6 +85,7 @@ Result<void> fill_environments(YamlNode& root, ComposeVariables& own, ComposeVar
       if (entry.value.kind != YamlNode::Kind::Null || !main.find(entry.key)) continue;
       const auto value = main.insert(entry.key);
       TRY(value);
+      if (main.is_from_file(entry.key)) main.sensitive().add_variable(entry.key + "=" + *value);
       entry.value = {
           .kind = YamlNode::Kind::Scalar, .place = entry.place, .text = *value, .quoted = true};
     }
@@ -92,10 +93,33 @@ Result<void> fill_environments(YamlNode& root, ComposeVariables& own, ComposeVar
       if (item.text.empty() || !own.find(item.text)) continue;
       const auto value = own.insert(item.text);
       TRY(value);
+      if (own.is_from_file(item.text)) own.sensitive().add_variable(item.text + "=" + *value);
       item.text += "=" + *value;
     }
   }
   return {};
+}
+
+// Notes the variables and commands into which values of env files have just been inserted. Other
+// keys, such as images, ports and counts, hold no secrets.
+void note_sensitive_texts(YamlNode& root, ComposeVariables& variables) {
+  const std::map<const YamlNode*, std::string> filled = variables.take_filled();
+  SensitiveTexts& texts = variables.sensitive();
+  for (YamlEntry& service : entries_at(root, "services")) {
+    for (const YamlEntry& entry : entries_at(service.value, "environment")) {
+      if (filled.contains(&entry.value)) texts.add_variable(entry.key + "=" + entry.value.text);
+    }
+    for (const YamlNode& item : one_or_more(service.value.find("environment"))) {
+      if (filled.contains(&item)) texts.add_variable(item.text);
+    }
+    YamlNode* const check = service.value.find("healthcheck");
+    for (YamlNode* const command : {service.value.find("command"), service.value.find("entrypoint"),
+                                    check == nullptr ? nullptr : check->find("test")}) {
+      for (const YamlNode& words : one_or_more(command)) {
+        if (filled.contains(&words)) texts.add_command(filled.at(&words), words.text);
+      }
+    }
+  }
 }
 
 Sources sources_of(const ComposeDocument& document) { return {.file = document.name}; }
@@ -172,6 +196,7 @@ Result<void> ComposeDocuments::add_override(const std::string& path) {
 
 Result<void> ComposeDocuments::prepare(ComposeDocument& document, ComposeVariables& variables) {
   TRY(variables.interpolate(document.root, sources_of(document), document.lines_before));
+  note_sensitive_texts(document.root, variables);
   if (const auto filled = fill_environments(document.root, variables, *main_variables_); !filled)
     return refuse(document.name + ": " + filled.error().message);
   const fs::path way = fs::path(document.folder).lexically_proximate(file_.folder);

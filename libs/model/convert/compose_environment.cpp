@@ -2,9 +2,11 @@
 
 #include <cctype>
 #include <filesystem>
+#include <set>
 
 #include "engine/base/try.hpp"
 #include "model/convert/compose_networks.hpp"
+#include "services/stack.hpp"
 
 namespace meseta::convert {
 
@@ -34,10 +36,8 @@ Result<void> read_env_file(const ForeignValue& from, const ForeignFile& file,
   TRY(values);
   for (const auto& [name, value] : *values) {
     known.from_files[name] = value;
-    all.insert_or_assign(name, ComposeSetting{value, from});
+    all.insert_or_assign(name, ComposeSetting{value, from, true});
   }
-  if (!values->empty())
-    from.note("its values are now in `environment`; move passwords to `secrets`");
   return {};
 }
 
@@ -87,6 +87,29 @@ Result<ComposeEnvironment> read_compose_environment(const ForeignValue& service,
   read_variables(service["environment"], variables, all);
   TRY(read_env_files(service["env_file"], file, variables, all));
   return all;
+}
+
+void mark_env_file_values(const ForeignValue& service, const ComposeEnvironment& all,
+                          const SensitiveTexts& texts, const ForeignFile& file, ServiceDraft& to) {
+  std::set<std::string> names;
+  for (const auto& [name, setting] : all) {
+    if (setting.value.empty() || !to.has_variable(name)) continue;
+    if (setting.is_of_env_file || texts.has_variable(name, setting.value)) names.insert(name);
+  }
+  for (const ForeignValue& command :
+       {service["command"], service["entrypoint"], service["healthcheck"]["test"]}) {
+    std::string line = command.peek();
+    for (const ForeignValue& word : command.items()) line += " " + word.peek();
+    if (texts.has_word_of(line)) names.insert(services::SensitiveParts::kCommands);
+  }
+  if (names.empty()) return;
+  if (!file.with_project) {
+    service.note("its values from env files are stored as plain text until the masters have 0.4.0");
+    return;
+  }
+  if (!file.asks_cluster)
+    service.note("the result has values from env files as plain text; do not commit it");
+  to.set_sensitive({names.begin(), names.end()});
 }
 
 std::string address_in_variables(const ServiceDraft& service) {

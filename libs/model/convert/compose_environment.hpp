@@ -13,12 +13,17 @@ namespace meseta::convert {
 struct ComposeSetting {
   std::string value;
   ForeignValue from;
+  bool is_of_env_file = false;  // True if the key `env_file` has given it.
 };
 using ComposeEnvironment = std::map<std::string, ComposeSetting>;
 
 [[nodiscard]] Result<ComposeEnvironment> read_compose_environment(const ForeignValue& service,
                                                                   const ForeignFile& file,
                                                                   ComposeVariables& variables);
+
+// Marks the variables and commands of the service that have values of env files.
+void mark_env_file_values(const ForeignValue& service, const ComposeEnvironment& all,
+                          const SensitiveTexts& texts, const ForeignFile& file, ServiceDraft& to);
 
 // Returns the variables in which `uses` gives the address of the service, as in `$DB_HOST`.
 [[nodiscard]] std::string address_in_variables(const ServiceDraft& service);

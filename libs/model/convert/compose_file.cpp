@@ -127,6 +127,7 @@ Result<ComposeFile> read_compose(ForeignYaml yaml, const ForeignFile& file, Fore
   TRY(inputs);
   ComposeFile read{.variables = {std::move(inputs->variables), notes},
                    .further_inputs = further_inputs_of(file)};
+  read.variables.set_shell(file.variables);
   read.identity.given_name = read.variables.find(kProjectVariable).value_or("");
   read.identity.earlier_name = earlier_variable(yaml.root, file, read.variables);
   ComposeDocuments documents(file);

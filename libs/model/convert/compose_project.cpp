@@ -189,6 +189,8 @@ class ComposeProject {
     convert_compose_ports(from, networks.is_closed(from), to);
     convert_compose_rights(from, to, newer);
     convert_compose_resolver(from, newer);
+    for (const ForeignValue& space : from["x-meseta"]["calls"].items())
+      newer.append("calls", space.text(), space);
     checks_[from.key()] = convert_compose_health(from, to, newer);
     convert_compose_restart(from, to, newer);
     note_route_labels(from["labels"]);
@@ -382,6 +384,7 @@ class ComposeProject {
       to.set_variable(name, setting.value, setting.from);
       networks.add_names_in(setting.value, setting.from, stack_);
     }
+    mark_env_file_values(from, *all, variables_.sensitive(), file_, to);
     return {};
   }
 

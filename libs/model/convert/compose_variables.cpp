@@ -90,6 +90,10 @@ std::optional<std::string> ComposeVariables::find(const std::string& name) const
   return std::nullopt;
 }
 
+bool ComposeVariables::is_from_file(const std::string& name) {
+  return !outermost().not_from_files_.contains(name) && !find(name).value_or("").empty();
+}
+
 Result<void> ComposeVariables::count_inserted(std::size_t bytes) {
   std::size_t& sum = outermost().inserted_bytes_;
   sum += bytes;
@@ -114,6 +118,7 @@ Result<std::string> ComposeVariables::substitute(std::string_view term, int dept
   }
   const bool is_set = value && !(sign.starts_with(':') && value->empty());
   if (sign.ends_with('+')) return expand(is_set ? term : "", depth + 1);
+  has_inserted_from_file_ = has_inserted_from_file_ || is_from_file(name);
   if (is_set) return value.value_or("");
   if (sign.ends_with('-')) return expand(term, depth + 1);
   if (sign.ends_with('?')) {
@@ -155,12 +160,14 @@ Result<void> ComposeVariables::interpolate(YamlNode& node, const Sources& source
   for (YamlEntry& entry : node.entries) TRY(interpolate(entry.value, sources, lines_before));
   if (node.text.find('$') == std::string::npos) return {};
   line_ = node.place.line;
+  has_inserted_from_file_ = false;
   auto text = expand(node.text, 0);
   line_ = 1;
   if (!text) {
     return refuse(sources.describe({node.place.line - lines_before, node.place.column}) + ": " +
                   text.error().message);
   }
+  if (has_inserted_from_file_) filled_[&node] = node.text;
   node.text = *std::move(text);
   node.quoted = true;  // The value of a variable is a text, even if it looks like a number.
   return {};

@@ -3,10 +3,13 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "model/convert/compose_sensitive.hpp"
 #include "model/convert/foreign_value.hpp"
 #include "text/file.hpp"
 
@@ -32,7 +35,23 @@ class ComposeVariables {
   void add(Values values) { values_.merge(values); }
   // Adds the variables of env files likewise. Among the files, a later one wins.
   [[nodiscard]] Result<void> add_files(const std::vector<std::string>& paths, FileReader& files);
-  void set(const std::string& name, std::string value) { values_[name] = std::move(value); }
+  // Sets a variable that is from no env file.
+  void set(const std::string& name, std::string value) {
+    values_[name] = std::move(value);
+    not_from_files_.insert(name);
+  }
+  // Says which variables are from the user's shell. All others count as those of env files.
+  void set_shell(const Values& shell) {
+    for (const auto& [name, value] : shell) not_from_files_.insert(name);
+  }
+  // Returns true if an env file has given the variable a value that is not empty.
+  [[nodiscard]] bool is_from_file(const std::string& name);
+  // Returns the nodes into which interpolate() has inserted such a value since the last call, each
+  // with its text as it was written.
+  [[nodiscard]] std::map<const YamlNode*, std::string> take_filled() {
+    return std::exchange(filled_, {});
+  }
+  [[nodiscard]] SensitiveTexts& sensitive() { return outermost().sensitive_; }
   [[nodiscard]] const Values& values() const { return values_; }
   [[nodiscard]] std::optional<std::string> find(const std::string& name) const;
   // Returns the value of the variable, and counts it towards the limit on all inserted values.
@@ -62,7 +81,11 @@ class ComposeVariables {
   std::string env_file_;
   Values earlier_;
   const OfService* service_ = nullptr;
-  // These are counted in the outermost variables.
+  bool has_inserted_from_file_ = false;  // Into the text that is being expanded.
+  std::map<const YamlNode*, std::string> filled_;
+  // These are kept in the outermost variables.
+  std::set<std::string> not_from_files_;
+  SensitiveTexts sensitive_;
   std::size_t inserted_bytes_ = 0;
   std::size_t parsed_bytes_ = 0;
 };

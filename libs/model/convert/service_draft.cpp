@@ -118,8 +118,9 @@ void ServiceDraft::copy(const std::string& path, const ForeignValue& from,
 
 void ServiceDraft::set_variable(const std::string& name, const std::string& value,
                                 const ForeignValue& from) {
-  if (is_valid({DraftEdit::Kind::AddVariable, name, text_node(value)}, from))
-    variables_.push_back(name + "=" + value);
+  if (!is_valid({DraftEdit::Kind::AddVariable, name, text_node(value)}, from)) return;
+  variables_.push_back(name + "=" + value);
+  names_.insert(name);
 }
 
 bool ServiceDraft::add_port(Port port, const ForeignValue& from) {
@@ -192,6 +193,7 @@ std::string StackDraft::text() const {
     const ServiceDraft& service = services_.at(names_.at(id));
     YamlNode node = service.node_;
     if (!service.variables_.empty()) value_at(node, "environment") = list_node(service.variables_);
+    if (!service.sensitive_.empty()) value_at(node, "sensitive") = list_node(service.sensitive_);
     for (const auto& [name, used] : service.awaited_) {
       append_at(node, used ? "uses" : "depends_on", text_node(name));
       if (!used && service.only_started_.contains(name))

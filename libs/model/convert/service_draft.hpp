@@ -52,6 +52,9 @@ class ServiceDraft {
   // Does nothing unless `from` is a text.
   void copy(const std::string& path, const ForeignValue& from, const std::string& unit = "");
   void set_variable(const std::string& name, const std::string& value, const ForeignValue& from);
+  [[nodiscard]] bool has_variable(const std::string& name) const { return names_.contains(name); }
+  // Sets the key `sensitive`, whose variables must have been set.
+  void set_sensitive(std::vector<std::string> names) { sensitive_ = std::move(names); }
   bool add_port(Port port, const ForeignValue& from);
   // If the service depends on the one with this name, that one need only have started.
   void await_only_start(const std::string& name) { only_started_.insert(name); }
@@ -71,6 +74,8 @@ class ServiceDraft {
   std::map<std::string, std::size_t> refusals_;  // The number of refused edits of each key.
   std::size_t number_ = 0;                       // Its position in the StackDraft.
   std::vector<std::string> variables_;
+  std::set<std::string> names_;  // The names of `variables_`.
+  std::vector<std::string> sensitive_;
   std::map<std::string, bool> awaited_;  // True: it is also used.
   std::set<std::string> only_started_;
 };

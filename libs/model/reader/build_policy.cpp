@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/allocator/options.hpp"
+#include "engine/allocator/team_books.hpp"
 #include "engine/authorizer/acls_json.hpp"
 #include "engine/authorizer/old_acl_fields.hpp"
 #include "engine/authorizer/validation.hpp"
@@ -74,7 +75,7 @@ void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Build
 
 // Read one by one, because a limit of 0 counts. Names that are given twice are an error of the
 // quota.
-std::vector<Quantities::Amount> build_quota_amounts(const scenario::Policy::Quota& from,
+std::vector<Quantities::Amount> build_quota_amounts(const google::protobuf::Message& from,
                                                     std::string_view field, std::string_view text,
                                                     const Building& building) {
   std::vector<Quantities::Amount> made;
@@ -113,6 +114,16 @@ void build_quotas(const scenario::Policy& from, PolicySpec& made, const Building
   if (const auto valid = check(Quotas(), made.quotas, {}); !valid) {
     building.refuse(from, "quotas", with_expected(valid.error().message, "consistent quotas"));
   }
+}
+
+void build_teams(const scenario::Policy& from, PolicySpec& made, const Building& building) {
+  for (const scenario::Policy::Team& team : from.teams()) {
+    made.teams.push_back({.name = Text(team.principal()),
+                          .principals = {Text(team.principal())},
+                          .limits = build_quota_amounts(team, "limits", team.limits(), building)});
+  }
+  if (const auto valid = validate_teams(made.teams); !valid)
+    building.refuse(from, "teams", with_expected(valid.error().message, "valid limits"));
 }
 
 // Reads the value of a Mesos flag. Its errors name columns of the JSON, which the file may not
@@ -229,6 +240,7 @@ PolicySpec build_policy(const scenario::Policy& from, const Building& building) 
   }
   build_max_offer(from, made, building);
   build_quotas(from, made, building);
+  build_teams(from, made, building);
   build_form(from, "rate_limits", from.rate_limits(), parse_rate_limits_json, made.rate_limits,
              building);
   build_acls(from, made, building);

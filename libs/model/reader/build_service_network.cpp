@@ -123,7 +123,7 @@ void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
                            const Building& building, services::ServiceSpec& spec) {
   spec.task.private_network = is_private && from.network() != "host";
   if (!spec.task.private_network) {
-    for (const std::string key : {"publish", "aliases", "allow", "networks"}) {
+    for (const std::string key : {"publish", "aliases", "allow", "calls", "networks"}) {
       if (!building.places.given(from, key)) continue;
       building.refuse(from, key,
                       key + " is for the private network; expected " +
@@ -138,6 +138,7 @@ void build_service_network(const scenario::ServiceOrJob& from, bool is_private,
   }
   spec.terms.aliases = build_aliases(from, building);
   spec.terms.allowed = build_namespaces(from, "allow", from.allow(), building);
+  spec.terms.calls = build_namespaces(from, "calls", from.calls(), building);
   spec.terms.networks = build_joined_networks(from, building);
   spec.terms.published = build_published(from, building);
   build_private_ports(from, building, spec);

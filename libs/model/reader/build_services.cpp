@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
@@ -30,6 +31,19 @@ std::vector<std::string> defined_names(const Definitions& definitions) {
   std::vector<std::string> names;
   for (const auto& [name, definition] : definitions) names.push_back(name);
   return names;
+}
+
+// A mistyped name would leave a password unencrypted.
+void build_sensitive(const Definition& from, const Building& building, services::TaskSpec& task) {
+  std::set<std::string> known{services::SensitiveParts::kCommands};
+  for (const services::NamedText& variable : task.environment) known.insert(variable.name);
+  for (int i = 0; i < from.sensitive_size(); ++i) {
+    task.sensitive.add(from.sensitive(i));
+    if (known.contains(from.sensitive(i))) continue;
+    building.findings.refuse(building.places.of_item(from, "sensitive", i),
+                             "sensitive has " + quote_input(from.sensitive(i)) +
+                                 "; expected the name of a variable in environment, or command");
+  }
 }
 
 void refuse_keys_of_the_other(const Definition& from, bool job, const Building& building) {
@@ -200,6 +214,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
                                 !job && !building.places.given(one, "instances")});
       build_service_network(one, from.private_network(), building, stack.services.back());
       build_service_container(one, !stack.space.empty(), building, stack.services.back().task);
+      build_sensitive(one, building, stack.services.back().task);
       build_compose_volumes(one, from.has_project(), building, stack.services.back());
       check_combinations(one, stack.services.back().terms, building);
       check_availability(one, stack.services.back(), building);

@@ -106,8 +106,8 @@ const char* what_slurm_cannot_obey(const Scenario& made) {
     return "tasks that start apart; expected a trace with start: easy or fcfs";
   if (!only.policy.empty() || only.placement == FrameworkSpec::Placement::BestFit)
     return "a framework with a policy or a placement; expected neither";
-  if (!made.policy.quotas.empty() || made.policy.preemption.enabled)
-    return "quotas or preemption; expected limits in slurm.accounts";
+  if (!made.policy.quotas.empty() || !made.policy.teams.empty() || made.policy.preemption.enabled)
+    return "quotas, teams or preemption; expected limits in slurm.accounts";
   for (const TraceJob& job : made.traces[only.trace->trace].jobs) {
     if (job.priority) return "jobs with priorities; expected them in slurm.qos";
   }

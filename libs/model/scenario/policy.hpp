@@ -12,6 +12,7 @@
 #include "engine/master/preemption_options.hpp"
 #include "engine/resources/rate_limits.hpp"
 #include "engine/resources/role_weight.hpp"
+#include "engine/resources/team_terms.hpp"
 
 namespace meseta {
 
@@ -39,6 +40,7 @@ struct PolicySpec {
   RateLimits rate_limits;
   Acls acls;
   PreemptionOptions preemption = {};
+  std::vector<TeamTerms> teams = {};
 
   friend bool operator==(const PolicySpec&, const PolicySpec&) = default;
   template <class Self, class V>
@@ -65,6 +67,7 @@ struct PolicySpec {
     v("rate_limits", self.rate_limits);
     v("acls", self.acls);
     visit_since(11, v, "preemption", self.preemption);
+    visit_since(22, v, "teams", self.teams);
   }
 };
 

@@ -14,7 +14,7 @@ namespace {
 // their data. Without the mark they have that of their history, and begin with the length of their
 // name.
 constexpr std::string_view kScenarioMark = "scenario\n";
-constexpr std::uint32_t kScenarioEncoding = 20;
+constexpr std::uint32_t kScenarioEncoding = 22;
 static_assert(kScenarioEncoding >= kEncoding);
 
 std::string numbered(const std::string& name, std::uint32_t index) {

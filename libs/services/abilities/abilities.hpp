@@ -17,6 +17,7 @@
 
 #include "engine/base/id.hpp"
 #include "engine/resources/quantity.hpp"
+#include "engine/resources/team_terms.hpp"
 
 namespace meseta::services {
 
@@ -102,6 +103,9 @@ struct QuotaLimit {
   Quantity limit;
   Quantity used;       // By tasks and reservations. Offers do not count.
   Quantity kept = {};  // For a guarantee: what is kept free for all guarantees. 0 for a limit.
+  // These are set in place of `role` for the limit of a team. The team has no `limits`.
+  TeamTerms team = {};
+  Quantity awaited = {};  // What the team may use on agents that a new leader has not heard from.
 
   friend bool operator==(const QuotaLimit&, const QuotaLimit&) = default;
 };

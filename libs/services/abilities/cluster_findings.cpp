@@ -9,6 +9,7 @@
 
 #include "engine/resources/role.hpp"
 #include "services/abilities/needs.hpp"
+#include "services/host.hpp"
 #include "services/offers/misfits.hpp"
 #include "services/reconcile/instance_launch.hpp"
 #include "services/report/condition.hpp"
@@ -53,6 +54,22 @@ Condition describe_shortfall(const Service& service, const KeyNeed& need, const 
           beginning + found.first->hostname + " " + why +
               (others == 0 ? "" : ", and " + std::to_string(others) + " more"),
           std::move(remedy), key};
+}
+
+std::optional<Condition> describe_team_limit(const QuotaLimit& limit, Quantity needed) {
+  if (needed == Quantity{} || limit.used + limit.awaited + needed <= limit.limit)
+    return std::nullopt;
+  const std::string team = limit.team.name.str();
+  const std::string what = "no room: the team " + team + " is limited to " + limit.resource + ":" +
+                           meseta::to_string(limit.limit) + ", of which " +
+                           meseta::to_string(limit.used) + " is in use";
+  if (limit.used + needed <= limit.limit) {
+    return Condition{ConditionKind::Quota,
+                     what + ", and agents that the new leader has not heard from may have more",
+                     "wait until they are back or marked unreachable; see `meseta agents`", team};
+  }
+  return Condition{ConditionKind::Quota, what,
+                   "ask for less, or let an admin raise the limit of the team", team};
 }
 
 }  // namespace
@@ -142,10 +159,18 @@ std::vector<Condition> review_limits(Service& service, const ClusterAbilities& c
   return all;
 }
 
+Quantities needs_of_next_instance(const Service& service, const TaskSpec& task) {
+  Quantities needed = resources_of(task).scalars();
+  if (!task.data.empty() && service.volumes.size() < service.terms.instances)
+    needed.add(KnownName::Disk, Quantity::whole(task.data.megabytes));
+  return needed;
+}
+
 // An instance can use what is reserved for its role although the quota is used up. So the quota is
 // not blamed if the offers have failed only for other reasons than their size.
 std::optional<Condition> find_exceeded_quota(const Service& service,
-                                             std::span<const QuotaLimit> quotas) {
+                                             std::span<const QuotaLimit> quotas,
+                                             const Owner& owner) {
   const Version* const version = service.terms.job ? &service.target : launched_version(service);
   if (service.unplaced == 0 || version == nullptr ||
       (!service.misfits.empty() && !has_misfit(service, Misfit::Kind::Resources)))
@@ -154,8 +179,14 @@ std::optional<Condition> find_exceeded_quota(const Service& service,
   const auto covers = [&](const QuotaLimit& one) {
     return one.role == task.role || is_ancestor(one.role, task.role);
   };
+  const Quantities needs = needs_of_next_instance(service, task);
   for (const QuotaLimit& quota : quotas) {
-    const Quantity needed = resources_of(task).scalars().get(ResourceName(quota.resource));
+    const Quantity needed = needs.get(ResourceName(quota.resource));
+    if (!quota.team.name.empty()) {
+      if (!quota.team.has_framework(owner.principal, owner.in_cluster ? owner.name : "")) continue;
+      if (auto exceeded = describe_team_limit(quota, needed)) return exceeded;
+      continue;
+    }
     if (needed == Quantity{} || quota.used + needed <= quota.limit) continue;
     if (quota.kept == Quantity{} && covers(quota)) {
       return Condition{ConditionKind::Quota,

@@ -12,6 +12,8 @@
 
 namespace meseta::services {
 
+struct Owner;
+
 // Returns a condition if no connected agent can run the target of the service. Agents whose
 // abilities are unknown count as able.
 [[nodiscard]] std::optional<Condition> find_missing_ability(const Service& service,
@@ -28,9 +30,14 @@ namespace meseta::services {
 [[nodiscard]] std::vector<Condition> review_limits(Service& service,
                                                    const ClusterAbilities& cluster);
 
-// Returns a condition if the service lacks an instance that a quota has no room for.
+// Returns the scalars that the next instance takes, with the volume that it may still lack.
+[[nodiscard]] Quantities needs_of_next_instance(const Service& service, const TaskSpec& task);
+
+// Returns a condition if the service lacks an instance for which a quota, or the limit of a team of
+// its owner, has no room.
 [[nodiscard]] std::optional<Condition> find_exceeded_quota(const Service& service,
-                                                           std::span<const QuotaLimit> quotas);
+                                                           std::span<const QuotaLimit> quotas,
+                                                           const Owner& owner);
 
 // Returns a condition if the service has lacked an instance for some seconds, and has no other
 // explanation: no offer has come that could show one. Call it after the other findings are made.

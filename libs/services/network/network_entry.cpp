@@ -33,7 +33,10 @@ Result<void> check_network_names(const State& state) {
 
 // An alias that the service has everywhere is not listed for any of its networks.
 void add_joins(const Service& service, NetworkEntry& entry) {
-  entry.joins = {.project = network_project_of(service), .networks = service.terms.networks};
+  entry.joins = {.project = network_project_of(service),
+                 .networks = service.terms.networks,
+                 .calls = service.terms.calls,
+                 .unagreed = service.terms.unagreed};
   if (entry.joins.networks.empty()) return;
   std::set<std::string> aliases(entry.aliases.begin(), entry.aliases.end());
   for (JoinedNetwork& network : entry.joins.networks) {

@@ -40,11 +40,13 @@ struct NetworkEntry {
     std::optional<std::string> owner = {};
     std::string project = {};
     std::vector<JoinedNetwork> networks = {};
+    std::vector<std::string> calls = {};     // As in Terms.
+    std::vector<std::string> unagreed = {};  // As in Terms.
 
     friend bool operator==(const Joins&, const Joins&) = default;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
-      visit_all(v, self.owner, self.project, self.networks);
+      visit_all(v, self.owner, self.project, self.networks, self.calls, self.unagreed);
     }
   };
 

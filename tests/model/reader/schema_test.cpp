@@ -63,12 +63,14 @@ TEST(Schema, CostsMayBeGivenForEveryMessageAndNothingElse) {
   for (int i = 0; i < costs.field_count(); ++i) types.emplace(costs.field(i)->name());
   // The types before RegisterAgent and one later type are reports to a component, not messages
   // between two of them. No simulated framework deactivates itself, and the messages of allotments
-  // cost what their tasks would. A namespace declares its services too rarely to matter.
+  // cost what their tasks would. A namespace declares its services too rarely to matter, and
+  // a master gets the teams from its own process.
   for (Kind kind = 0; kind < kKinds; ++kind) {
     const bool message = kind >= kind_of<RegisterAgent> && kind != kind_of<TaskChecked> &&
                          kind != kind_of<DeactivateFramework> && kind != kind_of<Allot> &&
                          kind != kind_of<Allotted> && kind != kind_of<EndAllotment> &&
-                         kind != kind_of<AllotmentPreempted> && kind != kind_of<DeclareServices>;
+                         kind != kind_of<AllotmentPreempted> && kind != kind_of<DeclareServices> &&
+                         kind != kind_of<UpdateTeams>;
     EXPECT_EQ(types.contains(kind_name(kind)), message) << kind_name(kind);
   }
 }

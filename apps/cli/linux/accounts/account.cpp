@@ -1,14 +1,27 @@
 // `meseta account`: lists, adds and removes accounts, and hands out and revokes their secrets.
+#include <algorithm>
+#include <optional>
+
+#include "api/error_texts.hpp"
 #include "backends/linux/accounts/rights.hpp"
+#include "backends/linux/accounts/team_limit.hpp"
+#include "cli/flags/exit_status.hpp"
 #include "cli/linux/accounts/account_commands.hpp"
 #include "cli/linux/accounts/token_request.hpp"
+#include "cli/linux/cluster/loss_guard.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
+#include "text/screen.hpp"
 
 namespace meseta::cli {
 
 namespace {
+
+std::string limit_and_use(Json account) {
+  const std::string used = text_in(account, "used");
+  return "limited to " + text_in(account, "limit") + (used.empty() ? "" : ", and uses " + used);
+}
 
 Result<std::string> show_accounts(MasterQuery& master, const Flags& flags) {
   const auto page = account_answer(master, master.get("/accounts"));
@@ -19,6 +32,7 @@ Result<std::string> show_accounts(MasterQuery& master, const Flags& flags) {
   for (const Json account : list_in(*page, "accounts")) {
     const std::string name = text_in(account, "name");
     all.push_back({name, accounts::rights_in(account).map(accounts::described).value_or("?")});
+    if (json_at(account, "limit")) all.back().back() += "; " + limit_and_use(account);
     for (const Json login : list_in(account, "logins")) {
       secrets.push_back({text_in(login, "id"), "login", name,
                          "from " + text_in(login, "from") + " since " + text_in(login, "since")});
@@ -60,11 +74,41 @@ Result<accounts::Rights> asked_rights(const Flags& flags) {
   return rights;
 }
 
+// Returns nothing if there is no such account.
+Result<std::optional<accounts::Rights>> present_rights(MasterQuery& master,
+                                                       const std::string& name) {
+  const auto page = account_answer(master, master.get("/accounts"));
+  TRY(page);
+  for (const Json account : list_in(*page, "accounts")) {
+    if (text_in(account, "name") != name) continue;
+    const auto rights = accounts::rights_in(account);
+    TRY(rights);
+    return std::optional(*rights);
+  }
+  return std::optional<accounts::Rights>();
+}
+
+Result<void> guard_restrictions(const Flags& flags, const accounts::Rights& before,
+                                const accounts::Rights& after) {
+  if (!before.private_network || after.private_network || after.role != before.role) return {};
+  accounts::Rights kept = after;
+  kept.private_network = true;
+  return guard_loss(
+      "account add", flags,
+      {.action = "Let the tasks of " + flags.argument() + " leave the private network",
+       .fate = "lifts a restriction of " + flags.argument(),
+       .data = {"--private-network"},
+       .way_back = "to have it, run `" + accounts::command_for(flags.argument(), kept) + "`"});
+}
+
 Result<std::string> add_account(MasterQuery& master, const Flags& flags) {
   const auto rights = asked_rights(flags);
   TRY(rights);
   const auto request = TokenRequest::of("account", flags.argument(), flags);
   TRY(request);
+  const auto before = present_rights(master, flags.argument());
+  TRY(before);
+  if (*before) TRY(guard_restrictions(flags, **before, *rights));
   std::string body;
   JsonWriter json(body);
   json.open_object();
@@ -72,7 +116,42 @@ Result<std::string> add_account(MasterQuery& master, const Flags& flags) {
   write_rights(*rights, json);
   json.close();
   TRY(account_answer(master, master.call("/accounts/set", body)));
+  const accounts::Names lost = *before ? lost_grants(**before, *rights) : accounts::Names();
+  if (!lost.empty()) {
+    complain(without_controls(flags.argument() + " no longer has " + separated(lost, ", ") +
+                              "; to undo that, run `" + command_for(flags.argument(), **before) +
+                              "`"));
+  }
   return request->show(master);
+}
+
+// Returns true if the account uses more of some resource than its limit.
+bool is_above_limit(Json account) {
+  using accounts::TeamLimit;
+  TeamLimit used = accounts::changed_limit({}, text_in(account, "used")).value_or(TeamLimit());
+  return std::ranges::any_of(
+      accounts::changed_limit({}, text_in(account, "limit")).value_or(TeamLimit()),
+      [&](const auto& limit) { return used[limit.first] > limit.second; });
+}
+
+Result<std::string> limit_account(MasterQuery& master, const Flags& flags) {
+  const auto resources = flags.get("resources");
+  if (!resources)
+    return refuse("missing --resources; expected amounts such as 'cpus:4;mem:8192', or none");
+  const std::string& name = flags.argument();
+  TRY(present_rights(master, name));  // This tells a cluster without accounts from an old master.
+  const auto page = master.call(
+      "/accounts/limit",
+      json_object({{"name", json_quoted(name)}, {"resources", json_quoted(*resources)}}));
+  if (!page && api::classify_error(page.error().message) == ErrorKind::Unsupported)
+    return refuse("the master cannot limit teams; upgrade the masters");
+  TRY(page);
+  if (!json_at(*page, "limit")) return report_line("The team " + name + " has no limit");
+  return report_line("The team " + name + " is " + limit_and_use(*page)) +
+         (is_above_limit(*page)
+              ? report_line(
+                    "Its tasks keep running, but cannot be replaced while it is above the limit")
+              : "");
 }
 
 Result<std::string> make_account_token(MasterQuery& master, const Flags& flags) {
@@ -108,42 +187,54 @@ std::vector<Flag> rights_flags() {
       names("networks", "NAMES", "Use these networks of Docker or CNI."),
       names("ports", "PORTS", "Publish these ports."),
       {.name = "private-network",
-       .help = "Refuse its services and jobs unless they are in the private network."},
+       .help = "Refuse all its tasks except services and jobs in the private network."},
       {.name = "privileged",
        .help = "Let its tasks ask for anything, and so become root on the agents."},
       {.name = "admin", .help = "Allow everything."},
       {.name = "viewer", .help = "Read states, but no logs or files."},
       {.name = "metrics", .help = "Read only the metrics of masters and agents."}};
   for (Flag& flag : token_flags("1")) flags.push_back(std::move(flag));
+  flags.push_back(yes_flag("account add"));
   return flags;
 }
 
 }  // namespace
 
 std::vector<Command> account_commands() {
-  return {command_of<show_accounts>({.command = "account",
-                                     .summary = "List accounts, their logins, and valid tokens.",
-                                     .flags = {json_flag()}}),
-          command_of<add_account>(
-              {.command = "account add",
-               .argument = "NAME",
-               .summary = "Add an account, and print a token for `meseta login`.",
-               .about = "An account that exists gets these rights in place of its own, and keeps "
-                        "its logins. It cannot gain or lose --admin, --viewer or --metrics.",
-               .flags = rights_flags()}),
-          command_of<make_account_token>({.command = "account token",
-                                          .argument = "NAME",
-                                          .summary = "Print another token for an account.",
-                                          .flags = token_flags("1")}),
-          command_of<revoke_secret>(
-              {.command = "account revoke",
-               .argument = "ID",
-               .summary = "Revoke a login, or a token with the logins that it has made.",
-               .about = "Their connections end. `meseta account` lists the ids. Machines that have "
-                        "joined with a token stay."}),
-          command_of<remove_account>({.command = "account remove",
+  return {
+      command_of<show_accounts>({.command = "account",
+                                 .summary = "List accounts, their logins, and valid tokens.",
+                                 .flags = {json_flag()}}),
+      command_of<add_account>(
+          {.command = "account add",
+           .argument = "NAME",
+           .summary = "Add an account, and print a token for `meseta login`.",
+           .about =
+               "An account that exists gets these rights in place of its own, and keeps "
+               "its logins and its limit. It cannot gain or lose --admin, --viewer or --metrics.",
+           .flags = rights_flags()}),
+      command_of<limit_account>(
+          {.command = "account limit",
+           .argument = "NAME",
+           .summary = "Limit what a team can run and reserve, in all roles together.",
+           .about = "Resources that are not named keep their limits. No task is ended.",
+           .flags = {{.name = "resources",
+                      .value = "AMOUNTS",
+                      .help = "Limits such as 'cpus:8;mem:16384;gpus:none', or none. mem and "
+                              "disk are in MB."}}}),
+      command_of<make_account_token>({.command = "account token",
                                       .argument = "NAME",
-                                      .summary = "Remove an account with its logins and tokens."})};
+                                      .summary = "Print another token for an account.",
+                                      .flags = token_flags("1")}),
+      command_of<revoke_secret>(
+          {.command = "account revoke",
+           .argument = "ID",
+           .summary = "Revoke a login, or a token with the logins that it has made.",
+           .about = "Their connections end. `meseta account` lists the ids. Machines that have "
+                    "joined with a token stay."}),
+      command_of<remove_account>({.command = "account remove",
+                                  .argument = "NAME",
+                                  .summary = "Remove an account with its logins and tokens."})};
 }
 
 }  // namespace meseta::cli

@@ -1,5 +1,6 @@
 #include "cli/linux/cluster/known_task.hpp"
 
+#include <algorithm>
 #include <set>
 
 #include "backends/linux/io/os/percent.hpp"
@@ -69,15 +70,24 @@ Result<std::vector<std::string>> frameworks_running(MasterQuery& master, const s
   return std::vector(ids.begin(), ids.end());
 }
 
+std::vector<Json> frameworks_named(Json summary, const std::string& name) {
+  std::vector<Json> all = list_in(summary, "frameworks");
+  std::erase_if(all, [&](Json one) { return text_in(one, "name") != name; });
+  const auto is_foreign = [](Json one) { return is_set(one, "other_team"); };
+  if (!std::ranges::all_of(all, is_foreign)) std::erase_if(all, is_foreign);
+  return all;
+}
+
 Result<std::string> find_framework(MasterQuery& master, const std::string& name) {
   if (name.empty()) return refuse("empty name of a framework; see `meseta frameworks`");
   const auto page = master.summary("frameworks", "/state-summary");
   TRY(page);
-  std::vector<std::string> ids;
   for (const Json framework : list_in(*page, "frameworks")) {
     if (text_in(framework, "id") == name) return name;
-    if (text_in(framework, "name") == name) ids.push_back(text_in(framework, "id"));
   }
+  std::vector<std::string> ids;
+  for (const Json framework : frameworks_named(*page, name))
+    ids.push_back(text_in(framework, "id"));
   if (ids.size() <= 1) return ids.empty() ? name : ids.front();
   return refuse(std::to_string(ids.size()) + " frameworks have the name '" + name +
                 "'; use an id from `meseta frameworks`");

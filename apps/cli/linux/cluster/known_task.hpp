@@ -41,4 +41,8 @@ struct KnownTask {
 // The sum of the numbers such as TASK_RUNNING in an object of /summary, without TASK_UNREACHABLE.
 [[nodiscard]] std::size_t reachable_tasks(Json counts);
 
+// Returns the frameworks of /state-summary that have this name. Those of other teams count only if
+// the caller has none.
+[[nodiscard]] std::vector<Json> frameworks_named(Json summary, const std::string& name);
+
 }  // namespace meseta::cli

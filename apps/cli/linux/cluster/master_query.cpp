@@ -397,6 +397,14 @@ Result<void> MasterQuery::put(const std::string& path, const std::string& json) 
               Repeat::Harmless);
 }
 
+Result<void> MasterQuery::patch(const std::string& path, const std::string& json) {
+  return send({.method = "PATCH",
+               .path = path,
+               .headers = {{"Content-Type", "application/json"}},
+               .body = json},
+              Repeat::Harmless);
+}
+
 std::string MasterQuery::principal() const {
   const std::string_view header = finder_->options().caller.authorization;
   const auto credential = basic_credential(header.substr(header.find(' ') + 1));

@@ -81,6 +81,7 @@ class MasterQuery {
                                     Repeat repeat);
   [[nodiscard]] Result<void> post(const std::string& path, const std::string& query);  // Once.
   [[nodiscard]] Result<void> put(const std::string& path, const std::string& json);
+  [[nodiscard]] Result<void> patch(const std::string& path, const std::string& json);
 
   // A client for the agent with this id.
   [[nodiscard]] Result<HttpClient> agent(const std::string& id);

@@ -8,6 +8,8 @@
 #include <set>
 #include <sstream>
 
+#include "api/error_texts.hpp"
+#include "backends/linux/io/os/percent.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
@@ -22,6 +24,7 @@ namespace {
 using QuotaMembers = std::vector<std::pair<std::string, std::string>>;
 
 constexpr std::string_view kQuotaConfigs = "/get_quota/status/configs";
+constexpr std::array kQuotaKeys{"lend", "priority", "priority_max", "guarantees", "limits"};
 
 std::string priority_range() {
   return std::to_string(kPriorityMin) + " to " + std::to_string(kPriorityMax) + ", or none";
@@ -154,24 +157,30 @@ Result<void> update_quota(MasterQuery& master, const Flags& flags, QuotaMembers 
                        Repeat::Harmless);
 }
 
-// The fields of the quota beside its amounts: those of the flags, or else the present ones.
-Result<QuotaMembers> preemption_terms(const Flags& flags, const std::optional<Json>& present) {
-  QuotaMembers terms;
-  const bool lends = present && is_set(*present, "lend");
-  if (flags.has("lend") || (lends && !flags.get("lend"))) terms.emplace_back("lend", "true");
+// Returns the settings that the flags name, with `null` for those that they remove.
+Result<QuotaMembers> asked_settings(const Flags& flags) {
+  QuotaMembers settings;
+  if (flags.has("lend") || flags.get("lend"))
+    settings.emplace_back("lend", flags.has("lend") ? "true" : "null");
   for (const auto& [flag, field] :
        {std::pair{"priority", "priority"}, {"priority-max", "priority_max"}}) {
-    const auto kept = present ? json_at(*present, field) : std::nullopt;
-    const std::string text = flags.get(flag).value_or(kept ? value_text(*kept) : "none");
-    if (text == "none" || text == "-") continue;
+    const auto text = flags.get(flag);
+    if (!text) continue;
+    const bool removes = *text == "none" || *text == "-";
     Priority priority = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), priority);
-    if (error != std::errc() || *end != '\0' || !validate_priority(field, priority)) {
-      return invalid_value(std::string("--") + flag, text, priority_range());
-    }
-    terms.emplace_back(field, std::to_string(priority));
+    const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), priority);
+    if (!removes && (error != std::errc() || *end != '\0' || !validate_priority(field, priority)))
+      return invalid_value(std::string("--") + flag, *text, priority_range());
+    settings.emplace_back(field, removes ? "null" : std::to_string(priority));
   }
-  return terms;
+  for (const std::string name : {"guarantee", "limit"}) {
+    const auto text = flags.get(name);
+    if (!text) continue;
+    const auto json = quota_json("--" + name, *text);
+    TRY(json);
+    settings.emplace_back(name + "s", *json == "{}" ? "null" : *json);
+  }
+  return settings;
 }
 
 // A master ignores the fields that it does not know.
@@ -188,38 +197,61 @@ Result<void> confirm_terms(MasterQuery& master, const std::string& role, const Q
                               "upgrade the masters, or ask as another principal");
 }
 
+// A master before 0.4.0 replaces the whole quota, so this reads the other settings first. Returns
+// false if the role has no quota before and after the change.
+Result<bool> replace_quota(MasterQuery& master, const Flags& flags, const QuotaMembers& settings) {
+  const auto present = present_quota(master, flags.argument());
+  TRY(present);
+  QuotaMembers terms;
+  QuotaMembers amounts;
+  for (const std::string key : kQuotaKeys) {
+    const auto asked = std::ranges::find(settings, key, &QuotaMembers::value_type::first);
+    const auto kept = *present ? json_at(**present, key) : std::nullopt;
+    const std::string value = asked != settings.end() ? asked->second
+                              : kept                  ? value_text(*kept)
+                                                      : "null";
+    if (value != "null" && value != "false" && value != "{}")
+      (key == "guarantees" || key == "limits" ? amounts : terms).emplace_back(key, value);
+  }
+  if (!*present && terms.empty() && amounts.empty()) return false;
+  QuotaMembers config = terms;
+  config.insert(config.end(), amounts.begin(), amounts.end());
+  TRY(update_quota(master, flags, config));
+  TRY(confirm_terms(master, flags.argument(), terms, !amounts.empty()));
+  return true;
+}
+
+// Returns false if the role has no quota before and after the change.
+Result<bool> change_quota(MasterQuery& master, const Flags& flags, const QuotaMembers& settings) {
+  QuotaMembers patch = settings;
+  if (flags.has("force")) patch.emplace_back("force", "true");
+  const auto done = master.patch("/quota/" + percent_encoded(flags.argument()), json_object(patch));
+  if (done) return true;
+  const bool is_unknown_page = api::classify_error(done.error().message) == ErrorKind::Unsupported;
+  if (master.status() == 405 || (master.status() == 404 && is_unknown_page))
+    return replace_quota(master, flags, settings);
+  if (master.status() == 404) return false;
+  return refuse(done.error().message);
+}
+
 Result<std::string> set_quota(MasterQuery& master, const Flags& flags) {
-  constexpr std::array kParts{"guarantee", "limit", "lend", "priority", "priority-max"};
-  if (std::none_of(kParts.begin(), kParts.end(),
-                   [&](const char* part) { return flags.has(part) || flags.get(part); })) {
+  const auto settings = asked_settings(flags);
+  TRY(settings);
+  if (settings->empty()) {
     return refuse(
         "missing quota; expected --guarantee, --limit, --lend, --priority or --priority-max");
   }
-  const auto present = present_quota(master, flags.argument());
-  TRY(present);
-  const auto terms = preemption_terms(flags, *present);
-  TRY(terms);
-  QuotaMembers config = *terms;
-  bool has_amounts = false;
-  for (const std::string name : {"guarantee", "limit"}) {
-    const std::string kept = *present ? quota_text(**present, name + "s") : "none";
-    const auto json = quota_json("--" + name, flags.get(name).value_or(kept));
-    TRY(json);
-    config.emplace_back(name + "s", *json);
-    has_amounts = has_amounts || *json != "{}";
-  }
-  TRY(update_quota(master, flags, config));
-  TRY(confirm_terms(master, flags.argument(), *terms, has_amounts));
+  TRY(change_quota(master, flags, *settings));
   return report_line("Set the quota of the role " + flags.argument());
 }
 
 Result<std::string> remove_quota(MasterQuery& master, const Flags& flags) {
-  const auto present = present_quota(master, flags.argument());
-  TRY(present);
-  if (!*present) {
+  QuotaMembers settings;
+  for (const char* const key : kQuotaKeys) settings.emplace_back(key, "null");
+  const auto had_quota = change_quota(master, flags, settings);
+  TRY(had_quota);
+  if (!*had_quota)
     return refuse("the role '" + flags.argument() + "' has no quota; see `meseta quota`");
-  }
-  TRY(update_quota(master, flags, {}));
   return report_line("Removed the quota of the role " + flags.argument());
 }
 
@@ -248,8 +280,8 @@ std::vector<Command> quota_commands() {
            .argument = "ROLE",
            .summary = "Set the guarantee, the limit or the priorities of a role.",
            .about =
-               "They include the roles below it. Other settings stay only if you may read the "
-               "quota. Tasks are ended for a loan or a priority only by masters with --preemption.",
+               "They include the roles below it. Settings that no flag names stay as they "
+               "are. Tasks are ended for a loan or a priority only by masters with --preemption.",
            .flags = {quota_flag("guarantee", "Resources to keep free for the role"),
                      quota_flag("limit", "Most resources that the role may consume"),
                      {.name = "lend",

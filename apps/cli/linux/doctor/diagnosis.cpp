@@ -44,6 +44,7 @@ class Examination {
       check_key(one);
       check_store(one);
       check_backup(one);
+      note_key_of_backups(one);
       if (!one.conditions) skip("the conditions of daemons, which a master has not told");
       for (const SeenCondition& seen : one.conditions.value_or(std::vector<SeenCondition>()))
         add_condition(seen);
@@ -197,6 +198,13 @@ class Examination {
       add("store_compaction", one.name, "etcd has never been compacted, so it will fill up",
           "Start etcd with --auto-compaction-retention 1h.");
     }
+  }
+
+  void note_key_of_backups(const DaemonReadings& one) {
+    if (one.metric("master/services_with_secrets").value_or(0) == 0) return;
+    diagnosis_.notes.push_back({"backup_key", one.name,
+                                "services have secrets, so backups need the masters' key",
+                                "keep a copy of secrets.key", "warning"});
   }
 
   void check_backup(const DaemonReadings& one) {

@@ -129,7 +129,10 @@ Result<DryRunReport> simulate_change(const Flags& flags, SchedulerLink& link,
       },
       change.framework_id, Time{utc_now()});
   TRY(cluster);
-  if (const auto page = master->get("/abilities")) change.abilities = cluster_abilities_from(*page);
+  if (const auto page = master->get("/abilities")) {
+    change.abilities = cluster_abilities_from(*page);
+    change.limits = quota_limits_from(*page);
+  }
   const auto outcome = planning::try_change(*cluster, std::move(change));
   TRY(outcome);
   return report_of(*outcome, *cluster);

@@ -21,9 +21,8 @@ Result<std::string> find_scheduler(MasterQuery& master, const std::string& name)
   const auto page = master.summary("frameworks", "/state-summary");
   TRY(page);
   std::vector<std::string> connected;
-  for (const Json framework : list_in(*page, "frameworks")) {
-    if (text_in(framework, "name") != name || !is_set(framework, "connected")) continue;
-    connected.push_back(text_in(framework, "id"));
+  for (const Json framework : frameworks_named(*page, name)) {
+    if (is_set(framework, "connected")) connected.push_back(text_in(framework, "id"));
   }
   return connected.size() == 1 ? connected.front() : find_framework(master, name);
 }

@@ -39,7 +39,7 @@ std::string other_scheduler(const MasterQuery& masters, const std::string& name)
   }
   MasterQuery master = masters.copy();
   for (const Json brief : list_in(*summary, "frameworks")) {
-    if (text_in(brief, "name") != name) continue;
+    if (text_in(brief, "name") != name || is_set(brief, "other_team")) continue;
     const auto page = master.get(
         "/frameworks", "task_limit=1&framework_id=" + percent_encoded(text_in(brief, "id")));
     for (const Json framework : page ? list_in(*page, "frameworks") : std::vector<Json>()) {

@@ -11,7 +11,7 @@
 #include <tuple>
 
 #include "backends/linux/containers/archive/file_attributes.hpp"
-#include "backends/linux/containers/archive/open_inside.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -40,9 +40,9 @@ TreeEntry entry_of(const std::string& path, const Status& about) {
 // It does not wait, as the file may have become a pipe.
 Descriptor open_to_read(int folder, const char* name, int flags) {
   flags |= O_RDONLY | O_NONBLOCK | O_NOCTTY;
-  Descriptor file = open_inside(folder, name, flags | O_NOATIME);
+  Descriptor file = open_within(folder, name, flags | O_NOATIME | O_NOFOLLOW, kInMountWithoutLinks);
   if (file.get() >= 0 || errno != EPERM) return file;
-  return open_inside(folder, name, flags);
+  return open_within(folder, name, flags | O_NOFOLLOW, kInMountWithoutLinks);
 }
 
 // Small files would each wait for the disk, if it got their reads one by one.

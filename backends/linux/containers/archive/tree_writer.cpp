@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "backends/linux/containers/archive/file_attributes.hpp"
-#include "backends/linux/containers/archive/open_inside.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -112,13 +112,14 @@ Result<void> TreeWriter::go_to(const std::vector<std::string>& names, bool repla
 }
 
 Result<void> TreeWriter::enter(int above, const std::string& name, bool is_new) {
-  Level level{.name = name,
-              .folder = open_inside(above, name.c_str(), O_RDONLY | O_DIRECTORY),
-              .wanted = {.mode = S_IFDIR | 0755,
-                         .uid = geteuid(),
-                         .gid = getegid(),
-                         .modified = {0, UTIME_OMIT},
-                         .accessed = {0, UTIME_OMIT}}};
+  Level level{
+      .name = name,
+      .folder = open_within(above, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, kInMountWithoutLinks),
+      .wanted = {.mode = S_IFDIR | 0755,
+                 .uid = geteuid(),
+                 .gid = getegid(),
+                 .modified = {0, UTIME_OMIT},
+                 .accessed = {0, UTIME_OMIT}}};
   const int folder = level.folder.get();
   if (folder < 0) return refuse_by_errno(path_, "open a folder");
   if (!is_new) {
@@ -173,7 +174,8 @@ Result<void> TreeWriter::add_folder(TreeEntry entry) {
 Result<void> TreeWriter::add_file(const char* name, const TreeEntry& entry, const ReadData& read) {
   Descriptor file;
   const auto create = [&] {
-    file = open_inside(here(), name, O_WRONLY | O_CREAT | O_EXCL);
+    file =
+        open_within(here(), name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, kInMountWithoutLinks);
     return file.get() >= 0;
   };
   if (!make(name, create)) return refuse_by_errno(path_, "make the file");
@@ -191,7 +193,8 @@ Result<void> TreeWriter::add_hard_link(const char* name, const TreeEntry& entry,
   const std::vector<std::string> names = names_of_path(entry.target);
   Descriptor above(dup(levels_.front().folder.get()));
   for (std::size_t i = 0; i + 1 < names.size() && above.get() >= 0; ++i)
-    above = open_inside(above.get(), names[i].c_str(), O_PATH | O_DIRECTORY);
+    above =
+        open_within(above.get(), names[i], O_PATH | O_DIRECTORY | O_NOFOLLOW, kInMountWithoutLinks);
   const char* const first = names.empty() ? "." : names.back().c_str();
   struct stat about {};
   if (fstatat(above.get(), first, &about, AT_SYMLINK_NOFOLLOW) != 0 || S_ISDIR(about.st_mode)) {
@@ -203,7 +206,8 @@ Result<void> TreeWriter::add_hard_link(const char* name, const TreeEntry& entry,
   if (entry.size == 0 || !S_ISREG(about.st_mode)) return {};
   // In cpio the data come with the last name.
   if (!runs_as_root()) fchmodat(here(), name, S_IRUSR | S_IWUSR, 0);
-  const Descriptor file = open_inside(here(), name, O_WRONLY | O_TRUNC);
+  const Descriptor file =
+      open_within(here(), name, O_WRONLY | O_TRUNC | O_NOFOLLOW, kInMountWithoutLinks);
   if (file.get() < 0) return refuse_by_errno(path_, "write it");
   TRY(fill(file.get(), entry, read));
   const char* const failed = set_all_of(file.get(), entry);
@@ -230,7 +234,8 @@ Result<void> TreeWriter::add_symbolic_link(const char* name, const TreeEntry& en
 Result<void> TreeWriter::add_pipe(const char* name, const TreeEntry& entry) {
   if (!make(name, [&] { return mkfifoat(here(), name, 0600) == 0; }))
     return refuse_by_errno(path_, "make the pipe");
-  const Descriptor pipe = open_inside(here(), name, O_RDONLY | O_NONBLOCK);
+  const Descriptor pipe =
+      open_within(here(), name, O_RDONLY | O_NONBLOCK | O_NOFOLLOW, kInMountWithoutLinks);
   const char* const failed = pipe.get() < 0 ? "open it" : set_all_of(pipe.get(), entry);
   return failed == nullptr ? count_blocks_of(name, 0) : refuse_by_errno(path_, failed);
 }

@@ -210,6 +210,37 @@ Result<void> confine(ContainerPlan& plan, std::uint64_t added) {
   return {};
 }
 
+Result<void> hide_other_sandboxes(const ContainerConfig& container, ContainerPlan& plan) {
+  if (!container.wants.confined || !container.wants.image.empty() || geteuid() != 0) return {};
+  namespace fs = std::filesystem;
+  using Mount = ContainerPlan::Mount;
+  constexpr std::uint64_t kBytesOfMountPoints = 64U << 10U;
+  // The tasks of a group share the sandbox of their executor.
+  const fs::path own = container.parent.empty() ? container.sandbox : container.parent;
+  const fs::path work = container.work;
+  std::error_code error;
+  const fs::path real_own = fs::canonical(own, error);
+  if (error) return refuse("cannot find the sandbox " + own.string() + ": " + error.message());
+  std::vector<Mount> mounts;
+  fs::path hidden;
+  // An operator can have replaced each of these folders by a link to another disk.
+  for (const fs::path& folder :
+       {work.parent_path().filename() == "agents" ? work.parent_path() : work, work,
+        work / "slaves"}) {
+    const fs::path real = fs::canonical(folder, error);
+    if (error) return refuse("cannot find " + folder.string() + ": " + error.message());
+    if (!hidden.empty() && real.native().starts_with(hidden.native() + "/")) continue;
+    if (std::exchange(hidden, real) == real) continue;
+    mounts.push_back({.kind = Mount::Kind::Memory, .target = real, .size = kBytesOfMountPoints});
+    mounts.push_back({.kind = Mount::Kind::Provided,
+                      .source = real_own,
+                      .target = real / own.lexically_relative(folder)});
+  }
+  plan.namespaces |= CLONE_NEWNS;
+  plan.mounts.insert(plan.mounts.begin(), mounts.begin(), mounts.end());
+  return {};
+}
+
 Result<void> hide_volume(const PlannedVolume& volume, const api::Container& wants,
                          const std::optional<Owner>& owner) {
   if (geteuid() != 0) return {};

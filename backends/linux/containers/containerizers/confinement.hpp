@@ -4,6 +4,7 @@
 //     capabilities     Docker's, without MKNOD and NET_RAW, and no new privileges
 //     system calls     as in Docker's default seccomp profile
 //     files            no other user of the machine reaches its sandbox and its volumes
+//     other sandboxes  it sees none, even of tasks that run as its own user
 //
 // A device file in a volume would outlast the container, and raw sockets would show the traffic of
 // other teams in the machine's network. config_of() adds namespaces of processes and of memory.
@@ -19,6 +20,11 @@ namespace meseta {
 // The capabilities that the task adds, a bit each. Refused if the plan or the agent lacks one.
 [[nodiscard]] Result<std::uint64_t> added_capabilities(const api::Container& wants,
                                                        const ContainerPlan& plan);
+
+// A task without an image sees the machine's files. This puts an empty folder over those of the
+// agents, and mounts only the task's own sandbox in it. It does nothing for other tasks.
+[[nodiscard]] Result<void> hide_other_sandboxes(const ContainerConfig& container,
+                                                ContainerPlan& plan);
 
 // Root in an image can make a set-uid program in its folders, and open these to all. So this closes
 // the folders above them. Call it for each container, as others may need to pass there.

@@ -18,6 +18,7 @@
 #include "backends/linux/containers/common/helper_variables.hpp"
 #include "backends/linux/containers/common/init_folder.hpp"
 #include "backends/linux/containers/common/init_protocol.hpp"
+#include "backends/linux/containers/containerizers/confinement.hpp"
 #include "backends/linux/containers/containerizers/fetch_command.hpp"
 #include "backends/linux/containers/secrets/container_secrets.hpp"
 #include "backends/linux/containers/volumes/volume_places.hpp"
@@ -134,6 +135,7 @@ Result<void> InitStart::write_plan() {
   if (!launch.container.persistent.empty() || !launch.container.places.empty())
     plan_persistent_volumes(launch.container, plan);
   hide_secrets_folder(launch.sandboxes.secrets_folder, launch.container, plan);
+  TRY(hide_other_sandboxes(launch.container, plan));
   if (const auto& size = launch.container.wants.terminal) {
     plan.terminal = window_size_text(size->rows, size->columns);
   }

@@ -3,7 +3,6 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <linux/magic.h>
-#include <linux/openat2.h>
 #include <sys/vfs.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -17,6 +16,7 @@
 #include "backends/linux/containers/init/mount_calls.hpp"
 #include "backends/linux/containers/init/program.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta::init {
 
@@ -52,8 +52,7 @@ std::string text_of_process(pid_t process, const char* name) {
   const Descriptor all(open("/proc", O_PATH | O_DIRECTORY | O_CLOEXEC));
   struct statfs about {};
   if (fstatfs(all.get(), &about) != 0 || about.f_type != PROC_SUPER_MAGIC) return {};
-  return rest_of(
-      open_beneath(all.get(), path.c_str(), O_RDONLY, RESOLVE_NO_XDEV | RESOLVE_NO_SYMLINKS));
+  return rest_of(open_within(all.get(), path, O_RDONLY, kInMountWithoutLinks).release());
 }
 
 void ask_others(pid_t group, int signal) {

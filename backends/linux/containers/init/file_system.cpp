@@ -2,14 +2,15 @@
 
 #include <fcntl.h>
 #include <grp.h>
-#include <linux/openat2.h>
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
+#include <climits>
 #include <string>
 #include <utility>
 #include <vector>
@@ -24,6 +25,7 @@
 #include "backends/linux/containers/init/root_files.hpp"
 #include "backends/linux/containers/init/system_folders.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta::init {
 
@@ -42,7 +44,7 @@ int open_on_host(const ContainerPlan& plan, const std::string& path, const Ids& 
 // image, a task of another user than root owns it, as it may be unknown there.
 struct stat model_for(const ContainerPlan& plan, const Mount& mount, int root,
                       const struct stat& sandbox) {
-  const Descriptor replaced(open_beneath(root, mount.target.c_str(), O_PATH, RESOLVE_IN_ROOT));
+  const Descriptor replaced = open_within(root, mount.target, O_PATH, RESOLVE_IN_ROOT);
   struct stat like = sandbox;
   const bool found = fstat(replaced.get(), &like) == 0;
   if (plan.layers.empty()) return like;
@@ -61,8 +63,7 @@ int make_as(const Ids& owner, int folder, const std::string& path) {
 
 // Follows no link: the owner of the sandbox can put links there at any moment.
 int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
-  constexpr std::uint64_t kThere = RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS;
-  const int found = open_beneath(AT_FDCWD, mount.source.c_str(), O_PATH, kThere);
+  const int found = open_within(AT_FDCWD, mount.source, O_PATH, kBelowWithoutLinks).release();
   if (found >= 0 || errno != ENOENT) return found;
   struct stat sandbox {};
   if (stat(".", &sandbox) != 0) return -1;
@@ -74,10 +75,11 @@ int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
   const std::string name = path.substr(slash + 1);
   if (above < 0) return -1;
   if (mkdirat(above, name.c_str(), 0700) != 0) {  // A task that shares the sandbox can be first.
-    return errno == EEXIST ? open_beneath(Descriptor(above).get(), name.c_str(), O_PATH, kThere)
-                           : -1;
+    return errno == EEXIST
+               ? open_within(Descriptor(above).get(), name, O_PATH, kBelowWithoutLinks).release()
+               : -1;
   }
-  const int made = open_beneath(above, name.c_str(), O_RDONLY | O_DIRECTORY, kThere);
+  const int made = open_within(above, name, O_RDONLY | O_DIRECTORY, kBelowWithoutLinks).release();
   close(above);
   const bool alike = made >= 0 && fchown(made, like.st_uid, like.st_gid) == 0 &&
                      fchmod(made, like.st_mode & 07777U) == 0;
@@ -167,7 +169,7 @@ int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int
 int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root,
                 bool is_folder) {
   const auto find = [&](const std::string& path) {
-    return open_beneath(root, path.c_str(), O_PATH, RESOLVE_IN_ROOT);
+    return open_within(root, path, O_PATH, RESOLVE_IN_ROOT).release();
   };
   const auto make = [&](const Descriptor& folder, const std::string& path) {
     const FileUser user(owner.uid, owner.gid);
@@ -200,6 +202,14 @@ void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& roo
   }
 }
 
+// If the sandbox is mounted again at its own path, the working folder must move to the new mount.
+// The old one leads to what the new one hides, and lacks the mounts that follow.
+void follow_sandbox(const Mount& mount, const ErrorPipe& errors) {
+  if (mount.kind != Mount::Kind::Provided || mount.source != mount.target) return;
+  std::array<char, PATH_MAX> here{};
+  errors.check(getcwd(here.data(), here.size()) != nullptr && chdir(here.data()) == 0, "sandbox");
+}
+
 void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const ErrorPipe& errors) {
   const bool image = !plan.layers.empty();
   OwnRoot own(root, owner);
@@ -223,6 +233,7 @@ void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const Erro
                                           : ": a file cannot replace a folder"));
     }
     errors.check(attach(tree.get(), target.get()) == 0, mount->target);
+    if (!image) follow_sandbox(*mount, errors);
     if (image) arrange(plan, mount->kind, tree.get(), own, errors);
     if (image && mount->kind == Mount::Kind::Sys) add_device_files(plan, owner, root, own, errors);
   }
@@ -292,7 +303,7 @@ void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const Err
 void protect_root(const ContainerPlan& plan, const ErrorPipe& errors) {
   if (!plan.read_only_root || plan.layers.empty()) return;
   for (const std::string& path : plan.image.volumes) {
-    const Descriptor folder(open_beneath(AT_FDCWD, path.c_str(), O_PATH, RESOLVE_NO_MAGICLINKS));
+    const Descriptor folder = open_within(AT_FDCWD, path, O_PATH, RESOLVE_NO_MAGICLINKS);
     const Descriptor tree(copy_tree(folder.get(), "", 0, false));
     errors.check(tree.get() >= 0 && attach(tree.get(), folder.get()) == 0, path);
   }

@@ -1,7 +1,6 @@
 #include "backends/linux/containers/init/image.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/utsname.h>
@@ -25,6 +24,7 @@
 #include "backends/linux/containers/init/mount_calls.hpp"
 #include "backends/linux/containers/init/program.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 #include "backends/linux/io/os/signal_name.hpp"
 
 namespace meseta::init {
@@ -62,8 +62,8 @@ std::string home_of(uid_t user, const Ids& owner) {
   const FileUser rights(owner.uid, owner.gid);
   struct stat about {};
   if (stat("/etc/passwd", &about) != 0 || !S_ISREG(about.st_mode)) return "/";
-  const Descriptor file(open_beneath(AT_FDCWD, "/etc/passwd", O_RDONLY | O_NONBLOCK | O_NOCTTY,
-                                     RESOLVE_NO_MAGICLINKS));
+  const Descriptor file =
+      open_within(AT_FDCWD, "/etc/passwd", O_RDONLY | O_NONBLOCK | O_NOCTTY, RESOLVE_NO_MAGICLINKS);
   std::string text(static_cast<std::size_t>(std::min(about.st_size, kBytesMax)), '\n');
   if (read(file.get(), text.data(), text.size()) < 0) return "/";
   for (const std::string_view line : parts_of(text, '\n')) {

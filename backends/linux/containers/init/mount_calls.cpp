@@ -1,7 +1,6 @@
 #include "backends/linux/containers/init/mount_calls.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -11,15 +10,6 @@
 #include "backends/linux/io/os/descriptor.hpp"
 
 namespace meseta::init {
-
-int open_beneath(int folder, const char* path, std::uint64_t flags, std::uint64_t resolve) {
-  const open_how how{.flags = flags | O_CLOEXEC, .mode = 0, .resolve = resolve};
-  // The kernel gives up at a `..` if anything on the host is mounted or renamed meanwhile.
-  for (int attempts = 100;; --attempts) {
-    const auto file = static_cast<int>(syscall(SYS_openat2, folder, path, &how, sizeof how));
-    if (file >= 0 || errno != EAGAIN || attempts == 0) return file;
-  }
-}
 
 int new_file_system(const char* type, const std::vector<std::string>& options,
                     unsigned attributes) {

@@ -12,9 +12,6 @@ namespace meseta::init {
 inline constexpr unsigned kHarmless = MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV;
 inline constexpr unsigned kNoPrograms = kHarmless | MOUNT_ATTR_NOEXEC;
 
-// openat2(2).
-[[nodiscard]] int open_beneath(int folder, const char* path, std::uint64_t flags,
-                               std::uint64_t resolve);
 [[nodiscard]] bool is_folder(int file);
 
 // A file system that is not mounted yet. `options`: `name`, `value`, ...

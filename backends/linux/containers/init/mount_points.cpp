@@ -1,7 +1,6 @@
 #include "backends/linux/containers/init/mount_points.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -15,6 +14,7 @@
 #include "backends/linux/containers/init/file_user.hpp"
 #include "backends/linux/containers/init/mount_calls.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta::init {
 
@@ -27,8 +27,7 @@ int make_entry(int folder, const std::string& name, bool is_folder, mode_t mode,
   const int made = is_folder ? mkdirat(folder, name.c_str(), mode)
                              : mknodat(folder, name.c_str(), S_IFREG | 0644, 0);
   const int reason = errno;
-  const int entry =
-      open_beneath(folder, name.c_str(), O_PATH | flags, RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS);
+  const int entry = open_within(folder, name, O_PATH | flags, kBelowWithoutLinks).release();
   if (entry < 0 && errno == ENOENT && made != 0) errno = reason;
   return entry;
 }
@@ -59,8 +58,7 @@ int make_folders(const std::string& path) {
     begin += name.size() + 1;
     if (name.empty()) continue;
     if (mkdirat(at.get(), name.c_str(), 0755) != 0 && errno != EEXIST) return -1;
-    at = Descriptor(
-        open_beneath(at.get(), name.c_str(), O_PATH | O_DIRECTORY, RESOLVE_NO_MAGICLINKS));
+    at = open_within(at.get(), name, O_PATH | O_DIRECTORY, RESOLVE_NO_MAGICLINKS);
   }
   return at.release();
 }

@@ -1,7 +1,6 @@
 #include "backends/linux/containers/init/named_volumes.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 
@@ -17,6 +16,7 @@
 #include "backends/linux/containers/init/persistent_volumes.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta::init {
 
@@ -29,7 +29,7 @@ Descriptor open_in_image(const ContainerPlan& plan, const std::string& target, c
                          int root) {
   if (plan.layers.empty() || !target.starts_with('/')) return Descriptor();
   const FileUser rights(owner.uid, owner.gid);
-  return Descriptor(open_beneath(root, target.c_str(), O_RDONLY | O_DIRECTORY, RESOLVE_IN_ROOT));
+  return open_within(root, target, O_RDONLY | O_DIRECTORY, RESOLVE_IN_ROOT);
 }
 
 void fill_volume(const ContainerPlan& plan, const ContainerPlan::Mount& mount, const Ids& owner,

@@ -2,7 +2,6 @@
 
 #include <dirent.h>
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sched.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -16,6 +15,7 @@
 #include "backends/linux/containers/init/mount_points.hpp"
 #include "backends/linux/containers/init/volume_owner.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta::init {
 
@@ -84,14 +84,14 @@ bool is_data_folder(const ContainerPlan& plan, const PlannedVolume& volume) {
 }
 
 int open_volume(const PlannedVolume& volume) {
-  return open_beneath(AT_FDCWD, volume.source().c_str(), O_PATH, RESOLVE_NO_SYMLINKS);
+  return open_within(AT_FDCWD, volume.source(), O_PATH, RESOLVE_NO_SYMLINKS).release();
 }
 
 Descriptor open_subpath(const PlannedVolume& volume) {
   const Descriptor whole(open_volume(volume));
   if (whole.get() < 0) return Descriptor();
-  return Descriptor(open_beneath(whole.get(), volume.subpath.c_str(), O_RDONLY | O_DIRECTORY,
-                                 RESOLVE_BENEATH | RESOLVE_NO_MAGICLINKS | RESOLVE_NO_XDEV));
+  return open_within(whole.get(), volume.subpath, O_RDONLY | O_DIRECTORY,
+                     RESOLVE_BENEATH | RESOLVE_NO_MAGICLINKS | RESOLVE_NO_XDEV);
 }
 
 std::string subpath_error(const PlannedVolume& volume) {
@@ -110,8 +110,8 @@ std::string prepare_volume(const ContainerPlan& plan, const PlannedVolume& volum
     return volume.error(what + ": " + (errno == ELOOP ? "expected no link" : strerror(errno)));
   };
   const std::string closed = "cannot open it to user " + std::to_string(user.uid);
-  const Descriptor whole(
-      open_beneath(AT_FDCWD, volume.folder.c_str(), O_PATH | O_DIRECTORY, RESOLVE_NO_SYMLINKS));
+  const Descriptor whole =
+      open_within(AT_FDCWD, volume.folder, O_PATH | O_DIRECTORY, RESOLVE_NO_SYMLINKS);
   if (whole.get() < 0) return failed(volume.folder);
   if (!is_data_folder(plan, volume) && !open_volume_to(user, volume, whole.get()))
     return failed(closed);

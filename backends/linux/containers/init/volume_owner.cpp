@@ -2,7 +2,6 @@
 
 #include <endian.h>
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <linux/posix_acl.h>
 #include <linux/posix_acl_xattr.h>
 #include <sys/file.h>
@@ -20,6 +19,7 @@
 #include "backends/linux/containers/init/mount_calls.hpp"
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta::init {
 
@@ -65,7 +65,7 @@ bool add_to_list(const char* name, const std::string& path, const struct stat& f
 void give_files_below(const std::string& folder, const struct stat& before, const Ids& user) {
   const auto give = [&](int above, const char* name, const struct stat& seen) {
     if (above == AT_FDCWD || seen.st_uid != before.st_uid) return;
-    const Descriptor file(open_beneath(above, name, O_PATH | O_NOFOLLOW, RESOLVE_NO_XDEV));
+    const Descriptor file = open_within(above, name, O_PATH | O_NOFOLLOW, RESOLVE_NO_XDEV);
     struct stat about {};
     if (fstat(file.get(), &about) != 0 || about.st_uid != before.st_uid || S_ISCHR(about.st_mode) ||
         S_ISBLK(about.st_mode) || (!S_ISDIR(about.st_mode) && about.st_nlink > 1)) {

@@ -1,7 +1,6 @@
 #include "backends/linux/containers/launcher/executor_volumes.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sched.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -24,6 +23,7 @@
 #include "backends/linux/containers/init/persistent_volumes.hpp"
 #include "backends/linux/containers/volumes/volume_places.hpp"
 #include "backends/linux/io/os/fault_point.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 #include "backends/linux/io/os/processes.hpp"
 #include "backends/linux/io/os/read_file.hpp"
 #include "engine/base/try.hpp"
@@ -38,8 +38,8 @@ using VolumeState = PlannedVolume::State;
 // can make `path` lead anywhere. Returns `errno`, or 0.
 int attach_in_container(int process, int tree, const std::string& path, const struct stat& point) {
   if (unshare(CLONE_FS) != 0 || setns(process, CLONE_NEWNS) != 0) return errno;
-  const Descriptor target(init::open_beneath(
-      AT_FDCWD, path.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW, RESOLVE_NO_MAGICLINKS));
+  const Descriptor target =
+      open_within(AT_FDCWD, path, O_PATH | O_DIRECTORY | O_NOFOLLOW, RESOLVE_NO_MAGICLINKS);
   struct stat found {};
   if (target.get() < 0 || fstat(target.get(), &found) != 0) return errno;
   if (found.st_dev != point.st_dev || found.st_ino != point.st_ino) return EBUSY;

@@ -62,6 +62,11 @@ void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose pur
     report_check(key, purpose, value);
   };
   if (!check) return answer(std::nullopt);
+  // A stored task has an empty command, which would always pass.
+  if (check->command.is_secret && check->command.words.empty()) {
+    check->command.argv = secret_health_argv(task->second.folder.path());
+    if (check->command.argv.empty()) return answer(std::nullopt);
+  }
   if (!check->command.secrets.empty()) {
     add_check_secrets(task->second.folder.path(), purpose, check->command.environment);
   }

@@ -47,6 +47,7 @@ std::string health_failure(const TaskInfo& task, std::optional<std::int32_t> val
     return failed + "GET " + first_words(check->path.empty() ? "/" : check->path) + " on " + port +
            " got " + (value ? status : "no answer");
   }
+  if (check->command.is_secret) return failed + command_failure({"(sensitive command)"}, value);
   const std::vector<std::string>& words = check->command.argv;
   return failed + command_failure(check->command.shell ? std::vector{words.back()} : words, value);
 }

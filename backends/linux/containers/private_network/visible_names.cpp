@@ -7,6 +7,7 @@
 #include <set>
 
 #include "services/network/ip_range.hpp"
+#include "services/network/name_consent.hpp"
 #include "services/network/network_reach.hpp"
 
 namespace meseta::private_network {
@@ -60,6 +61,7 @@ void add_reached_names(const NetworkEntry& reader, const std::set<std::string>& 
   for (ServiceName& one : all_names_of(entry)) {
     const bool has_dot = one.name.find('.') != std::string::npos;
     if (holds_elsewhere(one, shared) || (has_dot && claimant > Claimant::OwnOwner)) continue;
+    if (claimant == Claimant::Nobody && !services::has_consented(reader, entry, one.name)) continue;
     one.claimant = claimant;
     names.push_back(std::move(one));
   }

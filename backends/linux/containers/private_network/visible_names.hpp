@@ -8,6 +8,7 @@
 //      instance's namespace has that name.
 //   4. A service of another owner has no plain name that a third owner or the instance's owner
 //      claims too, and no alias with a dot. So it cannot take over a name or pose as another host.
+//   5. A name that only `allow` brings can need consent, see services/network/name_consent.hpp.
 #pragma once
 
 #include <span>

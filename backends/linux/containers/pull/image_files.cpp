@@ -2,9 +2,7 @@
 
 #include <archive_entry.h>
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -13,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "backends/linux/io/os/open_within.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -35,11 +34,7 @@ class FolderFiles final : public ImageFiles {
   explicit FolderFiles(Descriptor folder) : folder_(std::move(folder)) {}
 
   Result<NextBytes> open(const std::string& name) const override {
-    open_how how{};
-    how.flags = O_RDONLY | O_NONBLOCK | O_CLOEXEC;
-    how.resolve = RESOLVE_BENEATH;
-    Descriptor file(
-        static_cast<int>(syscall(SYS_openat2, folder_.get(), name.c_str(), &how, sizeof how)));
+    Descriptor file = open_within(folder_.get(), name, O_RDONLY | O_NONBLOCK, RESOLVE_BENEATH);
     struct stat about {};
     if (file.get() < 0 || fstat(file.get(), &about) != 0) return refuse_file(name, strerror(errno));
     if (!S_ISREG(about.st_mode)) return refuse_file(name, "not a regular file");

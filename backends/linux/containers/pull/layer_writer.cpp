@@ -1,9 +1,7 @@
 #include "backends/linux/containers/pull/layer_writer.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/sysmacros.h>
 #include <sys/xattr.h>
 #include <unistd.h>
@@ -16,6 +14,7 @@
 #include "backends/linux/containers/pull/limits.hpp"
 #include "backends/linux/containers/pull/next_bytes.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -30,12 +29,8 @@ constexpr std::size_t kPathMax = 4096;
 
 tl::unexpected<Refusal> refuse_system() { return refuse(strerror(errno)); }
 
-int open_inside(int root, const std::string& path) {
-  open_how how{};
-  how.flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
-  how.resolve = RESOLVE_IN_ROOT;
-  const char* const name = path.empty() ? "." : path.c_str();
-  return static_cast<int>(syscall(SYS_openat2, root, name, &how, sizeof how));
+Descriptor open_folder_of_layer(int root, const std::string& path) {
+  return open_within(root, path.empty() ? "." : path, O_RDONLY | O_DIRECTORY, RESOLVE_IN_ROOT);
 }
 
 bool make_opaque(int folder) { return fsetxattr(folder, "trusted.overlay.opaque", "y", 1, 0) == 0; }
@@ -128,10 +123,10 @@ Result<void> make_file(int folder, const char* name, archive* reader, archive_en
 Result<void> LayerWriter::open_parent(const std::string& path) {
   if (parent_.get() >= 0 && parent_path_ == path) return {};
   parent_path_ = path;
-  parent_ = Descriptor(open_inside(root_, path));
+  parent_ = open_folder_of_layer(root_, path);
   if (parent_.get() >= 0) return {};
   // From the root on, as any of the folders may be missing.
-  Descriptor above(open_inside(root_, ""));
+  Descriptor above = open_folder_of_layer(root_, "");
   for (std::size_t end = 0; end < path.size(); ++end) {
     const std::size_t begin = end;
     end = std::min(path.find('/', begin), path.size());
@@ -139,7 +134,7 @@ Result<void> LayerWriter::open_parent(const std::string& path) {
     const bool hidden = Found(above.get(), name).is_hidden();
     if (hidden) unlinkat(above.get(), name.c_str(), 0);
     const bool made = mkdirat(above.get(), name.c_str(), 0755) == 0;
-    Descriptor next(open_inside(root_, path.substr(0, end)));
+    Descriptor next = open_folder_of_layer(root_, path.substr(0, end));
     if (next.get() < 0 || (made && hidden && !make_opaque(next.get()))) return refuse_system();
     above = std::move(next);
   }
@@ -186,7 +181,7 @@ Result<void> LayerWriter::hide(const Place& place, const std::string& name) cons
 Result<void> LayerWriter::make_folder(const Place& place, archive_entry* entry) {
   Descriptor folder;
   if (place.name.empty()) {
-    folder = Descriptor(open_inside(root_, ""));
+    folder = open_folder_of_layer(root_, "");
   } else {
     const Found found(place.folder, place.name);
     if (found.there && !found.is_folder()) remove(place);
@@ -276,7 +271,7 @@ Result<void> LayerWriter::add(archive* reader, archive_entry* entry) {
 // Files that were written into a folder have changed its time.
 Result<void> LayerWriter::finish() {
   for (const auto& [path, time] : folders_) {
-    const Descriptor folder(open_inside(root_, path));
+    const Descriptor folder = open_folder_of_layer(root_, path);
     const std::array<timespec, 2> both{time, time};
     if (folder.get() >= 0 && futimens(folder.get(), both.data()) != 0) return refuse_system();
   }

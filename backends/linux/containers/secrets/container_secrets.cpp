@@ -24,6 +24,20 @@ namespace meseta {
 
 namespace {
 
+constexpr const char* kHealthCommandFile = "health_command";
+
+// Returns the texts in a file of the container's secrets, each of which ends with a zero byte.
+std::vector<std::string> texts_in_secret_file(const std::string& task, const std::string& name) {
+  const std::string folder = InitFolder(task).plan().secrets;
+  struct stat about {};
+  std::vector<std::string> texts;
+  // If the container has just ended, another user can have made a folder of this name.
+  if (lstat(folder.c_str(), &about) != 0 || about.st_uid != geteuid()) return texts;
+  std::istringstream all(read_file(folder + "/" + name).value_or(""));
+  for (std::string text; std::getline(all, text, '\0');) texts.push_back(text);
+  return texts;
+}
+
 const char* field_of_check(CheckPurpose purpose) {
   return purpose == CheckPurpose::Health ? "health_check" : "check";
 }
@@ -67,6 +81,13 @@ struct SecretPlanner {
     for (const std::string& variable : variables) file.content += variable + '\0';
     add(std::move(file));
     return {};
+  }
+
+  void add_health_command(const std::vector<std::string>& argv) {
+    if (argv.empty()) return;
+    SecretFiles::File file{.name = kHealthCommandFile};
+    for (const std::string& word : argv) file.content += word + '\0';
+    add(std::move(file));
   }
 
   Result<void> add_login(const api::Secret& login) {
@@ -144,6 +165,7 @@ Result<SecretFiles> resolve_secrets(const SandboxOptions& options, const std::st
   TRY(planner.reader.add_variables(command.secrets, command.environment));
   TRY(planner.add_check(CheckPurpose::Health, command.health_secrets));
   TRY(planner.add_check(CheckPurpose::Status, command.check_secrets));
+  planner.add_health_command(command.secret_health_argv);
   TRY(planner.add_login(container.wants.docker.login));
   std::vector<std::string> mounts = container.wants.mounts;
   std::ranges::sort(mounts, std::greater());  // Inner ones take their files first.
@@ -201,12 +223,12 @@ Result<void> write_secret_files(const SecretFiles& secrets, const std::optional<
 
 void add_check_secrets(const std::string& task, CheckPurpose purpose,
                        std::vector<std::string>& environment) {
-  const std::string folder = InitFolder(task).plan().secrets;
-  struct stat about {};
-  // If the container has just ended, another user can have made a folder of this name.
-  if (lstat(folder.c_str(), &about) != 0 || about.st_uid != geteuid()) return;
-  std::istringstream all(read_file(folder + "/" + field_of_check(purpose)).value_or(""));
-  for (std::string variable; std::getline(all, variable, '\0');) environment.push_back(variable);
+  for (std::string& variable : texts_in_secret_file(task, field_of_check(purpose)))
+    environment.push_back(std::move(variable));
+}
+
+std::vector<std::string> secret_health_argv(const std::string& task) {
+  return texts_in_secret_file(task, kHealthCommandFile);
 }
 
 }  // namespace meseta

@@ -32,6 +32,9 @@ namespace meseta {
 void add_check_secrets(const std::string& task, CheckPurpose purpose,
                        std::vector<std::string>& environment);
 
+// Returns Command::secret_health_argv as it was at the launch, or no words if the file is gone.
+[[nodiscard]] std::vector<std::string> secret_health_argv(const std::string& task);
+
 // Covers `folder` with an empty one, if a task of root would see it in a mount namespace of its
 // own.
 void hide_secrets_folder(const std::string& folder, const ContainerConfig& container,

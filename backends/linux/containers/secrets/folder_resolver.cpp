@@ -1,15 +1,14 @@
 #include "backends/linux/containers/secrets/folder_resolver.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 
 #include <cerrno>
 #include <cstring>
 #include <utility>
 
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "text/text_encoding.hpp"
@@ -31,10 +30,8 @@ Result<Descriptor> open_secrets(const std::string& path) {
 // A named pipe must not block.
 Result<Descriptor> open_among_secrets(const Descriptor& folder, const std::string& path,
                                       std::uint64_t resolve) {
-  open_how how{.flags = O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC,
-               .resolve = resolve | RESOLVE_BENEATH};
-  Descriptor file(
-      static_cast<int>(syscall(SYS_openat2, folder.get(), path.c_str(), &how, sizeof how)));
+  Descriptor file =
+      open_within(folder.get(), path, O_RDONLY | O_NONBLOCK | O_NOCTTY, resolve | RESOLVE_BENEATH);
   if (file.get() >= 0) return file;
   if (errno == ENOENT) return refuse("not in --secrets-dir; expected the file ROLE/NAME there");
   if (errno != ELOOP && errno != EXDEV) return refuse(strerror(errno));

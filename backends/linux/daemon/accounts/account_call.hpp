@@ -13,6 +13,10 @@ namespace meseta {
 class IdentityGuard;
 }
 
+namespace meseta {
+class Master;
+}
+
 namespace meseta::accounts {
 
 class MasterUpkeep;
@@ -28,6 +32,7 @@ struct CallParts {
   IdentityGuard& identities;
   const MasterUpkeep& upkeep;
   const std::string& private_range;
+  const Master& master;
 };
 
 struct AccountCall {

@@ -5,6 +5,8 @@
 #include "backends/linux/accounts/token.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "engine/base/try.hpp"
+#include "engine/master/master.hpp"
+#include "engine/resources/text_cursor.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta::accounts {
@@ -17,20 +19,47 @@ constexpr std::int64_t kTokenUsesMax = 1'000'000;
 
 std::string time_text(std::int64_t unix_seconds) { return utc_text(unix_seconds * 1'000'000'000); }
 
+// Writes the limit of a team, and how much of each limited resource it has taken.
+void write_limit(const Account& account, const std::vector<TeamUse>& teams, JsonWriter& json) {
+  if (account.limit.empty()) return;
+  json.key("limit").text(limit_text(account.limit));
+  for (const TeamUse& team : teams) {
+    if (team.terms.name.view() != account.principal) continue;
+    TeamLimit used;
+    for (const auto& [name, limit] : amounts_of(account.limit))
+      used[std::string(name.view())] = team.used.get(name);
+    json.key("used").text(limit_text(used));
+  }
+}
+
+// A mistyped name would set a limit that limits nothing.
+Result<void> check_resources_exist(const Master& master, const std::string& text) {
+  for (const auto& [name, amount] : amounts_of(changed_limit({}, text).value_or(TeamLimit()))) {
+    if (name.is_known() ||
+        (master.leading() && master.allocator()->capacity().get(name) > Quantity{}))
+      continue;
+    return refuse("--resources: no agent has the resource " + quote_input(name.view()) +
+                  "; expected one such as cpus, mem, disk or gpus");
+  }
+  return {};
+}
+
 void answer_with_self(const CallParts& parts, const Call& call, const std::string& principal) {
   const Account* const account = parts.keeper.accounts().find(principal);
   if (account == nullptr) return call->fail({{"The caller has no account"}, ErrorKind::NotFound});
   call->answer([&](JsonWriter& json) {
     json.key("name").text(principal);
     write_rights(account->rights, json);
+    if (!account->limit.empty()) write_limit(*account, parts.master.team_use(), json);
     write_names("masters", notice_of(parts.keeper.accounts()).masters, json);
   });
 }
 
-void write_account(const Account& account, JsonWriter& json) {
+void write_account(const Account& account, const std::vector<TeamUse>& teams, JsonWriter& json) {
   json.open_object();
   json.key("name").text(account.principal);
   write_rights(account.rights, json);
+  write_limit(account, teams, json);
   json.key("logins").open_array();
   for (const Login& login : account.logins) {
     json.open_object(JsonWriter::Shape::Flat);
@@ -66,10 +95,11 @@ Result<Invitation> asked_invitation(const CallParts& parts, const Call& call) {
 
 void list_accounts(const CallParts& parts, const Call& call) {
   const Accounts& accounts = parts.keeper.accounts();
+  const std::vector<TeamUse> teams = parts.master.team_use();
   call->answer([&](JsonWriter& json) {
     json.key("accounts").open_array();
     for (const auto& [principal, account] : accounts.all) {
-      if (!is_machine(account->rights.role)) write_account(*account, json);
+      if (!is_machine(account->rights.role)) write_account(*account, teams, json);
     }
     json.close();
     json.key("tokens").open_array();
@@ -102,6 +132,19 @@ void set_account(const CallParts& parts, const Call& call) {
       parts.keeper, call, [=](Accounts& accounts) { return accounts.set(name, *rights); },
       [=] {
         call->log(parts.log, name + ": " + described(*rights));
+        answer_with_self(parts, call, name);
+      });
+}
+
+void limit_account(const CallParts& parts, const Call& call) {
+  const std::string name = call->text("name");
+  const std::string text = call->text("resources");
+  if (const auto exist = check_resources_exist(parts.master, text); !exist)
+    return call->fail({exist.error(), ErrorKind::Invalid});
+  change_then(
+      parts.keeper, call, [=](Accounts& accounts) { return accounts.change_limit(name, text); },
+      [=] {
+        call->log(parts.log, name + ": " + text);
         answer_with_self(parts, call, name);
       });
 }
@@ -184,7 +227,8 @@ Result<std::string> ticket_for(const CallParts& parts, const HttpRequest& reques
                         .role = account->rights.role,
                         .owners = owners_of(*account),
                         .server = agent,
-                        .ends = unix_now() + Ticket::kSeconds},
+                        .ends = unix_now() + Ticket::kSeconds,
+                        .private_network = account->rights.private_network},
                        parts.authority);
 }
 

@@ -9,6 +9,7 @@ namespace meseta::accounts {
 void list_accounts(const CallParts& parts, const Call& call);
 void copy_accounts(const CallParts& parts, const Call& call);
 void set_account(const CallParts& parts, const Call& call);
+void limit_account(const CallParts& parts, const Call& call);
 void remove_account(const CallParts& parts, const Call& call);
 void make_token(const CallParts& parts, const Call& call);
 void revoke(const CallParts& parts, const Call& call);

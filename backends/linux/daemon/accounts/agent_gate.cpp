@@ -94,7 +94,7 @@ AgentGate::AgentGate(Options options)
   renew();
 }
 
-std::optional<HttpResponse> AgentGate::admit(std::string_view path, HttpRequest& head) {
+std::optional<HttpResponse> AgentGate::admit(const Route& route, HttpRequest& head) {
   std::optional<Role> role;
   std::string why = "An agent takes only tickets of the leader, and the role metrics";
   if (const auto given = basic_credential(head.credentials("Basic"))) {
@@ -104,7 +104,7 @@ std::optional<HttpResponse> AgentGate::admit(std::string_view path, HttpRequest&
       role = Role::Metrics;
       head.principal = principal;
     }
-  } else if (path != "/api/v1/executor" && !head.credentials("Bearer").empty()) {
+  } else if (route.handler != Handler::Executors && !head.credentials("Bearer").empty()) {
     auto ticket = tickets_.read(head.credentials("Bearer"), unix_now());
     if (!ticket || has_name(notice_.revoked, ticket->login)) {
       why = ticket ? "The login was revoked" : ticket.error().message;
@@ -112,11 +112,12 @@ std::optional<HttpResponse> AgentGate::admit(std::string_view path, HttpRequest&
       role = ticket->role;
       head.principal = ticket->principal;
       head.login = ticket->login;
+      head.needs_private_network = ticket->private_network;
       if (role != Role::Admin)
         head.owners = std::make_shared<const Names>(std::move(ticket->owners));
     }
   }
-  return refusal(Server::Agent, path, role, why);
+  return refusal(route, role, why);
 }
 
 void AgentGate::take_notice(const std::string& text) {

@@ -34,8 +34,7 @@ class AgentGate final : public Gate {
   // It must outlive the run of the reactor, and the references must outlive it.
   explicit AgentGate(Options options);
 
-  [[nodiscard]] std::optional<HttpResponse> admit(std::string_view path,
-                                                  HttpRequest& head) override;
+  [[nodiscard]] std::optional<HttpResponse> admit(const Route& route, HttpRequest& head) override;
   [[nodiscard]] bool has_moved() const { return !new_ip_.empty(); }
 
  private:

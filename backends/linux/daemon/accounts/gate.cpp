@@ -2,10 +2,9 @@
 
 namespace meseta::accounts {
 
-std::optional<HttpResponse> Gate::refusal(Server server, std::string_view path,
-                                          std::optional<Role> role,
+std::optional<HttpResponse> Gate::refusal(const Route& route, std::optional<Role> role,
                                           const std::string& why_unknown) {
-  if (admits(server, path, role)) return std::nullopt;
+  if (route.admits(role)) return std::nullopt;
   if (role) {
     return refused(403, "Not authorized: an account of the role " + std::string(name_of(*role)) +
                             " may not use this route; an admin can");

@@ -4,7 +4,6 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "backends/linux/accounts/routes.hpp"
 #include "backends/linux/daemon/accounts/open_streams.hpp"
@@ -18,14 +17,14 @@ class Gate {
   Gate& operator=(const Gate&) = delete;
   virtual ~Gate() = default;
 
-  // Sets the principal in `head`, and returns the refusal, if any. `path`: see route_of().
-  [[nodiscard]] virtual std::optional<HttpResponse> admit(std::string_view path,
+  // Sets the principal in `head`, and returns the refusal, if any.
+  [[nodiscard]] virtual std::optional<HttpResponse> admit(const Route& route,
                                                           HttpRequest& head) = 0;
   [[nodiscard]] OpenStreams& streams() { return streams_; }
 
  protected:
   // `why_unknown`: for a client without a role.
-  [[nodiscard]] static std::optional<HttpResponse> refusal(Server server, std::string_view path,
+  [[nodiscard]] static std::optional<HttpResponse> refusal(const Route& route,
                                                            std::optional<Role> role,
                                                            const std::string& why_unknown);
 

@@ -6,6 +6,8 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/accounts/notice.hpp"
+#include "backends/linux/accounts/route_access.hpp"
+#include "backends/linux/accounts/teams.hpp"
 #include "backends/linux/daemon/accounts/account_calls.hpp"
 #include "backends/linux/daemon/accounts/machine_calls.hpp"
 #include "backends/linux/io/net/credentials.hpp"
@@ -38,6 +40,7 @@ constexpr auto kCallRoutes = std::to_array<CallRoute>({
     {"/accounts", "GET", list_accounts},
     {"/accounts/copy", "GET", copy_accounts},
     {"/accounts/set", "POST", set_account},
+    {"/accounts/limit", "POST", limit_account},
     {"/accounts/remove", "POST", remove_account},
     {"/accounts/token", "POST", make_token},
     {"/accounts/revoke", "POST", revoke},
@@ -79,7 +82,8 @@ MasterGate::MasterGate(Options options)
              options_.authority,
              options_.agents.identities(),
              upkeep_,
-             options_.private_range},
+             options_.private_range,
+             options_.master},
       tickets_{options_.authority.certificate, Ticket::kForMasters} {
   options_.agents.guard({.check = std::bind_front(&MasterGate::check_agent, this),
                          .registered = [this](const std::string& principal, AgentId agent) {
@@ -95,7 +99,7 @@ MasterGate::MasterGate(Options options)
   changed(keeper_.accounts());
 }
 
-std::optional<HttpResponse> MasterGate::admit(std::string_view path, HttpRequest& head) {
+std::optional<HttpResponse> MasterGate::admit(const Route& route, HttpRequest& head) {
   std::optional<Role> role;
   std::string why = "Authentication is required: run `meseta login TOKEN`";
   if (const auto given = basic_credential(head.credentials("Basic"))) {
@@ -105,8 +109,7 @@ std::optional<HttpResponse> MasterGate::admit(std::string_view path, HttpRequest
       role = accounts.find(given->principal)->rights.role;
       head.principal = given->principal;
       head.login = Accounts::login_key(given->principal, *login);
-    } else if (path == "/peer" && head.parameter("probe").empty() &&
-               accounts.was_removed(given->secret)) {
+    } else if (need_of(route, head) == Need::Agent && accounts.was_removed(given->secret)) {
       return refused(kRemovedStatus, "This machine was removed from the cluster");
     }
   } else if (const std::string_view bearer = head.credentials("Bearer"); !bearer.empty()) {
@@ -117,8 +120,7 @@ std::optional<HttpResponse> MasterGate::admit(std::string_view path, HttpRequest
       why = ticket.error().message;
     }
   }
-  const bool asks_who_leads = path == "/peer" && !head.parameter("probe").empty();
-  return asks_who_leads ? std::nullopt : refusal(Server::Master, path, role, why);
+  return need_of(route, head) == Need::Nothing ? std::nullopt : refusal(route, role, why);
 }
 
 bool MasterGate::handle(std::string_view path, const HttpRequest& request,
@@ -194,9 +196,20 @@ void MasterGate::changed(const Accounts& before) {
     if (is_machine(account->rights.role) && now.find(principal) == nullptr)
       options_.agents.disconnect(principal);
   }
-  if (!has_other_rights(before, now)) return;
-  static_cast<void>(options_.master.set_acls(options_.master.options().acls));
-  options_.reactor.turn();
+  const bool has_other_teams = send_teams();
+  const bool has_other_acls = has_other_rights(before, now);
+  if (has_other_acls) static_cast<void>(options_.master.set_acls(options_.master.options().acls));
+  if (has_other_acls || (has_other_teams && options_.master.leading())) options_.reactor.turn();
+}
+
+// Returns false if the master has these teams already.
+bool MasterGate::send_teams() {
+  std::vector<TeamTerms> teams = team_terms(keeper_.accounts());
+  if (teams == sent_teams_) return false;
+  sent_teams_ = teams;
+  options_.reactor.loop().post(options_.node, UpdateTeams{std::move(teams)},
+                               options_.reactor.clock().now());
+  return true;
 }
 
 void MasterGate::mark_gone(const std::string& agent, std::function<void()> done) {

@@ -23,6 +23,7 @@ class MasterGate final : public Gate {
     Reactor& reactor;
     EventLog& log;
     Master& master;
+    NodeId node;
     AgentEndpoint& agents;
     OperatorSession& changes;
     AccountPolicy& policy;
@@ -37,8 +38,7 @@ class MasterGate final : public Gate {
   // It must outlive the run of the reactor.
   explicit MasterGate(Options options);
 
-  [[nodiscard]] std::optional<HttpResponse> admit(std::string_view path,
-                                                  HttpRequest& head) override;
+  [[nodiscard]] std::optional<HttpResponse> admit(const Route& route, HttpRequest& head) override;
   // False if the path is none of its own.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
@@ -53,6 +53,7 @@ class MasterGate final : public Gate {
                                          const RegisterAgent& greeting);
   void follow_announced_address(const Account& account, const AgentInfo& info);
   void changed(const Accounts& before);
+  [[nodiscard]] bool send_teams();
   void mark_gone(const std::string& agent, std::function<void()> done);
 
   Options options_;
@@ -60,6 +61,7 @@ class MasterGate final : public Gate {
   MasterUpkeep upkeep_;
   CallParts parts_;
   TicketReader tickets_;
+  std::vector<TeamTerms> sent_teams_;
 };
 
 }  // namespace meseta::accounts

@@ -19,6 +19,7 @@ std::string to_string(const CandidateReport& report) {
   json.key("certificate_ended").boolean(report.certificate_ended);
   json.key("reached").number(report.reached);
   json.key("obstacle").text(report.obstacle.substr(0, kObstacleBytesMax));
+  json.key("key").number(report.key);
   json.close();
   if (text.ends_with('\n')) text.pop_back();
   return text;
@@ -37,7 +38,8 @@ std::optional<CandidateReport> parse_candidate_report(const std::string& text) {
       .can_write = is_set(json, "can_write"),
       .certificate_ended = is_set(json, "certificate_ended"),
       .reached = static_cast<std::uint32_t>(std::clamp<std::int64_t>(reached, 0, UINT32_MAX)),
-      .obstacle = text_in(json, "obstacle")};
+      .obstacle = text_in(json, "obstacle"),
+      .key = static_cast<std::uint32_t>(integer_in(json, "key").value_or(0))};
 }
 
 }  // namespace meseta

@@ -18,8 +18,9 @@ struct CandidateReport {
   bool certificate_ended = false;
   // The agents that ask a standby master for the leader; the leaders that answer a scheduler.
   std::uint32_t reached = 0;
-  std::string obstacle;  // Why it does not lead, although it is or was its turn.
-  bool current = true;   // Not stored. False: the reader cannot tell whether the rest still holds.
+  std::string obstacle;   // Why it does not lead, although it is or was its turn.
+  std::uint32_t key = 0;  // SecretsKey::id(). 0 if it has no key, or its release does not tell.
+  bool current = true;    // Not stored. False: the reader cannot tell whether the rest still holds.
 
   bool operator==(const CandidateReport&) const = default;
 };

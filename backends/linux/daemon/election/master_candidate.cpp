@@ -48,14 +48,14 @@ void MasterCandidate::note_agent_probe(const std::string& process) {
 CandidateReport MasterCandidate::own() const {
   const bool leads = master_.leading();
   const std::string trouble = writes_->trouble();
-  return {
-      .address = options_.address,
-      .version = MESETA_VERSION,
-      .leads = leads,
-      .can_write = trouble.empty(),
-      .certificate_ended = options_.tls && options_.tls->has_ended(),
-      .reached = leads ? 0 : agents_asking_,
-      .obstacle = leads || !other_.empty() || !trouble.empty() ? trouble : election_.obstacle()};
+  return {.address = options_.address,
+          .version = MESETA_VERSION,
+          .leads = leads,
+          .can_write = trouble.empty(),
+          .certificate_ended = options_.tls && options_.tls->has_ended(),
+          .reached = leads ? 0 : agents_asking_,
+          .obstacle = leads || !other_.empty() || !trouble.empty() ? trouble : election_.obstacle(),
+          .key = key_};
 }
 
 void MasterCandidate::review() {
@@ -121,6 +121,17 @@ std::string MasterCandidate::why_no_leader() const {
   }
   const std::string trouble = writes_->trouble();
   return trouble.empty() ? "the masters are electing one" : trouble;
+}
+
+std::string MasterCandidate::key_obstacle() const {
+  if (alone()) return "";
+  if (key_ == 0) return "the leader has no key for secrets";
+  for (const CandidateReport& report : election_.others()) {
+    if (report.key == key_) continue;
+    return "the master " + report.address +
+           (report.key == 0 ? " reports no key for secrets" : " has another key for secrets");
+  }
+  return "";
 }
 
 HttpResponse MasterCandidate::page() const {

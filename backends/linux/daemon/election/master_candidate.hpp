@@ -34,6 +34,7 @@ class MasterCandidate {
                   Options options);
 
   void set_leader(const std::string& other) { other_ = other; }
+  void set_key(std::uint32_t id) { key_ = id; }  // See CandidateReport::key.
   void note_agent_probe(const std::string& process);
   [[nodiscard]] bool alone() const { return options_.alone; }
   [[nodiscard]] const std::shared_ptr<WriteWatch>& writes() const { return writes_; }
@@ -43,6 +44,8 @@ class MasterCandidate {
   [[nodiscard]] const std::string& other() const { return other_; }
   [[nodiscard]] std::string leader() const;         // This one or another. Empty: none.
   [[nodiscard]] std::string why_no_leader() const;  // Empty if there is one.
+  // Names a master that is not known to have this one's key for secrets. Empty if there is none.
+  [[nodiscard]] std::string key_obstacle() const;
   [[nodiscard]] HttpResponse page() const;
 
  private:
@@ -63,6 +66,7 @@ class MasterCandidate {
   Time no_reason_at_;  // When it last had no reason to hand over.
   AgentProbes agent_probes_;
   std::uint32_t agents_asking_ = 0;
+  std::uint32_t key_ = 0;
   std::string other_;
 };
 

@@ -69,11 +69,11 @@ bool DaemonCalls::handle(const HttpRequest& request, CallEncodings encodings,
 
 void DaemonCalls::answer(const api::DaemonCall& call, const HttpRequest& request,
                          api::Encoding encoding, const std::shared_ptr<HttpExchange>& exchange) {
+  if (call.type == DaemonCallType::SetLoggingLevel) {
+    if (auto no = access_.refusal(accounts::Need::Change, request)) return exchange->answer(*no);
+  }
   if (call.type != DaemonCallType::GetHealth && call.type != DaemonCallType::GetVersion) {
-    // As for /logging/toggle, a client that sets the level must also pass as a reader.
-    const bool writes = call.type == DaemonCallType::SetLoggingLevel && logins_.writers.required;
-    const auto identity = (writes ? logins_.writers : logins_.readers).authenticate(request);
-    if (!identity) return exchange->answer(identity.error());
+    if (auto no = access_.refusal(accounts::Need::Read, request)) return exchange->answer(*no);
   }
   const Subject caller = subject_of(request);
   const auto respond = [&](std::string body) {

@@ -9,9 +9,9 @@
 #pragma once
 
 #include <memory>
-#include <utility>
 
 #include "api/daemon_call.hpp"
+#include "backends/linux/accounts/route_access.hpp"
 #include "backends/linux/daemon/pages/daemon_pages.hpp"
 #include "backends/linux/io/net/media_types.hpp"
 
@@ -22,16 +22,12 @@ namespace meseta {
 
 class DaemonCalls {
  public:
-  struct Logins {
-    Login readers;
-    Login writers;
-  };
-
   // All references must outlive it.
-  DaemonCalls(Reactor& reactor, DaemonPages& pages, const Authorizer& authorizer, Logins logins)
-      : reactor_(reactor), pages_(pages), authorizer_(authorizer), logins_(std::move(logins)) {}
+  DaemonCalls(Reactor& reactor, DaemonPages& pages, const Authorizer& authorizer,
+              accounts::RouteAccess access)
+      : reactor_(reactor), pages_(pages), authorizer_(authorizer), access_(access) {}
 
-  [[nodiscard]] const Logins& logins() const { return logins_; }
+  [[nodiscard]] const accounts::RouteAccess& access() const { return access_; }
 
   // False if the request has another call. A path that begins with `/slave(N)` gets the metrics of
   // that agent.
@@ -48,7 +44,7 @@ class DaemonCalls {
   Reactor& reactor_;
   DaemonPages& pages_;
   const Authorizer& authorizer_;
-  Logins logins_;
+  accounts::RouteAccess access_;
 };
 
 }  // namespace meseta

@@ -129,8 +129,8 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
   std::optional<Update> update_;  // Until the master has replied.
 };
 
-SchedulerEndpoint::SchedulerEndpoint(SchedulerGate& gate, Login login)
-    : gate_(gate), master_(gate.options().master), login_(std::move(login)) {
+SchedulerEndpoint::SchedulerEndpoint(SchedulerGate& gate)
+    : gate_(gate), master_(gate.options().master) {
   send_heartbeats();
 }
 
@@ -150,11 +150,6 @@ void SchedulerEndpoint::send_heartbeats() {
 SchedulerEndpoint::Subscription* SchedulerEndpoint::find(FrameworkId framework) const {
   const auto caller = latest_.find(framework);
   return caller == latest_.end() ? nullptr : caller->second;
-}
-
-std::optional<HttpResponse> SchedulerEndpoint::refusal(const HttpRequest& head) const {
-  const Login::Identity identity = login_.authenticate(head);
-  return identity ? std::nullopt : std::optional(identity.error());
 }
 
 bool SchedulerEndpoint::has_session(const HttpRequest& request) const {
@@ -207,9 +202,7 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
                                         const std::shared_ptr<HttpExchange>& exchange,
                                         std::optional<Duration> drain_delay) {
   if (request.method != "POST") return wrong_method(request, "POST");
-  const Login::Identity identity = drain_delay ? Login::Identity() : login_.authenticate(request);
-  if (!identity) return identity.error();
-  const std::optional<std::string>& principal = *identity;
+  const std::optional<std::string> principal = drain_delay ? std::nullopt : request.principal;
   const auto encoding = encoding_of(request);
   if (!encoding) return encoding.error();
   auto call = api::read_scheduler_call(request.body, *encoding, [this](FrameworkId framework) {

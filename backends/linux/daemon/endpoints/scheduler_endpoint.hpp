@@ -13,18 +13,15 @@
 
 #include "backends/linux/daemon/endpoints/scheduler_gate.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
-#include "backends/linux/io/net/login.hpp"
 
 namespace meseta {
 
 class SchedulerEndpoint {
  public:
   // The gate must outlive it.
-  SchedulerEndpoint(SchedulerGate& gate, Login login);
+  explicit SchedulerEndpoint(SchedulerGate& gate);
   ~SchedulerEndpoint();
 
-  // The answer to a framework that must authenticate and has not, before its call is read.
-  [[nodiscard]] std::optional<HttpResponse> refusal(const HttpRequest& head) const;
   // Whether the framework that the call names has a subscription.
   [[nodiscard]] bool has_session(const HttpRequest& request) const;
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
@@ -56,7 +53,6 @@ class SchedulerEndpoint {
 
   SchedulerGate& gate_;
   const Master& master_;
-  Login login_;
   std::map<FrameworkId, Subscription*> latest_;  // The latest of each subscribed framework.
   std::map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // By stream id.
 };

@@ -2,16 +2,12 @@
 //
 //     /logging/toggle?level=debug&duration=10mins     after that the configured level is back
 //     /logging/toggle                                 answers the present level
-//
-// Only writers can change the level, see Security.
 #pragma once
 
 #include <cstdint>
-#include <utility>
 
 #include "backends/linux/daemon/log/event_log.hpp"
 #include "backends/linux/io/net/http_message.hpp"
-#include "backends/linux/io/net/login.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
@@ -21,8 +17,8 @@ class LogToggle {
   static constexpr Duration kSpanMax = days(365);
 
   // The present level of the log is the configured one.
-  LogToggle(Reactor& reactor, EventLog& log, Login writers)
-      : reactor_(reactor), log_(log), writers_(std::move(writers)), configured_(log.level()) {}
+  LogToggle(Reactor& reactor, EventLog& log)
+      : reactor_(reactor), log_(log), configured_(log.level()) {}
 
   [[nodiscard]] HttpResponse handle(const HttpRequest& request);
 
@@ -35,7 +31,6 @@ class LogToggle {
 
   Reactor& reactor_;
   EventLog& log_;
-  Login writers_;
   LogLevel configured_;
   std::uint32_t verbosity_ = 0;
   std::uint64_t changes_ = 0;

@@ -80,15 +80,16 @@ void write_allocations(const Page& page, const AgentRecord& agent) {
   };
   master.task_table().for_each(agent.tasks, [&](Slot slot) {
     const TaskRecord& task = master.task_table()[slot];
-    if (!is_terminal(task.state)) used[role_of(task)].add(page.view.visible(*task.info->resources));
+    if (!is_terminal(task.state))
+      used[role_of(task)].add(page.state.visible(*task.info->resources));
   });
   for_each<&ExecutorRecord::of_agent>(master.executor_table(), agent.executors, [&](Slot slot) {
     const ExecutorRecord& executor = master.executor_table()[slot];
-    used[role_of(executor)].add(page.view.visible(executor.info->resources));
+    used[role_of(executor)].add(page.state.visible(executor.info->resources));
   });
   for_each<&OfferRecord::of_agent>(master.offer_table(), agent.offers, [&](Slot slot) {
     const OfferRecord& offer = master.offer_table()[slot];
-    offered[role_of(offer)].add(page.view.visible(offer.resources));
+    offered[role_of(offer)].add(page.state.visible(offer.resources));
   });
   page.json.key("used_resources_full").raw(api::resources_json(used));
   page.json.key("offered_resources_full").raw(api::resources_json(offered));

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <span>
 #include <string>
 
@@ -45,6 +46,10 @@ struct AgentStatus {
 
 class LocalVolumes;
 class MetricWriter;
+struct Subject;
+namespace accounts {
+struct Account;
+}
 
 struct DaemonInfo {
   std::string id;
@@ -74,6 +79,9 @@ struct DaemonInfo {
   ListedRoles roles;
   // Whether the server has a connection for a subscriber, besides so many whose streams will open.
   std::function<bool(std::size_t)> admits_subscriber = [](std::size_t) { return true; };
+  // Returns the account of a reader that is a team. Returns null for all other readers.
+  using Team = std::shared_ptr<const accounts::Account>;
+  std::function<Team(const Subject&)> team_of = [](const Subject&) { return Team(); };
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

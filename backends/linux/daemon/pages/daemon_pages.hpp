@@ -27,7 +27,6 @@
 #include "backends/linux/daemon/pages/master_pages.hpp"
 #include "backends/linux/daemon/pages/sandbox_files.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
-#include "backends/linux/io/net/login.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 
 namespace meseta {
@@ -46,14 +45,14 @@ struct ScriptCallback {
 class DaemonPages {
  public:
   // All references must outlive it.
-  DaemonPages(Reactor& reactor, EventLog& log, Login writers, const Master& master,
+  DaemonPages(Reactor& reactor, EventLog& log, const Master& master,
               const std::vector<std::unique_ptr<Agent>>& agents, HostLauncher& launcher)
-      : DaemonPages(reactor, log, std::move(writers), master) {
+      : DaemonPages(reactor, log, master) {
     agents_.emplace(agents, files_, launcher, master.authorizer(), reactor.clock());
   }
   // For a process that cannot have agents.
-  DaemonPages(Reactor& reactor, EventLog& log, Login writers, const Master& master)
-      : reactor_(reactor), log_toggle_(reactor, log, std::move(writers)), observed_(master) {}
+  DaemonPages(Reactor& reactor, EventLog& log, const Master& master)
+      : reactor_(reactor), log_toggle_(reactor, log), observed_(master) {}
 
   void set_info(DaemonInfo info) { info_ = std::move(info); }
   [[nodiscard]] const DaemonInfo& info() const { return info_; }

@@ -58,7 +58,7 @@ void write_offers(const Page& page, FrameworkId framework) {
     json.close();
     json.key("slave_id").text(to_string(page.master.agents()[offer.agent].id));
     json.key("resources");
-    write_resources(page.view.visible(offer.resources), json);
+    write_resources(page.state.visible(offer.resources), json);
     json.close();
   });
   end(page);
@@ -148,7 +148,7 @@ void write_completed_frameworks(const Page& page, std::uint64_t task_limit) {
       page, [&page, task_limit](const MasterHistory::CompletedFramework& ended) {
         // The history has a framework as soon as its removal begins.
         if (page.master.frameworks().find(ended.framework.id) != kNoSlot) return;
-        const api::FrameworkDescription shown = MasterReader::framework(ended);
+        const api::FrameworkDescription shown = page.state.framework(ended);
         if (!page.wants("framework_id", shown.id)) return;
         page.json.open_object();
         write_framework_info(shown, page.json);

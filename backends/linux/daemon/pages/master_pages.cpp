@@ -154,7 +154,8 @@ HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& 
   };
   const auto fits = [this, current, first = reader](const Subject& other) {
     const Authorizer& acls = master_.authorizer();
-    return current() && View(master_, first).same_as(View(master_, other)) &&
+    return current() && info_.team_of(first) == info_.team_of(other) &&
+           View(master_, first).same_as(View(master_, other)) &&
            acls.permits(first, Action::ViewFlags, {}) == acls.permits(other, Action::ViewFlags, {});
   };
   return shared_.share(std::move(key), fits, std::move(response));

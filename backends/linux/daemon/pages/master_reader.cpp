@@ -2,7 +2,10 @@
 
 #include <set>
 
+#include "api/team_view.hpp"
+#include "backends/linux/accounts/account_policy.hpp"
 #include "engine/master/authorization.hpp"
+#include "engine/master/team_limits.hpp"
 
 namespace meseta {
 
@@ -35,6 +38,45 @@ void prefetch_tasks(const Master& master, const AgentRecord& agent) {
   table.for_each(agent.tasks, [&](Slot slot) { table[slot].info->resources.prefetch(); });
 }
 
+bool MasterReader::hides_details(const FrameworkRecord& owner) const {
+  return team_ && !accounts::owns_framework(*team_, owner.info->principal.view(),
+                                            master::namespace_of(*owner.info).view());
+}
+
+Resources MasterReader::visible(const Resources& resources) const {
+  return without_details(view_.visible(resources));
+}
+
+Resources MasterReader::without_details(const Resources& resources) const {
+  if (!team_ || resources.simple()) return resources;
+  Resources shown;
+  resources.for_each([&](const Resource& one) {
+    const bool is_own = !one.reserved() || team_->rights.has_role(one.role());
+    shown.add(is_own ? one : api::resource_for_other_teams(one));
+  });
+  return shown;
+}
+
+StatusUpdate MasterReader::update(const FrameworkRecord& owner, const StatusUpdate& status) const {
+  return hides_details(owner) ? api::update_for_other_teams(status) : status;
+}
+
+void MasterReader::show(const FrameworkRecord& owner, const api::TaskDescription& task,
+                        const std::function<void(const api::TaskDescription&)>& write) const {
+  if (!hides_details(owner)) return write(task);
+  const TaskInfo info = api::task_for_other_teams(task.info);
+  std::vector<api::StateChange> changes;
+  for (const api::StateChange& one : task.changes)
+    changes.push_back({one.state, one.at, one.healthy, api::status_for_other_teams(one.known)});
+  write({task.framework, info, task.state, task.role, task.user, changes, task.status_uuid,
+         task.status_state});
+}
+
+Ref<FrameworkInfo> MasterReader::info_of(const FrameworkRecord& framework) const {
+  if (!framework.info || !hides_details(framework)) return framework.info;
+  return make_ref(api::framework_for_other_teams(*framework.info));
+}
+
 api::AgentDescription MasterReader::agent_without_use(AgentId id,
                                                       const Ref<AgentInfo>& info) const {
   api::AgentDescription to{
@@ -43,7 +85,7 @@ api::AgentDescription MasterReader::agent_without_use(AgentId id,
       .pid =
           info_.agent_pid(id, info->ip.str() + (info->port.empty() ? "" : ":") + info->port.str()),
       .times = times_of(master_history_.agent(id)),
-      .configured = view_.visible(info->resources)};
+      .configured = visible(info->resources)};
   if (const Registry::Agent* const known = master_.registry().agent(id)) {
     to.deactivated = known->deactivated;
     to.drained = known->drained;
@@ -64,18 +106,18 @@ api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info
   if (slot == kNoSlot || !master_.agents()[slot].accounted) return to;
   const Resources used = used_on(master_, master_.agents()[slot]);
   Resources rest = master_.allocator()->total(id);
-  to.total = view_.visible(rest);
-  to.allocated = view_.visible(used);
+  to.total = visible(rest);
+  to.allocated = visible(used);
   rest.subtract_saturating(master_.allocator()->free(id));
   rest.subtract_saturating(used);
-  to.offered = view_.visible(rest);
+  to.offered = visible(rest);
   return to;
 }
 
 api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
                                                   bool connected) const {
   api::FrameworkDescription to{.id = known_as(known.id, known.info),
-                               .info = known.info,
+                               .info = info_of(known),
                                .connected = connected,
                                .times = times_of(master_history_.framework(known.id))};
   to.served = known.served();
@@ -91,9 +133,10 @@ api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
   return to;
 }
 
-api::FrameworkDescription MasterReader::framework(const MasterHistory::CompletedFramework& ended) {
+api::FrameworkDescription MasterReader::framework(
+    const MasterHistory::CompletedFramework& ended) const {
   return {.id = known_as(ended.framework.id, ended.framework.info),
-          .info = ended.framework.info,
+          .info = info_of(ended.framework),
           .times = {ended.registration.first, ended.registration.latest, ended.at}};
 }
 

@@ -1,6 +1,7 @@
 // MasterReader describes a leading master's objects as one client may see them, for the pages and
 // the operator API. It is valid while the master leads, and keeps the ACLs from the time of its
-// creation.
+// creation. The ACLs decide which objects the client sees. A team sees only some fields of the
+// objects of others, see api/team_view.hpp.
 #pragma once
 
 #include "api/master/policy_responses.hpp"
@@ -21,9 +22,21 @@ class MasterReader {
         master_history_(master_history),
         info_(info),
         client_(client),
-        view_(master, client) {}
+        view_(master, client),
+        team_(info.team_of(client)) {}
 
   [[nodiscard]] const View& view() const { return view_; }
+
+  // Returns true if the client sees only the team view of the framework and its tasks.
+  [[nodiscard]] bool hides_details(const FrameworkRecord& owner) const;
+  // Returns the part that the client may see, with the fields that it may see.
+  [[nodiscard]] Resources visible(const Resources& resources) const;
+  // Only leaves out the fields of other teams' reservations.
+  [[nodiscard]] Resources without_details(const Resources& resources) const;
+  [[nodiscard]] StatusUpdate update(const FrameworkRecord& owner, const StatusUpdate& status) const;
+  // Calls `write` with the task as the client may see it.
+  void show(const FrameworkRecord& owner, const api::TaskDescription& task,
+            const std::function<void(const api::TaskDescription&)>& write) const;
 
   // These also work for objects that the master has removed.
   [[nodiscard]] api::AgentDescription agent(AgentId id, const Ref<AgentInfo>& info) const;
@@ -32,8 +45,9 @@ class MasterReader {
                                                         const Ref<AgentInfo>& info) const;
   [[nodiscard]] api::FrameworkDescription framework(const FrameworkRecord& known,
                                                     bool connected) const;
-  [[nodiscard]] static api::FrameworkDescription framework(
-      const MasterHistory::CompletedFramework& ended);
+  [[nodiscard]] api::FrameworkDescription framework(
+      const MasterHistory::CompletedFramework& ended) const;
+  // The result has all fields, so it must be written through show().
   [[nodiscard]] static api::TaskDescription task(const FrameworkRecord& owner, const TaskInfo& info,
                                                  TaskState state);
 
@@ -49,11 +63,14 @@ class MasterReader {
   void add_to_roles(const AgentRecord& agent, Roles& roles) const;  // Only pages show reservations.
 
  private:
+  [[nodiscard]] Ref<FrameworkInfo> info_of(const FrameworkRecord& framework) const;
+
   const Master& master_;
   const MasterHistory& master_history_;
   const DaemonInfo& info_;
   Subject client_;
   View view_;
+  DaemonInfo::Team team_;  // Null unless the client is a team.
 };
 
 // Loads the tasks of an agent and their resources side by side. They lie all over the memory.

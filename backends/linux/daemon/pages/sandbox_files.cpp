@@ -2,9 +2,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -32,6 +30,7 @@
 #include "backends/linux/io/os/descriptor.hpp"
 #include "backends/linux/io/os/file_name.hpp"
 #include "backends/linux/io/os/long_output.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 #include "backends/linux/io/os/owner.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "backends/linux/io/os/read_file.hpp"
@@ -125,15 +124,6 @@ struct Found {
   Descriptor times{-1};  // The index of a `stdout` or `stderr`.
 };
 
-// Opens only files below the folder, and follows no link.
-Descriptor open_beneath(int folder, const std::string& file, unsigned flags) {
-  open_how how{};
-  how.flags = flags | O_CLOEXEC;
-  how.resolve = RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS;
-  const char* const name = file.empty() ? "." : file.c_str();
-  return Descriptor(static_cast<int>(syscall(SYS_openat2, folder, name, &how, sizeof how)));
-}
-
 // Resolves `tasks/T/FILE` to `containers/C/FILE`, if the link `tasks/T` has exactly that form. T is
 // the name of the task, or its encoded form.
 std::string with_member(int sandbox, const std::string& file) {
@@ -179,7 +169,7 @@ std::set<unsigned> users_of(const fs::path& folder, int sandbox, const std::stri
   }
   const std::string name = take_name(rest);
   const Descriptor member =
-      open_beneath(sandbox, std::string(kMemberSandboxes) + "/" + name, O_PATH);
+      open_within(sandbox, std::string(kMemberSandboxes) + "/" + name, O_PATH, kBelowWithoutLinks);
   const bool there = name.find('.') == std::string::npos && fstat(member.get(), &about) == 0;
   return there ? std::set{about.st_uid} : std::set<unsigned>();
 }
@@ -190,7 +180,8 @@ bool may_be_in_volume(int sandbox, const std::string& file) {
   fs::path way;
   bool empty = false;
   for (const fs::path& name : fs::path(file)) {
-    const Descriptor next = open_beneath(sandbox, way /= name, O_PATH | O_DIRECTORY);
+    const Descriptor next =
+        open_within(sandbox, way /= name, O_PATH | O_DIRECTORY, kBelowWithoutLinks);
     if (next.get() < 0) return empty || errno == ELOOP;
     std::error_code error;
     empty = fs::is_empty("/proc/self/fd/" + std::to_string(next.get()), error);
@@ -212,8 +203,8 @@ std::optional<Descriptor> open_in_volume(const std::string& work, const std::str
       if (!volume.in_sandbox() || !path_holds(place, file)) continue;
       const Descriptor whole(
           open(volume.folder.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
-      return open_beneath(whole.get(), "./" + volume.inner + file.substr(place.size()),
-                          O_RDONLY | O_NONBLOCK);
+      return open_within(whole.get(), "./" + volume.inner + file.substr(place.size()),
+                         O_RDONLY | O_NONBLOCK, kBelowWithoutLinks);
     }
   }
   return std::nullopt;
@@ -226,8 +217,9 @@ Descriptor open_times(const fs::path& folder, int sandbox, const fs::path& file)
   const fs::path member = file.parent_path();
   if (!member.empty() && member.parent_path() != kMemberSandboxes) return Descriptor();
   constexpr int kRead = O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_NOCTTY | O_CLOEXEC;
-  Descriptor times = member.empty() ? Descriptor(open(times_path(folder, name).c_str(), kRead))
-                                    : open_beneath(sandbox, times_path(member, name), kRead);
+  Descriptor times =
+      member.empty() ? Descriptor(open(times_path(folder, name).c_str(), kRead))
+                     : open_within(sandbox, times_path(member, name), kRead, kBelowWithoutLinks);
   struct stat about {};
   // A task can make a folder `containers`, and link other files there.
   const bool is_own = fstat(times.get(), &about) == 0 && S_ISREG(about.st_mode) &&
@@ -246,7 +238,8 @@ Found open_sandbox(const std::string& work, const fs::path& folder, const std::s
     auto found = open_in_volume(work, folder.filename(), path);
     if (found) return {*std::move(found), std::move(users), {}};
   }
-  return {open_beneath(sandbox.get(), path, O_RDONLY | O_NONBLOCK),
+  return {open_within(sandbox.get(), path.empty() ? "." : path, O_RDONLY | O_NONBLOCK,
+                      kBelowWithoutLinks),
           std::move(users),
           {},
           open_times(folder, sandbox.get(), path)};

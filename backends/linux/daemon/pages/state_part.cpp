@@ -88,7 +88,7 @@ class StatePart {
   void write_allocation(const FrameworkRecord& owner, const Text& role, const Resources& held) {
     page_.json.key("framework_id").text(known_as(owner.id, owner.info));
     page_.json.key("role").text(role.view());
-    page_.json.key("resources").raw(listed(held));
+    page_.json.key("resources").raw(listed(page_.state.without_details(held)));
   }
 
   void write_held_executor(const ExecutorRecord& executor) {

@@ -60,6 +60,7 @@ void write_owner(const Page& page, const FrameworkRecord& framework,
   JsonWriter& json = page.json;
   json.open_object();
   write_framework_summary(page.state.framework(framework, framework.session.valid()), json);
+  if (page.state.hides_details(framework)) json.key("other_team").boolean(true);
   summary.tasks.write(json);
   write_ids(page, "slave_ids", summary.agents);
   json.close();

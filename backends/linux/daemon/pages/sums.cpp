@@ -36,7 +36,7 @@ AgentSums add_agent_tasks(const Page& page, const AgentRecord& agent, ClusterSum
       agent.accounted ? master.allocator()->total(agent.id) : agent.info->resources;
   // Adding the ports of tasks would take most of the time.
   const bool plain = total.scalars() == total.ordinary();
-  AgentSums own{.resources = page.view.visible(total).non_revocable().scalars()};
+  AgentSums own{.resources = page.state.visible(total).non_revocable().scalars()};
   prefetch_tasks(master, agent);
   master.task_table().for_each(agent.tasks, [&](Slot slot) {
     const TaskRecord& task = master.task_table()[slot];
@@ -110,7 +110,7 @@ void write_brief_frameworks(const Page& page, const std::shared_ptr<ClusterSums>
   walk_completed_frameworks(page, [&page](const MasterHistory::CompletedFramework& ended) {
     if (page.master.frameworks().find(ended.framework.id) != kNoSlot) return;
     page.json.open_object(JsonWriter::Shape::Flat);
-    write_framework_info(MasterReader::framework(ended), page.json);
+    write_framework_info(page.state.framework(ended), page.json);
     page.json.close();
   });
   end(page);

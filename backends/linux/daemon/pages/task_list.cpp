@@ -193,6 +193,31 @@ class TaskList {
   std::vector<Listed> frameworks_;
 };
 
+bool has_had_task(const Page& page, const FrameworkRecord& framework, const Text& name) {
+  const Slot slot = page.master.frameworks().find(framework.id);
+  if (slot != kNoSlot && page.master.task_table().find(slot, name) != kNoSlot) return true;
+  const CompletedTasks ended = page.master_history.completed_tasks(framework);
+  for (std::uint64_t n = ended.added() - ended.size(); n < ended.added(); ++n) {
+    if (const auto task = ended.nth(n); task.info && task.info->name == name) return true;
+  }
+  return false;
+}
+
+// A team that names only a task means its own, even if other teams have tasks of that name.
+std::vector<FrameworkId> preferring_own(const Page& page, std::vector<FrameworkId> ids) {
+  const Text name(page.request.parameter("task_id"));
+  if (name.empty() || !page.request.parameter("framework_id").empty()) return ids;
+  std::vector<FrameworkId> own = ids;
+  std::erase_if(own, [&](FrameworkId id) {
+    const FrameworkRecord* const framework = find_framework(page, id);
+    return framework == nullptr || page.state.hides_details(*framework);
+  });
+  const auto has_it = [&](FrameworkId id) {
+    return has_had_task(page, *find_framework(page, id), name);
+  };
+  return own.size() < ids.size() && std::ranges::any_of(own, has_it) ? own : ids;
+}
+
 // From the oldest to the newest.
 std::vector<FrameworkId> frameworks_known(const Page& page) {
   std::vector<FrameworkId> ids;
@@ -205,7 +230,7 @@ std::vector<FrameworkId> frameworks_known(const Page& page) {
   for (const Slot slot : page.master.frameworks().ordered()) {
     ids.push_back(page.master.frameworks()[slot].id);
   }
-  return ids;
+  return preferring_own(page, std::move(ids));
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "api/page_fields.hpp"
+#include "api/team_view.hpp"
 #include "backends/linux/daemon/pages/task_rank.hpp"
 #include "backends/linux/daemon/pages/walks.hpp"
 
@@ -88,12 +89,16 @@ void write_task_fields(const std::string& framework, const TaskInfo& info, TaskS
 api::StateChange latest_change(const Page& page, const ShownTask& task) {
   const Past past = past_of(page, task);
   const auto found = std::ranges::find(past.changes, task.state, &api::StateChange::state);
-  return found == past.changes.end() ? api::StateChange{.state = task.state} : *found;
+  if (found == past.changes.end()) return {.state = task.state};
+  api::StateChange change = *found;
+  if (page.state.hides_details(task.framework))
+    change.known = api::status_for_other_teams(change.known);
+  return change;
 }
 
 void write_task(const Page& page, const ShownTask& task, bool details) {
   JsonWriter& json = page.json;
-  const api::TaskDescription shown = MasterReader::task(task.framework, task.info, task.state);
+  api::TaskDescription whole = MasterReader::task(task.framework, task.info, task.state);
   const TaskRank rank(page.master, page.master_history, task.framework, task.info, task.state);
   Past past = past_of(page, task);
   if (details && rank.preemption && !past.changes.empty()) {
@@ -103,15 +108,18 @@ void write_task(const Page& page, const ShownTask& task, bool details) {
   }
   const std::vector<TaskState> states = past.states.list();
   json.open_object(JsonWriter::Shape::Flat);
-  write_task_fields(shown.framework, task.info, states.back(), json);
-  write_statuses(states, past.changes, json, details);
+  whole.changes = past.changes;
+  page.state.show(task.framework, whole, [&](const api::TaskDescription& shown) {
+    write_task_fields(shown.framework, shown.info, states.back(), json);
+    write_statuses(states, shown.changes, json, details);
+  });
   if (details) {
     const Slot agent = page.master.agents().find(task.info.agent);
     if (agent != kNoSlot)
       json.key("hostname").text(page.master.agents()[agent].info->hostname.view());
   }
   json.key("role").text(task.role.view());
-  json.key("user").text(shown.user.view());
+  json.key("user").text(whole.user.view());
   rank.write(json);
   json.close();
 }

@@ -22,7 +22,6 @@
 #include "backends/linux/daemon/process/identity_keeper.hpp"
 #include "backends/linux/daemon/process/network_link.hpp"
 #include "backends/linux/daemon/process/path_answers.hpp"
-#include "backends/linux/daemon/process/request_path.hpp"
 #include "backends/linux/daemon/process/volume_transfers.hpp"
 #include "backends/linux/io/net/address.hpp"
 #include "backends/linux/io/os/machine.hpp"
@@ -42,22 +41,20 @@ MasterOptions policy_of(const DaemonOptions& options) {
   return policy;
 }
 
-// Pages that need no authentication.
-bool is_open_page(std::string_view path) {
-  return path == "/health" || path == "/healthz" || path == "/readyz" || path == "/leaderz" ||
-         path == "/version";
-}
-
 // Whether an agent or a framework asks for a connection that lasts.
-bool opens_session(std::string_view path, const HttpRequest& request) {
-  if (path == "/peer") return !request.header("Upgrade").empty();
-  return path == "/api/v1/scheduler" && request.header("Mesos-Stream-Id").empty();
+bool opens_session(const accounts::Route& route, const HttpRequest& request) {
+  if (route.handler == accounts::Handler::Peers) return !request.header("Upgrade").empty();
+  return route.handler == accounts::Handler::Schedulers &&
+         request.header("Mesos-Stream-Id").empty();
 }
 
-// To change the cluster must not be easier than to launch a task.
-Login operator_login(const DaemonOptions& options) {
-  return {.realm = options.master.empty() ? "mesos-master-readwrite" : "mesos-agent-readwrite",
-          .required = options.security.writers || options.security.frameworks};
+DaemonInfo::Team team_of(const Security& security, const Subject& reader) {
+  const auto known = security.accounts ? security.accounts->get() : security.teams;
+  if (!known || !reader.principal) return nullptr;
+  const auto found = known->all.find(reader.principal->view());
+  const bool is_team =
+      found != known->all.end() && found->second->rights.role == accounts::Role::Team;
+  return is_team ? found->second : nullptr;
 }
 
 // Whether the ACLs of this process alone say which clients can launch tasks.
@@ -130,13 +127,10 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
       agents_(services(), options_, containerizers,
               [this](const ContainerEvent& event) { engine_observer_.container_step(event); }),
       authenticator_(reactor_, options_.security.credentials, options_.security.credentials_file),
-      readers_{options_.master.empty() ? "mesos-master-readonly" : "mesos-agent-readonly",
-               options_.security.readers},
-      pages_(reactor_, log_,
-             {options_.master.empty() ? "mesos-master-readwrite" : "mesos-agent-readwrite",
-              options_.security.writers},
-             master_, agents_.agents(), agents_.launcher()),
-      daemon_calls_(reactor_, pages_, master_.authorizer(), {readers_, operator_login(options_)}),
+      access_(options_.security,
+              options_.master.empty() ? accounts::Server::Master : accounts::Server::Agent),
+      pages_(reactor_, log_, master_, agents_.agents(), agents_.launcher()),
+      daemon_calls_(reactor_, pages_, master_.authorizer(), access_),
       agent_api_({reactor_, log_, agents_.launcher(), agents_.executors(), master_.authorizer(),
                   daemon_calls_, pages_.info(), options_.security,
                   decided_by_acls(options_) ? &master_.options().acls : nullptr,
@@ -231,37 +225,38 @@ Result<void> Daemon::listen() {
   }
   log_.write(LogLevel::Info, "started",
              {{"ip", options_.ip}, {"port", std::to_string(*port)}, {"work_dir", options_.work}});
-  pages_.set_info({.id = new_secret(),
-                   .hostname = master_name(options_),
-                   .ip = advertised_ip(options_),
-                   .port = advertised_port(options_),
-                   .agent_hostname = agent_name(options_),
-                   .cluster = options_.cluster,
-                   .master = options_.master,
-                   .flags = options_.flags,
-                   .domain = options_.domain.str(),
-                   .agent_number = [this](AgentId id) { return agents_.number_of(id); },
-                   .master_status = [this] { return local_master_->status(); },
-                   .agent_status = [this] { return agents_.status(); },
-                   .task_changes =
-                       [this](NodeId agent, const TaskId& task) {
-                         return agents_.task_changes().of(agent, task);
-                       },
-                   .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
-                   .volumes = agents_.volumes(),
-                   .security_metrics =
-                       [this](MetricWriter& out) {
-                         security_watch_.write(out);
-                         limit_watch_.write(out);
-                         write_daemon_conditions(out);
-                         messenger_->write_metrics(out);
-                         if (local_master_) local_master_->write_upkeep(out);
-                         if (network_link_) network_link_->write(out);
-                       },
-                   .subscribers_max = options_.subscribers_max,
-                   .completed_executors_max = options_.completed_executors_max,
-                   .roles = options_.roles,
-                   .admits_subscriber = std::bind_front(&HttpServer::admits_observer, &http_)});
+  pages_.set_info(
+      {.id = new_secret(),
+       .hostname = master_name(options_),
+       .ip = advertised_ip(options_),
+       .port = advertised_port(options_),
+       .agent_hostname = agent_name(options_),
+       .cluster = options_.cluster,
+       .master = options_.master,
+       .flags = options_.flags,
+       .domain = options_.domain.str(),
+       .agent_number = [this](AgentId id) { return agents_.number_of(id); },
+       .master_status = [this] { return local_master_->status(); },
+       .agent_status = [this] { return agents_.status(); },
+       .task_changes = [this](
+                           NodeId agent,
+                           const TaskId& task) { return agents_.task_changes().of(agent, task); },
+       .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
+       .volumes = agents_.volumes(),
+       .security_metrics =
+           [this](MetricWriter& out) {
+             security_watch_.write(out);
+             limit_watch_.write(out);
+             write_daemon_conditions(out);
+             messenger_->write_metrics(out);
+             if (local_master_) local_master_->write_upkeep(out);
+             if (network_link_) network_link_->write(out);
+           },
+       .subscribers_max = options_.subscribers_max,
+       .completed_executors_max = options_.completed_executors_max,
+       .roles = options_.roles,
+       .admits_subscriber = std::bind_front(&HttpServer::admits_observer, &http_),
+       .team_of = [this](const Subject& reader) { return team_of(options_.security, reader); }});
   return {};
 }
 
@@ -397,39 +392,39 @@ void Daemon::end_removed_principals(const std::shared_ptr<const Credentials>& be
 
 void Daemon::authenticate(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
-  if (head.path.find('%') != std::string::npos) head.path = plain_path(head.path);
+  if (head.path.find('%') != std::string::npos) head.path = accounts::plain_path(head.path);
+  const accounts::Route* const route = &access_.route(head);
   if (const auto refusal = sites_.refusal(head))
-    return admit(head, tl::unexpected(*refusal), decided);
+    return admit(*route, head, tl::unexpected(*refusal), decided);
   if (const auto message = MessageHead::of(head)) return decided(messenger_->admit(*message, head));
-  if (transfers_ && head.path == VolumeTransfers::kRoute)
+  if (transfers_ && route->handler == accounts::Handler::Transfers)
     return decided(transfers_->admission(head));
   head.from_known_page = sites_.knows_page(head);
   if (gate_ != nullptr) {
-    const std::string_view path = route_of(head.path);
     const auto refusal =
-        local_master_ ? local_master_->admit(path, head) : gate_->admit(path, head);
-    if (refusal) return admit(head, tl::unexpected(*refusal), decided);
-    return admit(head, head.principal, decided);
+        local_master_ ? local_master_->admit(*route, head) : gate_->admit(*route, head);
+    if (refusal) return admit(*route, head, tl::unexpected(*refusal), decided);
+    return admit(*route, head, head.principal, decided);
   }
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
     // A probe of the daemon's health must not depend on the server that a module asks.
-    if (!unknown || is_open_page(route_of(head.path)) || agents_.executors().knows(head)) {
-      return admit(head, identity, decided);
-    }
+    if (!unknown || route->get == accounts::Need::Nothing || agents_.executors().knows(head))
+      return admit(*route, head, identity, decided);
     module_authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& found) {
-      admit(head, found, decided);
+      admit(*route, head, found, decided);
     });
   });
 }
 
-void Daemon::admit(HttpRequest& head, const Authenticator::Identity& identity,
+void Daemon::admit(const accounts::Route& route, HttpRequest& head,
+                   const Authenticator::Identity& identity,
                    const std::function<void(HttpServer::Admission)>& decided) {
   HttpServer::Admission admission{.refusal = {}};
   if (identity) {
     head.principal = *identity;
-    admission.refusal = refusal_for_team(head);
-    if (!admission.refusal) admission = this->admission(head);
+    admission.refusal = refusal_for_team(route, head);
+    if (!admission.refusal) admission = this->admission(route, head);
   } else {
     admission.refusal = identity.error();
   }
@@ -437,62 +432,58 @@ void Daemon::admit(HttpRequest& head, const Authenticator::Identity& identity,
   decided(admission);
 }
 
-std::optional<HttpResponse> Daemon::refusal_for_team(HttpRequest& head) const {
+std::optional<HttpResponse> Daemon::refusal_for_team(const accounts::Route& route,
+                                                     HttpRequest& head) const {
   const auto& teams = options_.security.teams;
-  if (!teams || !head.principal || teams->find(*head.principal) == nullptr) return std::nullopt;
-  if (!local_master_) head.owners = std::make_shared<const accounts::Names>(1, *head.principal);
-  const auto server = local_master_ ? accounts::Server::Master : accounts::Server::Agent;
-  if (admits(server, route_of(head.path), accounts::Role::Team)) return std::nullopt;
+  const accounts::Account* const team =
+      teams && head.principal ? teams->find(*head.principal) : nullptr;
+  if (team == nullptr) return std::nullopt;
+  if (route.server == accounts::Server::Agent) {
+    head.owners = std::make_shared<const accounts::Names>(1, team->principal);
+    head.needs_private_network = team->rights.private_network;
+  }
+  if (route.admits(accounts::Role::Team)) return std::nullopt;
   return refused(403, "Not authorized: a principal of --teams may not use this route");
 }
 
-HttpServer::Admission Daemon::admission(const HttpRequest& head) {
-  const std::string_view path = route_of(head.path);
-  const bool is_executor =
-      path == "/api/v1/executor" && (head.local || agents_.executors().knows(head));
-  if (is_executor) return {};
-  if (path == "/api/v1") {
+HttpServer::Admission Daemon::admission(const accounts::Route& route, const HttpRequest& head) {
+  using accounts::Handler;
+  if (route.handler == Handler::Executors && !head.local && !agents_.executors().knows(head))
+    return {.refusal = {}, .body = accounts::kShortBodyMax};
+  if (route.handler == Handler::Calls) {
     if (auto of_agent = agent_api_.admission(head)) return *std::move(of_agent);
   }
-  if (local_master_ && ServicesEndpoint::serves(path))
-    return local_master_->services_api().admission(path, head);
-  if (local_master_) return local_master_->endpoints().admission(path, head);
-  return {.refusal = {}, .body = kOtherBodyMax};
+  HttpServer::Admission admission = access_.admission(route, head);
+  if (route.handler == Handler::Services && !admission.refusal)
+    admission.refusal = ServicesEndpoint::refusal(accounts::route_of(head.path), head);
+  return admission;
 }
 
-bool Daemon::admits_session(std::string_view path, const HttpRequest& request) {
+bool Daemon::admits_session(const accounts::Route& route, const HttpRequest& request) {
   const MasterEndpoints& endpoints = local_master_->endpoints();
   return http_.admits_session(endpoints.operators().subscribers(),
-                              endpoints.replaces_session(path, request));
+                              endpoints.replaces_session(route, request));
 }
 
 void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
-  if (transfers_ && request.path == VolumeTransfers::kRoute)
+  using accounts::Handler;
+  const accounts::Route& route = access_.route(request);
+  if (transfers_ && route.handler == Handler::Transfers)
     return transfers_->handle(request, exchange);
-  if (local_master_ && local_master_->redirect(request, exchange)) return;
-  const std::string_view path = route_of(request.path);
-  if (local_master_ && opens_session(path, request) && !admits_session(path, request)) {
+  if (local_master_ && local_master_->redirect(route, request, exchange)) return;
+  if (auto no = access_.refusal(route, request)) return exchange->answer(*std::move(no));
+  if (opens_session(route, request) && !admits_session(route, request)) {
     return exchange->answer(refused(
         503, std::string(api::kTooManyText) +
                  " agents, frameworks and streams of events are connected: the master takes " +
                  std::to_string(http_.connections_max()) +
                  "; raise its --max-connections, or its limit of open files"));
   }
-  if (path == "/api/v1/executor") return agents_.executors().handle(request, exchange);
-  if (path == "/api/v1" && agent_api_.handle(request, exchange)) return;
-  if (local_master_ && local_master_->handle(path, request, exchange)) return;
-  show(path, request, exchange);
-}
-
-void Daemon::show(std::string_view path, const HttpRequest& request,
-                  const std::shared_ptr<HttpExchange>& exchange) {
-  Subject subject;
-  if (!is_open_page(path)) {
-    const Login::Identity reader = readers_.authenticate(request);
-    if (!reader) return exchange->answer(reader.error());
-    if (*reader) subject.principal = Text(**reader);
-  }
-  pages_.show(request, subject, exchange);
+  if (route.handler == Handler::Pages) return pages_.show(request, subject_of(request), exchange);
+  if (route.handler == Handler::Executors) return agents_.executors().handle(request, exchange);
+  if (route.handler == Handler::Calls && agent_api_.handle(request, exchange)) return;
+  if (local_master_ && local_master_->handle(route, request, exchange)) return;
+  exchange->answer(refused(404, "Unknown page: " + request.path));
 }
 
 void Daemon::run() {

@@ -10,7 +10,6 @@
 
 #include <cstdint>
 #include <memory>
-#include <string_view>
 #include <vector>
 
 #include "backends/linux/containers/hooks/lost_agent_hook.hpp"
@@ -84,16 +83,17 @@ class Daemon {
                                                       std::shared_ptr<HttpExchange> exchange);
   void end_removed_principals(const std::shared_ptr<const Credentials>& before);
   void authenticate(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided);
-  void admit(HttpRequest& head, const Authenticator::Identity& identity,
+  void admit(const accounts::Route& route, HttpRequest& head,
+             const Authenticator::Identity& identity,
              const std::function<void(HttpServer::Admission)>& decided);
-  // Whether to read the body of a request.
-  // On an agent it also limits the request to the tasks of that team.
-  [[nodiscard]] std::optional<HttpResponse> refusal_for_team(HttpRequest& head) const;
-  [[nodiscard]] HttpServer::Admission admission(const HttpRequest& head);
-  [[nodiscard]] bool admits_session(std::string_view path, const HttpRequest& request);
+  // Applies --teams. On an agent it also limits the request to the tasks of the team.
+  [[nodiscard]] std::optional<HttpResponse> refusal_for_team(const accounts::Route& route,
+                                                             HttpRequest& head) const;
+  // Says whether to read the body of a request.
+  [[nodiscard]] HttpServer::Admission admission(const accounts::Route& route,
+                                                const HttpRequest& head);
+  [[nodiscard]] bool admits_session(const accounts::Route& route, const HttpRequest& request);
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
-  void show(std::string_view path, const HttpRequest& request,
-            const std::shared_ptr<HttpExchange>& exchange);
 
   Options options_;
   // One of these two holds the lock of the folder, so they outlive all that writes there.
@@ -125,7 +125,7 @@ class Daemon {
   std::unique_ptr<IdentityKeeper> identity_;    // Null if the master is local.
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
-  Login readers_;
+  accounts::RouteAccess access_;
   KnownSites sites_;
   DaemonPages pages_;
   DaemonCalls daemon_calls_;

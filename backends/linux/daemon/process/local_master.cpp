@@ -77,7 +77,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
       address_(pages.info().hostname + ":" + std::to_string(pages.info().port)),
       candidate_(std::make_unique<MasterCandidate>(
           services.reactor, services.log, master, election_, candidate_options(options, address_))),
-      readers_(daemon_calls.logins().readers),
+      access_(daemon_calls.access()),
       node_(services.reactor.loop().add(master)),
       endpoints_({.reactor = services.reactor,
                   .router = services.router,
@@ -142,6 +142,7 @@ Result<void> LocalMaster::add_accounts() {
       .reactor = services_.reactor,
       .log = services_.log,
       .master = master_,
+      .node = node_,
       .agents = endpoints_.agents(),
       .changes = endpoints_.changes(),
       .policy = *options_.security.accounts,
@@ -156,9 +157,9 @@ Result<void> LocalMaster::add_accounts() {
   return {};
 }
 
-std::optional<HttpResponse> LocalMaster::admit(std::string_view path, HttpRequest& head) {
-  auto refusal = gate_->admit(path, head);
-  if (!refusal || master_.leading() || is_own_page(head.path)) return refusal;
+std::optional<HttpResponse> LocalMaster::admit(const accounts::Route& route, HttpRequest& head) {
+  auto refusal = gate_->admit(route, head);
+  if (!refusal || master_.leading() || !route.needs_leader) return refusal;
   return redirect_to_leader(head, candidate_->other(), candidate_->why_no_leader());
 }
 
@@ -209,8 +210,10 @@ void LocalMaster::add_namespaces() {
                                 .reports = *reports_,
                                 .accounts = options_.security.accounts.get()});
   use_ = std::make_unique<MasterUse>(services_.reactor, services_.side, master_);
-  services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, *use_,
-                                                     master_, options_.security);
+  services_api_ = std::make_unique<ServicesEndpoint>(
+      services_.reactor, *namespaces_, *use_, master_, options_.security, [this] {
+        return KeyAgreement{candidate_->key_obstacle(), secrets_key_of(options_)};
+      });
 }
 
 void LocalMaster::add_v0_schedulers() {
@@ -243,6 +246,13 @@ void LocalMaster::write_upkeep(MetricWriter& out) const {
   out.add({"master/namespaces_with_problems", "master_namespaces_with_problems",
            "Namespaces for which `meseta ps` shows a problem."},
           {}, static_cast<std::uint64_t>(troubled));
+  std::uint64_t sealed = 0;
+  for (const auto& [name, view] : namespaces_->views()) {
+    for (const auto& service : view->services) sealed += service->needs_key ? 1 : 0;
+  }
+  out.add({"master/services_with_secrets", "master_services_with_secrets",
+           "Services and jobs that a backup restores only with the key for secrets."},
+          {}, sealed);
 }
 
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
@@ -251,8 +261,9 @@ Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
     const auto key = secrets_key_of(options_).provide();
     if (!key) return refuse("--secrets-key: " + key.error().message);
   }
-  readiness_ = std::make_unique<ReadinessWatch>(services_.reactor, services_.log, options_.store,
-                                                secrets_key_of(options_));
+  readiness_ = std::make_unique<ReadinessWatch>(
+      services_.reactor, services_.log, options_.store, secrets_key_of(options_),
+      [this](std::uint32_t id) { candidate_->set_key(id); });
   if (usage_) {
     const auto ready = UsageFolder::prepare(options_.usage_dir);
     if (!ready) return refuse("--usage-dir: " + ready.error().message);
@@ -332,42 +343,47 @@ void LocalMaster::step_down() {
   deposed_ = true;
 }
 
-bool LocalMaster::redirect(const HttpRequest& request,
+bool LocalMaster::redirect(const accounts::Route& route, const HttpRequest& request,
                            const std::shared_ptr<HttpExchange>& exchange) {
   if (!election_.holds()) election_.resign();
   // The request may have waited while this process hung, and come before the next turn.
   for (bool due = true; due && deposed_ && master_.leading();)
     due = services_.reactor.loop().step();
-  if (master_.leading() || is_own_page(request.path)) return false;
-  if (endpoints_.agents().is_from_agent(request))
+  if (master_.leading() || !route.needs_leader) return false;
+  if (route.handler == accounts::Handler::Peers && AgentEndpoint::is_from_agent(request) &&
+      !access_.refusal(accounts::Need::Agent, request))
     candidate_->note_agent_probe(request.parameter("process"));
   exchange->answer(redirect_to_leader(request, candidate_->other(), candidate_->why_no_leader()));
   return true;
 }
 
-// Conditions name flags and their values.
-HttpResponse LocalMaster::conditions_page(const Subject& reader) const {
+HttpResponse LocalMaster::report_page(const accounts::Route& route,
+                                      const HttpRequest& request) const {
+  const Subject reader = subject_of(request);
+  if (route.path == "/masters") return candidate_->page();
+  if (route.path == "/abilities") return reports_->abilities_page(request, reader);
+  // Conditions name flags and their values.
   if (!master_.authorizer().permits(reader, Action::ViewFlags, {}))
     return refused(403, "Not authorized to view the conditions, which needs view_flags");
   return reports_->conditions_page(address_);
 }
 
-bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
+bool LocalMaster::handle(const accounts::Route& route, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
-  if (path == "/peer") return endpoints_.agents().handle(request, exchange), true;
-  if (ServicesEndpoint::serves(path)) return services_api_->handle(path, request, exchange), true;
-  if (gate_ && gate_->handle(path, request, exchange)) return true;
-  if (path == "/masters" || path == "/conditions" || path == "/abilities") {
-    const Login::Identity reader = readers_.authenticate(request);
-    if (!reader) return exchange->answer(reader.error()), true;
-    Subject subject;
-    if (*reader) subject.principal = Text(**reader);
-    HttpResponse page = path == "/masters"      ? candidate_->page()
-                        : path == "/conditions" ? conditions_page(subject)
-                                                : reports_->abilities_page(request, subject);
-    return exchange->answer(with_callback(std::move(page), ScriptCallback(request))), true;
+  const std::string_view path = accounts::route_of(request.path);
+  switch (route.handler) {
+    case accounts::Handler::Peers:
+      return endpoints_.agents().handle(request, exchange), true;
+    case accounts::Handler::Services:
+      return services_api_->handle(path, request, exchange), true;
+    case accounts::Handler::Accounts:
+      return gate_ && gate_->handle(path, request, exchange);
+    case accounts::Handler::Reports:
+      exchange->answer(with_callback(report_page(route, request), ScriptCallback(request)));
+      return true;
+    default:
+      return endpoints_.handle(route, request, exchange);
   }
-  return endpoints_.handle(path, request, exchange);
 }
 
 }  // namespace meseta

@@ -54,7 +54,7 @@ class LocalMaster {
   [[nodiscard]] Result<void> add_accounts();
   [[nodiscard]] accounts::MasterGate* gate() const { return gate_.get(); }  // Null without them.
   // The refusal of the gate. A standby may not know a new login yet, and leaves it to the leader.
-  [[nodiscard]] std::optional<HttpResponse> admit(std::string_view path, HttpRequest& head);
+  [[nodiscard]] std::optional<HttpResponse> admit(const accounts::Route& route, HttpRequest& head);
 
   void disconnect_agents(const std::string& principal) {
     endpoints_.agents().disconnect(principal);
@@ -62,12 +62,11 @@ class LocalMaster {
 
   [[nodiscard]] const MasterEndpoints& endpoints() const { return endpoints_; }
   [[nodiscard]] MasterNetwork& network() const { return *network_; }
-  [[nodiscard]] ServicesEndpoint& services_api() const { return *services_api_; }
   // False if the path is not one of the master's endpoints.
-  [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
+  [[nodiscard]] bool handle(const accounts::Route& route, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
   // Redirects requests that only the leader can answer. False if this master can answer it.
-  [[nodiscard]] bool redirect(const HttpRequest& request,
+  [[nodiscard]] bool redirect(const accounts::Route& route, const HttpRequest& request,
                               const std::shared_ptr<HttpExchange>& exchange);
 
  private:
@@ -82,7 +81,8 @@ class LocalMaster {
   [[nodiscard]] Result<Election::Tenure> lead();
   [[nodiscard]] bool goes_on(bool written);
   [[nodiscard]] std::vector<std::string> masters_and_store() const;
-  [[nodiscard]] HttpResponse conditions_page(const Subject& reader) const;
+  [[nodiscard]] HttpResponse report_page(const accounts::Route& route,
+                                         const HttpRequest& request) const;
   void add_network();
   void add_namespaces();
   void add_v0_schedulers();
@@ -96,7 +96,7 @@ class LocalMaster {
   std::shared_ptr<Claim> claim_;  // Between prepare() and lead().
   std::string address_;           // HOST:PORT, where clients are redirected to.
   std::unique_ptr<MasterCandidate> candidate_;
-  Login readers_;
+  accounts::RouteAccess access_;
   NodeId node_;
   MasterEndpoints endpoints_;
   std::unique_ptr<MasterNetwork> network_;

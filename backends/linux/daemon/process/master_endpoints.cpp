@@ -23,40 +23,41 @@ MasterEndpoints::MasterEndpoints(const Parts& parts, MasterSettings::Options set
              parts.pages.info().agent_number, parts.options.hook.get(), parts.tap,
              parts.options.roles, parts.options.security.accounts.get(),
              parts.options.security.teams.get()}),
-      schedulers_(gate_, {.realm = "mesos-master-scheduler",
-                          .required = parts.options.security.frameworks}),
+      schedulers_(gate_),
       changes_(parts.reactor, parts.router, parts.log, parts.master, parts.node),
       settings_(parts.reactor, parts.master, parts.node, changes_, std::move(settings)),
       operators_({parts.reactor, parts.master, changes_, settings_, parts.daemon_calls,
-                  Login{"mesos-master-readwrite", parts.options.security.writers},
                   parts.options.security.can_authenticate()},
                  {parts.master, parts.pages.master_history(), parts.pages.info(),
                   api_address(parts.pages.info()), parts.reactor.loop_clock().now(),
                   parts.options.heartbeat_interval, parts.options.event_stream_timeout}),
-      agents_(parts.reactor, parts.router, parts.log, parts.master, parts.node,
-              {.realm = "mesos-master-agent", .required = parts.options.security.agents}),
+      agents_(parts.reactor, parts.router, parts.log, parts.master, parts.node),
       web_(
-          parts.daemon_calls.logins().readers, WebFiles(parts.reactor, parts.options.webui_dir),
+          WebFiles(parts.reactor, parts.options.webui_dir),
           AgentFiles(parts.reactor, parts.master, parts.pages, parts.options.security.caller.tls)) {
   changes_.set_roles(parts.options.roles);
   parts.pages.master_history().follow_news(parts.master);
 }
 
-HttpServer::Admission MasterEndpoints::admission(std::string_view path,
-                                                 const HttpRequest& head) const {
-  if (path == "/api/v1/scheduler") return {.refusal = schedulers_.refusal(head)};
-  const bool is_long = operators_.takes_long_body(path, head);
-  return {.refusal = {}, .body = is_long ? OperatorEndpoint::kBodyMax : kOtherBodyMax};
+bool MasterEndpoints::replaces_session(const accounts::Route& route,
+                                       const HttpRequest& request) const {
+  return route.handler == accounts::Handler::Peers ? agents_.has_session(request)
+                                                   : schedulers_.has_session(request);
 }
 
-bool MasterEndpoints::replaces_session(std::string_view path, const HttpRequest& request) const {
-  return path == "/peer" ? agents_.has_session(request) : schedulers_.has_session(request);
-}
-
-bool MasterEndpoints::handle(std::string_view path, const HttpRequest& request,
+bool MasterEndpoints::handle(const accounts::Route& route, const HttpRequest& request,
                              const std::shared_ptr<HttpExchange>& exchange) {
-  if (path == "/api/v1/scheduler") return schedulers_.handle(request, exchange), true;
-  return web_.handle(request, exchange) || operators_.handle(path, request, exchange);
+  switch (route.handler) {
+    case accounts::Handler::Schedulers:
+      return schedulers_.handle(request, exchange), true;
+    case accounts::Handler::Web:
+      return web_.handle(request, exchange);
+    case accounts::Handler::Calls:
+    case accounts::Handler::Operators:
+      return operators_.handle(accounts::route_of(request.path), request, exchange);
+    default:
+      return false;
+  }
 }
 
 }  // namespace meseta

@@ -1,9 +1,7 @@
 // MasterEndpoints are the HTTP endpoints of a master, whether its cluster is real or simulated.
 #pragma once
 
-#include <cstddef>
 #include <memory>
-#include <string_view>
 
 #include "backends/linux/daemon/endpoints/operators/operator_endpoint.hpp"
 #include "backends/linux/daemon/endpoints/scheduler_endpoint.hpp"
@@ -13,9 +11,6 @@
 #include "backends/linux/io/net/http_server.hpp"
 
 namespace meseta {
-
-// Bytes. Only calls of the v1 APIs are longer.
-inline constexpr std::size_t kOtherBodyMax = 64U << 10U;
 
 [[nodiscard]] api::MasterAddress api_address(const DaemonInfo& info);
 
@@ -36,12 +31,11 @@ class MasterEndpoints {
 
   MasterEndpoints(const Parts& parts, MasterSettings::Options settings);
 
-  [[nodiscard]] HttpServer::Admission admission(std::string_view path,
-                                                const HttpRequest& head) const;
-  // Whether the request opens a session for an agent or a framework that has one.
-  [[nodiscard]] bool replaces_session(std::string_view path, const HttpRequest& request) const;
-  // False if the path is not for frameworks, operators or browsers.
-  [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
+  // Returns true if the request opens a session for an agent or a framework that has one.
+  [[nodiscard]] bool replaces_session(const accounts::Route& route,
+                                      const HttpRequest& request) const;
+  // Returns false if the request is not for frameworks, operators or browsers.
+  [[nodiscard]] bool handle(const accounts::Route& route, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
 
   [[nodiscard]] SchedulerGate& gate() { return gate_; }

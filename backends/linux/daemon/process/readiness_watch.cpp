@@ -22,9 +22,15 @@ std::uint32_t present_id(SecretsKey key) {
 
 }  // namespace
 
-ReadinessWatch::ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess store, SecretsKey key)
-    : reactor_(reactor), log_(log), store_(std::move(store)), key_(std::move(key)) {
+ReadinessWatch::ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess store, SecretsKey key,
+                               std::function<void(std::uint32_t id)> key_read)
+    : reactor_(reactor),
+      log_(log),
+      store_(std::move(store)),
+      key_(std::move(key)),
+      key_read_(std::move(key_read)) {
   latest_.key = present_id(key_);
+  key_read_(latest_.key);
   reactor_.after(kFirstReadinessLook, [this] { look(); });
 }
 
@@ -54,6 +60,7 @@ void ReadinessWatch::look() {
                      {{"bytes", std::to_string(reading->log_bytes.value_or(0))}});
         }
         latest_ = *reading;
+        key_read_(latest_.key);
         reactor_.after(kReadinessLookInterval, [this] { look(); });
       });
 }

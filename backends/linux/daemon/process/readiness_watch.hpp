@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 #include "backends/linux/daemon/log/event_log.hpp"
@@ -17,8 +18,9 @@ class MetricWriter;
 
 class ReadinessWatch {
  public:
-  // It must outlive the run of the reactor.
-  ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess store, SecretsKey key);
+  // It must outlive the run of the reactor. It calls `key_read` at once, and after each look.
+  ReadinessWatch(Reactor& reactor, EventLog& log, StoreAccess store, SecretsKey key,
+                 std::function<void(std::uint32_t id)> key_read);
 
   void write(MetricWriter& out) const;
 
@@ -37,6 +39,7 @@ class ReadinessWatch {
   EventLog& log_;
   const StoreAccess store_;
   const SecretsKey key_;  // Never read: a copy reads the file as it is now.
+  const std::function<void(std::uint32_t id)> key_read_;
   Reading latest_;
 };
 

@@ -140,13 +140,8 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
 };
 
 AgentEndpoint::AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log,
-                             const Master& master, NodeId node, Login login)
-    : reactor_(reactor),
-      router_(router),
-      log_(log),
-      master_(master),
-      node_(node),
-      login_(std::move(login)) {}
+                             const Master& master, NodeId node)
+    : reactor_(reactor), router_(router), log_(log), master_(master), node_(node) {}
 
 AgentEndpoint::~AgentEndpoint() = default;
 
@@ -160,8 +155,6 @@ void AgentEndpoint::handle(const HttpRequest& request,
                 "Only agents connect here: expected the header `Upgrade: meseta` and the "
                 "parameter `process`"));
   }
-  const Login::Identity identity = login_.authenticate(request);
-  if (!identity) return exchange->answer(identity.error());
   const std::string version = request.parameter("version");
   const auto encoding = encoding_of_peer(version);
   if (!encoding) {
@@ -173,7 +166,7 @@ void AgentEndpoint::handle(const HttpRequest& request,
   Applicant applicant{.claim = {.process = process,
                                 .address = request.peer_ip,
                                 .doubt = doubt_named(request.parameter("doubt"))},
-                      .principal = identity->value_or(""),
+                      .principal = request.principal.value_or(""),
                       .encoding = *encoding,
                       .is_older = request.parameter("fields").empty()};
   constexpr std::size_t kIdBytesMax = 64;
@@ -224,9 +217,8 @@ void AgentEndpoint::disconnect(const std::string& principal) {
   }
 }
 
-bool AgentEndpoint::is_from_agent(const HttpRequest& request) const {
-  return request.path == "/peer" && !request.parameter("process").empty() &&
-         encoding_of_peer(request.parameter("version")) && login_.authenticate(request);
+bool AgentEndpoint::is_from_agent(const HttpRequest& request) {
+  return !request.parameter("process").empty() && encoding_of_peer(request.parameter("version"));
 }
 
 bool AgentEndpoint::has_session(const HttpRequest& request) const {

@@ -17,7 +17,6 @@
 #include "backends/linux/daemon/transport/identity_guard.hpp"
 #include "backends/linux/daemon/transport/session_router.hpp"
 #include "backends/linux/io/net/http_exchange.hpp"
-#include "backends/linux/io/net/login.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "engine/master/master.hpp"
 
@@ -31,14 +30,14 @@ class AgentEndpoint {
   // At least so many other processes are remembered.
   static constexpr std::size_t kOthersMax = 64;
 
-  // The master is `node`. All but the login must outlive the endpoint.
+  // The master is `node`. All arguments must outlive the endpoint.
   AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log, const Master& master,
-                NodeId node, Login login);
+                NodeId node);
   ~AgentEndpoint();
 
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
-  // Whether the request is for /peer, by an agent that this master would accept as the leader.
-  [[nodiscard]] bool is_from_agent(const HttpRequest& request) const;
+  // Returns true if a request for /peer names an agent whose protocol this master speaks.
+  [[nodiscard]] static bool is_from_agent(const HttpRequest& request);
   [[nodiscard]] bool has_session(const HttpRequest& request) const;  // Its sender.
 
   // For a cluster with accounts. The first argument is the principal of the agent.
@@ -76,7 +75,6 @@ class AgentEndpoint {
   EventLog& log_;
   const Master& master_;
   NodeId node_;
-  Login login_;
   Guard guard_;
   IdentityGuard identities_{reactor_, log_, master_};
   NetworkListener network_;

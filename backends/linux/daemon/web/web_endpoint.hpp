@@ -7,16 +7,13 @@
 
 #include "backends/linux/daemon/web/agent_files.hpp"
 #include "backends/linux/daemon/web/web_files.hpp"
-#include "backends/linux/io/net/login.hpp"
 
 namespace meseta {
 
 class WebEndpoint {
  public:
-  WebEndpoint(Login readers, WebFiles files, AgentFiles agent_files)
-      : readers_(std::move(readers)),
-        files_(std::move(files)),
-        agent_files_(std::move(agent_files)) {}
+  WebEndpoint(WebFiles files, AgentFiles agent_files)
+      : files_(std::move(files)), agent_files_(std::move(agent_files)) {}
 
   // False if the path is not one of its own.
   [[nodiscard]] bool handle(const HttpRequest& request,
@@ -25,7 +22,6 @@ class WebEndpoint {
   [[nodiscard]] AgentFiles& agent_files() { return agent_files_; }
 
  private:
-  Login readers_;
   WebFiles files_;
   AgentFiles agent_files_;
 };

@@ -81,6 +81,11 @@ Explanation explain_obstacle(const ClientDiagnosis& client, Time now) {
   const ObstacleDetails& example = client.reasons.back().classes.front().obstacle;
   if (obstacle == OfferObstacle::Limit && !example.bounds.empty()) {
     const RoleAmount& limit = example.bounds.front();
+    if (!limit.team.empty()) {
+      return {"team_limit", because + "the limit " + std::string(limit.name.view()) + ":" +
+                                to_string(limit.amount) + " of team '" + limit.team.str() +
+                                "' leaves too little for an offer"};
+    }
     return {words.reason, because + "the quota limit " + std::string(limit.name.view()) + ":" +
                               to_string(limit.amount) + " of role '" + limit.role.str() +
                               "' leaves too little for an offer"};

@@ -160,6 +160,9 @@ Explanation PreemptionAnswer::obstacle_of(const ShapeOutlook& outlook) const {
     case PreemptionObstacle::Limit:
       return {"quota_limit",
               role + " would exceed its limit; raise that, or end tasks of the role"};
+    case PreemptionObstacle::TeamLimit:
+      return {"team_limit",
+              "its team would exceed its limit; raise that, or end tasks of the team"};
     case PreemptionObstacle::Guarantee:
       return {"guarantee", role + " would fall below its guarantee; wait, or lower that"};
     case PreemptionObstacle::AwayLimit:

@@ -7,7 +7,9 @@
 
 #include "backends/linux/daemon/why/obstacle_words.hpp"
 #include "backends/linux/daemon/why/preemption_answer.hpp"
+#include "engine/master/team_limits.hpp"
 #include "engine/resources/role.hpp"
+#include "engine/resources/text_cursor.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta {
@@ -226,13 +228,36 @@ class WhyPage {
     if (makes_room) return {"preempting", name + "waits for room that is being made"};
     if (!client.reasons.empty()) {
       std::erase_if(client.reasons.back().classes.front().obstacle.bounds,
-                    [&](const RoleAmount& bound) { return view_.quota(bound.role) == nullptr; });
+                    [&](const RoleAmount& bound) {
+                      return bound.team.empty() && view_.quota(bound.role) == nullptr;
+                    });
     }
     const Explanation why = explain_obstacle(client, now_);
     const OfferObstacle obstacle = main_obstacle(client);
     const bool has_had_offers =
         obstacle == OfferObstacle::Refused || obstacle == OfferObstacle::RecentlyOffered;
-    return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "")};
+    const bool is_cut = has_had_offers || obstacle == OfferObstacle::Limit;
+    return {why.reason, name + why.text + (has_had_offers ? limits_over(client.role) : "") +
+                            (is_cut ? team_limits() : "")};
+  }
+
+  // Says how much of their limits the teams of the framework have taken.
+  [[nodiscard]] std::string team_limits() const {
+    const FrameworkInfo& info = *owner_->info;
+    std::string text;
+    for (const TeamUse& team : master_.team_use()) {
+      if (!team.terms.has_framework(info.principal.view(), master::namespace_of(info).view()))
+        continue;
+      std::vector<std::string> parts;
+      for (const auto& [name, limit] : team.terms.limits) {
+        parts.push_back(to_string(team.used.get(name)) + " of its limit " +
+                        std::string(name.view()) + ":" + to_string(limit));
+      }
+      text += "; team '" + team.terms.name.str() + "' uses " + separated(parts, ", and ");
+      if (!team.awaited.empty())
+        text += ", and may use more on agents that the new leader has not heard from";
+    }
+    return text;
   }
 
   // A limit of one resource stops no offers, but can make them useless.

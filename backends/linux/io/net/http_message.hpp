@@ -34,6 +34,8 @@ struct HttpRequest {
   std::string login = {};
   // On an agent: the principals of the frameworks whose tasks the client may use. Null: all.
   std::shared_ptr<const std::vector<std::string>> owners = nullptr;
+  // On an agent: true if the client may start programs only in the private network.
+  bool needs_private_network = false;
 
   // The value of a header, or empty. The case of the name does not matter.
   [[nodiscard]] std::string_view header(std::string_view name) const;

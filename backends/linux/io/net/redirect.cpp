@@ -1,16 +1,8 @@
 #include "backends/linux/io/net/redirect.hpp"
 
-#include <algorithm>
-#include <array>
-
 namespace meseta {
 
 namespace {
-
-constexpr std::array<std::string_view, 13> kOwnPages{
-    "/conditions", "/authority", "/health",         "/version", "/flags",
-    "/metrics",    "/readyz",    "/leaderz",        "/masters", "/logging/toggle",
-    "/files/",     "/slave(",    "/api/v1/executor"};
 
 std::string_view without_master(std::string_view path) {
   constexpr std::string_view kMaster = "/master/";
@@ -19,12 +11,6 @@ std::string_view without_master(std::string_view path) {
 }
 
 }  // namespace
-
-bool is_own_page(std::string_view path) {
-  path = without_master(path);
-  return std::any_of(kOwnPages.begin(), kOwnPages.end(),
-                     [&](std::string_view page) { return path.starts_with(page); });
-}
 
 std::string no_leader_text(const std::string& why) {
   return "No master is the leader at the moment" + (why.empty() ? "" : ": " + why);

@@ -3,10 +3,8 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <linux/fs.h>
-#include <linux/openat2.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -16,6 +14,7 @@
 #include <vector>
 
 #include "backends/linux/io/os/descriptor.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta {
 
@@ -25,10 +24,8 @@ using OpenFolder = std::unique_ptr<DIR, int (*)(DIR*)>;
 
 // Fails for a mount point in `above`, whose files belong to somebody else.
 Descriptor open_own(int above, const char* name, int flags) {
-  open_how how{};
-  how.flags = static_cast<unsigned>(flags | O_NOFOLLOW | O_CLOEXEC);
-  how.resolve = above == AT_FDCWD ? 0 : RESOLVE_NO_XDEV;  // The root itself may be anywhere.
-  return Descriptor(static_cast<int>(syscall(SYS_openat2, above, name, &how, sizeof how)));
+  // The root itself may be anywhere.
+  return open_within(above, name, flags | O_NOFOLLOW, above == AT_FDCWD ? 0 : RESOLVE_NO_XDEV);
 }
 
 // Null if it is not a folder, not accessible, or a mount point in `above`.

@@ -82,6 +82,15 @@ std::shared_ptr<const services::ClusterAbilities> AgentReports::abilities() {
 
 std::vector<services::QuotaLimit> AgentReports::quota_limits() const {
   std::vector<services::QuotaLimit> limits;
+  for (TeamUse& team : master_.team_use()) {
+    for (const auto& [name, limit] : std::exchange(team.terms.limits, {})) {
+      limits.push_back({.resource = std::string(name.view()),
+                        .limit = limit,
+                        .used = team.used.get(name),
+                        .team = team.terms,
+                        .awaited = team.awaited.get(name)});
+    }
+  }
   const AllocatorBooks* const books = master_.allocator();
   if (books == nullptr || !books->quotas().any()) return limits;
   std::map<Text, Quantities> offered;
@@ -125,8 +134,10 @@ HttpResponse AgentReports::abilities_page(const HttpRequest& request, const Subj
   json.key("revision").text(revision);
   std::vector<services::QuotaLimit> limits = quota_limits();
   std::erase_if(limits, [&](const services::QuotaLimit& one) {
-    return !master_.authorizer().permits(reader, Action::ViewRoles,
-                                         {.value = Text(one.role), .container = {}});
+    if (one.team.has_framework(reader.principal.value_or(Text()).view(), "")) return false;
+    Object role;  // The limit of another team is for those who may see all roles.
+    if (!one.role.empty()) role.value = Text(one.role);
+    return !master_.authorizer().permits(reader, Action::ViewRoles, role);
   });
   write_quota_limits(limits, json.key("quota_limits"));
   if (request.parameter("revision") != revision) {

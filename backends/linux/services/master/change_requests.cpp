@@ -11,6 +11,8 @@
 #include "engine/master/master.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "services/data/data_plan.hpp"
+#include "services/network/name_consent.hpp"
+#include "text/readable.hpp"
 #include "text/utc_time.hpp"
 
 namespace meseta {
@@ -19,6 +21,7 @@ struct ChangeRequests::Work : Asked {
   Result<ServicesRequest> request;
   NamespaceCopy copy;
   HttpResponse answer;
+  std::string notes;  // Lines for the answer.
 };
 
 namespace {
@@ -84,6 +87,26 @@ std::string note_on_unknown_instances(const services::Change& change,
   return "";
 }
 
+// Sets the names that need the consent of another namespace, and returns a line for each service
+// that has new ones.
+std::string note_unagreed_names(const NamespaceAccess& access, const services::State& state,
+                                services::Stack& stack) {
+  std::string lines;
+  for (services::ServiceSpec& spec : stack.services) {
+    const services::Service* const known = state.find(spec.name);
+    const services::Terms* const present =
+        known == nullptr || known->removed ? nullptr : &known->terms;
+    spec.terms.unagreed = access.unagreed_names(spec.name, spec.terms, present);
+    if (spec.terms.unagreed.empty() ||
+        (present != nullptr && present->unagreed == spec.terms.unagreed))
+      continue;
+    lines += spec.name + ": services of " +
+             separated(services::namespaces_to_consent(spec.terms), ", ") +
+             " see its new names only if they have `calls: [" + stack.space + "]`\n";
+  }
+  return lines;
+}
+
 bool may_have_data(const services::Stack& stack) {
   return !stack.project.empty() || std::ranges::any_of(stack.services, [](const auto& one) {
     return !one.task.data.empty() || !one.task.container.data_of.empty() ||
@@ -134,7 +157,10 @@ void ChangeRequests::add(Asked asked, const std::shared_ptr<HttpExchange>& excha
 
 void ChangeRequests::begin(const Job& job) {
   in_background(
-      [job] { read_services_request(job->space, job->verb, job->body).swap(job->request); },
+      [job, agreement = key_agreement_()] {
+        read_services_request(job->space, job->verb, job->body).swap(job->request);
+        if (job->request) job->notes = unmark_without_key(agreement, job->request->change.stack);
+      },
       [this, job] {
         if (!job->request) return finish(job, refused(400, job->request.error().message));
         copy(job);
@@ -175,25 +201,29 @@ void ChangeRequests::change(const Job& job) {
     return finish(job, refused(400, fits.error().message));
   }
   job->copy.user = user;
+  job->notes += note_on_backups(request.change.stack, copy.state) +
+                note_unagreed_names(access, copy.state, request.change.stack);
   complete_images(request, copy.state);
   request.facts.author = caller.principal.empty() ? request.user : caller.principal;
   request.facts.at = {utc_now()};
-  cluster_.change({.name = job->space,
-                   .request_id = request.dry_run ? "" : request.id,
-                   .owner = owner,
-                   .user = user,
-                   .edition = copy.edition,
-                   .check_only = request.dry_run,
-                   .change = request.change,
-                   .facts = request.facts},
-                  [this, job](const ChangeOutcome& outcome) { changed(job, outcome); });
+  cluster_.change(
+      {.name = job->space,
+       .request_id = request.dry_run ? "" : request.id,
+       .owner = owner,
+       .user = user,
+       .edition = copy.edition,
+       .check_only = request.dry_run,
+       .change = request.change,
+       .facts = request.facts,
+       .outsiders = copy.exists ? std::set<std::string>() : caller.outsiders(job->space)},
+      [this, job](const ChangeOutcome& outcome) { changed(job, outcome); });
 }
 
 void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
   if (outcome.kind != ChangeOutcome::Kind::Done) {
     return finish(job, refusal_of_change(job->space, outcome));
   }
-  const std::string lines = outcome.text + notes_on_file(*job->request, master_) +
+  const std::string lines = outcome.text + job->notes + notes_on_file(*job->request, master_) +
                             note_on_unknown_instances(job->request->change, job->copy.state);
   const auto view = cluster_.views().find(job->space);
   const std::vector<UnknownVolume> unknown =
@@ -242,7 +272,8 @@ void ChangeRequests::hand_over(const Job& job) {
   }
   if (auto no = caller.refusal(job->space, owner)) return finish(job, *std::move(no));
   const NamespaceAccess access = caller.access(job->space, owner, info.user.str());
-  for (const services::Service& service : handed.state.services) {
+  for (services::Service& service : handed.state.services) {
+    service.terms.unagreed = access.unagreed_names(service.name, service.terms, nullptr);
     const auto allowed = service.removed ? Result<void>() : access.check_running(service);
     if (!allowed) return finish(job, refused(403, allowed.error().message));
   }
@@ -250,7 +281,8 @@ void ChangeRequests::hand_over(const Job& job) {
                    .owner = owner,
                    .user = info.user.str(),
                    .check_only = job->request->dry_run,
-                   .adoption = std::move(handed)},
+                   .adoption = std::move(handed),
+                   .outsiders = caller.outsiders(job->space)},
                   [this, job](const ChangeOutcome& outcome) {
                     finish(job, outcome.kind == ChangeOutcome::Kind::Done
                                     ? handover_answer(job->request->dry_run ? "" : job->space)

@@ -15,6 +15,7 @@
 #include "backends/linux/io/net/http_exchange.hpp"
 #include "backends/linux/io/reactor/reactor.hpp"
 #include "backends/linux/services/master/cluster_services.hpp"
+#include "backends/linux/services/master/sensitive_values.hpp"
 #include "backends/linux/services/master/services_caller.hpp"
 #include "backends/linux/services/master/services_request.hpp"
 
@@ -31,8 +32,12 @@ class ChangeRequests {
     std::string body;
   };
 
-  ChangeRequests(Reactor& reactor, ClusterServices& cluster, const Master& master)
-      : reactor_(reactor), cluster_(cluster), master_(master) {}
+  ChangeRequests(Reactor& reactor, ClusterServices& cluster, const Master& master,
+                 FindKeyAgreement key_agreement)
+      : reactor_(reactor),
+        cluster_(cluster),
+        master_(master),
+        key_agreement_(std::move(key_agreement)) {}
 
   void add(Asked asked, const std::shared_ptr<HttpExchange>& exchange);
 
@@ -53,6 +58,7 @@ class ChangeRequests {
   Reactor& reactor_;
   ClusterServices& cluster_;
   const Master& master_;
+  FindKeyAgreement key_agreement_;
   // By namespace. The first one is being served.
   std::map<std::string, std::deque<std::pair<Job, std::shared_ptr<HttpExchange>>>> queues_;
   std::deque<std::pair<Step, Step>> steps_;

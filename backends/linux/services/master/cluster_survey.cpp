@@ -176,7 +176,8 @@ void ClusterSurvey::complete(NamespaceOrder& order, const std::string& framework
     if (other == nullptr || is_namespace(other->info)) continue;
     if (slot == adoptee) {
       order.adoptee = seen_framework(*other);
-    } else if (other->info->name.view() == order.change.name) {
+    } else if (other->info->name.view() == order.change.name &&
+               !order.change.outsiders.contains(other->info->principal.str())) {
       order.rival = known_as(other->id, other->info);
     }
   }

@@ -17,6 +17,9 @@ namespace {
 // It follows all that is encoded, so a new field with texts cannot be forgotten.
 struct TextEraser {
   void operator()(const char* /*name*/, services::NamedText& named) const { named.text.clear(); }
+  void operator()(const char* /*name*/, services::SensitiveParts& parts) const {
+    parts.names.clear();
+  }
   void operator()(const char* /*name*/, services::RegistryLogin& login) const {
     login.secret.clear();
   }
@@ -46,6 +49,8 @@ void forget_earlier_counts(services::State& state) {
     service.project = {};
     service.data_names.clear();
     service.path_home = {};
+    service.terms.calls.clear();
+    service.terms.unagreed.clear();
   }
 }
 
@@ -69,8 +74,7 @@ void add_unknown_volumes(const std::vector<UnknownVolume>& unknown, const servic
   }
 }
 
-std::string encoded_without_texts(services::State state, std::uint32_t encoding) {
-  TextEraser()("", state);
+std::string encoded_preview(const services::State& state, std::uint32_t encoding) {
   std::string bytes;
   Encoder(bytes, encoding).encode(state);
   return to_base64(bytes);
@@ -112,11 +116,13 @@ Result<void> write_dry_run(const services::Change& change, const services::Chang
     }
   }
   json.key("takes_logins").boolean(true);
+  TextEraser()("", before);
+  TextEraser()("", after);
   const std::uint32_t encoding =
       std::max(services::oldest_encoding_of(before), services::oldest_encoding_of(after));
   json.key("encoding").number(encoding);
-  json.key("before").text(encoded_without_texts(std::move(before), encoding));
-  json.key("after").text(encoded_without_texts(std::move(after), encoding));
+  json.key("before").text(encoded_preview(before, encoding));
+  json.key("after").text(encoded_preview(after, encoding));
   return {};
 }
 

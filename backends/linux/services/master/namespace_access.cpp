@@ -7,6 +7,7 @@
 #include "backends/linux/accounts/task_limits.hpp"
 #include "engine/base/try.hpp"
 #include "services/dependency_graph.hpp"
+#include "services/network/name_consent.hpp"
 #include "services/reconcile/instance_launch.hpp"
 
 namespace meseta {
@@ -87,8 +88,8 @@ Result<void> NamespaceAccess::need_role(const std::string& service, const std::s
   return need(Action::RegisterFrameworks, role, service, "use the role '" + role + "'");
 }
 
-Result<void> NamespaceAccess::check_task(const std::string& service,
-                                         const services::TaskSpec& task) const {
+Result<void> NamespaceAccess::check_task(const std::string& service, const services::TaskSpec& task,
+                                         std::span<const services::PublishedPort> ports) const {
   const auto run_as = [&](const std::string& named, const std::string& image) {
     if (named.empty() && !image.empty()) {
       return need(Action::RunTasks, "root", service,
@@ -99,7 +100,10 @@ Result<void> NamespaceAccess::check_task(const std::string& service,
   };
   TRY(need_role(service, task.role));
   if (parties_.rights) {
-    const auto granted = accounts::check_service(*parties_.rights, task, parties_.user);
+    accounts::TaskAccess access = accounts::access_of(task, parties_.user);
+    for (const services::PublishedPort& one : ports)
+      access.ports.push_back(std::to_string(one.port));
+    const auto granted = accounts::check_access(parties_.caller, *parties_.rights, access);
     if (!granted) return refuse(service + ": " + granted.error().message);
   }
   TRY(run_as(task.user, task.image));
@@ -117,6 +121,16 @@ void NamespaceAccess::leave_out_ungranted(services::Stack& stack) const {
   if (stack.project.empty() || !parties_.rights) return;
   for (services::ServiceSpec& spec : stack.services)
     accounts::leave_out_ungranted_sysctls(*parties_.rights, spec);
+}
+
+std::vector<std::string> NamespaceAccess::unagreed_names(const std::string& service,
+                                                         const services::Terms& next,
+                                                         const services::Terms* present) const {
+  const std::optional<accounts::Rights>& rights = parties_.rights;
+  return services::unagreed_names(service, next, present, [&](const std::string& space) {
+    return !rights || rights->role != accounts::Role::Team ||
+           accounts::has_name(rights->namespaces, space);
+  });
 }
 
 Result<void> NamespaceAccess::check_running(const services::Service& service) const {
@@ -158,15 +172,12 @@ Result<void> NamespaceAccess::check(const services::Change& change,
                                     const services::State& state) const {
   std::vector<services::Change::Subject> subjects = change.subjects;
   for (const services::ServiceSpec& spec : change.stack.services) {
-    TRY(check_task(spec.name, spec.task));
+    TRY(check_task(spec.name, spec.task, spec.terms.published));
     const services::Service* const known = state.find(spec.name);
     if (known != nullptr && !known->volumes.empty() &&
         known->target.task.data.megabytes < spec.task.data.megabytes)
       TRY(need(Action::ResizeVolumes, spec.task.role, spec.name,
                "resize volumes of the role '" + spec.task.role + "'"));
-    const auto granted =
-        parties_.rights ? accounts::check_published(*parties_.rights, spec.terms) : Result<void>();
-    if (!granted) return refuse(spec.name + ": " + granted.error().message);
     subjects.push_back({.name = spec.name});
   }
   if (subjects.empty()) {

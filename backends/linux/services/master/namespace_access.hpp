@@ -6,6 +6,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -33,6 +34,10 @@ class NamespaceAccess {
   [[nodiscard]] bool may_change() const;
   // Removes from a Compose project what the caller may not set, and what it can run without.
   void leave_out_ungranted(services::Stack& stack) const;
+  // Returns the value of Terms::unagreed after a change of this caller. See name_consent.hpp.
+  [[nodiscard]] std::vector<std::string> unagreed_names(const std::string& service,
+                                                        const services::Terms& next,
+                                                        const services::Terms* present) const;
   // `state` is that before the change.
   [[nodiscard]] Result<void> check(const services::Change& change,
                                    const services::State& state) const;
@@ -45,8 +50,8 @@ class NamespaceAccess {
   [[nodiscard]] Result<void> need(Action action, const std::string& object,
                                   const std::string& service, const std::string& deed) const;
   [[nodiscard]] Result<void> need_role(const std::string& service, const std::string& role) const;
-  [[nodiscard]] Result<void> check_task(const std::string& service,
-                                        const services::TaskSpec& task) const;
+  [[nodiscard]] Result<void> check_task(const std::string& service, const services::TaskSpec& task,
+                                        std::span<const services::PublishedPort> ports = {}) const;
   [[nodiscard]] Result<void> check_subject(services::Change::Kind kind, std::uint32_t version,
                                            const services::Service& service) const;
 

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "services/change_facts.hpp"
@@ -27,6 +28,8 @@ struct NamespaceChange {
   services::Change change;
   services::ChangeFacts facts;
   std::optional<Adoption> adoption;  // In place of the change. A repetition succeeds.
+  // The teams that may not deploy in the namespace. Their frameworks cannot take its name.
+  std::set<std::string> outsiders = {};
 };
 
 struct ChangeOutcome {

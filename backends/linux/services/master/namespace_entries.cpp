@@ -65,7 +65,7 @@ bool NamespaceHead::seals(const services::TaskSpec& task) const {
     return std::any_of(part.environment.begin(), part.environment.end(),
                        [&](const auto& one) { return one.secret || (adopted && !one.reference); });
   };
-  return has_secret(task) ||
+  return has_secret(task) || !task.sensitive.names.empty() ||
          std::ranges::any_of(task.container.mounts, &services::ContainerSettings::Mount::secret) ||
          std::any_of(task.before.begin(), task.before.end(), has_secret) ||
          std::any_of(task.sidecars.begin(), task.sidecars.end(), has_secret);
@@ -180,6 +180,7 @@ class NamespaceEntries::Writer {
       return was.secret || !now.secret;
     };
     return (head_.seals(task) && !stored.sealed) ||
+           !std::ranges::includes(stored.task.sensitive.names, task.sensitive.names) ||
            !std::equal(task.environment.begin(), task.environment.end(),
                        stored.task.environment.begin(), is_known);
   }

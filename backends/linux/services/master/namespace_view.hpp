@@ -34,6 +34,7 @@ struct ServiceView {
   services::ImageChoice image_choice;
   std::shared_ptr<const services::NetworkEntry> network;  // Null: it is not in the private network.
   std::vector<DataPlace> places;
+  bool needs_key = false;  // True if its present version or its logins are stored encrypted.
 };
 
 struct UnknownInstance {

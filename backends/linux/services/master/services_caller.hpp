@@ -1,7 +1,9 @@
 // A ServicesCaller is the client of one request below /services.
 #pragma once
 
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "backends/linux/accounts/accounts.hpp"
@@ -17,6 +19,20 @@ struct ServicesCaller {
   // The master can authenticate nobody, so any framework can claim any principal.
   bool unverified = false;
   std::optional<accounts::Rights> rights = {};  // By its account or by --teams.
+  std::shared_ptr<const accounts::Accounts> all_accounts =
+      {};  // Null without accounts and --teams.
+
+  // Returns the teams that may not deploy in the namespace.
+  [[nodiscard]] std::set<std::string> outsiders(const std::string& space) const {
+    std::set<std::string> teams;
+    if (!all_accounts) return teams;
+    for (const auto& [name, account] : all_accounts->all) {
+      const accounts::Rights& its = account->rights;
+      if (its.role == accounts::Role::Team && !accounts::has_name(its.namespaces, space))
+        teams.insert(name);
+    }
+    return teams;
+  }
 
   // The owner and the user of a namespace that it creates. `own_user`: on its own machine.
   [[nodiscard]] std::string new_owner(const std::string& space) const {

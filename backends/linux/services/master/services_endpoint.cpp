@@ -1,7 +1,7 @@
 #include "backends/linux/services/master/services_endpoint.hpp"
 
 #include "backends/linux/accounts/account_policy.hpp"
-#include "backends/linux/io/net/login.hpp"
+#include "backends/linux/accounts/route_access.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/services/master/change_requests.hpp"
 #include "backends/linux/services/master/listing_clients.hpp"
@@ -22,8 +22,6 @@ struct ServicesEndpoint::Requests {
 
 namespace {
 
-constexpr std::size_t kServicesFileBodyMax = 16U << 20U;
-constexpr std::size_t kServicesOtherBodyMax = 1U << 20U;
 constexpr std::size_t kServicesPathMax = 256;
 
 struct ServicesRoute {
@@ -98,13 +96,14 @@ class ExchangeOfNamespace final : public HttpExchange {
 }  // namespace
 
 ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, MasterUse& use,
-                                   const Master& master, const Security& security)
+                                   const Master& master, const Security& security,
+                                   FindKeyAgreement key_agreement)
     : cluster_(cluster),
       use_(use),
       master_(master),
       security_(security),
       requests_(new Requests{{reactor, cluster, master, security.accounts != nullptr},
-                             {reactor, cluster, master},
+                             {reactor, cluster, master, std::move(key_agreement)},
                              {reactor, cluster}}) {
   cluster.watch([this] {
     requests_->reads.views_changed();
@@ -114,31 +113,24 @@ ServicesEndpoint::ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, M
 
 ServicesEndpoint::~ServicesEndpoint() = default;
 
-HttpServer::Admission ServicesEndpoint::admission(std::string_view path,
-                                                  const HttpRequest& head) const {
-  const bool reads = head.method == "GET";
-  // With a mistyped secret a caller would create a namespace that is open to all.
-  const bool tries = security_.can_authenticate() &&
-                     (!head.header("Authorization").empty() || head.parameter("login") == "true");
-  const Login login{
-      .realm = reads ? "mesos-master-readonly" : "mesos-master-readwrite",
-      .required = tries || (reads ? security_.readers : security_.writers || security_.frameworks)};
-  if (const auto identity = login.authenticate(head); !identity) return {identity.error()};
-  if (reads && path == kUseRoute) return {std::nullopt, kServicesOtherBodyMax};
-  const ServicesRoute route = services_route(path);
-  const bool is_long = !reads && (route.last == "up" || route.last == "handover");
-  return {refusal_of_route(route, head), is_long ? kServicesFileBodyMax : kServicesOtherBodyMax};
+std::optional<HttpResponse> ServicesEndpoint::refusal(std::string_view path,
+                                                      const HttpRequest& head) {
+  if (head.method == "GET" && path == kUseRoute) return std::nullopt;
+  return refusal_of_route(services_route(path), head);
 }
 
 void ServicesEndpoint::handle(std::string_view path, const HttpRequest& request,
                               const std::shared_ptr<HttpExchange>& exchange) {
   if (!cluster_.ready()) return exchange->answer(namespaces_unavailable());
   const auto [space, last] = services_route(path);
-  const ServicesCaller caller{.authorizer = &master_.authorizer(),
-                              .principal = request.principal.value_or(""),
-                              .must_log_in = security_.writers || security_.frameworks,
-                              .unverified = !security_.can_authenticate(),
-                              .rights = rights_of_caller(security_, request)};
+  const ServicesCaller caller{
+      .authorizer = &master_.authorizer(),
+      .principal = request.principal.value_or(""),
+      .must_log_in = accounts::RouteAccess(security_, accounts::Server::Master)
+                         .requires_credential(accounts::Need::Change),
+      .unverified = !security_.can_authenticate(),
+      .rights = rights_of_caller(security_, request),
+      .all_accounts = security_.accounts ? security_.accounts->get() : security_.teams};
   if (path == kUseRoute)
     return answer_use_request({master_, cluster_, use_}, caller, request, exchange);
   if (request.method == "GET")

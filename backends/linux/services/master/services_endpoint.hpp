@@ -3,10 +3,12 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string_view>
 
 #include "backends/linux/io/net/http_server.hpp"
 #include "backends/linux/io/net/security.hpp"
+#include "backends/linux/services/master/sensitive_values.hpp"
 
 namespace meseta {
 
@@ -18,17 +20,14 @@ class ServicesEndpoint {
  public:
   // All arguments must outlive it.
   ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, MasterUse& use, const Master& master,
-                   const Security& security);
+                   const Security& security, FindKeyAgreement key_agreement);
   ~ServicesEndpoint();
   ServicesEndpoint(const ServicesEndpoint&) = delete;
   ServicesEndpoint& operator=(const ServicesEndpoint&) = delete;
 
-  [[nodiscard]] static bool serves(std::string_view path) {
-    return path == "/services" || path.starts_with("/services/");
-  }
   // Refuses all that the head alone shows to be wrong. handle() relies on that.
-  [[nodiscard]] HttpServer::Admission admission(std::string_view path,
-                                                const HttpRequest& head) const;
+  [[nodiscard]] static std::optional<HttpResponse> refusal(std::string_view path,
+                                                           const HttpRequest& head);
   void handle(std::string_view path, const HttpRequest& request,
               const std::shared_ptr<HttpExchange>& exchange);
 

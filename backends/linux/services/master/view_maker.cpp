@@ -6,6 +6,7 @@
 
 #include "backends/linux/io/os/secret.hpp"
 #include "backends/linux/services/master/entry_format.hpp"
+#include "backends/linux/services/master/namespace_entries.hpp"
 #include "backends/linux/services/master/stranded_data.hpp"
 #include "services/network/address_book.hpp"
 #include "services/network/network_entry.hpp"
@@ -35,6 +36,7 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
     ServiceView view{services::status_of(state, service), services::listed_addresses(service),
                      service.target.task.image, service.target.image};
     view.places = places_of(service);
+    view.needs_key = !service.logins.empty() || NamespaceHead().seals(service.target.task);
     for (services::Condition& one : network.conditions_of(service))
       view.status.conditions.push_back(services::status_of(std::move(one)));
     static const std::vector<services::ConditionStatus> kNone;
@@ -42,7 +44,8 @@ void ViewMaker::follow(const NetworkFacts& network, const services::State& state
     services::date_conditions(before, wall, view.status.conditions);
     const bool has_same_parts = known.view && before == view.status.conditions &&
                                 known.view->status.published == view.status.published &&
-                                known.view->places == view.places;
+                                known.view->places == view.places &&
+                                known.view->needs_key == view.needs_key;
     std::string bytes = encoded_body(view.status, services::kStateEncoding).bytes +
                         encoded_bytes(view.image_choice) + view.image;
     const bool stays = known.view && known.view->addresses == view.addresses;

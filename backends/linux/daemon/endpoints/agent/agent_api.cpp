@@ -7,8 +7,6 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kAgentCallMax = 1U << 20U;  // Bytes. The kernel takes little longer commands.
-
 bool sends_records(const HttpRequest& head) {
   const std::string_view type = head.header("Content-Type");
   return head.method == "POST" &&
@@ -45,14 +43,15 @@ bool AgentApi::only_for_agents(const HttpRequest& head) const {
 
 std::optional<HttpServer::Admission> AgentApi::admission(const HttpRequest& head) const {
   if (!only_for_agents(head)) return std::nullopt;
-  return HttpServer::Admission{.body = kAgentCallMax, .streamed = sends_records(head)};
+  return HttpServer::Admission{
+      .body = accounts::find_route(accounts::Server::Agent, head.path).body_max,
+      .streamed = sends_records(head)};
 }
 
 bool AgentApi::handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
   if (!only_for_agents(request)) {
     const auto encoding = encoding_of(request);
-    if (agents_.empty() || !encoding || request.body.size() > kAgentCallMax ||
-        !api::is_only_for_agents(request.body, *encoding)) {
+    if (agents_.empty() || !encoding || !api::is_only_for_agents(request.body, *encoding)) {
       return false;
     }
   }
@@ -70,9 +69,9 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   const auto call = api::read_agent_call(request.body, *encoding);
   if (!call) {
     // An invalid call may be meant to change something, so 401 comes before 400.
-    const auto writer = options_.daemon_calls.logins().writers.authenticate(request);
-    const bool known = writer || options_.executors.container_of(request);
-    return exchange->answer(known ? refused(400, call.error().message) : writer.error());
+    const auto unknown = options_.daemon_calls.access().refusal(accounts::Need::Change, request);
+    const bool known = !unknown || options_.executors.container_of(request);
+    return exchange->answer(known ? refused(400, call.error().message) : *unknown);
   }
   if (!call->container.empty())
     return container_calls_.handle(*call, agent->first, request, exchange);
@@ -81,8 +80,8 @@ void AgentApi::serve(const HttpRequest& request, const std::shared_ptr<HttpExcha
   const auto encodings = call_encodings(request);
   if (!encodings) return exchange->answer(encodings.error());
   if (options_.daemon_calls.handle(request, *encodings, exchange)) return;
-  const auto reader = options_.daemon_calls.logins().readers.authenticate(request);
-  if (!reader) return exchange->answer(reader.error());
+  if (auto no = options_.daemon_calls.access().refusal(accounts::Need::Read, request))
+    return exchange->answer(*no);
   if (!call->unsupported.empty()) return exchange->answer(refused(501, call->unsupported));
   show(*call, request, encodings->answer, exchange);
 }

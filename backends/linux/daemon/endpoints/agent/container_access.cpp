@@ -1,9 +1,8 @@
 #include "backends/linux/daemon/endpoints/agent/container_access.hpp"
 
+#include "backends/linux/accounts/route_access.hpp"
 #include "backends/linux/daemon/endpoints/daemon_calls.hpp"
-#include "backends/linux/io/net/login.hpp"
 #include "engine/authorizer/nested_launch.hpp"
-#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -32,9 +31,10 @@ tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
         "Calls on containers are turned off; start the agent with --container-admins, and name the "
         "principals that may run programs on it");
   }
-  const auto principal = Login{"mesos-agent-readwrite", true}.authenticate(request);
-  TRY(principal);
-  if (clients.all || clients.admins.contains(**principal)) return subject_of(request);
+  const accounts::RouteAccess access(security_, accounts::Server::Agent);
+  if (auto no = access.refusal(accounts::Need::Principal, request)) return tl::unexpected(*no);
+  if (clients.all || clients.admins.contains(request.principal.value_or("")))
+    return subject_of(request);
   return forbidden(
       "Not authorized for calls on containers: expected a principal of the agent's "
       "--container-admins");

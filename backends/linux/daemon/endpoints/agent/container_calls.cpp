@@ -1,6 +1,7 @@
 #include "backends/linux/daemon/endpoints/agent/container_calls.hpp"
 
 #include "api/container.hpp"
+#include "backends/linux/accounts/task_access.hpp"
 #include "backends/linux/daemon/endpoints/agent/input_feed.hpp"
 #include "backends/linux/io/net/media_types.hpp"
 
@@ -56,7 +57,8 @@ void ContainerCalls::handle(const api::AgentCall& call, NodeId agent, const Http
   }
   const auto format = answer_format(call, request);
   if (!format) return exchange->answer(format.error());
-  if (auto denied = denial_for_team(request.owners, call)) return exchange->answer(*denied);
+  if (auto denied = denial_for_team(request.owners, request.needs_private_network, call))
+    return exchange->answer(*denied);
   const Found found = call.launch ? launch(*caller, call, agent) : find(*caller, call);
   if (!found) {
     const bool removed = call.type == ContainerCallType::Remove && found.error().status == 404;
@@ -90,13 +92,15 @@ void ContainerCalls::attach_input(const HttpRequest& head, const Exchange& excha
   const auto encoding = encoding_of(head, "Message-Content-Type");
   if (!encoding) return exchange->answer(encoding.error());
   const auto find_it = [this, caller, owners = head.owners](const api::AgentCall& call) -> Found {
-    if (auto denied = denial_for_team(owners, call)) return tl::unexpected(*std::move(denied));
+    if (auto denied = denial_for_team(owners, false, call))
+      return tl::unexpected(*std::move(denied));
     return find(*caller, call);
   };
   std::make_shared<InputFeed>(exchange, *encoding, find_it)->go_on();
 }
 
 std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners,
+                                                            bool needs_private_network,
                                                             const api::AgentCall& call) {
   if (!owners) return std::nullopt;
   api::ContainerPath path = call.container;
@@ -113,6 +117,14 @@ std::optional<HttpResponse> ContainerCalls::denial_for_team(const Owners& owners
                    "Not authorized: only an admin can enter this task, as it runs without the "
                    "limits of a team; "
                    "if it is older than those, restart it");
+  }
+  if (call.launch) {
+    // A nested container gets no more of the machine than its parent has, but it is in its network.
+    const accounts::Rights rights{.role = accounts::Role::Team,
+                                  .private_network = needs_private_network};
+    const auto allowed =
+        accounts::check_access("", rights, {.in_private_network = !wants.private_address.empty()});
+    if (!allowed) return refused(403, "Not authorized: " + allowed.error().message);
   }
   const bool changes_user =
       call.launch && !call.launch->user.empty() && call.launch->user.view() != container->user;

@@ -34,6 +34,7 @@ class ContainerCalls {
 
   // A team may use only confined containers of its own frameworks.
   [[nodiscard]] std::optional<HttpResponse> denial_for_team(const Owners& owners,
+                                                            bool needs_private_network,
                                                             const api::AgentCall& call);
   // Both authorize the call.
   [[nodiscard]] Found find(const Subject& caller, const api::AgentCall& call);

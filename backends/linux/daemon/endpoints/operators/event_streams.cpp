@@ -19,11 +19,17 @@ std::string event_for(const MasterReader& reader, const MasterNews& news, api::E
   if (!news.agent && !reader.view().sees(owner)) return {};
   if (news.task && !reader.view().sees(owner, *news.task)) return {};
   switch (news.kind) {
-    case MasterNews::Kind::TaskAdded:
-      return api::task_added(MasterReader::task(owner, *news.task, status.state), encoding);
+    case MasterNews::Kind::TaskAdded: {
+      std::string event;
+      reader.show(
+          owner, MasterReader::task(owner, *news.task, status.state),
+          [&](const api::TaskDescription& task) { event = api::task_added(task, encoding); });
+      return event;
+    }
     case MasterNews::Kind::TaskUpdated:
       return api::task_updated(known_as(owner.id, owner.info),
-                               api::with_executor(status, *news.task), encoding);
+                               reader.update(owner, api::with_executor(status, *news.task)),
+                               encoding);
     case MasterNews::Kind::AgentAdded:
       return api::agent_added(reader.agent(status.agent, news.agent), encoding);
     case MasterNews::Kind::AgentRemoved:

@@ -7,6 +7,7 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/daemon/endpoints/namespace_mark.hpp"
+#include "backends/linux/daemon/endpoints/operators/quota_patch.hpp"
 #include "backends/linux/io/net/request_origin.hpp"
 #include "backends/linux/io/os/percent.hpp"
 #include "services/offer_share.hpp"
@@ -30,7 +31,7 @@ constexpr auto kOperatorRoutes = std::to_array<OperatorRoute>({
     {"/api/v1", "POST"},
     {"/api/v1/operator", "POST"},
     {"/quota", "GET, POST", api::PolicyQuery::Quota, "SET_QUOTA"},
-    {kQuotaOfRole, "DELETE", {}, "REMOVE_QUOTA"},
+    {kQuotaOfRole, "DELETE, PATCH", {}, "REMOVE_QUOTA"},
     {"/weights", "GET, PUT", api::PolicyQuery::Weights, "UPDATE_WEIGHTS"},
     {"/reserve", "POST", {}, "RESERVE_RESOURCES", "slaveId", "resources"},
     {"/unreserve", "POST", {}, "UNRESERVE_RESOURCES", "slaveId", "resources"},
@@ -80,6 +81,7 @@ Result<api::MasterChange> change_in(const OperatorRoute& route, std::string_view
     std::string role;  // Unlike in a query, `+` is no space in a path.
     for (const char c : path.substr(kQuotaOfRole.size()))
       role += c == '+' ? "%2B" : std::string(1, c);
+    if (request.method == "PATCH") return read_quota_patch(percent_decoded(role), request.body);
     return api::read_endpoint_call({.type = route.call, .id = percent_decoded(role)});
   }
   if (route.id.empty()) return api::read_endpoint_call({.type = route.call, .json = request.body});
@@ -105,9 +107,8 @@ std::optional<HttpResponse> refusal_by_namespace(const OperatorEndpoint::Parts& 
         parts.master.authorizer().grants(subject_of(request), action, {.value = owner})) {
       return std::nullopt;
     }
-    const auto identity =
-        Login{.realm = parts.killers.realm, .required = true}.authenticate(request);
-    if (!identity) return identity.error();
+    if (auto no = parts.daemon_calls.access().refusal(accounts::Need::Principal, request))
+      return no;
     return refused(403, what + " of another principal, and no ACL of " +
                             std::string(name_of(action)) + " admits the caller");
   };
@@ -168,12 +169,6 @@ OperatorEndpoint::OperatorEndpoint(const Parts& parts, MasterSources sources)
       streams_(parts.reactor, parts.master, sources_, answers_),
       why_(parts.reactor, sources_) {}
 
-bool OperatorEndpoint::takes_long_body(std::string_view path, const HttpRequest& head) const {
-  const OperatorRoute* const route = find_operator_route(path, head);
-  return route != nullptr && route->path != "/tasks/kill" &&
-         parts_.daemon_calls.logins().writers.authenticate(head);
-}
-
 bool OperatorEndpoint::handle(std::string_view path, const HttpRequest& request,
                               const std::shared_ptr<HttpExchange>& exchange) {
   const OperatorRoute* const route = find_operator_route(path, request);
@@ -200,9 +195,8 @@ void OperatorEndpoint::call(const HttpRequest& request,
   auto read = api::read_master_call(request.body, encodings->call);
   if (!read) return exchange->answer(refused(400, read.error().message));
   auto* const wanted = std::get_if<api::MasterChange>(&*read);
-  const DaemonCalls::Logins& logins = parts_.daemon_calls.logins();
-  const auto identity = (wanted != nullptr ? logins.writers : logins.readers).authenticate(request);
-  if (!identity) return exchange->answer(identity.error());
+  const accounts::Need need = wanted != nullptr ? accounts::Need::Change : accounts::Need::Read;
+  if (auto no = parts_.daemon_calls.access().refusal(need, request)) return exchange->answer(*no);
   const Subject client = subject_of(request);
   const api::Encoding encoding = encodings->answer;
   if (wanted != nullptr) {
@@ -229,8 +223,6 @@ void OperatorEndpoint::call(const HttpRequest& request,
 
 void OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest& request,
                            const std::shared_ptr<HttpExchange>& exchange) {
-  const auto identity = parts_.daemon_calls.logins().readers.authenticate(request);
-  if (!identity) return exchange->answer(identity.error());
   const Subject client = subject_of(request);
   if (route.query) {
     return exchange->answer(with_callback(
@@ -243,8 +235,6 @@ void OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest& reques
 void OperatorEndpoint::change(const OperatorRoute& route, std::string_view path,
                               const HttpRequest& request, const OperatorSession::Answer& answer) {
   const bool kills = route.path == "/tasks/kill";
-  const Login& login = kills ? parts_.killers : parts_.daemon_calls.logins().writers;
-  if (const auto identity = login.authenticate(request); !identity) return answer(identity.error());
   if (is_from_other_site(request)) return answer(other_site_refusal());
   const Subject client = subject_of(request);
   if (!kills && route.call.empty())

@@ -3,10 +3,11 @@
 //     POST /api/v1                                the operator API of Mesos
 //     /quota  /weights  /reserve  /teardown ...   its older endpoints
 //     /acls  /rate-limits  /whitelist             see master_settings.hpp
+//     PATCH /quota/ROLE                           see quota_patch.hpp
 //     GET /why                                    see why_page.hpp
 //     POST /tasks/kill?framework_id=F&task_id=T   200: the agent will kill the task
 //
-// It finds the call and authenticates the client. The other files of this folder answer.
+// It finds the call. The other files of this folder answer.
 #pragma once
 
 #include <cstddef>
@@ -24,8 +25,6 @@ struct OperatorRoute;
 
 class OperatorEndpoint {
  public:
-  static constexpr std::size_t kBodyMax = 1U << 20U;  // Bytes.
-
   // All references must outlive the endpoint.
   struct Parts {
     Reactor& reactor;
@@ -33,15 +32,12 @@ class OperatorEndpoint {
     OperatorSession& session;
     MasterSettings& settings;
     DaemonCalls& daemon_calls;
-    Login killers;  // For /tasks/kill.
     bool can_authenticate = false;
   };
   OperatorEndpoint(const Parts& parts, MasterSources sources);
 
   [[nodiscard]] std::size_t subscribers() const { return streams_.subscribers(); }
 
-  // Whether the request is for this endpoint, and its client may send up to kBodyMax.
-  [[nodiscard]] bool takes_long_body(std::string_view path, const HttpRequest& head) const;
   // False if the path is not one of this endpoint.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);

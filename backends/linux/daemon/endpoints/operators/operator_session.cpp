@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "api/error_texts.hpp"
+#include "backends/linux/daemon/endpoints/operators/quota_patch.hpp"
+#include "engine/allocator/quota_check.hpp"
 #include "engine/base/try.hpp"
 #include "engine/master/conversion.hpp"
 
@@ -53,10 +55,22 @@ Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
                            : "' has no quota"));
 }
 
+// Completes a patch. Returns false if the role has no quota before and after it.
+bool complete_quota(const Master& master, api::MasterChange& change, const Subject& client) {
+  QuotaConfig& config = std::get<UpdateQuotas>(change.message).configs.front();
+  // The master denies such a call, which reveals nothing.
+  if (!master.authorizer().permits(client, Action::UpdateQuotas, {.value = config.role}))
+    return true;
+  const Quota* const present = master.allocator()->quotas().find(config.role);
+  if (present == nullptr) return config != QuotaConfig{.role = config.role} || !read_quota(config);
+  keep_quota_settings(*present, change.kept_quota.value_or(api::KeptQuota()), config);
+  return true;
+}
+
 // Whether `change` needs to know a quota that `other` sets.
 bool depends_on(const api::MasterChange& change, const api::MasterChange& other) {
   const auto* const update = std::get_if<UpdateQuotas>(&other.message);
-  if (!change.has_quota || update == nullptr) return false;
+  if (!(change.has_quota || change.kept_quota) || update == nullptr) return false;
   const Text& role = std::get<UpdateQuotas>(change.message).configs.front().role;
   return std::any_of(update->configs.begin(), update->configs.end(),
                      [&](const QuotaConfig& config) { return config.role == role; });
@@ -140,6 +154,8 @@ void OperatorSession::forward(std::uint64_t call) {
   if (const auto valid = meet_former_quota(master_, waiting.change, waiting.client); !valid) {
     return refuse_it(400, valid.error().message);
   }
+  if (waiting.change.kept_quota && !complete_quota(master_, waiting.change, waiting.client))
+    return refuse_it(404, "The role has no quota");
   if (const auto valid = check_listed(waiting.change, roles_); !valid) {
     return refuse_it(400, valid.error().message);
   }

@@ -127,9 +127,10 @@ void StateSnapshot::write_task(const Task& task) {
   api::TaskDescription shown = MasterReader::task(*task.owner, *task.info, task.state);
   shown.status_uuid = task.status_uuid;
   shown.status_state = task.status_state;
+  const auto write = [this](const api::TaskDescription& one) { api::add_task(one, text_); };
   if (task.removed) {
     shown.changes = task.removed->changes;
-    return api::add_task(shown, text_);
+    return reader_.show(*task.owner, shown, write);
   }
   shown.changes = master_history_.changes(task.owner->id, task.info->name);
   auto last = std::ranges::find(shown.changes, task.state, &api::StateChange::state);
@@ -150,7 +151,7 @@ void StateSnapshot::write_task(const Task& task) {
     reported.back().known = api::with_preemption(reported.back().known, *cause);
     shown.changes = reported;
   }
-  api::add_task(shown, text_);
+  reader_.show(*task.owner, shown, write);
 }
 
 void StateSnapshot::note_executors() {
@@ -187,7 +188,7 @@ void StateSnapshot::note_frameworks() {
   for_each_recent(master_history_.completed_frameworks(), [&](const auto& ended) {
     const FrameworkRecord& one = ended.framework;
     if (master_.frameworks().find(one.id) != kNoSlot || !reader_.view().sees(one)) return;
-    completed.push_back(MasterReader::framework(ended));
+    completed.push_back(reader_.framework(ended));
   });
   add_list("completed_frameworks", std::move(completed), [this](const auto& one) {
     api::open_framework(one, text_);
@@ -206,7 +207,7 @@ void StateSnapshot::write_offers(const FrameworkRecord& framework) {
                       offer.resources, agent.unavailability});
   });
   add_list("offers", std::move(offers), [this, name](Offer& offer) {
-    offer.resources = reader_.view().visible(offer.resources);
+    offer.resources = reader_.visible(offer.resources);
     api::add_offer(name, offer, text_);
   });
   const InverseOfferTable& inverse = master_.inverse_offer_table();
@@ -248,17 +249,17 @@ void StateSnapshot::note_operations() {
   add_list("operations", std::move(all), [this](const auto& one) { write_operation(one); });
 }
 
-// The client must be allowed to see its framework and the roles of all its resources.
+// The client must be allowed to see all of its framework and of its resources.
 void StateSnapshot::write_operation(const OperationRecord& record) {
   const View& view = reader_.view();
-  const auto hidden = [&](const Resources& some) { return view.visible(some) != some; };
+  const auto hidden = [&](const Resources& some) { return reader_.visible(some) != some; };
   if (hidden(record.status.converted)) return;
   if (record.operation && hidden(std::visit(OperationSubject(), record.operation->content))) return;
   std::string name;
   Text role;
   if (const Slot slot = master_.frameworks().find(record.status.framework); slot != kNoSlot) {
     const FrameworkRecord& owner = master_.frameworks()[slot];
-    if (!view.sees(owner)) return;
+    if (!view.sees(owner) || reader_.hides_details(owner)) return;
     name = known_as(owner.id, owner.info);
     if (record.operation) role = allocation_role(owner, *record.operation);
   }

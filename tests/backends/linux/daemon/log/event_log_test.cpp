@@ -61,7 +61,7 @@ TEST_F(EventLogTest, WritesTheStepAtWhichAContainerFailed) {
 TEST(LogToggle, ChangesTheLevelForALimitedTime) {
   Reactor reactor;
   EventLog log(LogLevel::Info);
-  LogToggle toggle(reactor, log, {});
+  LogToggle toggle(reactor, log);
   EXPECT_EQ(toggle.handle({}).body, "info\n");
   EXPECT_EQ(toggle.handle({.query = "level=debug&duration=20ms"}).status, 200U);
   EXPECT_EQ(toggle.handle({}).body, "debug\n");
@@ -74,19 +74,6 @@ TEST(LogToggle, ChangesTheLevelForALimitedTime) {
   EXPECT_EQ(toggle.handle({}).body, "debug\n");
   EXPECT_EQ(toggle.handle({.query = "level=0&duration=1hrs"}).status, 200U);
   EXPECT_EQ(toggle.handle({}).body, "info\n");
-}
-
-TEST(LogToggle, IsChangedOnlyByWriters) {
-  Reactor reactor;
-  EventLog log(LogLevel::Info);
-  LogToggle toggle(reactor, log, {.realm = "writers", .required = true});
-  HttpRequest change{.query = "level=debug&duration=1hrs"};
-  EXPECT_EQ(toggle.handle(change).status, 401U);
-  EXPECT_EQ(toggle.handle({.query = "duration=1hrs"}).status, 401U);
-  EXPECT_EQ(toggle.handle({}).body, "info\n");
-  change.principal = "alice";
-  EXPECT_EQ(toggle.handle(change).status, 200U);
-  EXPECT_EQ(toggle.handle({}).body, "debug\n");
 }
 
 }  // namespace

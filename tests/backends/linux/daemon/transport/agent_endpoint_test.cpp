@@ -47,7 +47,7 @@ class AgentEndpointTest : public testing::Test {
   Stage stage_;
   Master master_{MasterOptions()};
   EventLog log_{LogLevel::Off};
-  AgentEndpoint endpoint_{reactor_, transport_, log_, master_, reactor_.loop().add(recorder_), {}};
+  AgentEndpoint endpoint_{reactor_, transport_, log_, master_, reactor_.loop().add(recorder_)};
   HttpServer server_{reactor_, [this](const HttpRequest& request, const auto& exchange) {
                        endpoint_.handle(request, exchange);
                      }};

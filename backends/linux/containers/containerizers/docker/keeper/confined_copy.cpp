@@ -1,7 +1,6 @@
 #include "backends/linux/containers/containerizers/docker/keeper/confined_copy.hpp"
 
 #include <fcntl.h>
-#include <linux/openat2.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -13,6 +12,7 @@
 #include "backends/linux/containers/init/folder_copy.hpp"
 #include "backends/linux/containers/init/mount_calls.hpp"
 #include "backends/linux/io/os/folder_tree.hpp"
+#include "backends/linux/io/os/open_within.hpp"
 
 namespace meseta::docker {
 
@@ -39,8 +39,7 @@ bool has_entries(const Descriptor& folder) {
 }
 
 Descriptor open_without_links(const Descriptor& mount, const std::string& inner) {
-  return Descriptor(
-      init::open_beneath(mount.get(), inner.c_str(), O_RDONLY | O_DIRECTORY, RESOLVE_NO_SYMLINKS));
+  return open_within(mount.get(), inner, O_RDONLY | O_DIRECTORY, RESOLVE_NO_SYMLINKS);
 }
 
 // A child process copies, because it can have the mount as its root.

@@ -1,0 +1,38 @@
+#include "backends/linux/services/master/sensitive_values.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+namespace {
+
+bool has_sensitive_parts(const services::Stack& stack) {
+  return std::ranges::any_of(stack.services,
+                             [](const auto& one) { return !one.task.sensitive.names.empty(); });
+}
+
+}  // namespace
+
+std::string unmark_without_key(KeyAgreement agreement, services::Stack& stack) {
+  if (!has_sensitive_parts(stack)) return "";
+  if (agreement.obstacle.empty()) {
+    const auto key = agreement.key.provide();
+    if (key) return "";
+    agreement.obstacle = key.error().message;
+  }
+  for (services::ServiceSpec& spec : stack.services) spec.task.sensitive.names.clear();
+  return "secrets: warning: new values from env files, and other sensitive ones, are stored as "
+         "plain text, also in backups: " +
+         agreement.obstacle + "; give all masters the same --secrets-key, and deploy again\n";
+}
+
+std::string note_on_backups(const services::Stack& stack, const services::State& before) {
+  const auto was_sensitive = [](const services::Service& one) {
+    return !one.target.task.sensitive.names.empty();
+  };
+  if (!has_sensitive_parts(stack) || std::ranges::any_of(before.services, was_sensitive)) return "";
+  return "secrets: values from env files, and other sensitive ones, are stored encrypted; from now "
+         "on backups need the masters' key, so keep a copy of secrets.key\n";
+}
+
+}  // namespace meseta

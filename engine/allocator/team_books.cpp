@@ -1,0 +1,207 @@
+#include "engine/allocator/team_books.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+
+#include "engine/allocator/quota_check.hpp"
+#include "engine/base/check.hpp"
+#include "engine/resources/role.hpp"
+#include "engine/resources/text_cursor.hpp"
+
+namespace meseta {
+
+Result<void> validate_teams(std::span<const TeamTerms> teams) {
+  if (teams.size() > kTeamsMax)
+    return refuse("expected at most " + std::to_string(kTeamsMax) + " teams");
+  std::set<Text> names;
+  for (const TeamTerms& team : teams) {
+    const std::string about = "team " + quote_input(team.name.view()) + ": ";
+    if (team.name.empty() || !names.insert(team.name).second)
+      return refuse(about + "expected a name that no other team has");
+    if (std::ranges::any_of(team.principals, &Text::empty) ||
+        std::ranges::any_of(team.namespaces, &Text::empty))
+      return refuse(about + "expected no empty principal or namespace");
+    if (const auto valid = validate_amounts(team.limits); !valid)
+      return refuse(about + valid.error().message);
+  }
+  return {};
+}
+
+bool TeamBooks::Team::has_reserved(const ReservationStack& stack) const {
+  return std::ranges::any_of(stack, [&](const Reservation& one) {
+    if (one.type != ReservationType::Dynamic) return false;
+    if (std::ranges::count(terms.principals, one.principal) > 0) return true;
+    const auto marks = [](const Label& label) { return label.key.view() == kServiceVolumeLabel; };
+    const auto has_role = [&](const Text& space) {
+      return space == one.role || is_ancestor(space.view(), one.role.view());
+    };
+    return std::ranges::any_of(one.labels, marks) &&
+           std::ranges::any_of(terms.namespaces, has_role);
+  });
+}
+
+Quantities TeamBooks::Team::reserved_in(const Resources& resources) const {
+  Quantities sum;
+  resources.for_each([&](const Resource& one) {
+    if (one.reserved() && one.kind == ValueKind::Scalar && has_reserved(*one.reservations))
+      sum.add(one.name, one.scalar);
+  });
+  return sum;
+}
+
+Resources TeamBooks::Team::counted_in(const Resources& resources) const {
+  if (resources.simple()) return resources;
+  return resources.filter([&](const Resource& one) {
+    return one.kind == ValueKind::Scalar && !one.shared &&
+           !(one.reserved() && has_reserved(*one.reservations));
+  });
+}
+
+void TeamBooks::set(std::span<const TeamTerms> teams) {
+  all_.assign(teams.begin(), teams.end());
+  by_principal_.clear();
+  limited_.clear();
+  for (std::uint32_t i = 0; i < all_.size(); ++i) {
+    for (const Text& principal : all_[i].principals) by_principal_.try_emplace(principal, i);
+    if (all_[i].limits.empty()) continue;
+    Team& team = limited_.emplace_back(Team{.terms = all_[i]});
+    for (const auto& [name, limit] : all_[i].limits) team.limits.set(name, limit);
+  }
+  for (Holdings& client : clients_) enroll(client);
+}
+
+Quantities TeamBooks::counted_for(const Team& team, const Holdings& client) {
+  Quantities sum = client.unreserved;
+  for (const auto& [stack, amounts] : client.reserved) {
+    if (!team.has_reserved(stack)) sum += amounts;
+  }
+  return sum;
+}
+
+// Finds the teams of a client, and adds what it holds to their sums.
+void TeamBooks::enroll(Holdings& client) {
+  client.teams.clear();
+  for (std::uint32_t i = 0; i < limited_.size(); ++i) {
+    Team& team = limited_[i];
+    if (!team.terms.has_framework(client.principal.view(), client.space.view())) continue;
+    client.teams.push_back(i);
+    team.consumed += counted_for(team, client);
+    has_grown_ = true;
+  }
+}
+
+void TeamBooks::set_client(Client client, const Text& principal, const Text& space) {
+  if (clients_.size() <= client) clients_.resize(client + 1);
+  Holdings& holdings = clients_[client];
+  if (holdings.principal == principal && holdings.space == space) return;
+  for (const std::uint32_t team : holdings.teams)
+    limited_[team].consumed -= counted_for(limited_[team], holdings);
+  holdings.principal = principal;
+  holdings.space = space;
+  enroll(holdings);
+}
+
+void TeamBooks::drop_client(Client client) {
+  CHECK(clients_[client].unreserved.empty() && clients_[client].reserved.empty());
+  clients_[client] = {};
+}
+
+void TeamBooks::charge(Client client, const Resources& resources) {
+  resources.simple() ? charge(client, resources.scalars()) : count_entries(client, resources, true);
+}
+
+void TeamBooks::discharge(Client client, const Resources& resources) {
+  resources.simple() ? discharge(client, resources.scalars())
+                     : count_entries(client, resources, false);
+}
+
+void TeamBooks::count_entries(Client client, const Resources& resources, bool held) {
+  Holdings& holdings = clients_[client];
+  Quantities unreserved;
+  resources.for_each([&](const Resource& one) {
+    if (one.kind != ValueKind::Scalar || one.shared) return;
+    if (!one.reserved()) return unreserved.add(one.name, one.scalar);
+    const auto count = [&](Quantities& sum) {
+      held ? sum.add(one.name, one.scalar) : sum.subtract(one.name, one.scalar);
+    };
+    const auto place = holdings.reserved.try_emplace(*one.reservations).first;
+    count(place->second);
+    if (place->second.empty()) holdings.reserved.erase(place);
+    for (const std::uint32_t team : holdings.teams) {
+      if (!limited_[team].has_reserved(*one.reservations)) count(limited_[team].consumed);
+    }
+  });
+  held ? charge(client, unreserved) : discharge(client, unreserved);
+}
+
+void TeamBooks::count_reserved(const Resources& total, bool there) {
+  if (total.simple()) return;
+  for (Team& team : limited_) {
+    const Quantities reserved = team.reserved_in(total);
+    if (reserved.empty()) continue;
+    there ? team.consumed += reserved : team.consumed -= reserved;
+    has_grown_ = has_grown_ || there;
+  }
+}
+
+void TeamBooks::await_agent(AgentId agent, const Resources& total) {
+  // The registry can have agents that were never counted together, so their sum can be too large.
+  const Quantities scalars = total.scalars();
+  if (awaited_.addable(scalars) && awaited_agents_.try_emplace(agent, scalars).second)
+    awaited_ += scalars;
+}
+
+bool TeamBooks::stop_awaiting(AgentId agent) {
+  const auto found = awaited_agents_.extract(agent);
+  if (found) awaited_ -= found.mapped();
+  return !found.empty();
+}
+
+const TeamTerms* TeamBooks::team_of(const Text& principal) const {
+  const auto found = by_principal_.find(principal);
+  return found == by_principal_.end() ? nullptr : &all_[found->second];
+}
+
+Limits TeamBooks::room(const Team& team) const {
+  return team.limits.without(team.consumed).without(awaited_);
+}
+
+Limits TeamBooks::room(Client client) const {
+  Limits least;
+  for (const std::uint32_t team : teams_of(client)) least.lower(room(limited_[team]));
+  return least;
+}
+
+Quantities TeamBooks::excess(const Team& team) const {
+  return team.consumed - team.limits.without(awaited_).cap(team.consumed);
+}
+
+Resources TeamBooks::cut(Client client, Resources offer) const {
+  for (const std::uint32_t index : teams_of(client)) {
+    const Team& team = limited_[index];
+    const Resources counted = team.counted_in(offer);
+    const Quantities wanted = counted.scalars();
+    const Quantities allowed = room(team).cap(wanted);
+    if (allowed == wanted) continue;
+    offer -= counted;
+    offer += counted.shrink_to(allowed);
+  }
+  return offer;
+}
+
+bool TeamBooks::admits(Client client, const Resources& offer) const {
+  return std::ranges::all_of(teams_of(client), [&](std::uint32_t index) {
+    const Quantities wanted = limited_[index].counted_in(offer).scalars();
+    return room(limited_[index]).cap(wanted) == wanted;
+  });
+}
+
+bool TeamBooks::exceeds(Client client, const Resources& held) const {
+  return std::ranges::any_of(teams_of(client), [&](std::uint32_t index) {
+    const Team& team = limited_[index];
+    return !team.counted_in(held).scalars().min(excess(team)).empty();
+  });
+}
+
+}  // namespace meseta

@@ -1,0 +1,42 @@
+// TeamTerms say which frameworks and reservations belong to a team, and how much they may have.
+//
+// A framework belongs to a team if it has one of the team's principals, or if it runs one of the
+// team's namespaces. It can belong to several teams, and then the limits of all of them apply.
+#pragma once
+
+#include <algorithm>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/text.hpp"
+#include "engine/resources/quantities.hpp"
+
+namespace meseta {
+
+// The key of the label that marks a reservation as the volume of a service.
+inline constexpr const char* kServiceVolumeLabel = "meseta.volume";
+
+struct TeamTerms {
+  Text name;
+  std::vector<Text> principals;
+  std::vector<Text> namespaces;
+  std::vector<Quantities::Amount> limits;  // A resource that is not listed has no limit.
+
+  // `space` is the name of the namespace that the framework runs, or empty if it runs none.
+  [[nodiscard]] bool has_framework(std::string_view principal, std::string_view space) const {
+    return std::ranges::count(principals, principal, &Text::view) > 0 ||
+           std::ranges::count(namespaces, space, &Text::view) > 0;
+  }
+
+  friend bool operator==(const TeamTerms&, const TeamTerms&) = default;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("name", self.name);
+    v("principals", self.principals);
+    v("namespaces", self.namespaces);
+    v("limits", self.limits);
+  }
+};
+
+}  // namespace meseta

@@ -1,0 +1,73 @@
+"""Values from env files reach their tasks and checks, and no disk of a master or an agent."""
+
+import json
+import secrets
+import unittest
+from pathlib import Path
+
+from cluster import Daemon
+from compose_case import ComposeCase
+from rights import needs_containers
+
+
+@needs_containers
+class ValuesOfEnvFiles(ComposeCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.prepare_images()
+        self.words = {name: secrets.token_hex(8) for name in ("VARIABLE", "COMMAND", "CHECK")}
+        self.space = "shop"
+        self.file = self.compose("shop", {"db": {
+            "environment": {"PASSWORD": "$VARIABLE"}, "command": ["sh", "-c", "echo $COMMAND > /word; exec sleep 600"],
+            "healthcheck": {"test": ["CMD", "sh", "-c", "echo $CHECK$$PASSWORD >> /checks; [ ! -e /ill ]"], "interval": "100ms", "retries": 2}}})
+        (self.folder / "shop/.env").write_text("".join(f"{name}={word}\n" for name, word in self.words.items()))
+
+    def with_words(self, *daemons: Daemon) -> set[str]:
+        """Returns the files of the daemons that have one of the words, apart from those that the task has written."""
+        files = (path for daemon in daemons for path in Path(daemon.folder.name).rglob("*") if path.is_file() and not path.is_symlink())
+        return {str(path) for path in files if path.name not in ("word", "checks") and any(word.encode() in path.read_bytes() for word in self.words.values())}
+
+    def test_they_outlast_a_restart_of_the_agent_without_being_stored(self) -> None:
+        master, = self.start_masters()
+        agent = self.add_machine("first")
+        self.assertIn("backups need the masters' key", self.deploy(self.file))
+        self.assertNotIn("backups", self.deploy(self.file))
+        self.assertIn("backup_key", [note["kind"] for note in json.loads(self.meseta("doctor", "--json", status=None))["notes"]])
+        self.assertEqual(self.with_words(master, agent), set())
+        self.assertNotIn(self.words["CHECK"], self.leaders_page("/state"))
+        first = self.instances("db")
+        agent.stop()
+        agent.start()
+        self.until(lambda: "again" in self.meseta("exec", "db", "-n", "shop", "--", "sh", "-c", "rm /checks; echo again", status=None))
+        self.until(lambda: self.inside("db", "tail -n 1 /checks || true") == self.words["CHECK"] + self.words["VARIABLE"])
+        self.assertEqual(self.inside("db", "echo $PASSWORD $(cat /word)"), f"{self.words['VARIABLE']} {self.words['COMMAND']}")
+        self.assertEqual(self.instances("db"), first)
+        self.inside("db", ": > /ill")
+        self.until(lambda: "(sensitive command)" in self.meseta("ps", "-n", "shop", "--json", status=None))
+        self.assertEqual(self.with_words(master, agent), set())
+
+    def test_they_are_encrypted_in_all_versions_once_all_masters_have_the_key(self) -> None:
+        for name in ("key", "other"):
+            (self.folder / name).write_text(secrets.token_hex(32))
+            (self.folder / name).chmod(0o600)
+        leader, = self.start_masters(1, "--standby", "--secrets-key", str(self.folder / "key"))
+        self.leader()
+        _, standby = self.start_masters(1, "--standby", "--secrets-key", str(self.folder / "other"))
+        self.until(lambda: len(self.leader().page("/masters")["masters"]) == 2)
+        self.add_machine("first")
+        self.assertIn("has another key for secrets", self.deploy(self.file))
+        self.deploy(self.file, "--set", "services.db.environment.A=b")
+        self.assertIn(self.words["VARIABLE"].encode(), self.backup(leader, "before"))
+        second = self.instances("db")
+        standby.stop()
+        self.until(lambda: "backups need" in self.deploy(self.file, "--set", "services.db.environment.A=b"))
+        self.assertNotIn(self.words["VARIABLE"].encode(), self.backup(leader, "after"))
+        self.assertEqual(self.instances("db"), second)
+
+    def backup(self, master: Daemon, name: str) -> bytes:
+        self.meseta("registry", "backup", master.folder.name, str(self.folder / name))
+        return (self.folder / name).read_bytes()
+
+
+if __name__ == "__main__":
+    unittest.main()
