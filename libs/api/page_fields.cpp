@@ -131,7 +131,7 @@ JsonFields task_fields(const TaskInfo& task) {
     fields.push_back({"container", to_standard_json(without_logins(info.container()))});
   }
   if (info.has_health_check())
-    fields.push_back({"health_check", to_standard_json(without_secrets(info.health_check()))});
+    fields.push_back({"health_check", to_standard_json(check_without_secrets(info))});
   if (!info.limits().empty()) fields.push_back({"limits", limits_json(info)});
   return fields;
 }

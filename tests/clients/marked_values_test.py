@@ -11,15 +11,16 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from framework import Framework, Refused, basic, scalar
+from framework import Framework, basic, scalar
 from joined import JoinedCase, Person, service
 from rights import needs_containers
 from route_table import routes_in
 from waiting import wait_until
 
 SCHEMAS = Path("libs/api/mesos/v1")
-# docs/reference/accounts.md promises these. Names and ids are the same in each task of the test.
-SHOWN = {"task.name", "task.task_id.value", "task.labels.labels.key", "task.labels.labels.value", "task.discovery.name",
+# docs/reference/accounts.md promises these.
+SHOWN = {"task.name", "task.task_id.value", "task.executor.executor_id.value",
+         "task.labels.labels.key", "task.labels.labels.value", "task.discovery.name",
          "task.discovery.version", "task.discovery.ports.ports.name", "task.discovery.ports.ports.protocol", "framework.name"}
 # The master refuses other values of these, or the test needs their real ones.
 FIXED = {"task.agent_id", "task.resources", "task.executor.framework_id", "task.executor.resources", "framework.id", "framework.user",
@@ -29,26 +30,30 @@ COMMANDS = ("state", "agents", "frameworks", "tasks", "tasks --all", "roles", "r
 Fields = dict[str, list[tuple[str, str, str]]]
 
 
-def messages_of(file: Path) -> Fields:
-    """Returns the label, the type and the name of the fields of each message, by its full name."""
+def read_schema(file: Path) -> tuple[Fields, dict[str, str]]:
+    """Returns the label, the type and the name of the fields of each message, and the last value of each enum."""
     text = re.sub(r"//.*|/\*(?s:.*?)\*/", "", file.read_text(encoding="utf-8"))
     messages: Fields = {}
+    choices: dict[str, str] = {}
     scopes: list[str] = []
-    for found in re.finditer(r"(?:message (\w+)\s*)?\{|\}|(required|optional|repeated)\s+([\w.]+)\s+(\w+)\s*=", text):
+    for found in re.finditer(r"(?:(?:message|enum) (\w+)\s*)?\{|\}|(required|optional|repeated)\s+([\w.]+)\s+(\w+)\s*=|\b([A-Z]\w*) =", text):
+        scope = ".".join(filter(None, scopes))
         if found[0] == "}":
             scopes.pop()
         elif found[0].endswith("{"):
             scopes.append(found[1] or "")
+        elif found[5]:
+            choices[scope] = found[5]
         else:
-            messages.setdefault(".".join(filter(None, scopes)), []).append((found[2], found[3], found[4]))
-    return messages
+            messages.setdefault(scope, []).append((found[2], found[3], found[4]))
+    return messages, choices
 
 
 class Marks:
     """Makes messages from the schemas, and remembers the field of each word in them."""
 
     def __init__(self) -> None:
-        self.messages = messages_of(SCHEMAS / "mesos.proto")
+        self.messages, self.choices = read_schema(SCHEMAS / "mesos.proto")
         self.fields: dict[str, str] = {}
 
     def word(self, field: str) -> str:
@@ -64,15 +69,19 @@ class Marks:
         names = (".".join([*parts[:size], kind]) for size in range(len(parts), -1, -1))
         return next((name for name in names if name in self.messages), None)
 
+    def some_value(self, kind: str, scope: str, field: str) -> Any:
+        if inner := self.resolved(kind, scope):
+            return self.least(inner, field)
+        if kind in ("string", "bytes"):
+            return self.text(kind, field)
+        if kind[0].isupper():
+            return self.choices[next(name for name in (f"{scope}.{kind}", kind) if name in self.choices)]
+        return True if kind == "bool" else 1
+
     def least(self, message: str, path: str) -> dict[str, Any]:
         """Returns the message with only the fields that it requires."""
-        made: dict[str, Any] = {}
-        for label, kind, name in self.messages[message]:
-            if label == "required":
-                inner = self.resolved(kind, message)
-                made[name] = (self.least(inner, f"{path}.{name}") if inner else self.text(kind, f"{path}.{name}") if kind in ("string", "bytes")
-                              else True if kind == "bool" else "MESOS" if message == "ContainerInfo" else 1)
-        return made
+        fields = self.messages[message]
+        return {name: self.some_value(kind, message, f"{path}.{name}") for label, kind, name in fields if label == "required"}
 
     def variants(self, message: str, path: str, within: tuple[str, ...] = ()) -> Iterator[dict[str, Any]]:
         """Yields the message once for each text field in it or below it."""
@@ -105,20 +114,24 @@ class MarkedValues(JoinedCase):
                               **{**info, "user": "nobody", "principal": "bob", "role": "blog"})
         framework.subscribe()
         self.addCleanup(framework.disconnect)
+        offer = framework.next("OFFERS")["offers"]["offers"][0]
+        launches = []
         for variant in self.marks.variants("TaskInfo", "task"):
-            offer = framework.next("OFFERS")["offers"]["offers"][0]
-            task = {**variant, "agent_id": offer["agent_id"], "resources": [scalar("cpus", 0.001), scalar("mem", 1)]}
+            task = {**variant, "agent_id": offer["agent_id"], "resources": [scalar("cpus", 0.001), scalar("mem", 8)]}
             if "executor" in task:
                 task["executor"].setdefault("command", {"value": "exec sleep 600"})
             else:
-                task["command"] = {"value": f"echo {self.marks.word('output')}; exec sleep 600", **task.get("command", {})}
+                task["command"] = {"value": f"echo {self.marks.word('output')}; exit 3", **task.get("command", {})}
             if "health_check" in task:
                 task["health_check"] = {"type": "COMMAND", "command": {"value": "true"}, **task["health_check"]}
-            launch = {"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 0}}
-            try:
-                framework.call("ACCEPT", accept={**launch, "operations": [{"type": "LAUNCH", "launch": {"task_infos": [task]}}]})
-            except Refused:
-                framework.call("DECLINE", decline=launch)
+            launches.append({"type": "LAUNCH", "launch": {"task_infos": [task]}})
+        framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": launches})
+        waiting = {one["launch"]["task_infos"][0]["task_id"]["value"] for one in launches if "command" in one["launch"]["task_infos"][0]}
+        while waiting:
+            status = framework.next("UPDATE")["update"]["status"]
+            framework.acknowledge(status)
+            if status["state"] not in ("TASK_STARTING", "TASK_RUNNING"):
+                waiting.discard(status["task_id"]["value"])
 
     def run_services(self) -> None:
         word = self.marks.word

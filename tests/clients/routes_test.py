@@ -17,7 +17,11 @@ SECURITY = Path("docs/reference/security.md").read_text(encoding="utf-8")
 GUARDS = {flag: set(re.findall(r"`(\w+)`", needs)) for flag, needs in re.findall(r"^\| `(--auth.*?)` \|.*\|(.*)\|$", SECURITY, re.MULTILINE)}
 CREDENTIALS = json.dumps({"credentials": [{"principal": name, "secret": "secret"} for name in ("ops", "ann")]})
 HTTP = ("--authenticate-http-readonly", "--authenticate-http-readwrite")
-CALLS = {"GET_HEALTH": "nothing", "GET_STATE": "read", "SET_LOGGING_LEVEL": "change"}
+# The body and the needs of some calls. An agent does not know the last one.
+CALLS: list[tuple[dict[str, object], str]] = [
+    ({"type": "GET_HEALTH"}, "nothing"), ({"type": "GET_STATE"}, "read"),
+    ({"type": "SET_LOGGING_LEVEL", "set_logging_level": {"level": 0, "duration": {"nanoseconds": 1}}}, "change log"),
+    ({"type": "TEARDOWN", "teardown": {"framework_id": {"value": "none"}}}, "change")]
 ANONYMOUS = {"none": "", "wrong": basic("ops", "guess")}
 
 
@@ -27,8 +31,7 @@ def requests_to(heading: str) -> list[tuple[str, str, str, str]]:
     for path, (needs, _) in routes_in(heading).items():
         path = path.replace("*", "x")
         if needs == ["call"] and path == "/api/v1":
-            level = {"set_logging_level": {"level": 0, "duration": {"nanoseconds": 1}}}
-            requests += [("POST", path, json.dumps({"type": call, **level}), need) for call, need in CALLS.items()]
+            requests += [("POST", path, json.dumps(call), need) for call, need in (CALLS if heading == "Masters" else CALLS[:-1])]
         elif needs == ["log"]:
             requests.append(("GET", f"{path}?level=0&duration=1secs", "", "log"))
         elif needs not in (["call"], ["own"]):
@@ -46,7 +49,7 @@ class Routes(unittest.TestCase):
     def check(self, daemon: Daemon, heading: str, guarded: set[str]) -> None:
         for (method, path, body, need), (kind, header) in itertools.product(requests_to(heading), ANONYMOUS.items()):
             status = status_of(daemon, method, path, body, header)
-            is_refused = need in guarded or (kind == "wrong" and path.startswith("/services"))
+            is_refused = guarded & set(need.split()) or (kind == "wrong" and path.startswith("/services"))
             # A request that is refused for its form has had no effect either.
             self.assertTrue(status in (401, 405) if is_refused else status != 401, f"{method} {path} {body} with {kind}: {status}")
             self.assertNotEqual(status_of(daemon, method, path, body, basic("ops", "secret")), 401, f"{method} {path}")
@@ -69,7 +72,7 @@ class Routes(unittest.TestCase):
         self.check(master, "Masters", set().union(*GUARDS.values()))
         for path, (needs, roles) in routes_in("Masters").items():
             if needs != ["own"]:
-                status = status_of(master, "GET", path.replace("*", "x"), "", basic("ann", "secret"))
+                status = status_of(master, "GET", path.replace("*", "shop"), "", basic("ann", "secret"))
                 self.assertEqual(status == 403, not roles & {"team", "anyone"}, f"{path}: {status}")
 
 

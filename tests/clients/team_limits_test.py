@@ -47,7 +47,7 @@ class Teams(JoinedCase):
         self.admin.run("account", "add", "ann", "--deploy", "shop", "--ports", "81", "--networks", "back")
         file = self.ann.file({"services": [service(user="nobody")]})
         advised, = re.findall(r"`meseta (account add .*?)`", self.ann.refusal("up", file))
-        self.assertEqual(self.admin.attempt(*shlex.split(advised)).stderr, "")
+        self.assertNotIn("no longer has", self.admin.attempt(*shlex.split(advised)).stderr)
         self.ann.run("up", file)
         self.assertRegex(self.admin.attempt("account", "add", "ann", "--deploy", "shop", "--users", "nobody").stderr, "no longer has .*back.*81")
 

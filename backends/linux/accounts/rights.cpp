@@ -117,7 +117,7 @@ std::string described(const Rights& rights) {
 }
 
 std::string command_for(const std::string& name, const Rights& rights) {
-  Names words{"meseta", "account", "add", name};
+  Names words{"account", "add", name};
   if (rights.role != Role::Team) words.push_back("--" + std::string(name_of(rights.role)));
   for (const GrantedList& list : kGrantedLists) {
     const Names& names = rights.*list.names;
@@ -125,7 +125,7 @@ std::string command_for(const std::string& name, const Rights& rights) {
   }
   if (rights.private_network) words.emplace_back("--private-network");
   if (rights.privileged) words.emplace_back("--privileged");
-  return shell_words(words);
+  return "meseta" + shell_words(words);
 }
 
 Names lost_grants(const Rights& before, const Rights& after) {

@@ -68,8 +68,7 @@ void describe(const TaskDescription& task, wire::Task& to) {
   if (given.has_labels()) *to.mutable_labels() = given.labels();
   if (given.has_discovery()) *to.mutable_discovery() = given.discovery();
   if (given.has_container()) *to.mutable_container() = without_logins(given.container());
-  if (given.has_health_check()) *to.mutable_health_check() = without_secrets(given.health_check());
-  if (has_secret_health_command(given)) erase_words(*to.mutable_health_check()->mutable_command());
+  if (given.has_health_check()) *to.mutable_health_check() = check_without_secrets(given);
   if (given.has_kill_policy()) *to.mutable_kill_policy() = given.kill_policy();
   if (!given.limits().empty()) *to.mutable_limits() = given.limits();
 }
@@ -214,7 +213,9 @@ wire::ContainerInfo without_logins(wire::ContainerInfo container) {
   return container;
 }
 
-wire::HealthCheck without_secrets(wire::HealthCheck check) {
+wire::HealthCheck check_without_secrets(const wire::TaskInfo& task) {
+  wire::HealthCheck check = task.health_check();
+  if (has_secret_health_command(task)) erase_words(*check.mutable_command());
   if (check.has_command()) clear_secrets(*check.mutable_command());
   return check;
 }

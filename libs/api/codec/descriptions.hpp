@@ -39,6 +39,6 @@ void write_unavailability(const Unavailability& from, mesos::v1::Unavailability&
 
 // Readers may see a task, but not log in at the registry of its image.
 [[nodiscard]] mesos::v1::ContainerInfo without_logins(mesos::v1::ContainerInfo container);
-[[nodiscard]] mesos::v1::HealthCheck without_secrets(mesos::v1::HealthCheck check);
+[[nodiscard]] mesos::v1::HealthCheck check_without_secrets(const mesos::v1::TaskInfo& task);
 
 }  // namespace meseta::api

@@ -101,6 +101,7 @@ void write_brief_frameworks(const Page& page, const std::shared_ptr<ClusterSums>
   walk_frameworks(page, [&page, sums](const FrameworkRecord& framework) {
     page.json.open_object(JsonWriter::Shape::Flat);
     write_framework_info(page.state.framework(framework, framework.session.valid()), page.json);
+    if (page.state.hides_details(framework)) page.json.key("other_team").boolean(true);
     if (const StateCounts* const tasks = sums->by_framework.find(framework.id))
       tasks->write_present(page.json);
     page.json.close();
